@@ -61,6 +61,8 @@ type Config struct {
 	Admit func(context.Context) error
 	// Ready is called, again and again, once the leader has installed every domain here. It may be nil.
 	Ready func()
+	// Stuck lists the replicas that store none of this node's writes. It may be nil.
+	Stuck func() []string
 }
 
 // Installation is what this process has done for a domain.
@@ -163,7 +165,11 @@ func (a *Agent) Heartbeat(_ context.Context, beat *Heartbeat) (*Presence, error)
 	if beat.Current == a.incarnation && a.config.Ready != nil {
 		a.config.Ready()
 	}
-	return &Presence{Run: a.incarnation, Arrivals: a.arrivals.Load()}, nil
+	presence := &Presence{Run: a.incarnation, Arrivals: a.arrivals.Load()}
+	if a.config.Stuck != nil {
+		presence.Stuck = a.config.Stuck()
+	}
+	return presence, nil
 }
 
 // Handle brings a request as far as it comes in a moment. After an error the leader must ask again.

@@ -59,7 +59,7 @@ func (s Single) Takeover(view *state.View) (*record.Takeover, error) {
 	}
 	// State here may be that of a dropped namesake. After the takeover nothing tells which steps are new to this node.
 	for _, d := range view.Domains() {
-		if err := s.Forget(d.Record.Name, d.NewTo(s.Node)); err != nil {
+		if err := s.Forget(d.Record.Name, view.NewTo(d, s.Node)); err != nil {
 			return nil, err
 		}
 	}

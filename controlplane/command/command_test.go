@@ -32,7 +32,7 @@ func TestStatementsAnswerWithTheirTexts(t *testing.T) {
 	require.Equal(t, "starting domain 'd'", n.must("1", "d", `START;`))
 	require.Equal(t, []string{"prepare d", "activate d"}, n.runtime.take())
 	require.Equal(t, []string{"- d status=Running pace=UNPACED"}, inspect.DomainLines(n.service.View()))
-	require.Equal(t, []string{"- domain=d kind=relay name=r owner=n1 replicas=-"}, inspect.ScheduleLines(n.service.View().Domains()))
+	require.Equal(t, []string{"- domain=d kind=relay name=r owner=n1 replicas=-"}, inspect.ScheduleLines(n.service.View(), n.service.View().Domains()))
 	view, err := n.service.Read(t.Context())
 	require.NoError(t, err)
 	require.Same(t, n.service.View(), view)

@@ -103,6 +103,7 @@ func (c *Config) prepare() {
 // SettingsOf returns the replicated limits that server settings ask for.
 func SettingsOf(s *setting.Server) record.Settings {
 	return record.Settings{
+		ReplicaCount:          uint32(s.ReplicaCount),
 		RetryValidity:         s.CommandRetryValidity.Milliseconds(),
 		HistoryCapacity:       uint64(s.CommandHistoryCapacity),
 		TransactionIdle:       s.TransactionIdleTimeout.Milliseconds(),

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"nervix/generated/failure"
 	"nervix/generated/record"
@@ -59,6 +60,9 @@ func (s *Service) dropNode(e *record.Execution, m *statement.DropNode) route {
 		}
 		if err := s.permitted(s.View(), e); err != nil {
 			return nil, done, err
+		}
+		for _, c := range s.View().HeldOnlyBy(m.Node) {
+			done.Lines = append(done.Lines, fmt.Sprintf("- domain=%s %s '%s' begins without its state", c.Domain, strings.ToLower(c.Key.Kind.Text()), c.Key.Name))
 		}
 		switch err := s.redirected(s.config.Cluster.Remove(ctx, m.Node)); {
 		case errors.Is(err, failure.CodeLiveNode):

@@ -45,10 +45,14 @@ func (s *Service) Recover(ctx context.Context) error {
 
 // configure stores the limits of this leader when they differ (CP-181).
 func (s *Service) configure(ctx context.Context) error {
-	if s.View().Settings.Equal(&s.config.Settings) {
+	settings := s.config.Settings
+	if !s.View().Raised() {
+		settings.ReplicaCount = 0
+	}
+	if s.View().Settings.Equal(&settings) {
 		return nil
 	}
-	return s.settle(ctx, &record.Configure{Settings: s.config.Settings})
+	return s.settle(ctx, &record.Configure{Settings: settings})
 }
 
 // enrol stores the superuser when it is new, is given another password, or is no ADMIN of the cluster.

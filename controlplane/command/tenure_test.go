@@ -90,7 +90,7 @@ func TestNewLeaderTakesOverDomainsAndFrozenSteps(t *testing.T) {
 		result, err := n.service.Execute(t.Context(), commit)
 		require.NoError(t, err, call)
 		require.Equal(t, "transaction committed: 3 commands", result.Lines[0])
-		lines := inspect.ScheduleLines(n.service.View().Domains())
+		lines := inspect.ScheduleLines(n.service.View(), n.service.View().Domains())
 		require.Contains(t, lines, "- domain=d kind=relay name=late owner=n2 replicas=- former=n1")
 		for _, line := range lines {
 			require.Contains(t, line, "owner=n2")

@@ -12,6 +12,7 @@ import (
 	"nervix/controlplane/session"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
+	"nervix/generated/model"
 	"nervix/runtime/clock"
 	"nervix/runtime/execution"
 )
@@ -114,6 +115,7 @@ func (s *Server) subject(ctx context.Context, domain string) (*inspect.Subject, 
 		return nil, err
 	}
 	subject := &inspect.Subject{Domain: found, Graph: graph, Status: inspect.DomainStatus(view, found.Record), SlowViewers: s.slowViewers(domain)}
+	subject.Holders = func(key model.Key) []string { return view.Holders(domain, key) }
 	if local := s.Host.Domain(domain); local != nil {
 		subject.Snapshot = local.Snapshot()
 	} else {

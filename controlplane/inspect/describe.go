@@ -24,6 +24,8 @@ import (
 type Subject struct {
 	Domain *state.Domain
 	Graph  *registry.Graph
+	// Holders lists the nodes that have the state of a step.
+	Holders func(model.Key) []string
 	// Status is how people read the lifecycle of the domain.
 	Status string
 	// Snapshot is the local execution; nil while the domain is not installed.
@@ -101,6 +103,9 @@ func (d *description) placement() {
 	}
 	d.line("owner", owner)
 	d.line("replicas", replicas)
+	if replicas != "-" {
+		d.line("holders", orDash(strings.Join(d.subject.Holders(d.key), ",")))
+	}
 }
 
 func scheduled(schedule *record.DomainSchedule, key model.Key) *record.ScheduledNode {

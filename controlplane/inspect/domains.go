@@ -42,7 +42,7 @@ func DomainLines(v *state.View) []string {
 }
 
 // ScheduleLines returns the entries of the section [schedule] of SHOW CLUSTER STATUS.
-func ScheduleLines(domains []*state.Domain) []string {
+func ScheduleLines(v *state.View, domains []*state.Domain) []string {
 	var lines []string
 	for _, d := range domains {
 		if len(d.Record.Nodes) == 0 {
@@ -53,6 +53,9 @@ func ScheduleLines(domains []*state.Domain) []string {
 				d.Record.Name, kindName(n.Key.Kind), n.Key.Name, orDash(n.Primary), orDash(strings.Join(n.Replicas, ",")))
 			if len(n.Listeners) > 0 {
 				line += " listeners=" + strings.Join(n.Listeners, ",")
+			}
+			if holders := v.Holders(d.Record.Name, n.Key); len(n.Replicas) > 0 || len(holders) > 1 {
+				line += " holders=" + orDash(strings.Join(holders, ","))
 			}
 			if len(n.Former) > 0 {
 				line += " former=" + strings.Join(n.Former, ",")

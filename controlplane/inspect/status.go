@@ -72,7 +72,7 @@ func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []st
 	return slices.Concat(lines,
 		[]string{"[interconnect]"}, orLine(peers, "- (none)"),
 		[]string{"[domains]"}, DomainLines(view),
-		[]string{"[schedule]"}, linesOrNone(append(ScheduleLines(readable), Hidden("- ", len(view.Domains())-len(readable), "schedule(s)")...)),
+		[]string{"[schedule]"}, linesOrNone(append(ScheduleLines(view, readable), Hidden("- ", len(view.Domains())-len(readable), "schedule(s)")...)),
 		[]string{"[warnings]"}, linesOrNone(append(warnings, Hidden("- ", len(unread), "warning(s)")...)))
 }
 

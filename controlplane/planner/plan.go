@@ -202,7 +202,8 @@ func (p *plan) nodes() ([]revision.Node, error) {
 		}
 		p.nameAsWritten(key, &node)
 		node.Placement = revision.Placement{
-			Primary: entry.Primary, Replicas: entry.Replicas, EveryNode: entry.EveryNode, Listeners: entry.Listeners, Former: entry.Former, Failovers: entry.Failovers,
+			Primary: entry.Primary, Replicas: entry.Replicas, EveryNode: entry.EveryNode, Listeners: entry.Listeners, Former: entry.Former,
+			Failovers: entry.Failovers, Recoveries: entry.Recoveries,
 		}
 		nodes = append(nodes, node)
 	}

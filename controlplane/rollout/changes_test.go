@@ -154,7 +154,7 @@ func TestFailoverDoesNotWaitForAStalledSink(t *testing.T) {
 		}
 		w.kill("b")
 		elapse(unavailability + time.Second)
-		require.Equal(w, []any{[]string{"b"}, []string{"a", "c"}}, []any{w.scheduled("one").Former, w.scheduled("in").Listeners})
+		require.Equal(w, []any{uint64(1), []string{"a", "c"}}, []any{w.scheduled("one").Failovers, w.scheduled("in").Listeners})
 		w.post("c", "in", row("x", 3))
 		resume()
 		elapse(time.Second)

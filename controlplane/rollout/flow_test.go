@@ -132,7 +132,7 @@ func startState(w *world) {
 }
 
 func TestReaderOnAnotherNodeHasTheWholeState(t *testing.T) {
-	simulate(t, 1, func(w *world) {
+	simulateWith(t, 1, 0, func(w *world) {
 		startState(w)
 		w.on("c", reader)
 		require.True(w, w.confirmed("c", "in", row("x", 1)))

@@ -27,6 +27,9 @@ const grace = 10 * time.Second
 // Package cluster calls a process unavailable that it does not know yet. That must not cost a node what it owns, so
 // such a node has one interval to appear.
 type Liveness struct {
+	// Replicas returns scheduler.Members.Replicas. Nil is none. It is set before the first use.
+	Replicas func() int
+
 	self       string
 	interval   func() time.Duration
 	membership func() consensus.Membership
@@ -38,6 +41,8 @@ type Liveness struct {
 	// answering has the members that have answered the last heartbeat of this node.
 	answering  map[string]bool
 	attendance map[string]*attendance
+	// stuck is scheduler.Members.Stuck. It is replaced, and never changed.
+	stuck map[string][]string
 	// outage is when this node began or last saw no majority of the voters, and seen has the members that were available since.
 	outage time.Time
 	seen   map[string]bool
@@ -141,6 +146,17 @@ func (l *Liveness) missedFor(name string, available bool, health cluster.Health,
 	return now.Sub(since)
 }
 
+// noteStuck keeps which replicas an owner has named in its last answer.
+func (l *Liveness) noteStuck(owner string, replicas []string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if !slices.Equal(l.stuck[owner], replicas) {
+		next := map[string][]string{}
+		maps.Copy(next, l.stuck)
+		l.stuck, next[owner] = next, replicas
+	}
+}
+
 // Others lists the other members.
 func (l *Liveness) Others() (nodes []forward.Node) {
 	for _, m := range l.members() {
@@ -158,6 +174,12 @@ func (l *Liveness) Silent() bool {
 
 // Members returns the nodes that count for schedules. The live ones take part in every request.
 func (l *Liveness) Members() (members scheduler.Members) {
+	if l.Replicas != nil {
+		members.Replicas = l.Replicas()
+	}
+	l.mu.Lock()
+	members.Stuck = l.stuck
+	l.mu.Unlock()
 	for _, m := range l.members() {
 		switch {
 		case !m.voter:

@@ -52,9 +52,24 @@ type Several struct {
 // Agent implements Nodes.
 func (s Several) Agent(node string) Agent {
 	if node == s.self {
-		return s.Local
+		return heeded{s.Local, node, s.Liveness}
 	}
-	return watched{agent.Remote{Hub: s.Hub, Node: node}, s.Liveness}
+	return heeded{watched{agent.Remote{Hub: s.Hub, Node: node}, s.Liveness}, node, s.Liveness}
+}
+
+// heeded tells the liveness which replicas a node waits for in vain.
+type heeded struct {
+	Agent
+	node     string
+	liveness *Liveness
+}
+
+func (h heeded) Heartbeat(ctx context.Context, beat *agent.Heartbeat) (*agent.Presence, error) {
+	presence, err := h.Agent.Heartbeat(ctx, beat)
+	if err == nil {
+		h.liveness.noteStuck(h.node, presence.Stuck)
+	}
+	return presence, err
 }
 
 // watched tells the liveness how the heartbeats of a node end.

@@ -14,7 +14,7 @@ import (
 
 // The slow report of the lost state holds c in the middle of its installation, while a has finished its own.
 func TestRowWaitsWhileItsNewOwnerInstalls(t *testing.T) {
-	simulate(t, 1, func(w *world) {
+	simulateWith(t, 1, 0, func(w *world) {
 		w.must(declarations + relays("r1") + ingestor("in", unacknowledged, "json", "r1", immediate))
 		w.on("b", emitter("r1")+latest)
 		w.must("START; CORDON NODE a;")
@@ -58,7 +58,7 @@ func TestFormerOwnerBringsNoOldRowsBack(t *testing.T) {
 	} {
 		for how, between := range map[string]time.Duration{"later": 30 * time.Second, "at once": 0} {
 			t.Run(name+" "+how, func(t *testing.T) {
-				simulate(t, 1, func(w *world) {
+				simulateWith(t, 1, 0, func(w *world) {
 					startState(w)
 					w.must(replaced("CREATE BRANCH by_k SCHEMA key TTL 1h;") + "CORDON NODE a;")
 					back := lose(w)

@@ -31,7 +31,7 @@ func (w *world) troubles(name string) (texts []string) {
 func TestSupersededRowDoesNotReturnWithItsOwner(t *testing.T) {
 	// A node that comes back late is the owner again in the first revision that it installs.
 	for _, late := range []bool{false, true} {
-		simulate(t, 1, func(w *world) {
+		simulateWith(t, 1, 0, func(w *world) {
 			startState(w)
 			w.on("b", reader)
 			w.lose("b", "c")
@@ -61,7 +61,7 @@ func TestSupersededRowDoesNotReturnWithItsOwner(t *testing.T) {
 }
 
 func TestInheritedCopyOutlivesARestart(t *testing.T) {
-	simulate(t, 1, func(w *world) {
+	simulateWith(t, 1, 0, func(w *world) {
 		startState(w)
 		w.on("c", reader)
 		elapse(time.Second) // the copy comes in the background
@@ -76,7 +76,7 @@ func TestInheritedCopyOutlivesARestart(t *testing.T) {
 }
 
 func TestStrandedRowsAreCountedAndGoOnWhenTheirPartReturns(t *testing.T) {
-	simulate(t, 1, func(w *world) {
+	simulateWith(t, 1, 0, func(w *world) {
 		w.must(declarations + relays("r1", "r2") + ingestor("in", acknowledged, "json", "r1", immediate))
 		w.on("b", sums("r1", "WIDTH 3 MESSAGES STEP 3 MESSAGES", "r2"))
 		w.on("a", emitter("r2"))
@@ -105,7 +105,7 @@ func TestStrandedRowsAreCountedAndGoOnWhenTheirPartReturns(t *testing.T) {
 }
 
 func TestChangeThatWaitsIsATrouble(t *testing.T) {
-	simulate(t, 1, func(w *world) {
+	simulateWith(t, 1, 0, func(w *world) {
 		_, resume := backUp(w)
 		var asking sync.WaitGroup
 		asking.Go(func() { w.must(replaced("CREATE BRANCH by_k SCHEMA key TTL 1h;")) })
@@ -119,7 +119,7 @@ func TestChangeThatWaitsIsATrouble(t *testing.T) {
 
 // The node that stops first has no part between the two others.
 func TestRowsArriveWhenAllNodesStopAtOnce(t *testing.T) {
-	simulate(t, 1, func(w *world) {
+	simulateWith(t, 1, 0, func(w *world) {
 		w.must(declarations + relays("r1", "r2") + ingestor("in", unacknowledged, "json", "r1", immediate))
 		w.on("c", junction("slow", "r1", "r2", "EACH 1h MAX BATCH SIZE 1MiB"))
 		w.on("b", emitter("r2"))
@@ -135,7 +135,7 @@ func TestRowsArriveWhenAllNodesStopAtOnce(t *testing.T) {
 }
 
 func TestOwnerWithANewDiskSaysWhatItLacks(t *testing.T) {
-	simulate(t, 1, func(w *world) {
+	simulateWith(t, 1, 0, func(w *world) {
 		startWindows(w, "json", minutes)
 		elapse(2 * time.Second)
 		w.kill("c")
@@ -147,7 +147,7 @@ func TestOwnerWithANewDiskSaysWhatItLacks(t *testing.T) {
 		w.start("c")
 		elapse(time.Second)
 		require.Equal(w, []string{
-			"c: window processor 'sums' state loss in domain 'd': node 'c' has nothing of the domain on its disk, so it begins there without its state",
+			"c: window processor 'sums' state loss in domain 'd': no node has a copy of its state, so it begins on node 'c' without it",
 		}, w.reported())
 		require.Equal(w, 1.0, w.failovers("c"))
 		require.Len(w, w.troubles("c"), 1)
@@ -162,7 +162,7 @@ func (w *world) failovers(name string) float64 {
 }
 
 func TestStoppedDomainTellsOfANewDiskToo(t *testing.T) {
-	simulate(t, 1, func(w *world) {
+	simulateWith(t, 1, 0, func(w *world) {
 		startWindows(w, "json", minutes)
 		w.must("STOP;")
 		w.kill("c")
@@ -194,7 +194,7 @@ func TestStrandedRowsCountWhenTheyAreDiscarded(t *testing.T) {
 	for _, change := range []string{
 		"DROP WINDOW PROCESSOR sums;", "STOP; DROP WINDOW PROCESSOR sums;", "STOP; DROP DOMAIN d;", replaced(sums("r1", "WIDTH 1m DURATION STEP 1m DURATION", "r2")),
 	} {
-		simulate(t, 1, func(w *world) {
+		simulateWith(t, 1, 0, func(w *world) {
 			strand(w)
 			var all execution.Inspection
 			window := revision.Identity{Kind: revision.NodeKindWindowProcessor, Name: "sums"}
@@ -215,7 +215,7 @@ func TestStrandedRowsCountWhenTheyAreDiscarded(t *testing.T) {
 }
 
 func TestStrandedRowsKeepTheirAlarmInAStoppedDomain(t *testing.T) {
-	simulate(t, 1, func(w *world) {
+	simulateWith(t, 1, 0, func(w *world) {
 		strand(w)
 		w.must("STOP;")
 		require.Equal(w, 3.0, testutil.ToFloat64(w.nodes["b"].metrics.StrandedRows.With(metric.DomainLabels{Domain: "d"})))
@@ -223,7 +223,7 @@ func TestStrandedRowsKeepTheirAlarmInAStoppedDomain(t *testing.T) {
 }
 
 func TestNodeThatMissedADropSaysWhatItDiscards(t *testing.T) {
-	simulate(t, 1, func(w *world) {
+	simulateWith(t, 1, 0, func(w *world) {
 		strand(w)
 		w.lose("b", "c")
 		w.must("DROP WINDOW PROCESSOR sums;")
@@ -236,7 +236,7 @@ func TestNodeThatMissedADropSaysWhatItDiscards(t *testing.T) {
 
 // Whoever repairs an outage starts the nodes one by one.
 func TestLeaderAfterAnOutageWaitsForTheLastNode(t *testing.T) {
-	simulate(t, 1, func(w *world) {
+	simulateWith(t, 1, 0, func(w *world) {
 		startChain(w, acknowledged)
 		w.resign()
 		w.kill("b")
@@ -252,7 +252,7 @@ func TestLeaderAfterAnOutageWaitsForTheLastNode(t *testing.T) {
 }
 
 func TestNodeThatTakesOrdersMayBecomeAnOwner(t *testing.T) {
-	simulate(t, 1, func(w *world) {
+	simulateWith(t, 1, 0, func(w *world) {
 		w.mu.Lock()
 		w.unprobed = "b"
 		w.mu.Unlock()

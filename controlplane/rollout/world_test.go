@@ -38,6 +38,7 @@ import (
 	"nervix/runtime/execution"
 	"nervix/runtime/forward"
 	"nervix/runtime/interconnect"
+	"nervix/runtime/replica"
 	"nervix/runtime/report"
 	"nervix/runtime/store/nodestate"
 	"nervix/tools/test/simulation"
@@ -71,13 +72,18 @@ type world struct {
 	// written counts the bytes of all requests between the nodes.
 	written atomic.Int64
 
+	// replicas is the replica count of every leader.
+	replicas uint32
+
 	leader *node
 	resign func()
 
 	mu    sync.Mutex
 	nodes map[string]*node
 	runs  uint64
-	disks map[string]*vfs.MemFS
+	// elected is the name of the leader.
+	elected string
+	disks   map[string]*vfs.MemFS
 	// processes are all that were started.
 	processes []*node
 	// silent has the nodes that the others do not reach, and the pairs that are apart, with the time since when.
@@ -124,12 +130,14 @@ type node struct {
 	sources  sync.Map // of connector.Admission, by ingestor
 }
 
-func simulate(t *testing.T, seed uint64, test func(*world)) {
+func simulate(t *testing.T, seed uint64, test func(*world)) { simulateWith(t, seed, 1, test) }
+
+func simulateWith(t *testing.T, seed uint64, replicas uint32, test func(*world)) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{
 			T: t, Network: simulation.NewNetwork(seed, simulation.Conditions{Latency: time.Millisecond, Jitter: 2 * time.Millisecond}),
 			log: make(chan struct{}, 1), nodes: map[string]*node{}, silent: map[string]time.Time{}, resign: func() {},
-			disks: map[string]*vfs.MemFS{},
+			disks: map[string]*vfs.MemFS{}, replicas: replicas,
 		}
 		w.ca = simulation.NewAuthority(t, w.Entropy("ca"))
 		var err error
@@ -191,6 +199,20 @@ func (w *world) ReadIndex(context.Context) (consensus.Position, error) {
 	return w.machine.View().Position, nil
 }
 
+// Admit implements agent.Consensus.
+func (*world) Admit(context.Context) error { return nil }
+
+// WaitApplied implements agent.Consensus.
+func (w *world) WaitApplied(ctx context.Context, _ uint64) (consensus.Position, error) {
+	return w.ReadIndex(ctx)
+}
+
+func (w *world) leading() string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.elected
+}
+
 func (w *world) start(name string) *node {
 	identity := interconnect.Identity{Cluster: "test", Node: name, Endpoint: name + ":1"}
 	certificate, key := w.ca.Issue(identity.URI(), name)
@@ -200,7 +222,9 @@ func (w *world) start(name string) *node {
 	require.NoError(w, err)
 	w.runs++
 	n := &node{world: w, name: name, incarnation: w.runs}
-	n.hub, err = interconnect.New(interconnect.Config{Credentials: credentials, Listener: listener, Dial: n.dial, Entropy: w.Entropy(fmt.Sprint(name, w.runs))})
+	n.hub, err = interconnect.New(interconnect.Config{
+		Credentials: credentials, Listener: listener, Dial: n.dial, Entropy: w.Entropy(fmt.Sprint(name, w.runs)), Raised: func() bool { return w.machine.View().Raised() },
+	})
 	require.NoError(w, err)
 	n.assemble()
 	n.hub.Start()
@@ -245,21 +269,31 @@ func (n *node) assemble() {
 	require.NoError(n, err)
 	peers, err := execution.NewPeers(n.port)
 	require.NoError(n, err)
+	liveness.Replicas = func() int { return int(n.machine.View().Settings.ReplicaCount) }
+	log := &agent.Copies{Self: n.name, State: n.machine, Consensus: n.world, Hub: n.hub, Leader: n.leading}
+	copies := replica.New(replica.Config{
+		Self: n.name, Store: n.store, Log: log, Hub: n.hub, Nodes: liveness.Others, Metrics: metrics, Logger: quiet,
+		Patience: func() time.Duration { return unavailability },
+	})
+	require.NoError(n, errors.Join(log.Serve(), copies.Serve()))
+	settings := command.SettingsOf(setting.NewServer())
+	settings.ReplicaCount = n.replicas
 	host := execution.NewHost(execution.Config{
-		Node: n.name, Peers: peers, Endpoints: n, Reporter: n, Metrics: metrics, DrainTimeout: drainTimeout, Store: n.store,
+		Node: n.name, Peers: peers, Endpoints: n, Reporter: n, Metrics: metrics, DrainTimeout: drainTimeout, Store: n.store, Replicas: copies,
 		Connectors: connector.Registry{"ENDPOINT": {OpenSource: n.openSource}, "KAFKA": {OpenSource: n.openSource}, "NATS": {OpenSink: n.openSink}},
 	})
 	n.app = agent.NewDomains(n.machine.View, host, metrics, quiet)
-	n.agent = agent.New(agent.Config{State: n.machine, Runtime: n.app, Ready: func() { n.current.Store(true) }})
+	n.agent = agent.New(agent.Config{State: n.machine, Runtime: n.app, Ready: func() { n.current.Store(true) }, Stuck: copies.Stuck})
 	n.commands = command.New(command.Config{
 		Node: n.name, Log: n.world, State: n.machine, Cluster: several{Several: rollout.Several{Liveness: liveness, Local: n.agent, Hub: n.hub}},
-		Metrics: metrics, Logger: slog.New(slog.NewTextHandler(n, nil)), Settings: command.SettingsOf(setting.NewServer()), Superuser: "admin",
+		Metrics: metrics, Logger: slog.New(slog.NewTextHandler(n, nil)), Settings: settings, Superuser: "admin",
 	})
 	require.NoError(n, n.agent.Serve(n.hub, liveness.Called))
 	require.NoError(n, n.commands.Serve(n.hub))
 	ctx, cancel := context.WithCancel(context.Background())
 	var tasks sync.WaitGroup
 	tasks.Go(func() { liveness.Run(ctx) })
+	tasks.Go(func() { copies.Run(ctx) })
 	tasks.Go(func() { n.app.ClearDropped(ctx, n.machine, n.store, nil) })
 	n.stop = func() { cancel(); tasks.Wait() }
 }
@@ -327,7 +361,10 @@ func (w *world) elect(name string) {
 	require.NoError(w, err)
 	_, err = w.Propose(w.Context(), touch)
 	require.NoError(w, err)
+	w.mu.Lock()
 	n := w.nodes[name]
+	w.elected = name
+	w.mu.Unlock()
 	require.NoError(w, n.commands.Recover(w.Context()))
 	w.leader, w.resign = n, n.commands.Resign
 }

@@ -74,15 +74,5 @@ func Immovable(s *record.DomainSchedule, graph *registry.Graph, key model.Key) e
 
 // hasState reports whether the owner of a node may have saved something for it.
 func (p *placement) hasState(key model.Key) bool {
-	if p.previous.StartVersion == 0 {
-		return false
-	}
-	switch m := p.model(key).(type) {
-	case *model.Relay:
-		return m.Materialized
-	case *model.Ingestor:
-		kafka, is := m.Source.(*model.KafkaSource)
-		return is && kafka.ConsumerGroup == nil
-	}
-	return key.Kind.IsStateful()
+	return p.previous.StartVersion > 0 && Saves(p.model(key))
 }

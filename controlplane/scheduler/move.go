@@ -47,8 +47,8 @@ func Drain(s *record.DomainSchedule, graph *registry.Graph, policy model.Placeme
 		if unit = slices.DeleteFunc(unit, func(n *record.ScheduledNode) bool { return n.Primary != node }); len(unit) == 0 {
 			continue
 		}
-		candidates := p.ranked(nil)
-		slices.SortStableFunc(candidates, append(wishes{replicating(unit)}, p.wishesOfMove(unit)...).compare)
+		candidates := p.ranked()
+		slices.SortStableFunc(candidates, append(wishes{replicasOf(unit)}, p.wishesOfMove(unit)...).compare)
 		moves = append(moves, p.move(unit, cmp.Or(candidates...)))
 	}
 	return moves
@@ -72,7 +72,7 @@ func Even(s *record.DomainSchedule, graph *registry.Graph, policy model.Placemen
 	for _, unit := range units {
 		beside := func(r registry.Relation) bool { return moved[r.From] || moved[r.To] }
 		if relay := unit[0]; plain(p.model(relay.Key)) && slices.ContainsFunc(graph.Met(relay.Key), beside) {
-			if to := slices.MinFunc(append([]string{relay.Primary}, p.ranked(nil)...), p.near(relay.Key).compare); to != relay.Primary {
+			if to := slices.MinFunc(append([]string{relay.Primary}, p.ranked()...), p.near(relay.Key).compare); to != relay.Primary {
 				moves = append(moves, p.move(unit, to))
 			}
 		}
@@ -82,7 +82,7 @@ func Even(s *record.DomainSchedule, graph *registry.Graph, policy model.Placemen
 
 // relief returns the next unit that Even moves, and where; nil for none. No unit moves twice.
 func (p *placement) relief(units [][]*record.ScheduledNode, moved map[model.Key]bool) (_ []*record.ScheduledNode, to string) {
-	nodes := p.ranked(nil)
+	nodes := p.ranked()
 	load := func(node string) int { return p.owned[node] + p.members.Load[node] }
 	for _, from := range slices.Backward(nodes) {
 		for _, to := range nodes {
@@ -91,7 +91,7 @@ func (p *placement) relief(units [][]*record.ScheduledNode, moved map[model.Key]
 				if unit[0].Primary != from || moved[unit[0].Key] || weight(unit) == 0 || weight(unit) >= load(from)-load(to) {
 					continue
 				}
-				if found != nil && replicating(unit)[to] <= replicating(found)[to] {
+				if found != nil && replicasOf(unit)[to] <= replicasOf(found)[to] {
 					continue
 				}
 				if !slices.ContainsFunc(p.wishesOfMove(unit), func(scores map[string]int) bool { return scores[to] < scores[from] }) {
@@ -175,17 +175,6 @@ func (p *placement) move(unit []*record.ScheduledNode, to string) Move {
 		p.own(entry, to)
 	}
 	return m
-}
-
-// replicating counts for each cluster node of how many nodes of a unit it is a replica.
-func replicating(unit []*record.ScheduledNode) map[string]int {
-	counts := map[string]int{}
-	for _, entry := range unit {
-		for _, replica := range entry.Replicas {
-			counts[replica]++
-		}
-	}
-	return counts
 }
 
 // weight is what a unit adds to the load of its owner.

@@ -15,7 +15,7 @@ import (
 type Members struct {
 	// Live are the voters that are up, in order; their owners stay, and listeners follow them.
 	Live []string
-	// Away are the other voters. They keep what they own of a stopped domain, and so its state.
+	// Away are the other voters. Without replicas they keep what they own of a stopped domain, and so its state.
 	Away []string
 	// Eligible are those of the live ones that may take new owners: not cordoned, not terminating.
 	Eligible []string
@@ -23,8 +23,10 @@ type Members struct {
 	Leaving []string
 	// Load counts what each owns of other domains; see Load.
 	Load map[string]int
-	// Replicas is the number of state copies besides the primary, as far as nodes are eligible.
+	// Replicas is the number of copies of a state besides that of its owner, as far as there are other nodes.
 	Replicas int
+	// Stuck has for an owner the nodes that store none of its writes. Like those that leave, they are replaced as replicas.
+	Stuck map[string][]string
 }
 
 // Without returns the members with none of some nodes eligible.
@@ -35,7 +37,7 @@ func (m Members) Without(cordoned []string) Members {
 
 // holds reports whether a cluster node keeps what it owns of a domain.
 func (m Members) holds(node string, status record.DomainStatus) bool {
-	return slices.Contains(m.Live, node) || status != record.DomainStatusRunning && slices.Contains(m.Away, node)
+	return slices.Contains(m.Live, node) || status != record.DomainStatusRunning && m.Replicas == 0 && slices.Contains(m.Away, node)
 }
 
 // listeners returns record.ScheduledNode.Listeners.
@@ -75,6 +77,8 @@ func Outdated(s *record.DomainSchedule, members Members) bool {
 			return s.Status == record.DomainStatusRunning && !slices.Equal(n.Listeners, members.listeners())
 		}
 		return !members.holds(n.Primary, s.Status)
+	}) || slices.ContainsFunc(s.Models, func(m model.Model) bool {
+		return Saves(m) && members.lacksReplicas(Find(s, m.ModelKey()))
 	})
 }
 
@@ -99,10 +103,12 @@ type placement struct {
 	// owned counts the nodes of this domain that each cluster node owns.
 	owned map[string]int
 	rules *registry.Rules // nil while there is no choice
+	// groups has the members of the colocation group of a node.
+	groups map[model.Key][]model.Key
 }
 
 func newPlacement(previous *record.DomainSchedule, graph *registry.Graph, lifecycle Lifecycle, members Members) *placement {
-	p := &placement{previous: previous, graph: graph, policy: lifecycle.Policy, members: members, owned: map[string]int{}}
+	p := &placement{previous: previous, graph: graph, policy: lifecycle.Policy, members: members, owned: map[string]int{}, groups: map[model.Key][]model.Key{}}
 	p.next = &record.DomainSchedule{Domain: graph.Domain(), Status: lifecycle.Status, StartVersion: lifecycle.StartVersion, Models: graph.Models()}
 	starts := previous != nil && previous.StartVersion != lifecycle.StartVersion
 	for _, m := range p.next.Models {
@@ -152,24 +158,18 @@ func Find(schedule *record.DomainSchedule, key model.Key) *record.ScheduledNode 
 	return nil
 }
 
-// keep takes over the owner and the replicas that still live. When the owner is gone, a replica
-// that lives succeeds it, because it has the state.
+// keep takes over the replicas, and the owner unless that is gone. With replicas the state goes on under the next owner;
+// without them it stays behind.
 func (p *placement) keep(entry, old *record.ScheduledNode) {
-	entry.Former, entry.Failovers = old.Former, old.Failovers
-	for _, replica := range old.Replicas {
-		if slices.Contains(p.members.Live, replica) {
-			entry.Replicas = append(entry.Replicas, replica)
-		}
-	}
+	entry.Former, entry.Failovers, entry.Recoveries, entry.Replicas = old.Former, old.Failovers, old.Recoveries, slices.Clone(old.Replicas)
 	if old.EveryNode || p.members.holds(old.Primary, p.next.Status) {
 		entry.Primary = old.Primary
 		return
 	}
-	if entry.Failovers++; !slices.Contains(entry.Former, old.Primary) {
+	if entry.Failovers++; p.members.Replicas > 0 {
+		entry.Recoveries++
+	} else if !slices.Contains(entry.Former, old.Primary) {
 		entry.Former = append(slices.Clone(entry.Former), old.Primary)
-	}
-	if len(entry.Replicas) > 0 {
-		entry.Primary, entry.Replicas = entry.Replicas[0], entry.Replicas[1:]
 	}
 }
 
@@ -178,6 +178,9 @@ func (p *placement) complete() (*record.DomainSchedule, error) {
 	if len(p.members.Live)+len(p.members.Away) > 1 {
 		p.rules = registry.NewRules(p.graph, p.policy)
 		for _, group := range p.rules.Groups() {
+			for _, key := range group.Members {
+				p.groups[key] = group.Members
+			}
 			if err := p.gather(group.Members); err != nil {
 				return nil, err
 			}
@@ -194,9 +197,7 @@ func (p *placement) complete() (*record.DomainSchedule, error) {
 			}
 		}
 	}
-	for i := range p.next.Nodes {
-		p.replicate(&p.next.Nodes[i])
-	}
+	p.replicate()
 	return p.next, nil
 }
 
@@ -218,39 +219,21 @@ func (p *placement) give(node string, entries ...*record.ScheduledNode) {
 
 // choose gives nodes to the eligible cluster node that suits them best, then to the one that owns least, then by name.
 func (p *placement) choose(entries ...*record.ScheduledNode) error {
-	candidates := p.ranked(nil)
+	candidates := p.ranked()
 	if len(candidates) == 0 {
 		return &failure.NoSchedulableNode{Domain: p.graph.Domain()}
 	}
 	if p.rules != nil {
-		wishes := p.wishes(entries)
+		wishes := append(wishes{replicasOf(entries)}, p.wishes(entries)...)
 		slices.SortStableFunc(candidates, wishes.compare)
 	}
 	p.give(candidates[0], entries...)
 	return nil
 }
 
-// replicate fills or cuts the replicas of a stateful node to the wanted number.
-func (p *placement) replicate(entry *record.ScheduledNode) {
-	if entry.EveryNode || !entry.Key.Kind.IsStateful() {
-		entry.Replicas = nil
-		return
-	}
-	candidates := p.ranked(append([]string{entry.Primary}, entry.Replicas...))
-	for len(entry.Replicas) < p.members.Replicas && len(candidates) > 0 {
-		entry.Replicas, candidates = append(entry.Replicas, candidates[0]), candidates[1:]
-	}
-	entry.Replicas = entry.Replicas[:min(len(entry.Replicas), p.members.Replicas)]
-}
-
-// ranked lists the eligible nodes other than those taken, least loaded first.
-func (p *placement) ranked(taken []string) []string {
-	var list []string
-	for _, node := range p.members.Eligible {
-		if !slices.Contains(taken, node) && !slices.Contains(list, node) {
-			list = append(list, node)
-		}
-	}
+// ranked lists the eligible nodes, least loaded first.
+func (p *placement) ranked() []string {
+	list := slices.Clone(p.members.Eligible)
 	load := func(node string) int { return p.owned[node] + p.members.Load[node] }
 	slices.SortFunc(list, func(a, b string) int { return cmp.Or(cmp.Compare(load(a), load(b)), cmp.Compare(a, b)) })
 	return list

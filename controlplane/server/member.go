@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"nervix/controlplane/agent"
 	"nervix/controlplane/cluster"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
@@ -23,6 +24,7 @@ import (
 	"nervix/runtime/execution"
 	"nervix/runtime/forward"
 	"nervix/runtime/interconnect"
+	"nervix/runtime/replica"
 )
 
 // handoverTimeout bounds the wait of a leader for its successor.
@@ -35,6 +37,7 @@ type member struct {
 	hub         *interconnect.Hub
 	group       *cluster.Cluster
 	port        *forward.Port
+	copies      *replica.Node
 	distributor *distribution.Distributor
 	pacer       *pacing.Pacer
 	export      func(context.Context) // carries notices to the other nodes
@@ -101,8 +104,13 @@ func (m *member) unavailability() time.Duration {
 	return cmp.Or(m.config.unavailability, defaultUnavailability(m.state.View()))
 }
 
-// defaultUnavailability leaves a node the time to restart, because a failover costs it its state.
-func defaultUnavailability(*state.View) time.Duration { return 10 * time.Second }
+// defaultUnavailability leaves a node the time to restart where a failover would cost it its state.
+func defaultUnavailability(view *state.View) time.Duration {
+	if view.Settings.ReplicaCount == 0 {
+		return 10 * time.Second
+	}
+	return 3 * time.Second
+}
 
 func names(m consensus.Membership, ids []consensus.MemberID) (nodes []string) {
 	for _, id := range ids {
@@ -120,6 +128,19 @@ func (m *member) peers() (_ *execution.Peers, err error) {
 		return nil, err
 	}
 	return execution.NewPeers(m.port)
+}
+
+func (m *member) replicas() (*replica.Node, error) {
+	m.Replicas = func() int { return int(m.state.View().Settings.ReplicaCount) }
+	log := &agent.Copies{Self: m.settings.NodeID, State: m.state, Consensus: m.consensus, Hub: m.hub, Leader: func() string {
+		leader, _ := m.group.Leader()
+		return leader
+	}}
+	m.copies = replica.New(replica.Config{
+		Self: m.settings.NodeID, Store: m.nodes, Log: log, Hub: m.hub, Nodes: m.Others, Metrics: m.metrics, Logger: m.log,
+		Patience: m.unavailability,
+	})
+	return m.copies, errors.Join(log.Serve(), m.copies.Serve())
 }
 
 func (m *member) cluster() command.Cluster {
@@ -157,7 +178,7 @@ func (m *member) clockAuthority() (leader string, term uint64) {
 }
 
 func (m *member) tasks() []func(context.Context) {
-	return []func(context.Context){m.Liveness.Run, m.export, m.countInterconnect, m.watchExpiry, m.distributor.Run, m.sweepWhenReady, m.pacer.Run}
+	return []func(context.Context){m.Liveness.Run, m.copies.Run, m.export, m.countInterconnect, m.watchExpiry, m.distributor.Run, m.sweepWhenReady, m.pacer.Run}
 }
 
 // beforeFirstTenure has nothing to do: the node fetches the content that it lacks, and sweeps whether or not it leads.

@@ -29,6 +29,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/execution"
+	"nervix/runtime/replica"
 	"nervix/runtime/store/database"
 	"nervix/runtime/store/nodestate"
 	"nervix/runtime/text/charset"
@@ -91,6 +92,8 @@ type topology interface {
 	openLog(ctx context.Context, config consensus.Config) (*consensus.Node, error)
 	// peers returns how the host reaches other hosts; nil for none.
 	peers() (*execution.Peers, error)
+	// replicas returns what keeps the saved state, once the peers exist.
+	replicas() (*replica.Node, error)
 	// cluster returns the nodes that commands act on, once the agent exists.
 	cluster() command.Cluster
 	// connect gives the frontend its peers, and lets the assembled node answer them.
@@ -234,12 +237,17 @@ func (s *Server) assemble(password string) (err error) {
 	if c.host.Peers, err = s.topology.peers(); err != nil {
 		return err
 	}
+	if c.host.Replicas, err = s.topology.replicas(); err != nil {
+		return err
+	}
 	c.host.Endpoints = intake.Endpoints{Table: table, Certificates: s.certificates, Senders: c.intake.Senders, Content: content, Logger: s.log}
 	c.host.Connectors, c.host.Store, c.host.Content = s.program.Connectors(table), s.nodes, content
 	c.host.Reporter, c.host.Gather, c.host.Metrics, c.host.Budget = notices, true, s.metrics, s.budget
 	s.domains = agent.NewDomains(s.state.View, execution.NewHost(c.host), s.metrics, s.log)
 	s.domains.Clients.Connectors = s.program.Checks
-	s.agent = agent.New(agent.Config{State: s.state, Runtime: s.domains, Crashes: s.crashes, Admit: s.consensus.Admit, Ready: s.setReady})
+	s.agent = agent.New(agent.Config{
+		State: s.state, Runtime: s.domains, Crashes: s.crashes, Admit: s.consensus.Admit, Ready: s.setReady, Stuck: c.host.Replicas.Stuck,
+	})
 
 	c.commands.Node, c.commands.Log, c.commands.State, c.commands.Cluster = s.settings.NodeID, s.consensus, s.state, s.topology.cluster()
 	c.commands.ContentCheck = &contentcheck.Checks{Library: content, Root: content.Root, Folders: c.folders, Memory: s.budget.Limit(), Clients: s.domains.Clients}

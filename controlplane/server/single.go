@@ -3,12 +3,14 @@ package server
 import (
 	"context"
 
+	"nervix/controlplane/agent"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/frontend"
 	"nervix/controlplane/inspect"
 	"nervix/generated/failure"
 	"nervix/runtime/execution"
+	"nervix/runtime/replica"
 )
 
 // single is the topology of a server without an interconnect: a cluster of one.
@@ -23,6 +25,10 @@ func (s single) openLog(ctx context.Context, config consensus.Config) (*consensu
 		config.Self.ID = 0 // The store has drawn its own.
 	}
 	return consensus.Open(ctx, config)
+}
+
+func (s single) replicas() (*replica.Node, error) {
+	return replica.New(replica.Config{Store: s.nodes, Log: &agent.Copies{State: s.state}}), nil
 }
 
 func (s single) cluster() command.Cluster {

@@ -141,3 +141,13 @@ func (c commands) VisitReassignment(command *record.Reassignment) result {
 func (c commands) VisitTakeover(command *record.Takeover) result {
 	return of(Answer{}, c.w.takeover(command))
 }
+
+// VisitBeginReign begins a reign over a state.
+func (c commands) VisitBeginReign(command *record.BeginReign) result {
+	return of(c.w.beginReign(command))
+}
+
+// VisitSetHolders names the nodes that have a state.
+func (c commands) VisitSetHolders(command *record.SetHolders) result {
+	return of(c.w.setHolders(command))
+}

@@ -20,6 +20,7 @@ const (
 	kindNode        = 'n'
 	kindEdge        = 'e'
 	kindEngagement  = 'a'
+	kindCopies      = 'h'
 )
 
 // key returns the key of a record without its generation.
@@ -29,7 +30,8 @@ func key(kind byte, name string) []byte { return append([]byte{kind}, name...) }
 func resourceKey(domain, name string) string { return domain + "\x00" + name }
 
 // modelKey returns the key of a model. Names hold no zero byte, so that the parts stay apart.
-func modelKey(domain string, k model.Key) []byte {
-	b := append(key(kindModel, domain), 0, byte(k.Kind))
-	return append(b, k.Name...)
+func modelKey(domain string, k model.Key) []byte { return key(kindModel, modelName(domain, k)) }
+
+func modelName(domain string, k model.Key) string {
+	return domain + string([]byte{0, byte(k.Kind)}) + k.Name
 }

@@ -105,6 +105,14 @@ func (l *loader) decode(stored, value []byte) ([]byte, error) {
 		name := resourceKey(r.Domain, r.Name)
 		v.resources.Set(name, r)
 		return key(kind, name), nil
+	case kindCopies:
+		c, err := record.DecodeCopies(value)
+		if err != nil {
+			return nil, err
+		}
+		name := modelName(c.Domain, c.Key)
+		v.copies.Set(name, c)
+		return key(kind, name), nil
 	default:
 		return l.decodeWork(kind, value)
 	}

@@ -42,7 +42,7 @@ func (w *work) reassign(c *record.Reassignment) (Answer, error) {
 				nodes[i] = *change[1].Clone()
 			case differs && w.Raised():
 				// The step moves it. A count that went back would let the lost owner take itself for the present one.
-				nodes[i].Failovers = max(nodes[i].Failovers, change[1].Failovers)
+				nodes[i].Failovers, nodes[i].Recoveries = max(nodes[i].Failovers, change[1].Failovers), max(nodes[i].Recoveries, change[1].Recoveries)
 			}
 		}
 	}

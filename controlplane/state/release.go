@@ -49,7 +49,10 @@ func (w *work) raise(c *record.RaiseRelease) (Answer, error) {
 	if int(c.Release) <= w.Release() {
 		return Answer{}, nil
 	}
-	w.release = c.Release
+	before := w.Release()
+	if w.release = c.Release; before == firstClusterRelease {
+		return Answer{}, w.beginCopies()
+	}
 	return Answer{}, nil
 }
 

@@ -30,6 +30,7 @@ func (e *effects) VisitDomainRemoval(c *record.DomainRemoval) error {
 	}
 	for _, m := range d.Schedule.Models {
 		e.remove(modelKey(c.Domain, m.ModelKey()))
+		e.removeCopies(c.Domain, m.ModelKey())
 	}
 	for name := range e.Resources(c.Domain) {
 		e.removeResource(c.Domain, name)

@@ -125,8 +125,12 @@ func (m *Machine) Apply(_ context.Context, entries []consensus.Entry) ([]any, er
 			view, writes, answer = apply(view, entry.Position, entry.Command)
 			results[i] = answer
 		case consensus.EntryMembership:
-			view = view.fork()
-			view.Membership = entry.Membership
+			w := &work{View: view.fork(), entry: entry.Position}
+			w.Membership = entry.Membership
+			if err := w.followMembers(); err != nil {
+				return nil, err
+			}
+			view, writes = w.View, w.writes
 		case consensus.EntryNone:
 		}
 		stage(batch, m.live, writes)

@@ -2,6 +2,7 @@ package state
 
 import (
 	"bytes"
+	"errors"
 	"slices"
 
 	"nervix/generated/machine"
@@ -21,10 +22,10 @@ func (v *View) OwnedElsewhere(node string) bool {
 	return slices.ContainsFunc(slices.Concat(placements...), func(n record.ScheduledNode) bool { return !n.EveryNode && n.Primary != node })
 }
 
-// NewTo lists the nodes of a domain that a cluster node has never run.
-func (d *Domain) NewTo(node string) (keys []model.Key) {
+// NewTo lists the nodes of a domain whose state a cluster node has never had.
+func (v *View) NewTo(d *Domain, node string) (keys []model.Key) {
 	for _, n := range d.Record.Nodes {
-		if !n.EveryNode && n.Primary != node && !slices.Contains(n.Former, node) {
+		if !n.EveryNode && n.Primary != node && !slices.Contains(n.Former, node) && !slices.Contains(v.Holders(d.Record.Name, n.Key), node) {
 			keys = append(keys, n.Key)
 		}
 	}
@@ -74,7 +75,8 @@ func (w *work) takeover(c *record.Takeover) error {
 			return err
 		}
 	}
-	return w.replace(steps, former, give)
+	// What this disk has is all that there is.
+	return errors.Join(w.dropHolders(func(string) bool { return true }, false), w.replace(steps, former, give))
 }
 
 // keepRestorable keeps a replacement valid, if it was so before the owners changed.

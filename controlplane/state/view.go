@@ -47,6 +47,7 @@ type View struct {
 	steps        *btree.Map[string, *record.Step]
 	resources    *btree.Map[string, *record.Resource]
 	engagements  *btree.Map[string, *record.Engagement]
+	copies       *btree.Map[string, *record.Copies]
 	// topologies, nodes and edges are the affected graphs of steps, by digest.
 	topologies *btree.Map[string, *sharing]
 	nodes      *btree.Map[string, *record.TopologyNode]
@@ -61,7 +62,7 @@ func newView() *View {
 		steps: new(btree.Map[string, *record.Step]), resources: new(btree.Map[string, *record.Resource]),
 		live: new(btree.Map[string, *record.Transaction]), engagements: new(btree.Map[string, *record.Engagement]),
 		topologies: new(btree.Map[string, *sharing]), nodes: new(btree.Map[string, *record.TopologyNode]),
-		edges: new(btree.Map[string, *record.TopologyEdge]),
+		edges: new(btree.Map[string, *record.TopologyEdge]), copies: new(btree.Map[string, *record.Copies]),
 	}
 }
 
@@ -73,6 +74,7 @@ func (v *View) fork() *View {
 	next.operations, next.appends, next.steps = v.operations.Copy(), v.appends.Copy(), v.steps.Copy()
 	next.resources, next.engagements, next.live = v.resources.Copy(), v.engagements.Copy(), v.live.Copy()
 	next.topologies, next.nodes, next.edges = v.topologies.Copy(), v.nodes.Copy(), v.edges.Copy()
+	next.copies = v.copies.Copy()
 	return &next
 }
 

@@ -53,8 +53,10 @@ func (w *work) putUser(u *record.User) error {
 
 // putDomain stores the record of a domain; its models are the given ones, which are stored apart.
 func (w *work) putDomain(r *record.Domain, models []model.Model) error {
-	w.domains.Set(r.Name, newDomain(r, models))
-	return w.put(key(kindDomain, r.Name), r)
+	before, _ := w.domains.Get(r.Name)
+	after := newDomain(r, models)
+	w.domains.Set(r.Name, after)
+	return errors.Join(w.put(key(kindDomain, r.Name), r), w.followSchedule(before, after))
 }
 
 func (w *work) putResource(r *record.Resource) error {

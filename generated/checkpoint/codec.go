@@ -83,9 +83,28 @@ func (v *PartitionOffset) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Header) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 1)
+	if v.First != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
+	if v.Reign != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(3, 0))
+	}
+	if v.Write != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(4, 0))
+	}
+	if v.Doubted {
+		size = canonical.Reach(size, canonical.SizeOf(5, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Header) Encode() ([]byte, error) {
-	return canonical.Encode("Header", checkpointwire.NewRootHeader, v.ToWire)
+	return canonical.Encode("Header", canonical.Root[checkpointwire.Header](v.WireSize()), v.ToWire)
 }
 
 // DecodeHeader reads canonical bytes and refuses any others with a *canonical.Error.

@@ -61,7 +61,11 @@ func (a *Header) Equal(b *Header) bool {
 		return a == b
 	}
 	return bytes.Equal(a.Fingerprint, b.Fingerprint) &&
-		a.Sections == b.Sections
+		a.Sections == b.Sections &&
+		a.First == b.First &&
+		a.Reign == b.Reign &&
+		a.Write == b.Write &&
+		a.Doubted == b.Doubted
 }
 
 // Equal compares all fields deeply.

@@ -56,6 +56,14 @@ type Header struct {
 	Fingerprint []byte
 	// Sections: Number of sections, which are applied in order.
 	Sections uint64
+	// First: The number under which the first section is stored.
+	First uint64
+	// Reign: The reign of the last write; 0 before the cluster kept copies.
+	Reign uint64
+	// Write: The number of the last write; it grows within a reign. 0 in stores of releases 1 and 2.
+	Write uint64
+	// Doubted: The store has lost its newest writes since.
+	Doubted bool
 }
 
 // Section: Changes of a state: first entries go, then rows come.

@@ -73,12 +73,28 @@ func (v *PartitionOffset) FromWire(w checkpointwire.PartitionOffset, d *canonica
 func (v *Header) ToWire(w checkpointwire.Header, e *canonical.Encoder) {
 	e.Bytes("fingerprint", v.Fingerprint, w.SetFingerprint)
 	w.SetSections(v.Sections)
+	if v.First != 0 {
+		w.SetFirst(v.First)
+	}
+	if v.Reign != 0 {
+		w.SetReign(v.Reign)
+	}
+	if v.Write != 0 {
+		w.SetWrite(v.Write)
+	}
+	if v.Doubted {
+		w.SetDoubted(v.Doubted)
+	}
 }
 
 // FromWire reads the wire form of the record.
 func (v *Header) FromWire(w checkpointwire.Header, d *canonical.Decoder) {
 	v.Fingerprint = d.Bytes("fingerprint", w.Fingerprint)
 	v.Sections = w.Sections()
+	v.First = w.First()
+	v.Reign = w.Reign()
+	v.Write = w.Write()
+	v.Doubted = w.Doubted()
 }
 
 // ToWire fills the wire form of the record.

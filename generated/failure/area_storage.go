@@ -665,6 +665,125 @@ func (f *ForeignState) WithCause(cause error) *ForeignState {
 	return f
 }
 
+// StateUnavailable reports: no node with a sound copy of a state answers, or no replica takes it.
+// Its step takes no row meanwhile.
+//
+// Code state_unavailable, class Unavailable.
+type StateUnavailable struct {
+	// State: whose state.
+	State string
+	// Nodes: the nodes that do not answer.
+	Nodes string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *StateUnavailable) Message() string {
+	return f.State + " waits for " + f.Nodes
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *StateUnavailable) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives state_unavailable.
+func (f *StateUnavailable) Code() Code {
+	return CodeStateUnavailable
+}
+
+// Class gives Unavailable.
+func (f *StateUnavailable) Class() Class {
+	return ClassUnavailable
+}
+
+// Hint advises what to do.
+func (f *StateUnavailable) Hint() string {
+	return "start those nodes; DROP NODE accepts the loss of what only they have"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *StateUnavailable) Fields() []Field {
+	return []Field{
+		{"State", f.State},
+		{"Nodes", f.Nodes},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *StateUnavailable) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *StateUnavailable) Is(target error) bool {
+	return target == CodeStateUnavailable || target == ClassUnavailable
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *StateUnavailable) WithCause(cause error) *StateUnavailable {
+	f.cause = cause
+	return f
+}
+
+// StateDeposed reports: a write came too late. The rows that waited for it fail, and their
+// sources deliver them to the new owner.
+//
+// Code state_deposed, class Unavailable.
+type StateDeposed struct {
+	// State: whose state.
+	State string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *StateDeposed) Message() string {
+	return f.State + " has another owner now"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *StateDeposed) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives state_deposed.
+func (f *StateDeposed) Code() Code {
+	return CodeStateDeposed
+}
+
+// Class gives Unavailable.
+func (f *StateDeposed) Class() Class {
+	return ClassUnavailable
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *StateDeposed) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *StateDeposed) Fields() []Field {
+	return []Field{
+		{"State", f.State},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *StateDeposed) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *StateDeposed) Is(target error) bool {
+	return target == CodeStateDeposed || target == ClassUnavailable
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *StateDeposed) WithCause(cause error) *StateDeposed {
+	f.cause = cause
+	return f
+}
+
 // CorruptRecord reports: bytes of a record do not decode.
 //
 // Code corrupt_record, class Storage.

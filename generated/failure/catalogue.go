@@ -357,6 +357,8 @@ const (
 	CodeStoreRead        Code = "store_read"
 	CodeForeignStore     Code = "foreign_store"
 	CodeForeignState     Code = "foreign_state"
+	CodeStateUnavailable Code = "state_unavailable"
+	CodeStateDeposed     Code = "state_deposed"
 	CodeCorruptRecord    Code = "corrupt_record"
 	CodeRecordTooLarge   Code = "record_too_large"
 	CodeInvalidSetting   Code = "invalid_setting"
@@ -4004,6 +4006,29 @@ func All() []Description {
 			Name:    "ForeignState",
 			New: func() Failure {
 				return &ForeignState{}
+			},
+		},
+		{
+			Area:    "storage",
+			Class:   ClassUnavailable,
+			Code:    CodeStateUnavailable,
+			Hint:    "start those nodes; DROP NODE accepts the loss of what only they have",
+			Meaning: "No node with a sound copy of a state answers, or no replica takes it. Its step takes no row meanwhile.",
+			Message: "{State} waits for {Nodes}",
+			Name:    "StateUnavailable",
+			New: func() Failure {
+				return &StateUnavailable{}
+			},
+		},
+		{
+			Area:    "storage",
+			Class:   ClassUnavailable,
+			Code:    CodeStateDeposed,
+			Meaning: "A write came too late. The rows that waited for it fail, and their sources deliver them to the new owner.",
+			Message: "{State} has another owner now",
+			Name:    "StateDeposed",
+			New: func() Failure {
+				return &StateDeposed{}
 			},
 		},
 		{

@@ -477,6 +477,7 @@ func (v *Attendance) Clone() *Attendance {
 		return nil
 	}
 	c := *v
+	c.Stuck = slices.Clone(v.Stuck)
 	return &c
 }
 
@@ -680,5 +681,79 @@ func (v *Notices) Clone() *Notices {
 	for i := range c.Notices {
 		c.Notices[i] = *v.Notices[i].Clone()
 	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *StatePlace) Clone() *StatePlace {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *StatePosition) Clone() *StatePosition {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *StatePiece) Clone() *StatePiece {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Fingerprint = slices.Clone(v.Fingerprint)
+	c.At = *v.At.Clone()
+	c.After = v.After.Clone()
+	c.Sections = slices.Clone(v.Sections)
+	for i := range c.Sections {
+		c.Sections[i] = *v.Sections[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *StateWrite) Clone() *StateWrite {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Place = *v.Place.Clone()
+	c.Piece = *v.Piece.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *StateQuestion) Clone() *StateQuestion {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Place = *v.Place.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *StateAnswer) Clone() *StateAnswer {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.At = v.At.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Applied) Clone() *Applied {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }

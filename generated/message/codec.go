@@ -406,9 +406,19 @@ func (v *Stamp) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *SourceLog) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 0)
+	if v.Opened != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(3, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *SourceLog) Encode() ([]byte, error) {
-	return canonical.Encode("SourceLog", messagewire.NewRootSourceLog, v.ToWire)
+	return canonical.Encode("SourceLog", canonical.Root[messagewire.SourceLog](v.WireSize()), v.ToWire)
 }
 
 // DecodeSourceLog reads canonical bytes and refuses any others with a *canonical.Error.
@@ -824,9 +834,19 @@ func (v *Roll) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Attendance) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 0)
+	if len(v.Stuck) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 1))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Attendance) Encode() ([]byte, error) {
-	return canonical.Encode("Attendance", messagewire.NewRootAttendance, v.ToWire)
+	return canonical.Encode("Attendance", canonical.Root[messagewire.Attendance](v.WireSize()), v.ToWire)
 }
 
 // DecodeAttendance reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1222,5 +1242,138 @@ func DecodeNotices(data []byte) (*Notices, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Notices) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *StatePlace) Encode() ([]byte, error) {
+	return canonical.Encode("StatePlace", messagewire.NewRootStatePlace, v.ToWire)
+}
+
+// DecodeStatePlace reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeStatePlace(data []byte) (*StatePlace, error) {
+	v := new(StatePlace)
+	if err := canonical.Decode("StatePlace", data, messagewire.ReadRootStatePlace, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *StatePlace) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *StatePosition) Encode() ([]byte, error) {
+	return canonical.Encode("StatePosition", messagewire.NewRootStatePosition, v.ToWire)
+}
+
+// DecodeStatePosition reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeStatePosition(data []byte) (*StatePosition, error) {
+	v := new(StatePosition)
+	if err := canonical.Decode("StatePosition", data, messagewire.ReadRootStatePosition, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *StatePosition) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *StatePiece) Encode() ([]byte, error) {
+	return canonical.Encode("StatePiece", messagewire.NewRootStatePiece, v.ToWire)
+}
+
+// DecodeStatePiece reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeStatePiece(data []byte) (*StatePiece, error) {
+	v := new(StatePiece)
+	if err := canonical.Decode("StatePiece", data, messagewire.ReadRootStatePiece, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *StatePiece) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *StateWrite) Encode() ([]byte, error) {
+	return canonical.Encode("StateWrite", messagewire.NewRootStateWrite, v.ToWire)
+}
+
+// DecodeStateWrite reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeStateWrite(data []byte) (*StateWrite, error) {
+	v := new(StateWrite)
+	if err := canonical.Decode("StateWrite", data, messagewire.ReadRootStateWrite, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *StateWrite) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *StateQuestion) Encode() ([]byte, error) {
+	return canonical.Encode("StateQuestion", messagewire.NewRootStateQuestion, v.ToWire)
+}
+
+// DecodeStateQuestion reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeStateQuestion(data []byte) (*StateQuestion, error) {
+	v := new(StateQuestion)
+	if err := canonical.Decode("StateQuestion", data, messagewire.ReadRootStateQuestion, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *StateQuestion) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *StateAnswer) Encode() ([]byte, error) {
+	return canonical.Encode("StateAnswer", messagewire.NewRootStateAnswer, v.ToWire)
+}
+
+// DecodeStateAnswer reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeStateAnswer(data []byte) (*StateAnswer, error) {
+	v := new(StateAnswer)
+	if err := canonical.Decode("StateAnswer", data, messagewire.ReadRootStateAnswer, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *StateAnswer) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Applied) Encode() ([]byte, error) {
+	return canonical.Encode("Applied", messagewire.NewRootApplied, v.ToWire)
+}
+
+// DecodeApplied reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeApplied(data []byte) (*Applied, error) {
+	v := new(Applied)
+	if err := canonical.Decode("Applied", data, messagewire.ReadRootApplied, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Applied) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }

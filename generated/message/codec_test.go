@@ -568,6 +568,69 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*message.Notices).Equal,
 		})
 	})
+	t.Run("StatePlace", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.StatePlace]{
+			Clone:  (*message.StatePlace).Clone,
+			Decode: message.DecodeStatePlace,
+			Draw:   messagetest.StatePlace(),
+			Encode: (*message.StatePlace).Encode,
+			Equal:  (*message.StatePlace).Equal,
+		})
+	})
+	t.Run("StatePosition", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.StatePosition]{
+			Clone:  (*message.StatePosition).Clone,
+			Decode: message.DecodeStatePosition,
+			Draw:   messagetest.StatePosition(),
+			Encode: (*message.StatePosition).Encode,
+			Equal:  (*message.StatePosition).Equal,
+		})
+	})
+	t.Run("StatePiece", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.StatePiece]{
+			Clone:  (*message.StatePiece).Clone,
+			Decode: message.DecodeStatePiece,
+			Draw:   messagetest.StatePiece(),
+			Encode: (*message.StatePiece).Encode,
+			Equal:  (*message.StatePiece).Equal,
+		})
+	})
+	t.Run("StateWrite", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.StateWrite]{
+			Clone:  (*message.StateWrite).Clone,
+			Decode: message.DecodeStateWrite,
+			Draw:   messagetest.StateWrite(),
+			Encode: (*message.StateWrite).Encode,
+			Equal:  (*message.StateWrite).Equal,
+		})
+	})
+	t.Run("StateQuestion", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.StateQuestion]{
+			Clone:  (*message.StateQuestion).Clone,
+			Decode: message.DecodeStateQuestion,
+			Draw:   messagetest.StateQuestion(),
+			Encode: (*message.StateQuestion).Encode,
+			Equal:  (*message.StateQuestion).Equal,
+		})
+	})
+	t.Run("StateAnswer", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.StateAnswer]{
+			Clone:  (*message.StateAnswer).Clone,
+			Decode: message.DecodeStateAnswer,
+			Draw:   messagetest.StateAnswer(),
+			Encode: (*message.StateAnswer).Encode,
+			Equal:  (*message.StateAnswer).Equal,
+		})
+	})
+	t.Run("Applied", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Applied]{
+			Clone:  (*message.Applied).Clone,
+			Decode: message.DecodeApplied,
+			Draw:   messagetest.Applied(),
+			Encode: (*message.Applied).Encode,
+			Equal:  (*message.Applied).Equal,
+		})
+	})
 }
 func FuzzDecodeHello(f *testing.F) {
 	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Hello]{
@@ -864,5 +927,41 @@ func FuzzDecodeNotices(f *testing.F) {
 		Draw:   messagetest.Notices(),
 		Encode: (*message.Notices).Encode,
 		Equal:  (*message.Notices).Equal,
+	})
+}
+func FuzzDecodeStateWrite(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.StateWrite]{
+		Clone:  (*message.StateWrite).Clone,
+		Decode: message.DecodeStateWrite,
+		Draw:   messagetest.StateWrite(),
+		Encode: (*message.StateWrite).Encode,
+		Equal:  (*message.StateWrite).Equal,
+	})
+}
+func FuzzDecodeStateQuestion(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.StateQuestion]{
+		Clone:  (*message.StateQuestion).Clone,
+		Decode: message.DecodeStateQuestion,
+		Draw:   messagetest.StateQuestion(),
+		Encode: (*message.StateQuestion).Encode,
+		Equal:  (*message.StateQuestion).Equal,
+	})
+}
+func FuzzDecodeStateAnswer(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.StateAnswer]{
+		Clone:  (*message.StateAnswer).Clone,
+		Decode: message.DecodeStateAnswer,
+		Draw:   messagetest.StateAnswer(),
+		Encode: (*message.StateAnswer).Encode,
+		Equal:  (*message.StateAnswer).Equal,
+	})
+}
+func FuzzDecodeApplied(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.Applied]{
+		Clone:  (*message.Applied).Clone,
+		Decode: message.DecodeApplied,
+		Draw:   messagetest.Applied(),
+		Encode: (*message.Applied).Encode,
+		Equal:  (*message.Applied).Equal,
 	})
 }

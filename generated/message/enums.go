@@ -145,6 +145,64 @@ func ParseGossipVerdict(name string) (GossipVerdict, bool) {
 	return 0, false
 }
 
+// StateVerdict: What a node has done with a request about its copy of a state.
+type StateVerdict uint8
+
+// Values of StateVerdict.
+const (
+	// It has answered, or stored the piece. The last piece of a write is synced.
+	StateVerdictDone StateVerdict = iota
+	// The piece does not follow what it has.
+	StateVerdictGap
+	// It knows of a later reign.
+	StateVerdictDeposed
+)
+
+// stateVerdictTotal is the number of values of StateVerdict.
+const stateVerdictTotal = 3
+
+var stateVerdictNames = [stateVerdictTotal]string{
+	"DONE",
+	"GAP",
+	"DEPOSED",
+}
+var stateVerdictTexts = [stateVerdictTotal]string{
+	"DONE",
+	"GAP",
+	"DEPOSED",
+}
+
+// Valid tells whether v is a declared value.
+func (v StateVerdict) Valid() bool {
+	return int(v) < stateVerdictTotal
+}
+
+// String gives the name in the spec.
+func (v StateVerdict) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("StateVerdict(%d)", uint8(v))
+	}
+	return stateVerdictNames[v]
+}
+
+// Text gives the form that people read.
+func (v StateVerdict) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("StateVerdict(%d)", uint8(v))
+	}
+	return stateVerdictTexts[v]
+}
+
+// ParseStateVerdict finds a value by the name in the spec.
+func ParseStateVerdict(name string) (StateVerdict, bool) {
+	for i, candidate := range stateVerdictNames {
+		if candidate == name {
+			return StateVerdict(i), true
+		}
+	}
+	return 0, false
+}
+
 // Role: What the batches of a channel are to their relay.
 type Role uint8
 

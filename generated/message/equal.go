@@ -217,7 +217,8 @@ func (a *SourceLog) Equal(b *SourceLog) bool {
 		return a == b
 	}
 	return a.ID == b.ID &&
-		a.Committed == b.Committed
+		a.Committed == b.Committed &&
+		a.Opened == b.Opened
 }
 
 // Equal compares all fields deeply.
@@ -452,7 +453,8 @@ func (a *Attendance) Equal(b *Attendance) bool {
 		return a == b
 	}
 	return a.Run == b.Run &&
-		a.Arrivals == b.Arrivals
+		a.Arrivals == b.Arrivals &&
+		slices.Equal(a.Stuck, b.Stuck)
 }
 
 // Equal compares all fields deeply.
@@ -676,4 +678,76 @@ func (a *Notices) Equal(b *Notices) bool {
 	return slices.EqualFunc(a.Notices, b.Notices, func(x, y Notice) bool {
 		return x.Equal(&y)
 	})
+}
+
+// Equal compares all fields deeply.
+func (a *StatePlace) Equal(b *StatePlace) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Kind == b.Kind &&
+		a.Name == b.Name
+}
+
+// Equal compares all fields deeply.
+func (a *StatePosition) Equal(b *StatePosition) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Reign == b.Reign &&
+		a.Write == b.Write
+}
+
+// Equal compares all fields deeply.
+func (a *StatePiece) Equal(b *StatePiece) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return bytes.Equal(a.Fingerprint, b.Fingerprint) &&
+		a.At.Equal(&b.At) &&
+		a.After.Equal(b.After) &&
+		a.Offset == b.Offset &&
+		slices.EqualFunc(a.Sections, b.Sections, func(x, y Chunk) bool {
+			return x.Equal(&y)
+		}) &&
+		a.More == b.More
+}
+
+// Equal compares all fields deeply.
+func (a *StateWrite) Equal(b *StateWrite) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Place.Equal(&b.Place) &&
+		a.Base == b.Base &&
+		a.Piece.Equal(&b.Piece)
+}
+
+// Equal compares all fields deeply.
+func (a *StateQuestion) Equal(b *StateQuestion) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Place.Equal(&b.Place) &&
+		a.Reign == b.Reign &&
+		a.Offset == b.Offset
+}
+
+// Equal compares all fields deeply.
+func (a *StateAnswer) Equal(b *StateAnswer) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Verdict == b.Verdict &&
+		a.At.Equal(b.At) &&
+		a.Doubted == b.Doubted
+}
+
+// Equal compares all fields deeply.
+func (a *Applied) Equal(b *Applied) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Index == b.Index
 }

@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "db5831bce1e07ad42e218a6d89daa60c295e1cdc3036d798b98bd1ae93d943b1"
+const Fingerprint = "6e258739dd80db666d9c0966883c3eef836a653930689d7304efc00fe8e8be12"

@@ -185,6 +185,8 @@ type SourceLog struct {
 	ID uint64
 	// Committed: The first offset that may come again.
 	Committed int64
+	// Opened: As in package ack; 0 until the release is raised to 3.
+	Opened int64
 }
 
 // Offer: Announces a batch, or asks what became of it.
@@ -399,6 +401,9 @@ type Attendance struct {
 	Run uint64
 	// Arrivals: It grows when the content of a resource arrives.
 	Arrivals uint64
+	// Stuck: The replicas that have stored none of this node's writes for the unavailability
+	// interval.
+	Stuck []string
 }
 
 // Frontier: How far the clock of a paced domain has come.
@@ -640,4 +645,74 @@ type Notice struct {
 type Notices struct {
 	// Notices: Oldest first.
 	Notices []Notice
+}
+
+// StatePlace: Names one saved state.
+type StatePlace struct {
+	// Domain: The domain.
+	Domain string
+	// Kind: The kind of its step, as people read it.
+	Kind string
+	// Name: The step.
+	Name string
+}
+
+// StatePosition: Names one write of a state, and so what a copy holds after it.
+type StatePosition struct {
+	// Reign: The reign of its owner.
+	Reign uint64
+	// Write: It grows within the reign.
+	Write uint64
+}
+
+// StatePiece: Consecutive sections of one write.
+type StatePiece struct {
+	// Fingerprint: Names the meaning of the state.
+	Fingerprint []byte
+	// At: The write.
+	At StatePosition
+	// After: What a copy must hold to take the write; absent for one that replaces the copy.
+	After *StatePosition
+	// Offset: The sections of the write before these.
+	Offset uint64
+	// Sections: As they are stored.
+	Sections []Chunk
+	// More: Another piece follows.
+	More bool
+}
+
+// StateWrite: Brings a replica a piece.
+type StateWrite struct {
+	// Place: The state.
+	Place StatePlace
+	// Base: The index at which the owner has read the replicas.
+	Base uint64
+	// Piece: The piece.
+	Piece StatePiece
+}
+
+// StateQuestion: Asks a holder for the position of its copy, or for a piece of it.
+type StateQuestion struct {
+	// Place: The state.
+	Place StatePlace
+	// Reign: That of the asking owner. The holder applies its beginning first.
+	Reign uint64
+	// Offset: The first section of the piece.
+	Offset uint64
+}
+
+// StateAnswer: What a node says of its copy.
+type StateAnswer struct {
+	// Verdict: How the request has ended.
+	Verdict StateVerdict
+	// At: For a position; absent without a copy.
+	At *StatePosition
+	// Doubted: The store has lost its newest writes since that position.
+	Doubted bool
+}
+
+// Applied: How far the leader has come.
+type Applied struct {
+	// Index: The last entry that it has applied.
+	Index uint64
 }

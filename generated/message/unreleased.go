@@ -4,6 +4,35 @@ package message
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *SourceLog) Unreleased() string {
+	if v.Opened != 0 {
+		return "SourceLog.Opened"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Offer) Unreleased() string {
+	for i := range v.Logs {
+		if name := v.Logs[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Attendance) Unreleased() string {
+	if len(v.Stuck) > 0 {
+		return "Attendance.Stuck"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Pause) Unreleased() string {
 	if v.Handoff {
 		return "Pause.Handoff"

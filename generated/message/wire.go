@@ -269,12 +269,16 @@ func (v *Stamp) FromWire(w messagewire.Stamp, d *canonical.Decoder) {
 func (v *SourceLog) ToWire(w messagewire.SourceLog, e *canonical.Encoder) {
 	w.SetId(v.ID)
 	w.SetCommitted(v.Committed)
+	if v.Opened != 0 {
+		w.SetOpened(v.Opened)
+	}
 }
 
 // FromWire reads the wire form of the record.
 func (v *SourceLog) FromWire(w messagewire.SourceLog, d *canonical.Decoder) {
 	v.ID = w.Id()
 	v.Committed = w.Committed()
+	v.Opened = w.Opened()
 }
 
 // ToWire fills the wire form of the record.
@@ -285,7 +289,7 @@ func (v *Offer) ToWire(w messagewire.Offer, e *canonical.Encoder) {
 	w.SetSequence(v.Sequence)
 	w.SetReceiver(v.Receiver)
 	w.SetRegistration(v.Registration)
-	canonical.PutStructs(e, "logs", v.Logs, w.NewLogs, (*SourceLog).ToWire)
+	canonical.PutStructs(e, "logs", v.Logs, canonical.SizedList(w.Segment(), v.Logs, (*SourceLog).WireSize, w.SetLogs), (*SourceLog).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -581,12 +585,14 @@ func (v *Roll) FromWire(w messagewire.Roll, d *canonical.Decoder) {
 func (v *Attendance) ToWire(w messagewire.Attendance, e *canonical.Encoder) {
 	w.SetRun(v.Run)
 	w.SetArrivals(v.Arrivals)
+	canonical.PutTexts(e, "stuck", v.Stuck, w.NewStuck)
 }
 
 // FromWire reads the wire form of the record.
 func (v *Attendance) FromWire(w messagewire.Attendance, d *canonical.Decoder) {
 	v.Run = w.Run()
 	v.Arrivals = w.Arrivals()
+	v.Stuck = canonical.Texts(d, "stuck", w.Stuck)
 }
 
 // ToWire fills the wire form of the record.
@@ -901,4 +907,112 @@ func (v *Notices) ToWire(w messagewire.Notices, e *canonical.Encoder) {
 // FromWire reads the wire form of the record.
 func (v *Notices) FromWire(w messagewire.Notices, d *canonical.Decoder) {
 	v.Notices = canonical.Structs(d, "notices", w.Notices, (*Notice).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *StatePlace) ToWire(w messagewire.StatePlace, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	e.Text("kind", v.Kind, w.SetKind)
+	e.Text("name", v.Name, w.SetName)
+}
+
+// FromWire reads the wire form of the record.
+func (v *StatePlace) FromWire(w messagewire.StatePlace, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	v.Kind = d.Text("kind", w.Kind)
+	v.Name = d.Text("name", w.Name)
+}
+
+// ToWire fills the wire form of the record.
+func (v *StatePosition) ToWire(w messagewire.StatePosition, e *canonical.Encoder) {
+	w.SetReign(v.Reign)
+	w.SetWrite(v.Write)
+}
+
+// FromWire reads the wire form of the record.
+func (v *StatePosition) FromWire(w messagewire.StatePosition, d *canonical.Decoder) {
+	v.Reign = w.Reign()
+	v.Write = w.Write()
+}
+
+// ToWire fills the wire form of the record.
+func (v *StatePiece) ToWire(w messagewire.StatePiece, e *canonical.Encoder) {
+	e.Bytes("fingerprint", v.Fingerprint, w.SetFingerprint)
+	canonical.PutStruct(e, "at", w.NewAt, v.At.ToWire)
+	if v.After != nil {
+		canonical.PutStruct(e, "after", w.NewAfter, v.After.ToWire)
+	}
+	w.SetOffset(v.Offset)
+	canonical.PutStructs(e, "sections", v.Sections, w.NewSections, (*Chunk).ToWire)
+	w.SetMore(v.More)
+}
+
+// FromWire reads the wire form of the record.
+func (v *StatePiece) FromWire(w messagewire.StatePiece, d *canonical.Decoder) {
+	v.Fingerprint = d.Bytes("fingerprint", w.Fingerprint)
+	canonical.Struct(d, "at", w.At, v.At.FromWire)
+	if w.HasAfter() {
+		v.After = new(StatePosition)
+		canonical.Struct(d, "after", w.After, v.After.FromWire)
+	}
+	v.Offset = w.Offset()
+	v.Sections = canonical.Structs(d, "sections", w.Sections, (*Chunk).FromWire)
+	v.More = w.More()
+}
+
+// ToWire fills the wire form of the record.
+func (v *StateWrite) ToWire(w messagewire.StateWrite, e *canonical.Encoder) {
+	canonical.PutStruct(e, "place", w.NewPlace, v.Place.ToWire)
+	w.SetBase(v.Base)
+	canonical.PutStruct(e, "piece", w.NewPiece, v.Piece.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *StateWrite) FromWire(w messagewire.StateWrite, d *canonical.Decoder) {
+	canonical.Struct(d, "place", w.Place, v.Place.FromWire)
+	v.Base = w.Base()
+	canonical.Struct(d, "piece", w.Piece, v.Piece.FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *StateQuestion) ToWire(w messagewire.StateQuestion, e *canonical.Encoder) {
+	canonical.PutStruct(e, "place", w.NewPlace, v.Place.ToWire)
+	w.SetReign(v.Reign)
+	w.SetOffset(v.Offset)
+}
+
+// FromWire reads the wire form of the record.
+func (v *StateQuestion) FromWire(w messagewire.StateQuestion, d *canonical.Decoder) {
+	canonical.Struct(d, "place", w.Place, v.Place.FromWire)
+	v.Reign = w.Reign()
+	v.Offset = w.Offset()
+}
+
+// ToWire fills the wire form of the record.
+func (v *StateAnswer) ToWire(w messagewire.StateAnswer, e *canonical.Encoder) {
+	canonical.PutEnum(e, "verdict", v.Verdict, w.SetVerdict)
+	if v.At != nil {
+		canonical.PutStruct(e, "at", w.NewAt, v.At.ToWire)
+	}
+	w.SetDoubted(v.Doubted)
+}
+
+// FromWire reads the wire form of the record.
+func (v *StateAnswer) FromWire(w messagewire.StateAnswer, d *canonical.Decoder) {
+	v.Verdict = canonical.Enum[StateVerdict](d, "verdict", w.Verdict())
+	if w.HasAt() {
+		v.At = new(StatePosition)
+		canonical.Struct(d, "at", w.At, v.At.FromWire)
+	}
+	v.Doubted = w.Doubted()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Applied) ToWire(w messagewire.Applied, e *canonical.Encoder) {
+	w.SetIndex(v.Index)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Applied) FromWire(w messagewire.Applied, d *canonical.Decoder) {
+	v.Index = w.Index()
 }

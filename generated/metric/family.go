@@ -38,6 +38,13 @@ type Families struct {
 	// StrandedRows: retained rows on this cluster node's disk whose node of the graph has another
 	// owner now.
 	StrandedRows DomainGauge
+	// StateCopiesMissing: copies that the states of this cluster node's steps should have and do not.
+	StateCopiesMissing DomainWatched
+	// StateConfirmSeconds: time from the beginning of a write of state until all holders have it.
+	StateConfirmSeconds DomainHistogram
+	// StateSuccessionSeconds: time that a new owner took to fence the former one and to get the
+	// newest copy of a state.
+	StateSuccessionSeconds DomainHistogram
 	// FailoversTotal: nodes of a graph that this cluster node, as the leader, gave to another owner,
 	// or began anew because its store was emptied.
 	FailoversTotal DomainCounter
@@ -216,6 +223,9 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		ForwardWaitSeconds:                   ChannelWatched{r.watched("nervix_forward_wait_seconds", "How long the batch on its way has waited for its admission; 0 without one.", "domain", "relay", "node")},
 		ForwardAwaitedBatches:                Watched{r.watched("nervix_forward_awaited_batches", "Batches whose rows other cluster nodes have yet to settle.")},
 		StrandedRows:                         DomainGauge{r.gauges("nervix_stranded_rows", "Retained rows on this cluster node's disk whose node of the graph has another owner now.", "domain")},
+		StateCopiesMissing:                   DomainWatched{r.watched("nervix_state_copies_missing", "Copies that the states of this cluster node's steps should have and do not.", "domain")},
+		StateConfirmSeconds:                  DomainHistogram{r.histograms("nervix_state_confirm_seconds", "Time from the beginning of a write of state until all holders have it.", []float64{0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 30.0}, "domain")},
+		StateSuccessionSeconds:               DomainHistogram{r.histograms("nervix_state_succession_seconds", "Time that a new owner took to fence the former one and to get the newest copy of a state.", []float64{0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 30.0, 300.0}, "domain")},
 		FailoversTotal:                       DomainCounter{r.counters("nervix_failovers_total", "Nodes of a graph that this cluster node, as the leader, gave to another owner, or began anew because its store was emptied.", "domain")},
 		Sessions:                             Watched{r.watched("nervix_sessions", "Open sessions.")},
 		SessionRequestsTotal:                 ClassCounter{r.counters("nervix_session_requests_total", "Finished requests by failure class.", "class")},

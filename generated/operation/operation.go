@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "732f4b11d0633f2330692a7babd4b1c4cf964384d3a517efb04d530bfc97cb12"
+const Fingerprint = "b43d8ab2c31f7299b80432015a7f4c9a3e1102039dba6b755bfcc12d733354b3"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"
@@ -61,6 +61,7 @@ const (
 	CrewCommands   Crew = 1
 	CrewRelay      Crew = 2
 	CrewBulk       Crew = 3
+	CrewState      Crew = 4
 )
 
 // Crews says how many jobs of each crew run, and how many more may wait.
@@ -72,6 +73,7 @@ var Crews = [...]struct {
 	CrewCommands:   {Name: "commands", Workers: 2, Waiting: 128},
 	CrewRelay:      {Name: "relay", Workers: 4, Waiting: 128},
 	CrewBulk:       {Name: "bulk", Workers: 2, Waiting: 32},
+	CrewState:      {Name: "state", Workers: 2, Waiting: 256},
 }
 
 // Budget names a part of the memory of the transport. No budget borrows from another.
@@ -89,6 +91,7 @@ const (
 	BudgetCommands     Budget = 7
 	BudgetRelay        Budget = 8
 	BudgetBulk         Budget = 9
+	BudgetState        Budget = 10
 )
 
 // Budgets says how large each budget is, and how many of its bytes are reserved for sending and answers.
@@ -106,6 +109,7 @@ var Budgets = [...]struct {
 	BudgetCommands:     {Name: "commands", Bytes: 49152 << 10, Reserve: 8192 << 10},
 	BudgetRelay:        {Name: "relay", Bytes: 163840 << 10, Reserve: 1024 << 10},
 	BudgetBulk:         {Name: "bulk", Bytes: 32768 << 10, Reserve: 1024 << 10},
+	BudgetState:        {Name: "state", Bytes: 65536 << 10, Reserve: 18432 << 10},
 }
 
 // Class is a kind of traffic. A connection has one class for life.
@@ -118,6 +122,7 @@ const (
 	ClassReplication Class = 2
 	ClassRelay       Class = 3
 	ClassBulk        Class = 4
+	ClassState       Class = 5
 )
 
 // Classes says how many connections of each class a node opens to a peer.
@@ -133,6 +138,7 @@ var Classes = [...]struct {
 	ClassReplication: {Name: "replication", Connections: 1, Crew: CrewCommands},
 	ClassRelay:       {Name: "relay", Connections: 2, Crew: CrewRelay},
 	ClassBulk:        {Name: "bulk", Connections: 1, Crew: CrewBulk, OnDemand: true},
+	ClassState:       {Name: "state", Connections: 1, Crew: CrewState, OnDemand: true},
 }
 
 // Quota names a reserved part of the streams of a class.
@@ -154,6 +160,7 @@ const (
 	QuotaBulk         Quota = 11
 	QuotaResource     Quota = 12
 	QuotaSnapshot     Quota = 13
+	QuotaState        Quota = 14
 )
 
 // Quotas says how many streams each quota has on one connection, and how many exchanges the whole
@@ -178,6 +185,7 @@ var Quotas = [...]struct {
 	QuotaBulk:         {Name: "bulk", Class: ClassBulk, Streams: 1, Admitted: 8, Budget: BudgetBulk},
 	QuotaResource:     {Name: "resource", Class: ClassBulk, Streams: 2, Admitted: 16, Budget: BudgetBulk},
 	QuotaSnapshot:     {Name: "snapshot", Class: ClassBulk, Streams: 1, Admitted: 8, Budget: BudgetBulk},
+	QuotaState:        {Name: "state", Class: ClassState, Streams: 32, Admitted: 256, Budget: BudgetState},
 }
 
 // Class returns the class that the quota is a part of.
@@ -401,4 +409,33 @@ var StoppingNodeDrain = &Request[*message.Departure, *message.DepartureStatus]{
 	Operation: Operation{Name: "stopping_node_drain", Quota: QuotaCommands, Deadline: 2 * time.Second, Limit: 8192 << 10, Unreleased: true},
 	Request:   message.DecodeDeparture,
 	Answer:    message.DecodeDepartureStatus,
+}
+
+// StateReign asks the leader to propose a record.BeginReign or record.SetHolders of the caller,
+// and is answered once that is applied.
+var StateReign = &Request[*message.Chunk, *message.Applied]{
+	Operation: Operation{Name: "state_reign", Quota: QuotaCommands, Deadline: 2 * time.Second, Limit: 16 << 10, Unreleased: true},
+	Request:   message.DecodeChunk,
+	Answer:    message.DecodeApplied,
+}
+
+// StatePosition fences the former owner of a state, and asks what the copy of a holder has.
+var StatePosition = &Request[*message.StateQuestion, *message.StateAnswer]{
+	Operation: Operation{Name: "state_position", Quota: QuotaState, Deadline: 2 * time.Second, Limit: 16 << 10, Unreleased: true},
+	Request:   message.DecodeStateQuestion,
+	Answer:    message.DecodeStateAnswer,
+}
+
+// StateWrite brings a replica one piece of a write.
+var StateWrite = &Request[*message.StateWrite, *message.StateAnswer]{
+	Operation: Operation{Name: "state_write", Quota: QuotaState, Deadline: 10 * time.Second, Limit: 9216 << 10, Unreleased: true},
+	Request:   message.DecodeStateWrite,
+	Answer:    message.DecodeStateAnswer,
+}
+
+// StateFetch asks a holder for one piece of its copy.
+var StateFetch = &Request[*message.StateQuestion, *message.StatePiece]{
+	Operation: Operation{Name: "state_fetch", Quota: QuotaState, Deadline: 10 * time.Second, Limit: 9216 << 10, Unreleased: true},
+	Request:   message.DecodeStateQuestion,
+	Answer:    message.DecodeStatePiece,
 }

@@ -789,6 +789,38 @@ func (v *RaiseRelease) Clone() *RaiseRelease {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Copies) Clone() *Copies {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Key = *v.Key.Clone()
+	c.Holders = slices.Clone(v.Holders)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *BeginReign) Clone() *BeginReign {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Key = *v.Key.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *SetHolders) Clone() *SetHolders {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Key = *v.Key.Clone()
+	c.Holders = slices.Clone(v.Holders)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Cordoning) Clone() *Cordoning {
 	if v == nil {
 		return nil
@@ -937,6 +969,10 @@ func CloneCommand(value Command) Command {
 	case *Reassignment:
 		return v.Clone()
 	case *RaiseRelease:
+		return v.Clone()
+	case *BeginReign:
+		return v.Clone()
+	case *SetHolders:
 		return v.Clone()
 	}
 	return nil

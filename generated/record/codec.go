@@ -7,9 +7,19 @@ import (
 	"nervix/generated/record/recordwire"
 )
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Settings) WireSize() canonical.Size {
+	size := canonical.SizeOf(8, 0)
+	if v.ReplicaCount != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(9, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Settings) Encode() ([]byte, error) {
-	return canonical.Encode("Settings", recordwire.NewRootSettings, v.ToWire)
+	return canonical.Encode("Settings", canonical.Root[recordwire.Settings](v.WireSize()), v.ToWire)
 }
 
 // DecodeSettings reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1269,6 +1279,63 @@ func (v *RaiseRelease) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Copies) Encode() ([]byte, error) {
+	return canonical.Encode("Copies", recordwire.NewRootCopies, v.ToWire)
+}
+
+// DecodeCopies reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeCopies(data []byte) (*Copies, error) {
+	v := new(Copies)
+	if err := canonical.Decode("Copies", data, recordwire.ReadRootCopies, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Copies) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *BeginReign) Encode() ([]byte, error) {
+	return canonical.Encode("BeginReign", recordwire.NewRootBeginReign, v.ToWire)
+}
+
+// DecodeBeginReign reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeBeginReign(data []byte) (*BeginReign, error) {
+	v := new(BeginReign)
+	if err := canonical.Decode("BeginReign", data, recordwire.ReadRootBeginReign, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *BeginReign) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *SetHolders) Encode() ([]byte, error) {
+	return canonical.Encode("SetHolders", recordwire.NewRootSetHolders, v.ToWire)
+}
+
+// DecodeSetHolders reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSetHolders(data []byte) (*SetHolders, error) {
+	v := new(SetHolders)
+	if err := canonical.Decode("SetHolders", data, recordwire.ReadRootSetHolders, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *SetHolders) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Cordoning) Encode() ([]byte, error) {
 	return canonical.Encode("Cordoning", recordwire.NewRootCordoning, v.ToWire)
 }
@@ -1356,6 +1423,9 @@ func (v *ScheduledNode) WireSize() canonical.Size {
 	}
 	if v.Failovers != 0 {
 		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
+	if v.Recoveries != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(3, 0))
 	}
 	return size
 }

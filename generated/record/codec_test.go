@@ -550,6 +550,33 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.RaiseRelease).Equal,
 		})
 	})
+	t.Run("Copies", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Copies]{
+			Clone:  (*record.Copies).Clone,
+			Decode: record.DecodeCopies,
+			Draw:   recordtest.Copies(),
+			Encode: (*record.Copies).Encode,
+			Equal:  (*record.Copies).Equal,
+		})
+	})
+	t.Run("BeginReign", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.BeginReign]{
+			Clone:  (*record.BeginReign).Clone,
+			Decode: record.DecodeBeginReign,
+			Draw:   recordtest.BeginReign(),
+			Encode: (*record.BeginReign).Encode,
+			Equal:  (*record.BeginReign).Equal,
+		})
+	})
+	t.Run("SetHolders", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.SetHolders]{
+			Clone:  (*record.SetHolders).Clone,
+			Decode: record.DecodeSetHolders,
+			Draw:   recordtest.SetHolders(),
+			Encode: (*record.SetHolders).Encode,
+			Equal:  (*record.SetHolders).Equal,
+		})
+	})
 	t.Run("Cordoning", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Cordoning]{
 			Clone:  (*record.Cordoning).Clone,
@@ -684,6 +711,15 @@ func FuzzDecodeEnvelope(f *testing.F) {
 		Draw:   recordtest.Envelope(),
 		Encode: (*record.Envelope).Encode,
 		Equal:  (*record.Envelope).Equal,
+	})
+}
+func FuzzDecodeCopies(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*record.Copies]{
+		Clone:  (*record.Copies).Clone,
+		Decode: record.DecodeCopies,
+		Draw:   recordtest.Copies(),
+		Encode: (*record.Copies).Encode,
+		Equal:  (*record.Copies).Equal,
 	})
 }
 func FuzzDecodeDomainSchedule(f *testing.F) {

@@ -22,7 +22,8 @@ func (a *Settings) Equal(b *Settings) bool {
 		a.TransactionSource == b.TransactionSource &&
 		a.TransactionsLive == b.TransactionsLive &&
 		a.TransactionsOwned == b.TransactionsOwned &&
-		a.TombstoneRetention == b.TombstoneRetention
+		a.TombstoneRetention == b.TombstoneRetention &&
+		a.ReplicaCount == b.ReplicaCount
 }
 
 // Equal compares all fields deeply.
@@ -795,6 +796,44 @@ func (a *RaiseRelease) Equal(b *RaiseRelease) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Copies) Equal(b *Copies) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Key.Equal(&b.Key) &&
+		a.Born == b.Born &&
+		a.Owned == b.Owned &&
+		a.Reign == b.Reign &&
+		slices.Equal(a.Holders, b.Holders) &&
+		a.Changed == b.Changed
+}
+
+// Equal compares all fields deeply.
+func (a *BeginReign) Equal(b *BeginReign) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Key.Equal(&b.Key) &&
+		a.Node == b.Node &&
+		a.Owned == b.Owned
+}
+
+// Equal compares all fields deeply.
+func (a *SetHolders) Equal(b *SetHolders) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Key.Equal(&b.Key) &&
+		a.Node == b.Node &&
+		a.Reign == b.Reign &&
+		a.Base == b.Base &&
+		slices.Equal(a.Holders, b.Holders)
+}
+
+// Equal compares all fields deeply.
 func (a *Cordoning) Equal(b *Cordoning) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -847,7 +886,8 @@ func (a *ScheduledNode) Equal(b *ScheduledNode) bool {
 		a.EveryNode == b.EveryNode &&
 		slices.Equal(a.Former, b.Former) &&
 		slices.Equal(a.Listeners, b.Listeners) &&
-		a.Failovers == b.Failovers
+		a.Failovers == b.Failovers &&
+		a.Recoveries == b.Recoveries
 }
 
 // Equal compares all fields deeply.
@@ -973,6 +1013,12 @@ func EqualCommand(a, b Command) bool {
 		return same && x.Equal(y)
 	case *RaiseRelease:
 		y, same := b.(*RaiseRelease)
+		return same && x.Equal(y)
+	case *BeginReign:
+		y, same := b.(*BeginReign)
+		return same && x.Equal(y)
+	case *SetHolders:
+		y, same := b.(*SetHolders)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -25,6 +25,9 @@ type Settings struct {
 	TransactionsOwned uint64
 	// TombstoneRetention: Milliseconds a finished transaction can be inspected.
 	TombstoneRetention int64
+	// ReplicaCount: Nodes beside the owner that keep a copy of each state; 0 until the release is
+	// raised to 3.
+	ReplicaCount uint32
 }
 
 // Progress: What every applied range stores with its records (CP-022).
@@ -847,6 +850,56 @@ type RaiseRelease struct {
 	Members []uint64
 }
 
+// Copies: Which cluster nodes have the state of one node of a graph. It stands beside the
+// schedule, whose changes make previews stale and are installed everywhere. All numbers are
+// indexes of the log.
+type Copies struct {
+	// Domain: The domain.
+	Domain string
+	// Key: The node of the graph.
+	Key model.Key
+	// Born: A copy of an earlier reign is a leftover and never counts.
+	Born uint64
+	// Owned: The entry that made the present primary; 0 if that was before the raise to release 3.
+	Owned uint64
+	// Reign: The entry that began the present reign.
+	Reign uint64
+	// Holders: The cluster nodes that have every confirmed write, in order.
+	Holders []string
+	// Changed: The last entry that changed primary, replicas, reign or holders.
+	Changed uint64
+}
+
+// BeginReign: Begins a reign of the primary. From then on no node stores a write of an earlier
+// one.
+type BeginReign struct {
+	// Domain: The domain.
+	Domain string
+	// Key: The node of the graph.
+	Key model.Key
+	// Node: The primary.
+	Node string
+	// Owned: The entry that made it that.
+	Owned uint64
+}
+
+// SetHolders: Names the cluster nodes that have the last write of a reign.
+type SetHolders struct {
+	// Domain: The domain.
+	Domain string
+	// Key: The node of the graph.
+	Key model.Key
+	// Node: The primary.
+	Node string
+	// Reign: Its reign.
+	Reign uint64
+	// Base: The index at which it has read the replicas. After a later change they may have purged
+	// their copies.
+	Base uint64
+	// Holders: Itself and the replicas, in order.
+	Holders []string
+}
+
 // Cordoning: The effect of CORDON NODE and UNCORDON NODE.
 type Cordoning struct {
 	// Node: The cluster node.
@@ -907,6 +960,8 @@ type ScheduledNode struct {
 	Listeners []string
 	// Failovers: How often it has lost its owner. A move that counts here waits for no pause.
 	Failovers uint64
+	// Recoveries: Those of the failovers after which it goes on with a copy of its state.
+	Recoveries uint64
 }
 
 // DomainSchedule: The committed schedule of a domain: the only durable definition from which

@@ -103,6 +103,8 @@ func (*StoreReport) isCommand()      {}
 func (*Takeover) isCommand()         {}
 func (*Reassignment) isCommand()     {}
 func (*RaiseRelease) isCommand()     {}
+func (*BeginReign) isCommand()       {}
+func (*SetHolders) isCommand()       {}
 
 // CommandVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -125,6 +127,8 @@ type CommandVisitor[R any] interface {
 	VisitTakeover(*Takeover) R
 	VisitReassignment(*Reassignment) R
 	VisitRaiseRelease(*RaiseRelease) R
+	VisitBeginReign(*BeginReign) R
+	VisitSetHolders(*SetHolders) R
 }
 
 // VisitCommand calls the method of the value's variant; value must not be nil.
@@ -166,6 +170,10 @@ func VisitCommand[R any](value Command, visitor CommandVisitor[R]) R {
 		return visitor.VisitReassignment(v)
 	case *RaiseRelease:
 		return visitor.VisitRaiseRelease(v)
+	case *BeginReign:
+		return visitor.VisitBeginReign(v)
+	case *SetHolders:
+		return visitor.VisitSetHolders(v)
 	}
 	panic("record: nil Command")
 }

@@ -6,6 +6,15 @@ import "nervix/generated/statement"
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *Settings) Unreleased() string {
+	if v.ReplicaCount != 0 {
+		return "Settings.ReplicaCount"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Progress) Unreleased() string {
 	if v.Release != 0 {
 		return "Progress.Release"
@@ -15,9 +24,25 @@ func (v *Progress) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *Domain) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Execution) Unreleased() string {
 	if name := statement.UnreleasedStatement(v.Statement); name != "" {
 		return name
+	}
+	if v.Replaced != nil {
+		if name := v.Replaced.Unreleased(); name != "" {
+			return name
+		}
 	}
 	if v.Deadline != 0 {
 		return "Execution.Deadline"
@@ -38,6 +63,62 @@ func (v *Operation) Unreleased() string {
 // is none.
 func (v *Step) Unreleased() string {
 	if name := UnreleasedEffect(v.Effect); name != "" {
+		return name
+	}
+	if v.Replaced != nil {
+		if name := v.Replaced.Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *ModelChange) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Replacement) Unreleased() string {
+	if name := v.Change.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *LifecycleChange) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *DomainAlteration) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Configure) Unreleased() string {
+	if name := v.Settings.Unreleased(); name != "" {
 		return name
 	}
 	return ""
@@ -118,8 +199,33 @@ func (v *StoreReport) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *Reassignment) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
 	if v.Premises != nil {
 		return "Reassignment.Premises"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *ScheduledNode) Unreleased() string {
+	if v.Recoveries != 0 {
+		return "ScheduledNode.Recoveries"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *DomainSchedule) Unreleased() string {
+	for i := range v.Nodes {
+		if name := v.Nodes[i].Unreleased(); name != "" {
+			return name
+		}
 	}
 	return ""
 }
@@ -127,7 +233,13 @@ func (v *Reassignment) Unreleased() string {
 // UnreleasedEffect names the first thing in v that the last release cannot decode; it is empty if
 // there is none.
 func UnreleasedEffect(v Effect) string {
-	switch v.(type) {
+	switch v := v.(type) {
+	case *ModelChange:
+		return v.Unreleased()
+	case *LifecycleChange:
+		return v.Unreleased()
+	case *DomainAlteration:
+		return v.Unreleased()
 	case *Relocation:
 		return "Relocation"
 	}
@@ -138,6 +250,8 @@ func UnreleasedEffect(v Effect) string {
 // if there is none.
 func UnreleasedCommand(v Command) string {
 	switch v := v.(type) {
+	case *Configure:
+		return v.Unreleased()
 	case *Admit:
 		return v.Unreleased()
 	case *Record:
@@ -154,6 +268,10 @@ func UnreleasedCommand(v Command) string {
 		return v.Unreleased()
 	case *RaiseRelease:
 		return "RaiseRelease"
+	case *BeginReign:
+		return "BeginReign"
+	case *SetHolders:
+		return "SetHolders"
 	}
 	return ""
 }

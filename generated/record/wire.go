@@ -19,6 +19,9 @@ func (v *Settings) ToWire(w recordwire.Settings, e *canonical.Encoder) {
 	w.SetTransactionsLive(v.TransactionsLive)
 	w.SetTransactionsOwned(v.TransactionsOwned)
 	w.SetTombstoneRetention(v.TombstoneRetention)
+	if v.ReplicaCount != 0 {
+		w.SetReplicaCount(v.ReplicaCount)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -31,6 +34,7 @@ func (v *Settings) FromWire(w recordwire.Settings, d *canonical.Decoder) {
 	v.TransactionsLive = w.TransactionsLive()
 	v.TransactionsOwned = w.TransactionsOwned()
 	v.TombstoneRetention = w.TombstoneRetention()
+	v.ReplicaCount = w.ReplicaCount()
 }
 
 // ToWire fills the wire form of the record.
@@ -907,7 +911,7 @@ func (v *TransactionReversal) FromWire(w recordwire.TransactionReversal, d *cano
 
 // ToWire fills the wire form of the record.
 func (v *Configure) ToWire(w recordwire.Configure, e *canonical.Encoder) {
-	canonical.PutStruct(e, "settings", w.NewSettings, v.Settings.ToWire)
+	canonical.PutStruct(e, "settings", canonical.Sized(w.Segment(), v.Settings.WireSize(), w.SetSettings), v.Settings.ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -1228,6 +1232,64 @@ func (v *RaiseRelease) FromWire(w recordwire.RaiseRelease, d *canonical.Decoder)
 }
 
 // ToWire fills the wire form of the record.
+func (v *Copies) ToWire(w recordwire.Copies, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
+	w.SetBorn(v.Born)
+	w.SetOwned(v.Owned)
+	w.SetReign(v.Reign)
+	canonical.PutTexts(e, "holders", v.Holders, w.NewHolders)
+	w.SetChanged(v.Changed)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Copies) FromWire(w recordwire.Copies, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
+	v.Born = w.Born()
+	v.Owned = w.Owned()
+	v.Reign = w.Reign()
+	v.Holders = canonical.Texts(d, "holders", w.Holders)
+	v.Changed = w.Changed()
+}
+
+// ToWire fills the wire form of the record.
+func (v *BeginReign) ToWire(w recordwire.BeginReign, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
+	e.Text("node", v.Node, w.SetNode)
+	w.SetOwned(v.Owned)
+}
+
+// FromWire reads the wire form of the record.
+func (v *BeginReign) FromWire(w recordwire.BeginReign, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
+	v.Node = d.Text("node", w.Node)
+	v.Owned = w.Owned()
+}
+
+// ToWire fills the wire form of the record.
+func (v *SetHolders) ToWire(w recordwire.SetHolders, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
+	e.Text("node", v.Node, w.SetNode)
+	w.SetReign(v.Reign)
+	w.SetBase(v.Base)
+	canonical.PutTexts(e, "holders", v.Holders, w.NewHolders)
+}
+
+// FromWire reads the wire form of the record.
+func (v *SetHolders) FromWire(w recordwire.SetHolders, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
+	v.Node = d.Text("node", w.Node)
+	v.Reign = w.Reign()
+	v.Base = w.Base()
+	v.Holders = canonical.Texts(d, "holders", w.Holders)
+}
+
+// ToWire fills the wire form of the record.
 func (v *Cordoning) ToWire(w recordwire.Cordoning, e *canonical.Encoder) {
 	e.Text("node", v.Node, w.SetNode)
 	w.SetCordoned(v.Cordoned)
@@ -1300,6 +1362,9 @@ func (v *ScheduledNode) ToWire(w recordwire.ScheduledNode, e *canonical.Encoder)
 	if v.Failovers != 0 {
 		w.SetFailovers(v.Failovers)
 	}
+	if v.Recoveries != 0 {
+		w.SetRecoveries(v.Recoveries)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -1311,6 +1376,7 @@ func (v *ScheduledNode) FromWire(w recordwire.ScheduledNode, d *canonical.Decode
 	v.Former = canonical.Texts(d, "former", w.Former)
 	v.Listeners = canonical.Texts(d, "listeners", w.Listeners)
 	v.Failovers = w.Failovers()
+	v.Recoveries = w.Recoveries()
 }
 
 // ToWire fills the wire form of the record.
@@ -1484,6 +1550,10 @@ func CommandToWire(value Command, w recordwire.Command, e *canonical.Encoder) {
 		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetReassignment), v.ToWire)
 	case *RaiseRelease:
 		canonical.PutVariant(e, w.NewRaiseRelease, v.ToWire)
+	case *BeginReign:
+		canonical.PutVariant(e, w.NewBeginReign, v.ToWire)
+	case *SetHolders:
+		canonical.PutVariant(e, w.NewSetHolders, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1563,6 +1633,14 @@ func CommandFromWire(w recordwire.Command, d *canonical.Decoder) Command {
 	case recordwire.Command_Which_raiseRelease:
 		v := new(RaiseRelease)
 		canonical.Variant(d, w.RaiseRelease, v.FromWire)
+		return v
+	case recordwire.Command_Which_beginReign:
+		v := new(BeginReign)
+		canonical.Variant(d, w.BeginReign, v.FromWire)
+		return v
+	case recordwire.Command_Which_setHolders:
+		v := new(SetHolders)
+		canonical.Variant(d, w.SetHolders, v.FromWire)
 		return v
 	}
 	d.Missing()

@@ -1218,6 +1218,9 @@ func (v *Placement) WireSize() canonical.Size {
 	if v.Failovers != 0 {
 		size = canonical.Reach(size, canonical.SizeOf(2, 0))
 	}
+	if v.Recoveries != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(3, 0))
+	}
 	return size
 }
 

@@ -630,7 +630,8 @@ func (a *Placement) Equal(b *Placement) bool {
 		a.EveryNode == b.EveryNode &&
 		slices.Equal(a.Listeners, b.Listeners) &&
 		slices.Equal(a.Former, b.Former) &&
-		a.Failovers == b.Failovers
+		a.Failovers == b.Failovers &&
+		a.Recoveries == b.Recoveries
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "bef2f7e4d67997bc705cbc62641e1fcc41f1a16965b01b6c335be4700392f272"
+const Fingerprint = "53fc62e2b452c4dfd1e50f509de2f4a709e8c2b30c08921f568192db3687dfea"

@@ -583,6 +583,8 @@ type Placement struct {
 	Former []string
 	// Failovers: How often it has lost its owner.
 	Failovers uint64
+	// Recoveries: Those of the failovers that kept its state.
+	Recoveries uint64
 }
 
 // BranchContract: The exact branch of a node's rows.

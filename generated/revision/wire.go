@@ -889,6 +889,9 @@ func (v *Placement) ToWire(w revisionwire.Placement, e *canonical.Encoder) {
 	if v.Failovers != 0 {
 		w.SetFailovers(v.Failovers)
 	}
+	if v.Recoveries != 0 {
+		w.SetRecoveries(v.Recoveries)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -899,6 +902,7 @@ func (v *Placement) FromWire(w revisionwire.Placement, d *canonical.Decoder) {
 	v.Listeners = canonical.Texts(d, "listeners", w.Listeners)
 	v.Former = canonical.Texts(d, "former", w.Former)
 	v.Failovers = w.Failovers()
+	v.Recoveries = w.Recoveries()
 }
 
 // ToWire fills the wire form of the record.

@@ -79,6 +79,10 @@ type Server struct {
 	// 10s. Elections do not wait for it. Flag --node-unavailability-interval, environment
 	// NERVIX_NODE_UNAVAILABILITY_INTERVAL, default 0s.
 	NodeUnavailabilityInterval time.Duration
+	// ReplicaCount: nodes beside the owner that keep a copy of each state, as far as there are
+	// others. With 0 a failover leaves the state behind. That of the leader counts. Flag
+	// --replica-count, environment NERVIX_REPLICA_COUNT, default 1, at least 0, at most 8.
+	ReplicaCount int
 	// GRPCEndpoint: session address that clients are sent to. Empty takes --grpc-listen; where that
 	// names all interfaces, with the host of --interconnect-endpoint. Flag --grpc-endpoint,
 	// environment NERVIX_GRPC_ENDPOINT, empty by default.
@@ -317,6 +321,7 @@ func NewServer() *Server {
 		ProposalSizeLimit:             4 * MiB,
 		RaftTick:                      100 * time.Millisecond,
 		RebuildConsensusLog:           false,
+		ReplicaCount:                  1,
 		ResourceMaxFiles:              10000,
 		ResourceMaxSize:               1 * GiB,
 		ResourceMaxUploads:            4,
@@ -364,6 +369,7 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.StringVarP(&s.Seeds, "seeds", "", s.Seeds, "Interconnect endpoints at which other nodes are expected, separated by commas. The own one may be among them. Environment: NERVIX_SEEDS")
 	flags.BoolVarP(&s.FoundCluster, "found-cluster", "", s.FoundCluster, "Founds the cluster if the store is empty and no seed knows of one. Set it on one node only. Environment: NERVIX_FOUND_CLUSTER")
 	flags.DurationVarP(&s.NodeUnavailabilityInterval, "node-unavailability-interval", "", s.NodeUnavailabilityInterval, "Time without an answer after which a node is lost: its work goes to others, and it can be dropped. At least 3s. 0s takes 3s where state has replicas, and otherwise 10s. Elections do not wait for it. Environment: NERVIX_NODE_UNAVAILABILITY_INTERVAL")
+	flags.IntVarP(&s.ReplicaCount, "replica-count", "", s.ReplicaCount, "Nodes beside the owner that keep a copy of each state, as far as there are others. With 0 a failover leaves the state behind. That of the leader counts. Environment: NERVIX_REPLICA_COUNT")
 	flags.StringVarP(&s.GRPCEndpoint, "grpc-endpoint", "", s.GRPCEndpoint, "Session address that clients are sent to. Empty takes --grpc-listen; where that names all interfaces, with the host of --interconnect-endpoint. Environment: NERVIX_GRPC_ENDPOINT")
 	flags.StringVarP(&s.HTTPEndpoint, "http-endpoint", "", s.HTTPEndpoint, "Address that senders of HTTP are sent to. Empty derives it from --http-listen in the same way. Environment: NERVIX_HTTP_ENDPOINT")
 	flags.StringVarP(&s.HTTPSEndpoint, "https-endpoint", "", s.HTTPSEndpoint, "Address that senders of HTTPS are sent to. Empty derives it from --https-listen in the same way. Environment: NERVIX_HTTPS_ENDPOINT")
@@ -461,6 +467,9 @@ func (s *Server) Validate() error {
 	}
 	if s.Seeds != "" && !areAddresses(s.Seeds) {
 		found.add("seeds", "NERVIX_SEEDS", "must be a host:port address")
+	}
+	if s.ReplicaCount < 0 || s.ReplicaCount > 8 {
+		found.add("replica-count", "NERVIX_REPLICA_COUNT", "must lie between 0 and 8")
 	}
 	if s.GRPCEndpoint != "" && !isAddress(s.GRPCEndpoint) {
 		found.add("grpc-endpoint", "NERVIX_GRPC_ENDPOINT", "must be a host:port address")
@@ -751,6 +760,13 @@ func ServerSettings() []Description {
 			Flag:        "node-unavailability-interval",
 			Group:       "Cluster",
 			Type:        "duration",
+		},
+		{
+			Default:     "1",
+			Environment: "NERVIX_REPLICA_COUNT",
+			Flag:        "replica-count",
+			Group:       "Cluster",
+			Type:        "int",
 		},
 		{
 			Environment: "NERVIX_GRPC_ENDPOINT",

@@ -1,6 +1,9 @@
 package ack
 
-import "sync/atomic"
+import (
+	"sync/atomic"
+	"time"
+)
 
 // Log is a sequence of records that its source can deliver again: a partition in one life of its topic, or the
 // results of a node with state.
@@ -10,6 +13,27 @@ type Log struct {
 	// Committed is the offset of the first record that may come again, also after a crash. It goes back only when
 	// somebody has rewound the source on purpose.
 	Committed atomic.Int64
+	// Opened is when the reader was given the log, in Unix nanoseconds. A former reader may still deliver rows with an
+	// old Committed, so a lower one is a rewind only if it comes with a later Opened. 0 is a reader that does not tell.
+	Opened atomic.Int64
+}
+
+// NeverRewound is the Opened of a log whose Committed never goes back.
+const NeverRewound = -1
+
+// Open begins to read the log from an offset.
+func (l *Log) Open(committed int64) { l.Set(committed, max(time.Now().UnixNano(), l.Opened.Load()+1)) }
+
+// Set stores both values in the order that State needs.
+func (l *Log) Set(committed, opened int64) {
+	l.Committed.Store(committed)
+	l.Opened.Store(opened)
+}
+
+// State returns both values. An Opened never comes with the Committed of an earlier opening, which would hide a rewind.
+func (l *Log) State() (committed, opened int64) {
+	opened = l.Opened.Load()
+	return l.Committed.Load(), opened
 }
 
 // Position identifies a row across deliveries.

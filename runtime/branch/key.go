@@ -3,6 +3,8 @@ package branch
 import (
 	"cmp"
 	"sync/atomic"
+
+	"github.com/apache/arrow-go/v18/arrow"
 )
 
 // Key is one concrete branch while it lives. Keys are interned: within one incarnation equal key
@@ -23,11 +25,12 @@ type Key struct {
 	// text.
 	Digest [16]byte
 
-	// Incarnation tells the lives of one key apart, also across restarts; it is never 0.
+	// Incarnation tells the lives of one key on this node apart; it is never 0.
 	Incarnation uint64
 
-	masked  string       // Text without its sensitive values; empty if the schema has none
-	last    atomic.Int64 // domain time of the last ingestion
+	shape   *arrow.Schema // of its saved form
+	masked  string        // Text without its sensitive values; empty if the schema has none
+	last    atomic.Int64  // domain time of the last ingestion
 	evicted atomic.Bool
 	pins    atomic.Int32 // far below zero once the TTL has ended the branch
 }

@@ -53,7 +53,6 @@ type Registry struct {
 	keys    columnar.RowKeys
 	scratch []byte
 	saved   saved
-	durable uint64 // incarnation of the youngest key that is on stable storage
 }
 
 // entry is a live key with its place in the LRU order.
@@ -177,7 +176,7 @@ func (r *Registry) create(columns []arrow.Array, row int) *entry {
 	text := CanonicalText(r.names, r.kinds, values)
 	r.last++
 	made := &entry{
-		key:     &Key{Branch: r.name, Values: values, Text: text, Digest: xxh3.HashString128(r.name + text).Bytes(), Incarnation: r.last},
+		key:     &Key{Branch: r.name, Values: values, Text: text, Digest: xxh3.HashString128(r.name + text).Bytes(), Incarnation: r.last, shape: r.shape},
 		encoded: string(r.scratch),
 	}
 	made.key.masked = r.mask(values)

@@ -56,7 +56,7 @@ func (r *Registry) Urgent() <-chan struct{} { return nil }
 func (r *Registry) Kept() {}
 
 // Released tells that changes are not collected any more.
-func (r *Registry) Released() {
+func (r *Registry) Released(error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.saved = saved{}
@@ -66,54 +66,39 @@ func (r *Registry) Released() {
 func (r *Registry) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	var entries []entry
+	var keys []*Key
 	// The order of the list is that of the batches.
 	for element := r.recent.Back(); element != nil; element = element.Prev() {
 		found := element.Value.(*entry)
 		if !whole && found.batch <= r.saved.batch {
 			break
 		}
-		entries = append(entries, *found)
+		keys = append(keys, found.key)
 	}
-	slices.Reverse(entries)
+	slices.Reverse(keys)
 	changes := nodestate.Changes{Live: len(r.entries)}
 	if !whole {
 		changes.Gone = r.saved.gone
 	}
 	r.saved = saved{kept: true, batch: r.batch}
-	if last := r.last; last != r.durable {
-		changes.Settled = func(err error) {
-			r.mu.Lock()
-			defer r.mu.Unlock()
-			if err == nil {
-				r.durable = last
-			}
-		}
-	}
-	if len(entries) > 0 {
-		changes.Tables = func() (nodestate.Table, nodestate.Table, error) { return r.table(entries), nodestate.Table{}, nil }
+	if len(keys) > 0 {
+		changes.Tables = func() (nodestate.Table, nodestate.Table, error) { return tableOf(keys), nodestate.Table{}, nil }
 	}
 	return changes, nil
 }
 
-// Durable reports whether every living branch is on stable storage.
-func (r *Registry) Durable() bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	return r.durable == r.last
-}
-
-// table returns the saved form of entries.
-func (r *Registry) table(entries []entry) nodestate.Table {
-	builder := array.NewRecordBuilder(memory.DefaultAllocator, r.shape)
-	for i := range entries {
-		builder.Field(savedIncarnation).(*array.Uint64Builder).Append(entries[i].key.Incarnation)
-		builder.Field(savedLast).(*array.Int64Builder).Append(entries[i].key.last.Load())
-		for column, value := range entries[i].key.Values {
+// tableOf returns the saved form of some keys of one registry.
+func tableOf(keys []*Key) nodestate.Table {
+	builder := array.NewRecordBuilder(memory.DefaultAllocator, keys[0].shape)
+	builder.Reserve(len(keys))
+	for _, key := range keys {
+		builder.Field(savedIncarnation).(*array.Uint64Builder).Append(key.Incarnation)
+		builder.Field(savedLast).(*array.Int64Builder).Append(key.last.Load())
+		for column, value := range key.Values {
 			appendTo(builder.Field(savedKey+column), value)
 		}
 	}
-	return nodestate.Table{Schema: r.shape, Columns: builder.NewRecordBatch().Columns()}
+	return nodestate.Table{Schema: keys[0].shape, Columns: builder.NewRecordBatch().Columns()}
 }
 
 // Restore takes over saved branches. It is called before the first Assign.
@@ -152,15 +137,4 @@ func (r *Registry) Restore(s nodestate.Section) error {
 		r.recent.MoveToBack(found.element)
 	}
 	return nil
-}
-
-// Live returns the live keys by incarnation.
-func (r *Registry) Live() map[uint64]*Key {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	live := make(map[uint64]*Key, len(r.entries))
-	for _, entry := range r.entries {
-		live[entry.key.Incarnation] = entry.key
-	}
-	return live
 }

@@ -1,13 +1,17 @@
 package connector
 
-import "nervix/generated/checkpoint"
+import (
+	"context"
+
+	"nervix/generated/checkpoint"
+)
 
 // OffsetStore keeps the positions of one source whose domain owns them.
 type OffsetStore interface {
-	// Load returns what was saved last; nil when nothing was.
-	Load() (*checkpoint.Offsets, error)
+	// Load returns what was saved last; nil when nothing was. After failure.StateUnavailable a later call may succeed.
+	Load(ctx context.Context) (*checkpoint.Offsets, error)
 	// Save returns when the positions are durable. The record is not changed afterwards.
-	Save(offsets *checkpoint.Offsets) error
+	Save(ctx context.Context, offsets *checkpoint.Offsets) error
 }
 
 // Assignment tells which consumer of a source takes which partitions.

@@ -37,7 +37,7 @@ func TestRestoringNeedsNoSnapshot(t *testing.T) {
 
 	d.publishSnapshot(env)
 	b.host.publish(slot, d)
-	d.start()
+	d.start(t.Context(), make(chan struct{}, 1))
 	require.NoError(t, b.host.Activate(t.Context(), "shop"))
 	b.feed(`{"tenant":"a","amount":2}`, `{"tenant":"a","amount":4}`)
 	require.Equal(t, []string{`{"tenant":"a","amount":3}`}, b.await("the window", count(1)))

@@ -137,7 +137,7 @@ func (nowhere) Publish(_ context.Context, b *batch.Batch) error {
 	return relay.ErrClosed
 }
 
-// copyStates brings the copies of materialized relays up to date. A new owner treats its copy as complete.
+// copyStates brings the copies of materialized relays up to date. A new owner that awaits no other treats its copy as complete.
 func (d *Domain) copyStates(s *Snapshot) {
 	for c, inlet := range s.channels.inlets {
 		if c.Role == message.RoleRouted {
@@ -145,7 +145,7 @@ func (d *Domain) copyStates(s *Snapshot) {
 		}
 	}
 	for name, r := range s.Relays {
-		if state := r.State(); state != nil && s.layout.owns(name) {
+		if state := r.State(); state != nil && s.layout.owns(name) && !d.held.Awaits(revision.Identity{Kind: revision.NodeKindRelay, Name: name}) {
 			state.Complete()
 		}
 	}

@@ -20,6 +20,7 @@ import (
 	"nervix/runtime/node"
 	"nervix/runtime/pause"
 	"nervix/runtime/relay"
+	"nervix/runtime/replica"
 	"nervix/runtime/report"
 	"nervix/runtime/store/nodestate"
 )
@@ -66,6 +67,7 @@ type Snapshot struct {
 	inMemory   map[nodestate.Place]int
 	leftOnDisk map[revision.Identity]int
 	emptied    holdings.Emptied
+	reigns     map[revision.Identity]*replica.Reign
 
 	env              *node.Environment
 	layout           *layout
@@ -157,7 +159,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 			existing = relay.New(plan.Name, columnar.ArrowSchema(&desired.Schemas[plan.Schema]), int(plan.Capacity))
 			existing.Meter = newMeter(d.config, desired.Domain, plan.Name, summaries.Depth(plan.Name), summaries.Branches(plan.Name))
 		}
-		existing.Materialize(d.held.Relay(env, plan, d.layout.keepsState(plan.Name)))
+		existing.Materialize(d.held.Relay(env, plan, d.layout.keepsState(plan.Name), d.layout.owns(plan.Name)))
 		env.Relays = append(env.Relays, existing)
 	}
 	for i := range desired.HashMaps {
@@ -190,21 +192,21 @@ func (d *Domain) publishSnapshot(env *node.Environment) {
 	}
 	previous := cmp.Or(d.snapshot.Load(), &Snapshot{})
 	s.channels, s.remoteWatermarks = d.channelTasksOf(env, s.layout, previous.channels), s.followSources(previous.remoteWatermarks, d.noteReading)
-	s.inMemory, s.leftOnDisk, s.emptied = d.held.Rows(), d.held.LeftOnDisk(), d.held.Emptied()
+	s.describeState(d.held)
 	d.snapshot.Store(s)
 	d.watch(previous, s)
 }
 
 // start runs the tasks and the upkeep; sources wait for Host.Activate.
-func (d *Domain) start() {
-	d.held.StartSaving(d.revision, d.layout.runs)
+func (d *Domain) start(ctx context.Context, turn chan struct{}) {
+	d.startSaving(ctx)
 	d.run(d.snapshot.Load().Tasks)
+	ctx, d.cancel = context.WithCancel(context.Background())
+	d.upkeep.Go(func() { d.awaitStates(ctx, turn) })
 	if d.revision.Mode != revision.BuildModeRunning {
 		return
 	}
 	d.config.Endpoints.Replace(d.revision.Domain, d.revision)
-	ctx, cancel := context.WithCancel(context.Background())
-	d.cancel = cancel
 	d.upkeep.Go(func() { d.keepAlive(ctx) })
 	d.upkeep.Go(func() { d.expireBranches(ctx) })
 	d.upkeep.Go(func() { d.watchClock(ctx) })

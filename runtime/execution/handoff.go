@@ -8,7 +8,6 @@ import (
 
 	"nervix/generated/machine"
 	"nervix/generated/revision"
-	"nervix/runtime/execution/holdings"
 	"nervix/runtime/forward"
 	"nervix/runtime/node"
 	"nervix/runtime/pause"
@@ -36,9 +35,7 @@ func (d *Domain) handOver(ctx context.Context, barrier pause.Barrier, moved []re
 	if err := d.retire(ctx, leaving, nil, force); err != nil {
 		return nil, err
 	}
-	for _, step := range leaving {
-		d.held.StopSavingAt(ctx, holdings.PlaceOf(d.revision.Domain, step))
-	}
+	d.held.LetGo(ctx, leaving)
 	rest := *s
 	rest.byID, rest.Tasks = maps.Clone(d.steps), d.steps.tasks(d.revision)
 	d.snapshot.Store(&rest)

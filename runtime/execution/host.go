@@ -19,6 +19,7 @@ import (
 	"nervix/runtime/execution/subscriptions"
 	"nervix/runtime/node"
 	"nervix/runtime/pause"
+	"nervix/runtime/replica"
 	"nervix/runtime/report"
 	"nervix/runtime/store/content"
 	"nervix/runtime/store/nodestate"
@@ -57,6 +58,8 @@ type Config struct {
 	BranchScan time.Duration
 	// Store keeps state beyond the process; nil keeps it in memory alone.
 	Store *nodestate.Store
+	// Replicas keeps copies of that state on other nodes. Default: there are none.
+	Replicas *replica.Node
 	// SaveInterval is the longest time between a change of state and its capture for the store.
 	// Default 1 s.
 	SaveInterval time.Duration
@@ -74,7 +77,7 @@ type Config struct {
 
 func (c *Config) holdings(domain string) *holdings.Holdings {
 	return holdings.New(holdings.Config{
-		Domain: domain, Node: c.Node, Store: c.Store, SaveInterval: c.SaveInterval, Budget: c.Budget, Metrics: c.Metrics, Reporter: c.Reporter,
+		Domain: domain, Node: c.Node, Store: c.Store, Replicas: c.Replicas, SaveInterval: c.SaveInterval, Budget: c.Budget, Metrics: c.Metrics, Reporter: c.Reporter,
 	})
 }
 
@@ -118,6 +121,9 @@ func NewHost(config Config) *Host {
 	}
 	if config.Peers == nil {
 		config.Peers = noPeers(config.Node)
+	}
+	if config.Replicas == nil {
+		config.Replicas = replica.New(replica.Config{Store: config.Store})
 	}
 	h := &Host{config: config, slots: map[string]*slot{}}
 	h.config.alarm = &h.alarm
@@ -250,6 +256,7 @@ func (h *Host) prepare(ctx context.Context, barrier pause.Barrier, s *slot, desi
 // apply executes the instructions of a delta.
 func (h *Host) apply(ctx context.Context, barrier pause.Barrier, s *slot, desired *revision.ExecutionRevision, delta *revision.ExecutionDelta) (Outcome, error) {
 	current := s.current
+	current.settle(ctx)
 	if _, ends := delta.Change.(*revision.Teardown); ends {
 		return h.teardown(ctx, barrier, s), nil
 	}
@@ -257,7 +264,7 @@ func (h *Host) apply(ctx context.Context, barrier pause.Barrier, s *slot, desire
 		// The delta was planned against another predecessor: only the complete revision counts.
 		return h.rebuild(ctx, barrier, s, desired)
 	}
-	if current.fenced(desired) {
+	if current.fenced(desired) || s.held.Outdated() {
 		return h.rebuild(ctx, barrier, s, desired) // no other node pauses for the tasks that it must give up
 	}
 	switch change := delta.Change.(type) {
@@ -310,6 +317,7 @@ func (h *Host) rebuild(ctx context.Context, barrier pause.Barrier, s *slot, desi
 	if fenced {
 		s.held.DiscardRelays() // they have missed rows, and may have some that no owner has
 	}
+	s.held.ForgetOutdated()
 	d, err := build(ctx, &h.config, desired, s.held, s.subscriptions)
 	if err != nil {
 		forgetDomain(&h.config, desired.Domain)
@@ -317,7 +325,7 @@ func (h *Host) rebuild(ctx context.Context, barrier pause.Barrier, s *slot, desi
 	}
 	d.moveSubscriptions()
 	h.publish(s, d)
-	d.start()
+	d.start(ctx, s.turn)
 	return outcome, nil
 }
 
@@ -354,15 +362,16 @@ func (h *Host) end(ctx context.Context, barrier pause.Barrier, s *slot, withdraw
 	return Outcome{Abandoned: abandoned}
 }
 
-// Activate lets the sources of a prepared revision deliver and waits for their startup boundary.
-// A stopped domain has nothing to activate. The wait lies outside the turn, so that a stop can end it.
+// Activate lets the sources of a prepared revision deliver and waits for their startup boundary and for the state of
+// the steps. A stopped domain has nothing to activate. The wait lies outside the turn, so that a stop can end it.
 func (h *Host) Activate(ctx context.Context, domain string) error {
 	var opened []*node.Ingestor
+	var successions func(context.Context)
 	err := h.change(ctx, domain, func(_ context.Context, s *slot) error {
 		if s.current == nil {
 			return &failure.UnknownDomain{Domain: domain}
 		}
-		opened = s.current.steps.ingestors()
+		opened, successions = s.current.steps.ingestors(), s.held.Successions()
 		for _, ingestor := range opened {
 			ingestor.Open()
 		}
@@ -373,12 +382,20 @@ func (h *Host) Activate(ctx context.Context, domain string) error {
 			return err
 		}
 	}
-	return err
+	if successions == nil {
+		return err
+	}
+	successions(ctx)
+	return h.change(ctx, domain, func(ctx context.Context, s *slot) error {
+		s.current.receive(ctx)
+		return nil
+	})
 }
 
 // Close drains and stops every domain for good; the context bounds the drains and the running changes together.
 func (h *Host) Close(ctx context.Context) int {
 	defer context.AfterFunc(ctx, h.abort)()
+	h.config.Replicas.Leave()
 	h.mu.Lock()
 	h.closed = true
 	slots := make([]*slot, 0, len(h.slots))
@@ -393,6 +410,7 @@ func (h *Host) Close(ctx context.Context) int {
 		wait.Go(func() {
 			s.turn <- struct{}{}
 			defer func() { <-s.turn }()
+			s.current.receive(ctx)
 			outcome := h.end(ctx, pause.Alone, s, true)
 			s.subscriptions.Close()
 			s.held.Close()

@@ -48,6 +48,9 @@ func (d *Domain) watch(previous, s *Snapshot) {
 		// Nothing runs, so that relays and acknowledgements have nothing to show.
 		forgetDomain(d.config, domain)
 	}
+	if len(s.reigns) > 0 && len(s.layout.placed) > 0 {
+		d.watches = append(d.watches, d.config.Metrics.StateCopiesMissing.Watch(metric.DomainLabels{Domain: domain}, number(s.missingCopies)))
+	}
 	if len(s.leftOnDisk)+len(previous.leftOnDisk) > 0 {
 		stranded := 0
 		for _, rows := range s.leftOnDisk {

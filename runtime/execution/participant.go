@@ -61,6 +61,7 @@ func (h *Host) pause(ctx context.Context, barrier pause.Barrier, d *Domain, scop
 	}
 	drain, cancel := context.WithTimeout(ctx, h.DrainLimit(scope))
 	defer cancel()
+	d.settle(drain)
 	switch {
 	case !scope.Whole:
 		resume, err = d.pause(drain, barrier, scope)

@@ -85,7 +85,7 @@ func (p *Peers) state(ctx context.Context, from interconnect.Peer, offer *messag
 		return nil, 0, err
 	}
 	s := d.Snapshot()
-	if s.channels.outlets[c] == nil || s.Relays[c.Relay].State() == nil {
+	if s.channels.outlets[c] == nil || s.Relays[c.Relay].State() == nil || s.Relays[c.Relay].State().Lacks() {
 		return nil, 0, noChannel(c)
 	}
 	rows, err := forward.EncodeState(s.env.Shape(c.Relay), s.Relays[c.Relay].State())

@@ -34,7 +34,8 @@ func newLayout(peers *Peers, desired *revision.ExecutionRevision) *layout {
 		producers: map[string][]*flow{}, consumers: map[string][]*flow{},
 	}
 	for i := range desired.Relays {
-		l.owners[desired.Relays[i].Name] = l.self
+		name := desired.Relays[i].Name
+		l.owners[name], l.hosts[revision.Identity{Kind: revision.NodeKindRelay, Name: name}] = l.self, []string{l.self}
 	}
 	for i := range desired.Nodes {
 		planned := &desired.Nodes[i]

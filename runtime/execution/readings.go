@@ -122,7 +122,14 @@ func (h *Host) Troubles(domain string) (list []message.Trouble) {
 	}
 	for _, identity := range s.emptied.Steps {
 		if time.Since(s.emptied.At) < emptiedNotice {
-			add(report.Name(identity), "began without its state at "+s.emptied.At.UTC().Format(time.RFC3339)+", because the store had nothing of the domain")
+			add(report.Name(identity), "began without its state at "+s.emptied.At.UTC().Format(time.RFC3339)+", because no disk had it")
+		}
+	}
+	for identity, reign := range s.reigns {
+		if stalled := reign.Standing().Stalled; stalled != nil {
+			add(report.Name(identity), "takes no rows ("+report.CodeOf(stalled)+"): "+stalled.Error())
+		} else if missing := reign.Missing(); missing > 0 {
+			add(report.Name(identity), fmt.Sprintf("lacks %d of the copies of its state", missing))
 		}
 	}
 	return list

@@ -184,8 +184,8 @@ func TestReusedBranchStartsEmpty(t *testing.T) {
 	b.save()
 	b.feed(`{"tenant":"b","amount":2}`)
 	b.taken(r.Nodes[2].Identity, 2)
-	// The inventory is saved, the end of the window is not.
-	require.NoError(t, b.host.Domain("shop").held.Save(t.Context(), func(c *nodestate.Checkpointer) bool { return c.Place.Kind == "branch" }))
+	// The end of the window is saved, the inventory is not.
+	require.NoError(t, b.host.Domain("shop").held.Save(t.Context(), func(c *nodestate.Checkpointer) bool { return c.Place.Kind != "branch" }))
 
 	after := d.crash().start()
 	after.run(sums(2))

@@ -15,7 +15,7 @@ import (
 )
 
 // dynamic applies a revision that changes nothing but hot-applicable values.
-func (d *Domain) dynamic(desired *revision.ExecutionRevision, nodes []revision.Identity) error {
+func (d *Domain) dynamic(ctx context.Context, desired *revision.ExecutionRevision, nodes []revision.Identity) error {
 	env, err := d.environment(desired, d.snapshot.Load())
 	if err != nil {
 		return err
@@ -23,7 +23,7 @@ func (d *Domain) dynamic(desired *revision.ExecutionRevision, nodes []revision.I
 	if err := d.adoptNodes(env, nodes); err != nil {
 		return err
 	}
-	d.complete(env)
+	d.complete(ctx, env)
 	d.run(nil)
 	return nil
 }
@@ -49,7 +49,7 @@ func (d *Domain) change(ctx context.Context, barrier pause.Barrier, desired *rev
 	gained, lost := d.listening(desired)
 	change.Added, change.Removed = slices.Concat(change.Added, gained), slices.Concat(change.Removed, lost)
 	if len(change.Added)+len(change.Changed)+len(change.Removed) == 0 {
-		return d.dynamic(desired, change.Dynamic)
+		return d.dynamic(ctx, desired, change.Dynamic)
 	}
 	return d.swap(ctx, barrier, desired, &change, moved, force)
 }
@@ -61,7 +61,7 @@ func (d *Domain) adoptNodes(env *node.Environment, nodes []revision.Identity) er
 		if planned.Identity.Kind == revision.NodeKindRelay || !slices.Contains(nodes, planned.Identity) {
 			continue
 		}
-		if !d.layout.runs(planned.Identity) || d.onlyListenersDiffer(planned) {
+		if !d.layout.runs(planned.Identity) || d.onlyPlacementDiffers(planned) {
 			continue
 		}
 		applied, err := d.adoptNode(env, planned)
@@ -75,19 +75,19 @@ func (d *Domain) adoptNodes(env *node.Environment, nodes []revision.Identity) er
 	return nil
 }
 
-// onlyListenersDiffer reports whether a step is an endpoint whose plan is the one that runs.
-func (d *Domain) onlyListenersDiffer(planned *revision.Node) bool {
-	return planned.Placement.EveryNode && slices.ContainsFunc(d.revision.Nodes, func(present revision.Node) bool {
-		return present.Identity == planned.Identity && bytes.Equal(present.PlanIdentity, planned.PlanIdentity)
+// onlyPlacementDiffers reports whether a step has other listeners or replicas, and the plan that runs.
+func (d *Domain) onlyPlacementDiffers(planned *revision.Node) bool {
+	return slices.ContainsFunc(d.revision.Nodes, func(present revision.Node) bool {
+		return present.Identity == planned.Identity && !present.Placement.Equal(&planned.Placement) && bytes.Equal(present.PlanIdentity, planned.PlanIdentity)
 	})
 }
 
 // complete makes the revision of an environment the current one.
-func (d *Domain) complete(env *node.Environment) {
+func (d *Domain) complete(ctx context.Context, env *node.Environment) {
 	d.revision = env.Revision
 	d.publishSnapshot(env)
 	d.moveSubscriptions()
-	d.held.StartSaving(d.revision, d.layout.runs)
+	d.startSaving(ctx)
 	select {
 	case d.rescan <- struct{}{}:
 	default:
@@ -161,12 +161,14 @@ func (d *Domain) swap(ctx context.Context, barrier pause.Barrier, desired *revis
 		made.closeSinks(drain, force)
 		return err
 	}
+	last, cancel := context.WithTimeout(ctx, d.config.GateTimeout)
+	defer cancel()
 	for _, purged := range change.Purges {
-		d.held.Purge(ctx, purged)
+		d.held.Purge(last, purged)
 	}
 	detach()
 	d.install(env, made)
-	d.complete(env)
+	d.complete(ctx, env)
 	d.run(made.tasks(desired))
 	d.config.Endpoints.Replace(desired.Domain, desired)
 	return nil

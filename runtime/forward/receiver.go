@@ -217,7 +217,7 @@ func (r *Receiver) logsOf(offer *message.Offer) []*ack.Log {
 			r.logs[told.ID] = &ack.Log{ID: told.ID}
 		}
 		logs[i] = r.logs[told.ID]
-		logs[i].Committed.Store(told.Committed)
+		logs[i].Set(told.Committed, told.Opened)
 	}
 	return logs
 }

@@ -29,8 +29,8 @@
 //
 // # Connections
 //
-// Connections are directed: a node sends requests only on those that it dialled. It keeps six slots for
-// each peer: management, commands, replication, two for relays, and bulk, which connects at its first
+// Connections are directed: a node sends requests only on those that it dialled. It keeps seven slots for
+// each peer: management, commands, replication, two for relays, bulk and state. The last two connect at their first
 // use. One goroutine keeps each slot connected. A connection is mutual TLS 1.3 with HTTP/2. Its first
 // stream is the hello, which binds it for life to a node, a process epoch, a class and the contract.
 // Until Config.Raised, a node speaks the contract of the last release too, so that a cluster is upgraded node by node.

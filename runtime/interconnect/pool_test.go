@@ -19,7 +19,7 @@ import (
 	"nervix/tools/test/simulation"
 )
 
-var standing = [...]int{1, 1, 1, 2, 0}
+var standing = [...]int{1, 1, 1, 2, 0, 0}
 
 func TestFiveConnectionsStandAndBulkOpensOnUse(t *testing.T) {
 	simulate(t, func(w *world) {

@@ -11,14 +11,14 @@ import (
 
 // Adopt returns a running processor the hot-applicable values of a new plan: predicates, collection, route
 // construction, flush and error policies, MAX TIME. Buffers and branch state stay. The new task
-// was prepared from the new plan and never ran. It is false when the plans differ in structure,
-// and then nothing was changed.
+// was prepared from the new plan and never ran. It is false when the plans differ in structure
+// or the task awaits its state, and then nothing was changed.
 //
 // Adopt does not wait, because the task may stand at a closed gate or behind a broken sink. The batch
 // in process ends by the old values; every batch that the task takes later meets the new ones.
 func (t *Task) Adopt(next *Task) bool {
 	running, successor := t.work.(*processor), next.work.(*processor)
-	if !t.sameStructure(next) || !running.sameAs(successor.transform) {
+	if t.Awaits() || !t.sameStructure(next) || !running.sameAs(successor.transform) {
 		return false
 	}
 	t.offer(func(ctx context.Context) {

@@ -84,7 +84,7 @@ func (c *correlator) passTo(t *Task, _ statename.Carry) bool {
 // restoredWaiting collects the saved rows of a correlator, and is its state until a task takes them.
 type restoredWaiting struct {
 	*correlate.Restoring
-	live map[uint64]*branch.Key
+	cited *branch.Cited
 }
 
 func (r restorers) VisitCorrelator(plan *revision.Correlator) restoredTransform {
@@ -93,15 +93,15 @@ func (r restorers) VisitCorrelator(plan *revision.Correlator) restoredTransform 
 	return &restoredWaiting{Restoring: rows}
 }
 
-func (r *restoredWaiting) finish(live map[uint64]*branch.Key) stoppedState {
-	r.live = live
+func (r *restoredWaiting) finish(cited *branch.Cited) stoppedState {
+	r.cited = cited
 	return r
 }
 
 func (r *restoredWaiting) discard() {}
 
 func (r *restoredWaiting) size() (size Size) {
-	size.Rows, size.Bytes = r.Size(r.live)
+	size.Rows, size.Bytes = r.Size(r.cited)
 	return size
 }
 
@@ -111,7 +111,7 @@ func (r *restoredWaiting) passTo(t *Task, _ statename.Carry) bool {
 		return false
 	}
 	now := t.clock.Now()
-	r.Into(c.waiting, r.live, now, func(side, count int, columns []arrow.Array) ([]uint64, error) {
+	r.Into(c.waiting, r.cited, now, func(side, count int, columns []arrow.Array) ([]uint64, error) {
 		restored := &rows{frame: program.Frame{Rows: count, Now: now}}
 		c.side, *sideOf(&restored.frame.Columns, side) = side, columns
 		err := c.hash(restored)

@@ -2,7 +2,6 @@ package node
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -157,7 +156,7 @@ func TestKeysChangeNoPair(t *testing.T) {
 				d.at(now)
 				roots[i] = append(roots[i], d.feed(side, orders...))
 				if evicts {
-					d.task.drop(slices.Clone(tenantsOf(d)))
+					d.task.drop(tenantsOf(d))
 				}
 			}
 			require.Equal(rt, both[1].published(1), both[0].published(1))
@@ -168,7 +167,10 @@ func TestKeysChangeNoPair(t *testing.T) {
 	})
 }
 
-func tenantsOf(d *driven) []*branch.Key { return slices.Collect(maps.Values(d.env.Branches[0].Live())) }
+func tenantsOf(d *driven) []*branch.Key {
+	find := d.env.Branches[0].Find
+	return slices.DeleteFunc([]*branch.Key{find(`{"tenant":"a"}`), find(`{"tenant":"b"}`)}, func(key *branch.Key) bool { return key == nil })
+}
 
 // unpaired is a batch of orders with amounts that no other order has.
 func unpaired(env *Environment, count int) *batch.Batch {
@@ -231,11 +233,15 @@ func TestCorrelatorRestoresLargeKeys(t *testing.T) {
 	for amount := range int64(count) {
 		d.feed(left, order{tenant, amount})
 	}
-	key := tenantsOf(d)[0]
-	table, err := correlatorOf(d.task).waiting.Capture(true).Named[0]()
-	require.NoError(t, err)
-	restored := &restoredWaiting{correlate.NewRestoring(env.Schema(0), env.Schema(0)), map[uint64]*branch.Key{key.Life(): key}}
-	restored.Add(nodestate.Section{Named: []nodestate.Named{table}})
+	var section nodestate.Section
+	for _, named := range correlatorOf(d.task).waiting.Capture(true).Named {
+		table, err := named()
+		require.NoError(t, err)
+		section.Named = append(section.Named, table)
+	}
+	restored := &restoredWaiting{correlate.NewRestoring(env.Schema(0), env.Schema(0)), branch.NewCited(env.Branches[0], 0)}
+	restored.Add(section)
+	restored.cited.Add(section)
 	d.task = d.prepare(plan)
 	require.True(t, restored.passTo(d.task, statename.Carry{}))
 	require.Equal(t, count, correlatorOf(d.task).size().Rows)

@@ -78,7 +78,7 @@ func (d *deduplicator) takeState() stoppedState   { return stoppedKeys{d.recent}
 // restoredKeys collects saved keys, which outlive their branches.
 type restoredKeys struct{ dedup.Restoring }
 
-func (r *restoredKeys) finish(map[uint64]*branch.Key) stoppedState {
+func (r *restoredKeys) finish(*branch.Cited) stoppedState {
 	return stoppedKeys{r.Keys()}
 }
 

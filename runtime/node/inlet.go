@@ -49,7 +49,7 @@ func NewInlet(env *Environment, port *forward.Port, c forward.Channel, into *rel
 	}
 	// A batch that overtook the rows of the owner could be replaced by an older one of the same time.
 	i.Receiver = port.NewReceiver(c, landing, func(ctx context.Context) error {
-		if state := into.State(); state != nil {
+		if state := into.State(); state != nil && c.Role != message.RoleProduced {
 			return state.Await(ctx)
 		}
 		return nil

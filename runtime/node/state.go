@@ -43,14 +43,14 @@ func (noState) passTo(*Task, statename.Carry) bool                 { return true
 func (noState) size() Size                                         { return Size{} }
 func (noState) discard()                                           {}
 func (noState) Capture(bool) nodestate.Changes                     { return nodestate.Changes{} }
-func (noState) Saving(bool)                                        {}
+func (noState) Saving(bool, error)                                 {}
 func (noState) Shape() (nodestate.Shape, map[string]*arrow.Schema) { return nodestate.Shape{}, nil }
 func (noState) Add(nodestate.Section)                              {}
-func (noState) finish(map[uint64]*branch.Key) stoppedState         { return noState{} }
+func (noState) finish(*branch.Cited) stoppedState                  { return noState{} }
 
-// TakeState returns the state of a stopped task; nil when its kind has none.
+// TakeState returns the state of a stopped task; nil when its kind has none, or it has never got it.
 func (t *Task) TakeState() *State {
-	if t.writeAhead == nil {
+	if t.writeAhead == nil || t.Awaits() {
 		return nil
 	}
 	return &State{t.stateful.takeState(), t.writeAhead, t.meaning.Text}
@@ -106,7 +106,7 @@ func (s *State) Discard(lost func(Size)) {
 	lost(size)
 }
 
-// Saved returns the part of the state that outlives the process. It is nil exactly when NewRestoring returns nil.
+// Saved returns the part of the state that outlives the process. It is nil unless Saves is true.
 func (t *Task) Saved() nodestate.Part {
 	if t.writeAhead == nil {
 		return nil
@@ -123,6 +123,7 @@ type Restoring struct {
 	transform  restoredTransform
 	writeAhead *writeAhead
 	results    *outbox.Restoring
+	cited      *branch.Cited
 	name       string
 	// convert gives tables that were saved under another name their present columns; nil for the same name.
 	convert func(table string, saved nodestate.Table) nodestate.Table
@@ -133,28 +134,36 @@ type restoredTransform interface {
 	// Shape returns the columns of the entries, and those of the named tables.
 	Shape() (nodestate.Shape, map[string]*arrow.Schema)
 	Add(from nodestate.Section)
-	finish(live map[uint64]*branch.Key) stoppedState
+	finish(cited *branch.Cited) stoppedState
+}
+
+// Saves reports whether a node is a processor with saved state.
+func Saves(in *revision.ExecutionRevision, planned *revision.Node) bool {
+	return restorerOf(in, planned) != nil
+}
+
+func restorerOf(in *revision.ExecutionRevision, planned *revision.Node) restoredTransform {
+	if plan, is := planned.Plan.(*revision.Processor); is {
+		return revision.VisitProcessorOperation[restoredTransform](plan.Operation, restorers{in, planned})
+	}
+	return nil
 }
 
 // NewRestoring begins a restore. It returns nil for a node that saves nothing.
-func NewRestoring(in *revision.ExecutionRevision, planned *revision.Node) *Restoring {
-	plan, isProcessor := planned.Plan.(*revision.Processor)
-	if !isProcessor {
-		return nil
-	}
-	transform := revision.VisitProcessorOperation[restoredTransform](plan.Operation, restorers{in, planned})
+func NewRestoring(env *Environment, planned *revision.Node) *Restoring {
+	transform := restorerOf(env.Revision, planned)
 	if transform == nil {
 		return nil
 	}
-	return newRestoring(transform, meaningOf(planned).Text)
+	return newRestoring(transform, meaningOf(planned).Text, branch.NewCited(env.Registry(planned.Branch), env.Clock.Now()))
 }
 
 // NewSalvaging begins a restore of the finished results and positions alone, which outlive a change of meaning.
-func NewSalvaging() *Restoring { return newRestoring(noState{}, "") }
+func NewSalvaging() *Restoring { return newRestoring(noState{}, "", branch.NewCited(nil, 0)) }
 
-func newRestoring(transform restoredTransform, name string) *Restoring {
+func newRestoring(transform restoredTransform, name string, cited *branch.Cited) *Restoring {
 	c := newWriteAhead()
-	return &Restoring{transform: transform, writeAhead: c, results: c.outbox.Restore(), name: name}
+	return &Restoring{transform: transform, writeAhead: c, results: c.outbox.Restore(), cited: cited, name: name}
 }
 
 // restorers is the visitor of NewRestoring.
@@ -178,7 +187,7 @@ func (r *Restoring) Shape() nodestate.Shape {
 	shape, tables := r.transform.Shape()
 	shape.Convert = r.convert
 	shape.Named = func(name string, found *arrow.Schema) *arrow.Schema {
-		return cmp.Or(tables[name], dedup.PositionsShape(name), outbox.Shape(name, found))
+		return cmp.Or(tables[name], dedup.PositionsShape(name), outbox.Shape(name, found), r.cited.Shape(name, found))
 	}
 	return shape
 }
@@ -186,6 +195,7 @@ func (r *Restoring) Shape() nodestate.Shape {
 // Add applies one section. It never fails.
 func (r *Restoring) Add(from nodestate.Section) error {
 	r.transform.Add(from)
+	r.cited.Add(from)
 	for _, table := range from.Named {
 		if dedup.PositionsShape(table.Name) != nil {
 			r.writeAhead.seen.Restore(table)
@@ -195,10 +205,11 @@ func (r *Restoring) Add(from nodestate.Section) error {
 	return nil
 }
 
-// State returns what was restored; live holds the living branches by incarnation.
-func (r *Restoring) State(live map[uint64]*branch.Key) *State {
-	r.results.Finish()
-	return &State{r.transform.finish(live), r.writeAhead, r.name}
+// State returns what was restored. A state that may have gone back behind a confirmed write numbers its results in a
+// new log: state downstream would otherwise take new ones for repetitions.
+func (r *Restoring) State(wentBack bool) *State {
+	r.results.Finish(wentBack)
+	return &State{r.transform.finish(r.cited), r.writeAhead, r.name}
 }
 
 // meaningOf returns the name that the control plane gives to the state of a node. A plan without one is named by itself.

@@ -80,6 +80,7 @@ type Task struct {
 
 	accounts accounts
 	opened   bool
+	awaited  awaited
 
 	notify   chan struct{}
 	requests chan request
@@ -158,7 +159,9 @@ func (t *Task) start(ctx context.Context, cancel context.CancelFunc) {
 		t.states.start()
 	}
 	t.cancel, t.machine.Work = cancel, budget.Work{Done: ctx.Done(), Account: t.accounts.scratch}
-	t.work.start()
+	if !t.awaited.wanted {
+		t.work.start()
+	}
 }
 
 // Halt ends the work of tasks and waits for it; they stay attached until Stop. Tasks that publish to each
@@ -346,6 +349,9 @@ func (t *Task) run(ctx context.Context) {
 	defer close(t.ended)
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
+	if t.awaited.wanted && !t.awaitState(ctx) {
+		return
+	}
 	if t.stateful != nil {
 		t.locked(t.stateful.forgetEnded)
 	}

@@ -77,6 +77,6 @@ func (r restorers) VisitWindowProcessor(plan *revision.WindowProcessor) restored
 	return restoredWindows{window.NewRestoring(plan)}
 }
 
-func (r restoredWindows) finish(live map[uint64]*branch.Key) stoppedState {
-	return stoppedWindows{r.Finish(live)}
+func (r restoredWindows) finish(cited *branch.Cited) stoppedState {
+	return stoppedWindows{r.Finish(cited)}
 }

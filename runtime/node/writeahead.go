@@ -217,8 +217,8 @@ func (c *writeAhead) measure() (pending, rows int, bytes int64) {
 type savedTransform interface {
 	// Capture returns what changed since the previous call, or everything. The lock of the write-ahead state is held.
 	Capture(whole bool) nodestate.Changes
-	// Saving tells whether a checkpointer runs.
-	Saving(on bool)
+	// Saving tells whether a checkpointer runs. The cause is that of nodestate.Part.Released.
+	Saving(on bool, cause error)
 }
 
 // savedPart is what a checkpointer keeps of a processor.
@@ -231,10 +231,10 @@ type savedPart struct {
 func (p savedPart) Urgent() <-chan struct{} { return p.writeAhead.urgent }
 
 // Kept implements nodestate.Part.
-func (p savedPart) Kept() { p.transform.Saving(true) }
+func (p savedPart) Kept() { p.transform.Saving(true, nil) }
 
 // Released implements nodestate.Part.
-func (p savedPart) Released() { p.transform.Saving(false) }
+func (p savedPart) Released(cause error) { p.transform.Saving(false, cause) }
 
 // Capture runs between two changes of the transform.
 func (p savedPart) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {

@@ -86,11 +86,6 @@ func NewSaved(of *State, schema *arrow.Schema) *Saved {
 	return &Saved{state: of, shape: arrow.NewSchema(append(fields, schema.Fields()...), nil)}
 }
 
-// Shape returns the columns of saved rows. Those of an earlier schema find theirs by name.
-func (s *Saved) Shape() nodestate.Shape {
-	return nodestate.Shape{Rows: s.shape, Convert: func(_ string, saved nodestate.Table) nodestate.Table { return saved.As(s.shape, savedRow) }}
-}
-
 // Inherit fills an empty state with the rows of one whose columns fit by name. That one stays as it is, for its readers.
 func (s *Saved) Inherit(from *Saved) {
 	before, after, chunks := from.shape.Fields()[savedRow:], s.shape.Fields()[savedRow:], map[*chunk]*chunk{}
@@ -120,12 +115,12 @@ func (s *Saved) Kept() {
 }
 
 // Released tells that changes are not collected any more.
-func (s *Saved) Released() {
+func (s *Saved) Released(cause error) {
 	s.state.mu.Lock()
 	last := s.state.saved
 	s.state.saved, s.state.written = saved{}, false
 	s.state.mu.Unlock()
-	last.settle(nil) // they came after the last write, so the state is being dropped
+	last.settle(cause) // they came after the last write
 }
 
 // Capture returns the rows that were stored since the previous call, and the branches that ended.
@@ -133,17 +128,17 @@ func (s *Saved) Capture(_ context.Context, whole bool) (nodestate.Changes, error
 	of := s.state
 	of.mu.Lock()
 	defer of.mu.Unlock()
-	changes := nodestate.Changes{Live: len(of.latest)}
-	var lives []uint64
+	changes := nodestate.Changes{Live: 2 * len(of.latest)}
+	var keys []*branch.Key
 	var rows []kept
 	if whole {
 		for key, row := range of.latest {
-			lives, rows = append(lives, key.Life()), append(rows, row)
+			keys, rows = append(keys, key), append(rows, row)
 		}
 	} else {
 		changes.Gone = of.saved.gone
 		for key := range of.saved.fresh {
-			lives, rows = append(lives, key.Life()), append(rows, of.latest[key])
+			keys, rows = append(keys, key), append(rows, of.latest[key])
 		}
 	}
 	if len(of.saved.waiting) > 0 {
@@ -152,15 +147,16 @@ func (s *Saved) Capture(_ context.Context, whole bool) (nodestate.Changes, error
 	of.saved = saved{kept: true, fresh: map[*branch.Key]struct{}{}}
 	if len(rows) > 0 {
 		changes.Tables = func() (nodestate.Table, nodestate.Table, error) {
-			table, err := s.table(lives, rows)
+			table, err := s.table(keys, rows)
 			return table, nodestate.Table{}, err
 		}
+		branch.Cite(&changes, keys)
 	}
 	return changes, nil
 }
 
 // table returns the saved form of rows; the columns of chunks never change.
-func (s *Saved) table(lives []uint64, rows []kept) (nodestate.Table, error) {
+func (s *Saved) table(keys []*branch.Key, rows []kept) (nodestate.Table, error) {
 	var chunks []*chunk
 	var parts [][]int32
 	ordinals, part := map[*chunk]int{}, make([]int, len(rows))
@@ -183,54 +179,12 @@ func (s *Saved) table(lives []uint64, rows []kept) (nodestate.Table, error) {
 		places[i] += first[part[i]]
 	}
 	incarnations := array.NewUint64Builder(memory.DefaultAllocator)
-	incarnations.AppendValues(lives, nil)
 	low, high := array.NewInt64Builder(memory.DefaultAllocator), array.NewInt64Builder(memory.DefaultAllocator)
 	for i := range rows {
+		incarnations.Append(keys[i].Life())
 		low.Append(rows[i].low)
 		high.Append(rows[i].high)
 	}
 	all := []arrow.Array{savedIncarnation: incarnations.NewArray(), savedLow: low.NewArray(), savedHigh: high.NewArray()}
 	return nodestate.Table{Schema: s.shape, Columns: append(all, columnar.TakeAll(columns, places)...)}, nil
-}
-
-// Restore takes over saved rows of branches that are alive, by incarnation; 0 is the nil key of
-// unbranched rows. It is called before the first update.
-func (s *Saved) Restore(live map[uint64]*branch.Key, from nodestate.Section) {
-	of := s.state
-	of.mu.Lock()
-	defer of.mu.Unlock()
-	for _, incarnation := range from.Gone {
-		if key, alive := live[incarnation]; alive {
-			of.forget(key)
-		}
-	}
-	if from.Rows.Rows() == 0 {
-		return
-	}
-	incarnations := from.Rows.Columns[savedIncarnation].(*array.Uint64)
-	low, high := from.Rows.Columns[savedLow].(*array.Int64), from.Rows.Columns[savedHigh].(*array.Int64)
-	var rows []int32
-	var keys []*branch.Key
-	for row := range from.Rows.Rows() {
-		if key, alive := live[incarnations.Value(row)]; alive {
-			rows, keys = append(rows, int32(row)), append(keys, key)
-		}
-	}
-	if len(rows) == 0 {
-		return
-	}
-	restored := of.newChunk(columnar.TakeAll(from.Rows.Columns[savedRow:], rows), len(rows))
-	for i, key := range keys {
-		of.forget(key)
-		of.latest[key] = kept{restored, int32(i), low.Value(int(rows[i])), high.Value(int(rows[i]))}
-	}
-	of.retired += len(rows)
-}
-
-// forget drops the row of a branch, if there is one.
-func (s *State) forget(key *branch.Key) {
-	if old, exists := s.latest[key]; exists {
-		delete(s.latest, key)
-		s.leave(old.chunk)
-	}
 }

@@ -150,19 +150,24 @@ func (s *State) update(b *batch.Batch) {
 	}
 	rows := s.newChunk(columnar.TakeAll(b.Columns, stored), len(stored))
 	for i, key := range keys {
-		if old, exists := s.latest[key]; exists {
-			s.leave(old.chunk)
-		} else {
-			for w := range s.watches {
-				w.found(key)
-			}
-		}
-		s.latest[key] = kept{rows, int32(i), b.Low[stored[i]], b.High[stored[i]]}
-		s.saved.changed(key)
+		s.put(key, kept{rows, int32(i), b.Low[stored[i]], b.High[stored[i]]})
 	}
 	s.retired += len(stored)
 	s.compact()
 	s.changed()
+}
+
+// put makes a row the latest of its branch.
+func (s *State) put(key *branch.Key, row kept) {
+	if old, exists := s.latest[key]; exists {
+		s.leave(old.chunk)
+	} else {
+		for w := range s.watches {
+			w.found(key)
+		}
+	}
+	s.latest[key] = row
+	s.saved.changed(key)
 }
 
 // choose finds the latest row of each branch of a batch.

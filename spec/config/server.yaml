@@ -37,6 +37,7 @@ settings:
   - {flag: seeds, type: addresses, group: Cluster, doc: "Interconnect endpoints at which other nodes are expected, separated by commas. The own one may be among them."}
   - {flag: found-cluster, type: bool, group: Cluster, default: "false", doc: "Founds the cluster if the store is empty and no seed knows of one. Set it on one node only."}
   - {flag: node-unavailability-interval, type: duration, group: Cluster, default: 0s, doc: "Time without an answer after which a node is lost: its work goes to others, and it can be dropped. At least 3s. 0s takes 3s where state has replicas, and otherwise 10s. Elections do not wait for it."}
+  - {flag: replica-count, type: int, group: Cluster, default: "1", minimum: "0", maximum: "8", doc: "Nodes beside the owner that keep a copy of each state, as far as there are others. With 0 a failover leaves the state behind. That of the leader counts."}
   - {flag: grpc-endpoint, type: address, group: Cluster, doc: "Session address that clients are sent to. Empty takes --grpc-listen; where that names all interfaces, with the host of --interconnect-endpoint."}
   - {flag: http-endpoint, type: address, group: Cluster, doc: "Address that senders of HTTP are sent to. Empty derives it from --http-listen in the same way."}
   - {flag: https-endpoint, type: address, group: Cluster, doc: "Address that senders of HTTPS are sent to. Empty derives it from --https-listen in the same way."}

@@ -16,4 +16,7 @@ families:
   - {name: forward_wait_seconds, type: watched, label_set: Channel, doc: "How long the batch on its way has waited for its admission; 0 without one"}
   - {name: forward_awaited_batches, type: watched, doc: "Batches whose rows other cluster nodes have yet to settle"}
   - {name: stranded_rows, type: gauge, label_set: Domain, doc: "Retained rows on this cluster node's disk whose node of the graph has another owner now"}
+  - {name: state_copies_missing, type: watched, label_set: Domain, doc: "Copies that the states of this cluster node's steps should have and do not"}
+  - {name: state_confirm_seconds, type: histogram, label_set: Domain, buckets: [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 30], doc: "Time from the beginning of a write of state until all holders have it"}
+  - {name: state_succession_seconds, type: histogram, label_set: Domain, buckets: [0.01, 0.05, 0.1, 0.5, 1, 5, 30, 300], doc: "Time that a new owner took to fence the former one and to get the newest copy of a state"}
   - {name: failovers_total, type: counter, label_set: Domain, doc: "Nodes of a graph that this cluster node, as the leader, gave to another owner, or began anew because its store was emptied"}

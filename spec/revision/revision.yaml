@@ -201,7 +201,7 @@ structs:
     fields: [{name: Kind, type: NodeKind, doc: Kind.}, {name: Name, type: string, doc: Name.}]
   - name: Placement
     doc: Where a node runs.
-    fields: [{name: Primary, type: string, doc: Owning node; empty when every live node runs it.}, {name: Replicas, type: "[]string", doc: State replicas.}, {name: EveryNode, type: bool, doc: Endpoint ingestors run on every live node.}, {name: Listeners, type: "[]string", doc: "The nodes that run a listener; empty while only one is live."}, {name: Former, type: "[]string", doc: Earlier owners. They keep what they have saved.}, {name: Failovers, type: u64, doc: How often it has lost its owner.}]
+    fields: [{name: Primary, type: string, doc: Owning node; empty when every live node runs it.}, {name: Replicas, type: "[]string", doc: State replicas.}, {name: EveryNode, type: bool, doc: Endpoint ingestors run on every live node.}, {name: Listeners, type: "[]string", doc: "The nodes that run a listener; empty while only one is live."}, {name: Former, type: "[]string", doc: Earlier owners. They keep what they have saved.}, {name: Failovers, type: u64, doc: How often it has lost its owner.}, {name: Recoveries, type: u64, doc: Those of the failovers that kept its state.}]
   - name: BranchContract
     doc: The exact branch of a node's rows.
     fields: [{name: Branched, type: bool, doc: False means unbranched.}, {name: Branch, type: u32, doc: Index in Branches when branched.}]

@@ -38,6 +38,10 @@ structs:
     fields:
       - {name: Fingerprint, type: bytes, doc: Names the meaning of the state; sections of another one are not read.}
       - {name: Sections, type: u64, doc: "Number of sections, which are applied in order."}
+      - {name: First, type: u64, doc: The number under which the first section is stored.}
+      - {name: Reign, type: u64, doc: The reign of the last write; 0 before the cluster kept copies.}
+      - {name: Write, type: u64, doc: The number of the last write; it grows within a reign. 0 in stores of releases 1 and 2.}
+      - {name: Doubted, type: bool, doc: The store has lost its newest writes since.}
   - name: Section
     doc: "Changes of a state: first entries go, then rows come."
     fields:

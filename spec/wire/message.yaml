@@ -22,6 +22,12 @@ enums:
       - {name: UNREGISTERED, doc: The sender could not become an outbound peer.}
       - {name: STOPPED, doc: The gossip receiver has shut down.}
       - {name: FOREIGN, doc: The two nodes belong to clusters of different births.}
+  - name: StateVerdict
+    doc: What a node has done with a request about its copy of a state.
+    values:
+      - {name: DONE, doc: "It has answered, or stored the piece. The last piece of a write is synced."}
+      - {name: GAP, doc: The piece does not follow what it has.}
+      - {name: DEPOSED, doc: It knows of a later reign.}
   - name: Role
     doc: What the batches of a channel are to their relay.
     values:
@@ -165,6 +171,7 @@ structs:
     fields:
       - {name: ID, type: u64, doc: The same in every process.}
       - {name: Committed, type: i64, doc: The first offset that may come again.}
+      - {name: Opened, type: i64, doc: "As in package ack; 0 until the release is raised to 3."}
   - name: Offer
     doc: Announces a batch, or asks what became of it.
     fields:
@@ -294,6 +301,7 @@ structs:
     fields:
       - {name: Run, type: u64, doc: The incarnation; it differs for each process.}
       - {name: Arrivals, type: u64, doc: It grows when the content of a resource arrives.}
+      - {name: Stuck, type: "[]string", doc: The replicas that have stored none of this node's writes for the unavailability interval.}
   - name: Frontier
     doc: How far the clock of a paced domain has come.
     fields:
@@ -429,3 +437,45 @@ structs:
     doc: Events of one node.
     fields:
       - {name: Notices, type: "[]Notice", doc: Oldest first.}
+  - name: StatePlace
+    doc: Names one saved state.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Kind, type: string, doc: "The kind of its step, as people read it."}
+      - {name: Name, type: string, doc: The step.}
+  - name: StatePosition
+    doc: Names one write of a state, and so what a copy holds after it.
+    fields:
+      - {name: Reign, type: u64, doc: The reign of its owner.}
+      - {name: Write, type: u64, doc: It grows within the reign.}
+  - name: StatePiece
+    doc: Consecutive sections of one write.
+    fields:
+      - {name: Fingerprint, type: bytes, doc: Names the meaning of the state.}
+      - {name: At, type: StatePosition, doc: The write.}
+      - {name: After, type: "?StatePosition", doc: What a copy must hold to take the write; absent for one that replaces the copy.}
+      - {name: Offset, type: u64, doc: The sections of the write before these.}
+      - {name: Sections, type: "[]Chunk", doc: As they are stored.}
+      - {name: More, type: bool, doc: Another piece follows.}
+  - name: StateWrite
+    doc: Brings a replica a piece.
+    fields:
+      - {name: Place, type: StatePlace, doc: The state.}
+      - {name: Base, type: u64, doc: The index at which the owner has read the replicas.}
+      - {name: Piece, type: StatePiece, doc: The piece.}
+  - name: StateQuestion
+    doc: Asks a holder for the position of its copy, or for a piece of it.
+    fields:
+      - {name: Place, type: StatePlace, doc: The state.}
+      - {name: Reign, type: u64, doc: That of the asking owner. The holder applies its beginning first.}
+      - {name: Offset, type: u64, doc: The first section of the piece.}
+  - name: StateAnswer
+    doc: What a node says of its copy.
+    fields:
+      - {name: Verdict, type: StateVerdict, doc: How the request has ended.}
+      - {name: At, type: "?StatePosition", doc: For a position; absent without a copy.}
+      - {name: Doubted, type: bool, doc: The store has lost its newest writes since that position.}
+  - name: Applied
+    doc: How far the leader has come.
+    fields:
+      - {name: Index, type: u64, doc: The last entry that it has applied.}

@@ -37,6 +37,7 @@ structs:
       - {name: TransactionsLive, type: u64, doc: OPEN and COMMITTING transactions in the cluster.}
       - {name: TransactionsOwned, type: u64, doc: OPEN and COMMITTING transactions of one user.}
       - {name: TombstoneRetention, type: i64, doc: Milliseconds a finished transaction can be inspected.}
+      - {name: ReplicaCount, type: u32, doc: Nodes beside the owner that keep a copy of each state; 0 until the release is raised to 3.}
   - name: Progress
     doc: What every applied range stores with its records (CP-022).
     fields:
@@ -495,6 +496,34 @@ structs:
     fields:
       - {name: Release, type: u32, doc: The release.}
       - {name: Members, type: "[]u64", doc: The members that have shown its build. With any other one the command is stale.}
+  - name: Copies
+    doc: |
+      Which cluster nodes have the state of one node of a graph. It stands beside the schedule, whose changes make previews
+      stale and are installed everywhere. All numbers are indexes of the log.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Key, type: model.Key, doc: The node of the graph.}
+      - {name: Born, type: u64, doc: A copy of an earlier reign is a leftover and never counts.}
+      - {name: Owned, type: u64, doc: The entry that made the present primary; 0 if that was before the raise to release 3.}
+      - {name: Reign, type: u64, doc: The entry that began the present reign.}
+      - {name: Holders, type: "[]string", doc: "The cluster nodes that have every confirmed write, in order."}
+      - {name: Changed, type: u64, doc: "The last entry that changed primary, replicas, reign or holders."}
+  - name: BeginReign
+    doc: Begins a reign of the primary. From then on no node stores a write of an earlier one.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Key, type: model.Key, doc: The node of the graph.}
+      - {name: Node, type: string, doc: The primary.}
+      - {name: Owned, type: u64, doc: The entry that made it that.}
+  - name: SetHolders
+    doc: Names the cluster nodes that have the last write of a reign.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Key, type: model.Key, doc: The node of the graph.}
+      - {name: Node, type: string, doc: The primary.}
+      - {name: Reign, type: u64, doc: Its reign.}
+      - {name: Base, type: u64, doc: The index at which it has read the replicas. After a later change they may have purged their copies.}
+      - {name: Holders, type: "[]string", doc: "Itself and the replicas, in order."}
   - name: Cordoning
     doc: The effect of CORDON NODE and UNCORDON NODE.
     fields:
@@ -512,4 +541,4 @@ unions:
     variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange, DomainRemoval, ResourceRemoval, Cordoning, Relocation]
   - name: Command
     doc: What the state machine applies.
-    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport, Takeover, Reassignment, RaiseRelease]
+    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport, Takeover, Reassignment, RaiseRelease, BeginReign, SetHolders]

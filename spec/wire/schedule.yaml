@@ -32,6 +32,7 @@ structs:
       - {name: Former, type: "[]string", doc: Cluster nodes from which it was taken over. State under its name on any other node belongs to a dropped namesake.}
       - {name: Listeners, type: "[]string", doc: "The cluster nodes that run it when every live node does; empty while only one is live."}
       - {name: Failovers, type: u64, doc: "How often it has lost its owner. A move that counts here waits for no pause."}
+      - {name: Recoveries, type: u64, doc: Those of the failovers after which it goes on with a copy of its state.}
   - name: DomainSchedule
     doc: |
       The committed schedule of a domain: the only durable definition from which execution

@@ -93,6 +93,10 @@ func DrawHeader(t *rapid.T, _ int) *checkpoint.Header {
 	return &checkpoint.Header{
 		Fingerprint: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Fingerprint"),
 		Sections:    rapid.Uint64().Draw(t, "Sections"),
+		First:       rapid.Uint64().Draw(t, "First"),
+		Reign:       rapid.Uint64().Draw(t, "Reign"),
+		Write:       rapid.Uint64().Draw(t, "Write"),
+		Doubted:     rapid.Bool().Draw(t, "Doubted"),
 	}
 }
 

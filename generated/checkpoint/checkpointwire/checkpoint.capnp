@@ -60,6 +60,14 @@ struct Header {
   # Names the meaning of the state; sections of another one are not read.
   sections @1 :UInt64;
   # Number of sections, which are applied in order.
+  first @2 :UInt64;
+  # The number under which the first section is stored.
+  reign @3 :UInt64;
+  # The reign of the last write; 0 before the cluster kept copies.
+  write @4 :UInt64;
+  # The number of the last write; it grows within a reign. 0 in stores of releases 1 and 2.
+  doubted @5 :Bool;
+  # The store has lost its newest writes since.
 }
 
 struct Section {

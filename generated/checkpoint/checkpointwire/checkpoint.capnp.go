@@ -438,12 +438,12 @@ type Header capnp.Struct
 const Header_TypeID = 0xc06c844dac026399
 
 func NewHeader(s *capnp.Segment) (Header, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 40, PointerCount: 1})
 	return Header(st), err
 }
 
 func NewRootHeader(s *capnp.Segment) (Header, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 40, PointerCount: 1})
 	return Header(st), err
 }
 
@@ -495,12 +495,44 @@ func (s Header) SetSections(v uint64) {
 	capnp.Struct(s).SetUint64(0, v)
 }
 
+func (s Header) First() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Header) SetFirst(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s Header) Reign() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s Header) SetReign(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
+
+func (s Header) Write() uint64 {
+	return capnp.Struct(s).Uint64(24)
+}
+
+func (s Header) SetWrite(v uint64) {
+	capnp.Struct(s).SetUint64(24, v)
+}
+
+func (s Header) Doubted() bool {
+	return capnp.Struct(s).Bit(256)
+}
+
+func (s Header) SetDoubted(v bool) {
+	capnp.Struct(s).SetBit(256, v)
+}
+
 // Header_List is a list of Header.
 type Header_List = capnp.StructList[Header]
 
 // NewHeader creates a new list of Header.
 func NewHeader_List(s *capnp.Segment, sz int32) (Header_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 40, PointerCount: 1}, sz)
 	return capnp.StructList[Header](l), err
 }
 

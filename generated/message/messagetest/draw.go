@@ -350,6 +350,7 @@ func DrawSourceLog(t *rapid.T, _ int) *message.SourceLog {
 	return &message.SourceLog{
 		ID:        rapid.Uint64().Draw(t, "ID"),
 		Committed: rapid.Int64().Draw(t, "Committed"),
+		Opened:    rapid.Int64().Draw(t, "Opened"),
 	}
 }
 
@@ -721,10 +722,13 @@ func Attendance() *rapid.Generator[*message.Attendance] {
 }
 
 // DrawAttendance draws a value that nests freely for depth levels.
-func DrawAttendance(t *rapid.T, _ int) *message.Attendance {
+func DrawAttendance(t *rapid.T, depth int) *message.Attendance {
 	return &message.Attendance{
 		Run:      rapid.Uint64().Draw(t, "Run"),
 		Arrivals: rapid.Uint64().Draw(t, "Arrivals"),
+		Stuck: canonicaltest.List(t, "Stuck", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Stuck")
+		}),
 	}
 }
 
@@ -1064,5 +1068,123 @@ func DrawNotices(t *rapid.T, depth int) *message.Notices {
 		Notices: canonicaltest.List(t, "Notices", 0, max(0, min(3, depth)), func() message.Notice {
 			return *DrawNotice(t, depth-1)
 		}),
+	}
+}
+
+// StatePlace draws values of any shape.
+func StatePlace() *rapid.Generator[*message.StatePlace] {
+	return rapid.Custom(func(t *rapid.T) *message.StatePlace {
+		return DrawStatePlace(t, canonicaltest.Depth)
+	})
+}
+
+// DrawStatePlace draws a value that nests freely for depth levels.
+func DrawStatePlace(t *rapid.T, _ int) *message.StatePlace {
+	return &message.StatePlace{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Kind:   canonicaltest.Text().Draw(t, "Kind"),
+		Name:   canonicaltest.Text().Draw(t, "Name"),
+	}
+}
+
+// StatePosition draws values of any shape.
+func StatePosition() *rapid.Generator[*message.StatePosition] {
+	return rapid.Custom(func(t *rapid.T) *message.StatePosition {
+		return DrawStatePosition(t, canonicaltest.Depth)
+	})
+}
+
+// DrawStatePosition draws a value that nests freely for depth levels.
+func DrawStatePosition(t *rapid.T, _ int) *message.StatePosition {
+	return &message.StatePosition{
+		Reign: rapid.Uint64().Draw(t, "Reign"),
+		Write: rapid.Uint64().Draw(t, "Write"),
+	}
+}
+
+// StatePiece draws values of any shape.
+func StatePiece() *rapid.Generator[*message.StatePiece] {
+	return rapid.Custom(func(t *rapid.T) *message.StatePiece {
+		return DrawStatePiece(t, canonicaltest.Depth)
+	})
+}
+
+// DrawStatePiece draws a value that nests freely for depth levels.
+func DrawStatePiece(t *rapid.T, depth int) *message.StatePiece {
+	return &message.StatePiece{
+		Fingerprint: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Fingerprint"),
+		At:          *DrawStatePosition(t, depth-1),
+		After: canonicaltest.Maybe(t, "After", depth > 0, func() *message.StatePosition {
+			return DrawStatePosition(t, depth-1)
+		}),
+		Offset: rapid.Uint64().Draw(t, "Offset"),
+		Sections: canonicaltest.List(t, "Sections", 0, max(0, min(3, depth)), func() message.Chunk {
+			return *DrawChunk(t, depth-1)
+		}),
+		More: rapid.Bool().Draw(t, "More"),
+	}
+}
+
+// StateWrite draws values of any shape.
+func StateWrite() *rapid.Generator[*message.StateWrite] {
+	return rapid.Custom(func(t *rapid.T) *message.StateWrite {
+		return DrawStateWrite(t, canonicaltest.Depth)
+	})
+}
+
+// DrawStateWrite draws a value that nests freely for depth levels.
+func DrawStateWrite(t *rapid.T, depth int) *message.StateWrite {
+	return &message.StateWrite{
+		Place: *DrawStatePlace(t, depth-1),
+		Base:  rapid.Uint64().Draw(t, "Base"),
+		Piece: *DrawStatePiece(t, depth-1),
+	}
+}
+
+// StateQuestion draws values of any shape.
+func StateQuestion() *rapid.Generator[*message.StateQuestion] {
+	return rapid.Custom(func(t *rapid.T) *message.StateQuestion {
+		return DrawStateQuestion(t, canonicaltest.Depth)
+	})
+}
+
+// DrawStateQuestion draws a value that nests freely for depth levels.
+func DrawStateQuestion(t *rapid.T, depth int) *message.StateQuestion {
+	return &message.StateQuestion{
+		Place:  *DrawStatePlace(t, depth-1),
+		Reign:  rapid.Uint64().Draw(t, "Reign"),
+		Offset: rapid.Uint64().Draw(t, "Offset"),
+	}
+}
+
+// StateAnswer draws values of any shape.
+func StateAnswer() *rapid.Generator[*message.StateAnswer] {
+	return rapid.Custom(func(t *rapid.T) *message.StateAnswer {
+		return DrawStateAnswer(t, canonicaltest.Depth)
+	})
+}
+
+// DrawStateAnswer draws a value that nests freely for depth levels.
+func DrawStateAnswer(t *rapid.T, depth int) *message.StateAnswer {
+	return &message.StateAnswer{
+		Verdict: message.StateVerdict(rapid.Uint8Range(0, 2).Draw(t, "Verdict")),
+		At: canonicaltest.Maybe(t, "At", depth > 0, func() *message.StatePosition {
+			return DrawStatePosition(t, depth-1)
+		}),
+		Doubted: rapid.Bool().Draw(t, "Doubted"),
+	}
+}
+
+// Applied draws values of any shape.
+func Applied() *rapid.Generator[*message.Applied] {
+	return rapid.Custom(func(t *rapid.T) *message.Applied {
+		return DrawApplied(t, canonicaltest.Depth)
+	})
+}
+
+// DrawApplied draws a value that nests freely for depth levels.
+func DrawApplied(t *rapid.T, _ int) *message.Applied {
+	return &message.Applied{
+		Index: rapid.Uint64().Draw(t, "Index"),
 	}
 }

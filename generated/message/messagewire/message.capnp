@@ -40,6 +40,16 @@ enum GossipVerdict {
   # The two nodes belong to clusters of different births.
 }
 
+enum StateVerdict {
+  # What a node has done with a request about its copy of a state.
+  done @0;
+  # It has answered, or stored the piece. The last piece of a write is synced.
+  gap @1;
+  # The piece does not follow what it has.
+  deposed @2;
+  # It knows of a later reign.
+}
+
 enum Role {
   # What the batches of a channel are to their relay.
   produced @0;
@@ -271,6 +281,8 @@ struct SourceLog {
   # The same in every process.
   committed @1 :Int64;
   # The first offset that may come again.
+  opened @2 :Int64;
+  # As in package ack; 0 until the release is raised to 3.
 }
 
 struct Offer {
@@ -485,6 +497,8 @@ struct Attendance {
   # The incarnation; it differs for each process.
   arrivals @1 :UInt64;
   # It grows when the content of a resource arrives.
+  stuck @2 :List(Text);
+  # The replicas that have stored none of this node's writes for the unavailability interval.
 }
 
 struct Frontier {
@@ -723,4 +737,74 @@ struct Notices {
   # Events of one node.
   notices @0 :List(Notice);
   # Oldest first.
+}
+
+struct StatePlace {
+  # Names one saved state.
+  domain @0 :Text;
+  # The domain.
+  kind @1 :Text;
+  # The kind of its step, as people read it.
+  name @2 :Text;
+  # The step.
+}
+
+struct StatePosition {
+  # Names one write of a state, and so what a copy holds after it.
+  reign @0 :UInt64;
+  # The reign of its owner.
+  write @1 :UInt64;
+  # It grows within the reign.
+}
+
+struct StatePiece {
+  # Consecutive sections of one write.
+  fingerprint @0 :Data;
+  # Names the meaning of the state.
+  at @1 :StatePosition;
+  # The write.
+  after @2 :StatePosition;
+  # What a copy must hold to take the write; absent for one that replaces the copy.
+  offset @3 :UInt64;
+  # The sections of the write before these.
+  sections @4 :List(Chunk);
+  # As they are stored.
+  more @5 :Bool;
+  # Another piece follows.
+}
+
+struct StateWrite {
+  # Brings a replica a piece.
+  place @0 :StatePlace;
+  # The state.
+  base @1 :UInt64;
+  # The index at which the owner has read the replicas.
+  piece @2 :StatePiece;
+  # The piece.
+}
+
+struct StateQuestion {
+  # Asks a holder for the position of its copy, or for a piece of it.
+  place @0 :StatePlace;
+  # The state.
+  reign @1 :UInt64;
+  # That of the asking owner. The holder applies its beginning first.
+  offset @2 :UInt64;
+  # The first section of the piece.
+}
+
+struct StateAnswer {
+  # What a node says of its copy.
+  verdict @0 :StateVerdict;
+  # How the request has ended.
+  at @1 :StatePosition;
+  # For a position; absent without a copy.
+  doubted @2 :Bool;
+  # The store has lost its newest writes since that position.
+}
+
+struct Applied {
+  # How far the leader has come.
+  index @0 :UInt64;
+  # The last entry that it has applied.
 }

@@ -134,6 +134,55 @@ func NewGossipVerdict_List(s *capnp.Segment, sz int32) (GossipVerdict_List, erro
 	return capnp.NewEnumList[GossipVerdict](s, sz)
 }
 
+type StateVerdict uint16
+
+// StateVerdict_TypeID is the unique identifier for the type StateVerdict.
+const StateVerdict_TypeID = 0xd67a27ae4fcdb1ac
+
+// Values of StateVerdict.
+const (
+	StateVerdict_done    StateVerdict = 0
+	StateVerdict_gap     StateVerdict = 1
+	StateVerdict_deposed StateVerdict = 2
+)
+
+// String returns the enum's constant name.
+func (c StateVerdict) String() string {
+	switch c {
+	case StateVerdict_done:
+		return "done"
+	case StateVerdict_gap:
+		return "gap"
+	case StateVerdict_deposed:
+		return "deposed"
+
+	default:
+		return ""
+	}
+}
+
+// StateVerdictFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func StateVerdictFromString(c string) StateVerdict {
+	switch c {
+	case "done":
+		return StateVerdict_done
+	case "gap":
+		return StateVerdict_gap
+	case "deposed":
+		return StateVerdict_deposed
+
+	default:
+		return 0
+	}
+}
+
+type StateVerdict_List = capnp.EnumList[StateVerdict]
+
+func NewStateVerdict_List(s *capnp.Segment, sz int32) (StateVerdict_List, error) {
+	return capnp.NewEnumList[StateVerdict](s, sz)
+}
+
 type Role uint16
 
 // Role_TypeID is the unique identifier for the type Role.
@@ -2053,12 +2102,12 @@ type SourceLog capnp.Struct
 const SourceLog_TypeID = 0xd3e23dc6c3b6fc65
 
 func NewSourceLog(s *capnp.Segment) (SourceLog, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 0})
 	return SourceLog(st), err
 }
 
 func NewRootSourceLog(s *capnp.Segment) (SourceLog, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 0})
 	return SourceLog(st), err
 }
 
@@ -2105,12 +2154,20 @@ func (s SourceLog) SetCommitted(v int64) {
 	capnp.Struct(s).SetUint64(8, uint64(v))
 }
 
+func (s SourceLog) Opened() int64 {
+	return int64(capnp.Struct(s).Uint64(16))
+}
+
+func (s SourceLog) SetOpened(v int64) {
+	capnp.Struct(s).SetUint64(16, uint64(v))
+}
+
 // SourceLog_List is a list of SourceLog.
 type SourceLog_List = capnp.StructList[SourceLog]
 
 // NewSourceLog creates a new list of SourceLog.
 func NewSourceLog_List(s *capnp.Segment, sz int32) (SourceLog_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 0}, sz)
 	return capnp.StructList[SourceLog](l), err
 }
 
@@ -4126,12 +4183,12 @@ type Attendance capnp.Struct
 const Attendance_TypeID = 0xcd668a9c0150a82e
 
 func NewAttendance(s *capnp.Segment) (Attendance, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
 	return Attendance(st), err
 }
 
 func NewRootAttendance(s *capnp.Segment) (Attendance, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
 	return Attendance(st), err
 }
 
@@ -4178,12 +4235,36 @@ func (s Attendance) SetArrivals(v uint64) {
 	capnp.Struct(s).SetUint64(8, v)
 }
 
+func (s Attendance) Stuck() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Attendance) HasStuck() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Attendance) SetStuck(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewStuck sets the stuck field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Attendance) NewStuck(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+
 // Attendance_List is a list of Attendance.
 type Attendance_List = capnp.StructList[Attendance]
 
 // NewAttendance creates a new list of Attendance.
 func NewAttendance_List(s *capnp.Segment, sz int32) (Attendance_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
 	return capnp.StructList[Attendance](l), err
 }
 
@@ -6192,4 +6273,675 @@ type Notices_List = capnp.StructList[Notices]
 func NewNotices_List(s *capnp.Segment, sz int32) (Notices_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
 	return capnp.StructList[Notices](l), err
+}
+
+type StatePlace capnp.Struct
+
+// StatePlace_TypeID is the unique identifier for the type StatePlace.
+const StatePlace_TypeID = 0xdd2827296244cc38
+
+func NewStatePlace(s *capnp.Segment) (StatePlace, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	return StatePlace(st), err
+}
+
+func NewRootStatePlace(s *capnp.Segment) (StatePlace, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	return StatePlace(st), err
+}
+
+func ReadRootStatePlace(msg *capnp.Message) (StatePlace, error) {
+	root, err := msg.Root()
+	return StatePlace(root.Struct()), err
+}
+
+func (s StatePlace) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (StatePlace) DecodeFromPtr(p capnp.Ptr) StatePlace {
+	return StatePlace(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s StatePlace) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s StatePlace) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s StatePlace) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s StatePlace) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s StatePlace) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s StatePlace) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s StatePlace) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s StatePlace) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s StatePlace) Kind() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s StatePlace) HasKind() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s StatePlace) KindBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s StatePlace) SetKind(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s StatePlace) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s StatePlace) HasName() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s StatePlace) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s StatePlace) SetName(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+// StatePlace_List is a list of StatePlace.
+type StatePlace_List = capnp.StructList[StatePlace]
+
+// NewStatePlace creates a new list of StatePlace.
+func NewStatePlace_List(s *capnp.Segment, sz int32) (StatePlace_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3}, sz)
+	return capnp.StructList[StatePlace](l), err
+}
+
+type StatePosition capnp.Struct
+
+// StatePosition_TypeID is the unique identifier for the type StatePosition.
+const StatePosition_TypeID = 0x96845c0bbd0c312a
+
+func NewStatePosition(s *capnp.Segment) (StatePosition, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return StatePosition(st), err
+}
+
+func NewRootStatePosition(s *capnp.Segment) (StatePosition, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return StatePosition(st), err
+}
+
+func ReadRootStatePosition(msg *capnp.Message) (StatePosition, error) {
+	root, err := msg.Root()
+	return StatePosition(root.Struct()), err
+}
+
+func (s StatePosition) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (StatePosition) DecodeFromPtr(p capnp.Ptr) StatePosition {
+	return StatePosition(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s StatePosition) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s StatePosition) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s StatePosition) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s StatePosition) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s StatePosition) Reign() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s StatePosition) SetReign(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s StatePosition) Write() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s StatePosition) SetWrite(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// StatePosition_List is a list of StatePosition.
+type StatePosition_List = capnp.StructList[StatePosition]
+
+// NewStatePosition creates a new list of StatePosition.
+func NewStatePosition_List(s *capnp.Segment, sz int32) (StatePosition_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0}, sz)
+	return capnp.StructList[StatePosition](l), err
+}
+
+type StatePiece capnp.Struct
+
+// StatePiece_TypeID is the unique identifier for the type StatePiece.
+const StatePiece_TypeID = 0xd26b6f51bf7df0f4
+
+func NewStatePiece(s *capnp.Segment) (StatePiece, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4})
+	return StatePiece(st), err
+}
+
+func NewRootStatePiece(s *capnp.Segment) (StatePiece, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4})
+	return StatePiece(st), err
+}
+
+func ReadRootStatePiece(msg *capnp.Message) (StatePiece, error) {
+	root, err := msg.Root()
+	return StatePiece(root.Struct()), err
+}
+
+func (s StatePiece) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (StatePiece) DecodeFromPtr(p capnp.Ptr) StatePiece {
+	return StatePiece(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s StatePiece) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s StatePiece) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s StatePiece) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s StatePiece) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s StatePiece) Fingerprint() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return []byte(p.Data()), err
+}
+
+func (s StatePiece) HasFingerprint() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s StatePiece) SetFingerprint(v []byte) error {
+	return capnp.Struct(s).SetData(0, v)
+}
+
+func (s StatePiece) At() (StatePosition, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return StatePosition(p.Struct()), err
+}
+
+func (s StatePiece) HasAt() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s StatePiece) SetAt(v StatePosition) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewAt sets the at field to a newly
+// allocated StatePosition struct, preferring placement in s's segment.
+func (s StatePiece) NewAt() (StatePosition, error) {
+	ss, err := NewStatePosition(capnp.Struct(s).Segment())
+	if err != nil {
+		return StatePosition{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s StatePiece) After() (StatePosition, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return StatePosition(p.Struct()), err
+}
+
+func (s StatePiece) HasAfter() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s StatePiece) SetAfter(v StatePosition) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewAfter sets the after field to a newly
+// allocated StatePosition struct, preferring placement in s's segment.
+func (s StatePiece) NewAfter() (StatePosition, error) {
+	ss, err := NewStatePosition(capnp.Struct(s).Segment())
+	if err != nil {
+		return StatePosition{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s StatePiece) Offset() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s StatePiece) SetOffset(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s StatePiece) Sections() (Chunk_List, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return Chunk_List(p.List()), err
+}
+
+func (s StatePiece) HasSections() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s StatePiece) SetSections(v Chunk_List) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewSections sets the sections field to a newly
+// allocated Chunk_List, preferring placement in s's segment.
+func (s StatePiece) NewSections(n int32) (Chunk_List, error) {
+	l, err := NewChunk_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Chunk_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
+func (s StatePiece) More() bool {
+	return capnp.Struct(s).Bit(64)
+}
+
+func (s StatePiece) SetMore(v bool) {
+	capnp.Struct(s).SetBit(64, v)
+}
+
+// StatePiece_List is a list of StatePiece.
+type StatePiece_List = capnp.StructList[StatePiece]
+
+// NewStatePiece creates a new list of StatePiece.
+func NewStatePiece_List(s *capnp.Segment, sz int32) (StatePiece_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4}, sz)
+	return capnp.StructList[StatePiece](l), err
+}
+
+type StateWrite capnp.Struct
+
+// StateWrite_TypeID is the unique identifier for the type StateWrite.
+const StateWrite_TypeID = 0xb24df196f5c43c66
+
+func NewStateWrite(s *capnp.Segment) (StateWrite, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return StateWrite(st), err
+}
+
+func NewRootStateWrite(s *capnp.Segment) (StateWrite, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return StateWrite(st), err
+}
+
+func ReadRootStateWrite(msg *capnp.Message) (StateWrite, error) {
+	root, err := msg.Root()
+	return StateWrite(root.Struct()), err
+}
+
+func (s StateWrite) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (StateWrite) DecodeFromPtr(p capnp.Ptr) StateWrite {
+	return StateWrite(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s StateWrite) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s StateWrite) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s StateWrite) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s StateWrite) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s StateWrite) Place() (StatePlace, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return StatePlace(p.Struct()), err
+}
+
+func (s StateWrite) HasPlace() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s StateWrite) SetPlace(v StatePlace) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewPlace sets the place field to a newly
+// allocated StatePlace struct, preferring placement in s's segment.
+func (s StateWrite) NewPlace() (StatePlace, error) {
+	ss, err := NewStatePlace(capnp.Struct(s).Segment())
+	if err != nil {
+		return StatePlace{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s StateWrite) Base() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s StateWrite) SetBase(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s StateWrite) Piece() (StatePiece, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return StatePiece(p.Struct()), err
+}
+
+func (s StateWrite) HasPiece() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s StateWrite) SetPiece(v StatePiece) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewPiece sets the piece field to a newly
+// allocated StatePiece struct, preferring placement in s's segment.
+func (s StateWrite) NewPiece() (StatePiece, error) {
+	ss, err := NewStatePiece(capnp.Struct(s).Segment())
+	if err != nil {
+		return StatePiece{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// StateWrite_List is a list of StateWrite.
+type StateWrite_List = capnp.StructList[StateWrite]
+
+// NewStateWrite creates a new list of StateWrite.
+func NewStateWrite_List(s *capnp.Segment, sz int32) (StateWrite_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[StateWrite](l), err
+}
+
+type StateQuestion capnp.Struct
+
+// StateQuestion_TypeID is the unique identifier for the type StateQuestion.
+const StateQuestion_TypeID = 0xdfc73770decdaafd
+
+func NewStateQuestion(s *capnp.Segment) (StateQuestion, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return StateQuestion(st), err
+}
+
+func NewRootStateQuestion(s *capnp.Segment) (StateQuestion, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return StateQuestion(st), err
+}
+
+func ReadRootStateQuestion(msg *capnp.Message) (StateQuestion, error) {
+	root, err := msg.Root()
+	return StateQuestion(root.Struct()), err
+}
+
+func (s StateQuestion) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (StateQuestion) DecodeFromPtr(p capnp.Ptr) StateQuestion {
+	return StateQuestion(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s StateQuestion) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s StateQuestion) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s StateQuestion) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s StateQuestion) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s StateQuestion) Place() (StatePlace, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return StatePlace(p.Struct()), err
+}
+
+func (s StateQuestion) HasPlace() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s StateQuestion) SetPlace(v StatePlace) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewPlace sets the place field to a newly
+// allocated StatePlace struct, preferring placement in s's segment.
+func (s StateQuestion) NewPlace() (StatePlace, error) {
+	ss, err := NewStatePlace(capnp.Struct(s).Segment())
+	if err != nil {
+		return StatePlace{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s StateQuestion) Reign() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s StateQuestion) SetReign(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s StateQuestion) Offset() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s StateQuestion) SetOffset(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// StateQuestion_List is a list of StateQuestion.
+type StateQuestion_List = capnp.StructList[StateQuestion]
+
+// NewStateQuestion creates a new list of StateQuestion.
+func NewStateQuestion_List(s *capnp.Segment, sz int32) (StateQuestion_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[StateQuestion](l), err
+}
+
+type StateAnswer capnp.Struct
+
+// StateAnswer_TypeID is the unique identifier for the type StateAnswer.
+const StateAnswer_TypeID = 0xe230d52b4f984aab
+
+func NewStateAnswer(s *capnp.Segment) (StateAnswer, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return StateAnswer(st), err
+}
+
+func NewRootStateAnswer(s *capnp.Segment) (StateAnswer, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return StateAnswer(st), err
+}
+
+func ReadRootStateAnswer(msg *capnp.Message) (StateAnswer, error) {
+	root, err := msg.Root()
+	return StateAnswer(root.Struct()), err
+}
+
+func (s StateAnswer) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (StateAnswer) DecodeFromPtr(p capnp.Ptr) StateAnswer {
+	return StateAnswer(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s StateAnswer) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s StateAnswer) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s StateAnswer) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s StateAnswer) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s StateAnswer) Verdict() StateVerdict {
+	return StateVerdict(capnp.Struct(s).Uint16(0))
+}
+
+func (s StateAnswer) SetVerdict(v StateVerdict) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+func (s StateAnswer) At() (StatePosition, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return StatePosition(p.Struct()), err
+}
+
+func (s StateAnswer) HasAt() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s StateAnswer) SetAt(v StatePosition) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewAt sets the at field to a newly
+// allocated StatePosition struct, preferring placement in s's segment.
+func (s StateAnswer) NewAt() (StatePosition, error) {
+	ss, err := NewStatePosition(capnp.Struct(s).Segment())
+	if err != nil {
+		return StatePosition{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s StateAnswer) Doubted() bool {
+	return capnp.Struct(s).Bit(16)
+}
+
+func (s StateAnswer) SetDoubted(v bool) {
+	capnp.Struct(s).SetBit(16, v)
+}
+
+// StateAnswer_List is a list of StateAnswer.
+type StateAnswer_List = capnp.StructList[StateAnswer]
+
+// NewStateAnswer creates a new list of StateAnswer.
+func NewStateAnswer_List(s *capnp.Segment, sz int32) (StateAnswer_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[StateAnswer](l), err
+}
+
+type Applied capnp.Struct
+
+// Applied_TypeID is the unique identifier for the type Applied.
+const Applied_TypeID = 0xca8c03aa1521ef1f
+
+func NewApplied(s *capnp.Segment) (Applied, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return Applied(st), err
+}
+
+func NewRootApplied(s *capnp.Segment) (Applied, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return Applied(st), err
+}
+
+func ReadRootApplied(msg *capnp.Message) (Applied, error) {
+	root, err := msg.Root()
+	return Applied(root.Struct()), err
+}
+
+func (s Applied) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Applied) DecodeFromPtr(p capnp.Ptr) Applied {
+	return Applied(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Applied) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Applied) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Applied) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Applied) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Applied) Index() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Applied) SetIndex(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// Applied_List is a list of Applied.
+type Applied_List = capnp.StructList[Applied]
+
+// NewApplied creates a new list of Applied.
+func NewApplied_List(s *capnp.Segment, sz int32) (Applied_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[Applied](l), err
 }

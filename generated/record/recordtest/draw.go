@@ -30,6 +30,7 @@ func DrawSettings(t *rapid.T, _ int) *record.Settings {
 		TransactionsLive:      rapid.Uint64().Draw(t, "TransactionsLive"),
 		TransactionsOwned:     rapid.Uint64().Draw(t, "TransactionsOwned"),
 		TombstoneRetention:    rapid.Int64().Draw(t, "TombstoneRetention"),
+		ReplicaCount:          rapid.Uint32().Draw(t, "ReplicaCount"),
 	}
 }
 
@@ -1238,6 +1239,66 @@ func DrawRaiseRelease(t *rapid.T, depth int) *record.RaiseRelease {
 	}
 }
 
+// Copies draws values of any shape.
+func Copies() *rapid.Generator[*record.Copies] {
+	return rapid.Custom(func(t *rapid.T) *record.Copies {
+		return DrawCopies(t, canonicaltest.Depth)
+	})
+}
+
+// DrawCopies draws a value that nests freely for depth levels.
+func DrawCopies(t *rapid.T, depth int) *record.Copies {
+	return &record.Copies{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Key:    *modeltest.DrawKey(t, depth-1),
+		Born:   rapid.Uint64().Draw(t, "Born"),
+		Owned:  rapid.Uint64().Draw(t, "Owned"),
+		Reign:  rapid.Uint64().Draw(t, "Reign"),
+		Holders: canonicaltest.List(t, "Holders", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Holders")
+		}),
+		Changed: rapid.Uint64().Draw(t, "Changed"),
+	}
+}
+
+// BeginReign draws values of any shape.
+func BeginReign() *rapid.Generator[*record.BeginReign] {
+	return rapid.Custom(func(t *rapid.T) *record.BeginReign {
+		return DrawBeginReign(t, canonicaltest.Depth)
+	})
+}
+
+// DrawBeginReign draws a value that nests freely for depth levels.
+func DrawBeginReign(t *rapid.T, depth int) *record.BeginReign {
+	return &record.BeginReign{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Key:    *modeltest.DrawKey(t, depth-1),
+		Node:   canonicaltest.Text().Draw(t, "Node"),
+		Owned:  rapid.Uint64().Draw(t, "Owned"),
+	}
+}
+
+// SetHolders draws values of any shape.
+func SetHolders() *rapid.Generator[*record.SetHolders] {
+	return rapid.Custom(func(t *rapid.T) *record.SetHolders {
+		return DrawSetHolders(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSetHolders draws a value that nests freely for depth levels.
+func DrawSetHolders(t *rapid.T, depth int) *record.SetHolders {
+	return &record.SetHolders{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Key:    *modeltest.DrawKey(t, depth-1),
+		Node:   canonicaltest.Text().Draw(t, "Node"),
+		Reign:  rapid.Uint64().Draw(t, "Reign"),
+		Base:   rapid.Uint64().Draw(t, "Base"),
+		Holders: canonicaltest.List(t, "Holders", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Holders")
+		}),
+	}
+}
+
 // Cordoning draws values of any shape.
 func Cordoning() *rapid.Generator[*record.Cordoning] {
 	return rapid.Custom(func(t *rapid.T) *record.Cordoning {
@@ -1328,7 +1389,8 @@ func DrawScheduledNode(t *rapid.T, depth int) *record.ScheduledNode {
 		Listeners: canonicaltest.List(t, "Listeners", 0, 3, func() string {
 			return canonicaltest.Text().Draw(t, "Listeners")
 		}),
-		Failovers: rapid.Uint64().Draw(t, "Failovers"),
+		Failovers:  rapid.Uint64().Draw(t, "Failovers"),
+		Recoveries: rapid.Uint64().Draw(t, "Recoveries"),
 	}
 }
 
@@ -1414,7 +1476,7 @@ func Command() *rapid.Generator[record.Command] {
 
 // DrawCommand draws a value that nests freely for depth levels.
 func DrawCommand(t *rapid.T, depth int) record.Command {
-	variants := 18
+	variants := 20
 	if depth <= 0 {
 		variants = 6
 	}
@@ -1452,6 +1514,10 @@ func DrawCommand(t *rapid.T, depth int) record.Command {
 	case 15:
 		return DrawStoreReport(t, depth-1)
 	case 16:
+		return DrawBeginReign(t, depth-1)
+	case 17:
+		return DrawSetHolders(t, depth-1)
+	case 18:
 		return DrawAppend(t, depth-1)
 	default:
 		return DrawFreeze(t, depth-1)

@@ -74,6 +74,8 @@ struct Settings {
   # OPEN and COMMITTING transactions of one user.
   tombstoneRetention @7 :Int64;
   # Milliseconds a finished transaction can be inspected.
+  replicaCount @8 :UInt32;
+  # Nodes beside the owner that keep a copy of each state; 0 until the release is raised to 3.
 }
 
 struct Progress {
@@ -896,6 +898,54 @@ struct RaiseRelease {
   # The members that have shown its build. With any other one the command is stale.
 }
 
+struct Copies {
+  # Which cluster nodes have the state of one node of a graph. It stands beside the schedule, whose
+  # changes make previews stale and are installed everywhere. All numbers are indexes of the log.
+  domain @0 :Text;
+  # The domain.
+  key @1 :Model.Key;
+  # The node of the graph.
+  born @2 :UInt64;
+  # A copy of an earlier reign is a leftover and never counts.
+  owned @3 :UInt64;
+  # The entry that made the present primary; 0 if that was before the raise to release 3.
+  reign @4 :UInt64;
+  # The entry that began the present reign.
+  holders @5 :List(Text);
+  # The cluster nodes that have every confirmed write, in order.
+  changed @6 :UInt64;
+  # The last entry that changed primary, replicas, reign or holders.
+}
+
+struct BeginReign {
+  # Begins a reign of the primary. From then on no node stores a write of an earlier one.
+  domain @0 :Text;
+  # The domain.
+  key @1 :Model.Key;
+  # The node of the graph.
+  node @2 :Text;
+  # The primary.
+  owned @3 :UInt64;
+  # The entry that made it that.
+}
+
+struct SetHolders {
+  # Names the cluster nodes that have the last write of a reign.
+  domain @0 :Text;
+  # The domain.
+  key @1 :Model.Key;
+  # The node of the graph.
+  node @2 :Text;
+  # The primary.
+  reign @3 :UInt64;
+  # Its reign.
+  base @4 :UInt64;
+  # The index at which it has read the replicas. After a later change they may have purged their
+  # copies.
+  holders @5 :List(Text);
+  # Itself and the replicas, in order.
+}
+
 struct Cordoning {
   # The effect of CORDON NODE and UNCORDON NODE.
   node @0 :Text;
@@ -956,6 +1006,8 @@ struct ScheduledNode {
   # The cluster nodes that run it when every live node does; empty while only one is live.
   failovers @6 :UInt64;
   # How often it has lost its owner. A move that counts here waits for no pause.
+  recoveries @7 :UInt64;
+  # Those of the failovers after which it goes on with a copy of its state.
 }
 
 struct DomainSchedule {
@@ -1022,5 +1074,7 @@ struct Command {
     takeover @16 :Takeover;
     reassignment @17 :Reassignment;
     raiseRelease @18 :RaiseRelease;
+    beginReign @19 :BeginReign;
+    setHolders @20 :SetHolders;
   }
 }

@@ -227,12 +227,12 @@ type Settings capnp.Struct
 const Settings_TypeID = 0x884f0e4eeb632432
 
 func NewSettings(s *capnp.Segment) (Settings, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 64, PointerCount: 0})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 72, PointerCount: 0})
 	return Settings(st), err
 }
 
 func NewRootSettings(s *capnp.Segment) (Settings, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 64, PointerCount: 0})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 72, PointerCount: 0})
 	return Settings(st), err
 }
 
@@ -327,12 +327,20 @@ func (s Settings) SetTombstoneRetention(v int64) {
 	capnp.Struct(s).SetUint64(56, uint64(v))
 }
 
+func (s Settings) ReplicaCount() uint32 {
+	return capnp.Struct(s).Uint32(64)
+}
+
+func (s Settings) SetReplicaCount(v uint32) {
+	capnp.Struct(s).SetUint32(64, v)
+}
+
 // Settings_List is a list of Settings.
 type Settings_List = capnp.StructList[Settings]
 
 // NewSettings creates a new list of Settings.
 func NewSettings_List(s *capnp.Segment, sz int32) (Settings_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 64, PointerCount: 0}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 72, PointerCount: 0}, sz)
 	return capnp.StructList[Settings](l), err
 }
 
@@ -8045,6 +8053,424 @@ func NewRaiseRelease_List(s *capnp.Segment, sz int32) (RaiseRelease_List, error)
 	return capnp.StructList[RaiseRelease](l), err
 }
 
+type Copies capnp.Struct
+
+// Copies_TypeID is the unique identifier for the type Copies.
+const Copies_TypeID = 0xbbeef461001b1ece
+
+func NewCopies(s *capnp.Segment) (Copies, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 3})
+	return Copies(st), err
+}
+
+func NewRootCopies(s *capnp.Segment) (Copies, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 3})
+	return Copies(st), err
+}
+
+func ReadRootCopies(msg *capnp.Message) (Copies, error) {
+	root, err := msg.Root()
+	return Copies(root.Struct()), err
+}
+
+func (s Copies) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Copies) DecodeFromPtr(p capnp.Ptr) Copies {
+	return Copies(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Copies) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Copies) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Copies) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Copies) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Copies) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Copies) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Copies) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Copies) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Copies) Key() (modelwire.Key, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return modelwire.Key(p.Struct()), err
+}
+
+func (s Copies) HasKey() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Copies) SetKey(v modelwire.Key) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewKey sets the key field to a newly
+// allocated modelwire.Key struct, preferring placement in s's segment.
+func (s Copies) NewKey() (modelwire.Key, error) {
+	ss, err := modelwire.NewKey(capnp.Struct(s).Segment())
+	if err != nil {
+		return modelwire.Key{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Copies) Born() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Copies) SetBorn(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Copies) Owned() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Copies) SetOwned(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s Copies) Reign() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s Copies) SetReign(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
+
+func (s Copies) Holders() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Copies) HasHolders() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Copies) SetHolders(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewHolders sets the holders field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Copies) NewHolders(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+func (s Copies) Changed() uint64 {
+	return capnp.Struct(s).Uint64(24)
+}
+
+func (s Copies) SetChanged(v uint64) {
+	capnp.Struct(s).SetUint64(24, v)
+}
+
+// Copies_List is a list of Copies.
+type Copies_List = capnp.StructList[Copies]
+
+// NewCopies creates a new list of Copies.
+func NewCopies_List(s *capnp.Segment, sz int32) (Copies_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 3}, sz)
+	return capnp.StructList[Copies](l), err
+}
+
+type BeginReign capnp.Struct
+
+// BeginReign_TypeID is the unique identifier for the type BeginReign.
+const BeginReign_TypeID = 0xdcf5ad44ea296de4
+
+func NewBeginReign(s *capnp.Segment) (BeginReign, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return BeginReign(st), err
+}
+
+func NewRootBeginReign(s *capnp.Segment) (BeginReign, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return BeginReign(st), err
+}
+
+func ReadRootBeginReign(msg *capnp.Message) (BeginReign, error) {
+	root, err := msg.Root()
+	return BeginReign(root.Struct()), err
+}
+
+func (s BeginReign) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (BeginReign) DecodeFromPtr(p capnp.Ptr) BeginReign {
+	return BeginReign(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s BeginReign) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s BeginReign) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s BeginReign) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s BeginReign) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s BeginReign) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s BeginReign) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s BeginReign) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s BeginReign) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s BeginReign) Key() (modelwire.Key, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return modelwire.Key(p.Struct()), err
+}
+
+func (s BeginReign) HasKey() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s BeginReign) SetKey(v modelwire.Key) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewKey sets the key field to a newly
+// allocated modelwire.Key struct, preferring placement in s's segment.
+func (s BeginReign) NewKey() (modelwire.Key, error) {
+	ss, err := modelwire.NewKey(capnp.Struct(s).Segment())
+	if err != nil {
+		return modelwire.Key{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s BeginReign) Node() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s BeginReign) HasNode() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s BeginReign) NodeBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s BeginReign) SetNode(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+func (s BeginReign) Owned() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s BeginReign) SetOwned(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// BeginReign_List is a list of BeginReign.
+type BeginReign_List = capnp.StructList[BeginReign]
+
+// NewBeginReign creates a new list of BeginReign.
+func NewBeginReign_List(s *capnp.Segment, sz int32) (BeginReign_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
+	return capnp.StructList[BeginReign](l), err
+}
+
+type SetHolders capnp.Struct
+
+// SetHolders_TypeID is the unique identifier for the type SetHolders.
+const SetHolders_TypeID = 0xb0922f5053a662a6
+
+func NewSetHolders(s *capnp.Segment) (SetHolders, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4})
+	return SetHolders(st), err
+}
+
+func NewRootSetHolders(s *capnp.Segment) (SetHolders, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4})
+	return SetHolders(st), err
+}
+
+func ReadRootSetHolders(msg *capnp.Message) (SetHolders, error) {
+	root, err := msg.Root()
+	return SetHolders(root.Struct()), err
+}
+
+func (s SetHolders) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (SetHolders) DecodeFromPtr(p capnp.Ptr) SetHolders {
+	return SetHolders(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s SetHolders) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s SetHolders) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s SetHolders) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s SetHolders) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s SetHolders) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s SetHolders) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s SetHolders) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s SetHolders) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s SetHolders) Key() (modelwire.Key, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return modelwire.Key(p.Struct()), err
+}
+
+func (s SetHolders) HasKey() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s SetHolders) SetKey(v modelwire.Key) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewKey sets the key field to a newly
+// allocated modelwire.Key struct, preferring placement in s's segment.
+func (s SetHolders) NewKey() (modelwire.Key, error) {
+	ss, err := modelwire.NewKey(capnp.Struct(s).Segment())
+	if err != nil {
+		return modelwire.Key{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s SetHolders) Node() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s SetHolders) HasNode() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s SetHolders) NodeBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s SetHolders) SetNode(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+func (s SetHolders) Reign() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s SetHolders) SetReign(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s SetHolders) Base() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s SetHolders) SetBase(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s SetHolders) Holders() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return capnp.TextList(p.List()), err
+}
+
+func (s SetHolders) HasHolders() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s SetHolders) SetHolders(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewHolders sets the holders field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s SetHolders) NewHolders(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
+
+// SetHolders_List is a list of SetHolders.
+type SetHolders_List = capnp.StructList[SetHolders]
+
+// NewSetHolders creates a new list of SetHolders.
+func NewSetHolders_List(s *capnp.Segment, sz int32) (SetHolders_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4}, sz)
+	return capnp.StructList[SetHolders](l), err
+}
+
 type Cordoning capnp.Struct
 
 // Cordoning_TypeID is the unique identifier for the type Cordoning.
@@ -8395,12 +8821,12 @@ type ScheduledNode capnp.Struct
 const ScheduledNode_TypeID = 0x876ed40918639401
 
 func NewScheduledNode(s *capnp.Segment) (ScheduledNode, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 5})
 	return ScheduledNode(st), err
 }
 
 func NewRootScheduledNode(s *capnp.Segment) (ScheduledNode, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 5})
 	return ScheduledNode(st), err
 }
 
@@ -8558,12 +8984,20 @@ func (s ScheduledNode) SetFailovers(v uint64) {
 	capnp.Struct(s).SetUint64(8, v)
 }
 
+func (s ScheduledNode) Recoveries() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s ScheduledNode) SetRecoveries(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
+
 // ScheduledNode_List is a list of ScheduledNode.
 type ScheduledNode_List = capnp.StructList[ScheduledNode]
 
 // NewScheduledNode creates a new list of ScheduledNode.
 func NewScheduledNode_List(s *capnp.Segment, sz int32) (ScheduledNode_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 5}, sz)
 	return capnp.StructList[ScheduledNode](l), err
 }
 
@@ -9335,10 +9769,12 @@ const (
 	Command_Which_takeover         Command_Which = 16
 	Command_Which_reassignment     Command_Which = 17
 	Command_Which_raiseRelease     Command_Which = 18
+	Command_Which_beginReign       Command_Which = 19
+	Command_Which_setHolders       Command_Which = 20
 )
 
 func (w Command_Which) String() string {
-	const s = "noneconfigureenroladmitrecordfinishappendtouchdiscardadmitCommitrecordEngagementrecordStepfinishStepsweepfreezestoreReporttakeoverreassignmentraiseRelease"
+	const s = "noneconfigureenroladmitrecordfinishappendtouchdiscardadmitCommitrecordEngagementrecordStepfinishStepsweepfreezestoreReporttakeoverreassignmentraiseReleasebeginReignsetHolders"
 	switch w {
 	case Command_Which_none:
 		return s[0:4]
@@ -9378,6 +9814,10 @@ func (w Command_Which) String() string {
 		return s[130:142]
 	case Command_Which_raiseRelease:
 		return s[142:154]
+	case Command_Which_beginReign:
+		return s[154:164]
+	case Command_Which_setHolders:
+		return s[164:174]
 
 	}
 	return "Command_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -10003,6 +10443,70 @@ func (s Command) NewRaiseRelease() (RaiseRelease, error) {
 	ss, err := NewRaiseRelease(capnp.Struct(s).Segment())
 	if err != nil {
 		return RaiseRelease{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Command) BeginReign() (BeginReign, error) {
+	if capnp.Struct(s).Uint16(0) != 19 {
+		panic("Which() != beginReign")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return BeginReign(p.Struct()), err
+}
+
+func (s Command) HasBeginReign() bool {
+	if capnp.Struct(s).Uint16(0) != 19 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Command) SetBeginReign(v BeginReign) error {
+	capnp.Struct(s).SetUint16(0, 19)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewBeginReign sets the beginReign field to a newly
+// allocated BeginReign struct, preferring placement in s's segment.
+func (s Command) NewBeginReign() (BeginReign, error) {
+	capnp.Struct(s).SetUint16(0, 19)
+	ss, err := NewBeginReign(capnp.Struct(s).Segment())
+	if err != nil {
+		return BeginReign{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Command) SetHolders() (SetHolders, error) {
+	if capnp.Struct(s).Uint16(0) != 20 {
+		panic("Which() != setHolders")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return SetHolders(p.Struct()), err
+}
+
+func (s Command) HasSetHolders() bool {
+	if capnp.Struct(s).Uint16(0) != 20 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Command) SetSetHolders(v SetHolders) error {
+	capnp.Struct(s).SetUint16(0, 20)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewSetHolders sets the setHolders field to a newly
+// allocated SetHolders struct, preferring placement in s's segment.
+func (s Command) NewSetHolders() (SetHolders, error) {
+	capnp.Struct(s).SetUint16(0, 20)
+	ss, err := NewSetHolders(capnp.Struct(s).Segment())
+	if err != nil {
+		return SetHolders{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -1038,7 +1038,8 @@ func DrawPlacement(t *rapid.T, depth int) *revision.Placement {
 		Former: canonicaltest.List(t, "Former", 0, 3, func() string {
 			return canonicaltest.Text().Draw(t, "Former")
 		}),
-		Failovers: rapid.Uint64().Draw(t, "Failovers"),
+		Failovers:  rapid.Uint64().Draw(t, "Failovers"),
+		Recoveries: rapid.Uint64().Draw(t, "Recoveries"),
 	}
 }
 

@@ -878,6 +878,8 @@ struct Placement {
   # Earlier owners. They keep what they have saved.
   failovers @5 :UInt64;
   # How often it has lost its owner.
+  recoveries @6 :UInt64;
+  # Those of the failovers that kept its state.
 }
 
 struct BranchContract {

@@ -6745,12 +6745,12 @@ type Placement capnp.Struct
 const Placement_TypeID = 0xf89ad742f0e9ac5a
 
 func NewPlacement(s *capnp.Segment) (Placement, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 4})
 	return Placement(st), err
 }
 
 func NewRootPlacement(s *capnp.Segment) (Placement, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 4})
 	return Placement(st), err
 }
 
@@ -6884,12 +6884,20 @@ func (s Placement) SetFailovers(v uint64) {
 	capnp.Struct(s).SetUint64(8, v)
 }
 
+func (s Placement) Recoveries() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s Placement) SetRecoveries(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
+
 // Placement_List is a list of Placement.
 type Placement_List = capnp.StructList[Placement]
 
 // NewPlacement creates a new list of Placement.
 func NewPlacement_List(s *capnp.Segment, sz int32) (Placement_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 4}, sz)
 	return capnp.StructList[Placement](l), err
 }
 

@@ -40,8 +40,8 @@ type ledger struct {
 	marks   uint64              // counts the advances of the offsets
 }
 
-func newLedger(keeper connector.OffsetStore) (*ledger, error) {
-	offsets, err := keeper.Load()
+func newLedger(ctx context.Context, keeper connector.OffsetStore) (*ledger, error) {
+	offsets, err := keeper.Load(ctx)
 	return &ledger{keeper: keeper, writing: make(chan struct{}, 1), offsets: offsets}, err
 }
 
@@ -66,7 +66,7 @@ func (l *ledger) flush(ctx context.Context) error {
 			return nil
 		}
 		offsets, marks := l.state()
-		err := l.keeper.Save(offsets)
+		err := l.keeper.Save(ctx, offsets)
 		if err == nil {
 			l.saved = marks
 		}
@@ -88,7 +88,7 @@ func (l *ledger) write(ctx context.Context, save func() error) error {
 // adopt makes other offsets durable, then current. What is being consumed goes on meanwhile.
 func (l *ledger) adopt(ctx context.Context, next *checkpoint.Offsets, busy []int32) error {
 	return l.write(ctx, func() error {
-		if err := l.keeper.Save(follow(l.current(), next, busy)); err != nil {
+		if err := l.keeper.Save(ctx, follow(l.current(), next, busy)); err != nil {
 			return err
 		}
 		l.mu.Lock()

@@ -17,9 +17,9 @@ type slowDisk struct {
 	open chan struct{}
 }
 
-func (d *slowDisk) Save(offsets *checkpoint.Offsets) error {
+func (d *slowDisk) Save(ctx context.Context, offsets *checkpoint.Offsets) error {
 	<-d.open
-	return d.saved.Save(offsets)
+	return d.saved.Save(ctx, offsets)
 }
 
 func TestConsumersShareWritesOfTheLedger(t *testing.T) {
@@ -29,7 +29,7 @@ func TestConsumersShareWritesOfTheLedger(t *testing.T) {
 		for partition := range int32(consumers) {
 			disk.offsets.Partitions = append(disk.offsets.Partitions, checkpoint.PartitionOffset{Partition: partition})
 		}
-		l, err := newLedger(disk)
+		l, err := newLedger(t.Context(), disk)
 		require.NoError(t, err)
 		done := make(chan error, consumers)
 		for partition := range int32(consumers) {

@@ -2,6 +2,7 @@ package kafka
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"time"
 
@@ -47,7 +48,13 @@ func (s *source) runOwned(ctx context.Context) error {
 		source: s, admin: kadm.NewClient(client),
 		consumers: make([]*consumer, max(s.plan.Instances, 1)), failed: make(chan error, 1),
 	}
-	if o.ledger, err = newLedger(s.offsets); err != nil {
+	for o.ledger, err = newLedger(ctx, s.offsets); errors.Is(err, failure.CodeStateUnavailable) && ctx.Err() == nil; {
+		s.Report(err, topologyAge)
+		s.MarkReady()
+		clock.Sleep(ctx, topologyAge)
+		o.ledger, err = newLedger(ctx, s.offsets)
+	}
+	if err != nil {
 		return s.Unavailable(err)
 	}
 	defer o.stop(ctx)
@@ -316,7 +323,9 @@ func (o *owned) stop(ctx context.Context) {
 		all[i] = i
 	}
 	o.end(all)
-	if err := o.ledger.flush(context.WithoutCancel(ctx)); err != nil {
+	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), probeTimeout)
+	defer cancel()
+	if err := o.ledger.flush(last); err != nil {
 		o.Report(err, 0)
 	}
 }

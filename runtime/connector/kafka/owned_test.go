@@ -30,13 +30,13 @@ type saved struct {
 	broken  error
 }
 
-func (s *saved) Load() (*checkpoint.Offsets, error) {
+func (s *saved) Load(context.Context) (*checkpoint.Offsets, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.offsets, nil
 }
 
-func (s *saved) Save(offsets *checkpoint.Offsets) error {
+func (s *saved) Save(_ context.Context, offsets *checkpoint.Offsets) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.broken != nil {

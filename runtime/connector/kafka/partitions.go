@@ -105,7 +105,7 @@ func (p *partitions) begin(number int32, committed int64) {
 		at.settled, at.lapped = committed, nil
 	}
 	if at.next, at.settled = committed, max(at.settled, committed); at.log != nil {
-		at.log.Committed.Store(committed)
+		at.log.Open(committed)
 	}
 }
 
@@ -153,7 +153,7 @@ func (p *partitions) fetched(topic [16]byte, start int64, records []*kgo.Record)
 	if at.log == nil || at.topic != topic || first.Offset < at.next {
 		at.topic, at.settled, at.lapped = topic, first.Offset, nil
 		at.log = &ack.Log{ID: xxh3.HashString(fmt.Sprintf("%s %x %d", p.reader, topic, first.Partition))}
-		at.log.Committed.Store(min(first.Offset, at.next))
+		at.log.Open(min(first.Offset, at.next))
 	}
 	at.next = records[len(records)-1].Offset + 1
 	return at.log, at.settled

@@ -3,15 +3,13 @@ package holdings
 import (
 	"context"
 	"errors"
-	"maps"
-	"slices"
-	"strings"
 	"sync"
 	"time"
 
 	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
 	"nervix/runtime/node"
 	"nervix/runtime/report"
 	"nervix/runtime/store/nodestate"
@@ -51,7 +49,7 @@ func (h *Holdings) load(place nodestate.Place, fingerprint nodestate.Fingerprint
 func (h *Holdings) dropUnreadable(place nodestate.Place, err error) {
 	if err != nil {
 		h.report(err)
-		h.report(h.config.Store.Purge(place))
+		h.report(h.config.Replicas.Purge(place))
 	}
 }
 
@@ -65,6 +63,9 @@ func (h *Holdings) report(err error) {
 	}
 	if errors.Is(err, failure.CodeForeignState) {
 		event.Severity, event.Kind = report.Warning, report.StateLoss
+	}
+	if errors.Is(err, failure.CodeStateDeposed) || errors.Is(err, failure.CodeStateUnavailable) {
+		event.Severity, event.Kind = report.Warning, report.Caution
 	}
 	h.config.Reporter.Report(event)
 }
@@ -81,64 +82,50 @@ func (h *Holdings) Remove() {
 	}
 	h.Close()
 	if h.config.Store != nil {
-		h.report(h.config.Store.PurgeDomain(h.config.Domain))
+		h.purgeAllBut(nil)
 	}
 }
 
-// StartSaving brings the checkpointers to a revision, and purges from the disk what that has no place for. A stopped
+// purgeAllBut spares some places, and the copies that the cluster counts on. Those may be a namesake's, whose claim stays.
+func (h *Holdings) purgeAllBut(places map[nodestate.Place]planned) {
+	found, err := h.config.Store.Places(h.config.Domain)
+	h.report(err)
+	for _, place := range found {
+		if !places[place].onDisk {
+			h.report(h.config.Replicas.Purge(place))
+		}
+	}
+}
+
+// StartSaving brings the reigns and checkpointers to a revision, and purges from the disk what that has no place for. A stopped
 // domain writes its summaries alone.
-func (h *Holdings) StartSaving(desired *revision.ExecutionRevision, runs Runs) {
+func (h *Holdings) StartSaving(ctx context.Context, desired *revision.ExecutionRevision, runs Runs) {
 	if h.config.Store == nil {
 		return
 	}
 	places := h.plan(desired, runs)
 	partAt := func(place nodestate.Place) nodestate.Part {
-		if e := h.entries[place]; e != nil && places[place].onDisk {
+		if e := h.entries[place]; e != nil && places[place].onDisk && !h.awaited(place) {
 			return e.part()
 		}
 		return nil
 	}
-	// What a leaving checkpointer saves is purged or replaced below, so no busy task is waited for.
-	atOnce, cancel := context.WithCancel(context.Background())
-	cancel()
 	for place, checkpointer := range h.checkpointers {
 		if partAt(place) != checkpointer.Part || !places[place].fingerprint.Equal(checkpointer.Fingerprint) {
-			h.StopSavingAt(atOnce, place)
+			h.StopSavingAt(ctx, place)
 		}
 	}
-	found, err := h.config.Store.Places(h.config.Domain)
-	h.report(err)
-	for _, place := range found {
-		if !places[place].onDisk {
-			h.report(h.config.Store.Purge(place))
-		}
-	}
-	// The checkpointers of branches come before those that depend on them.
-	for _, place := range slices.SortedFunc(maps.Keys(places), func(a, b nodestate.Place) int { return strings.Compare(places[a].branch, places[b].branch) }) {
+	h.followReigns(places, runs)
+	h.purgeAllBut(places)
+	for place, planned := range places {
 		writes := desired.Mode == revision.BuildModeRunning || place.Kind == kindSummaries
 		if part := partAt(place); writes && part != nil && h.checkpointers[place] == nil {
-			h.checkpointers[place] = h.config.Store.Keep(nodestate.Config{
-				Place: place, Fingerprint: places[place].fingerprint, Part: part, Interval: h.config.SaveInterval,
-				Saved: h.observer(place), First: h.savesBranches(places[place].branch),
-			})
+			config := nodestate.Config{Place: place, Fingerprint: planned.fingerprint, Part: part, Interval: h.config.SaveInterval, Saved: h.observer(place)}
+			if r := h.reigns[place]; r != nil {
+				config.Confirm = r.Write
+			}
+			h.checkpointers[place] = h.config.Store.Keep(config)
 		}
-	}
-}
-
-// savesBranches returns a function that makes new branches durable; nil for state without branches. A restart drops the
-// rows of unknown ones.
-func (h *Holdings) savesBranches(name string) func(context.Context) error {
-	place := h.place(kindBranch, name)
-	held, branched := h.entries[place].(branches)
-	if !branched {
-		return nil
-	}
-	checkpointer := h.checkpointers[place]
-	return func(ctx context.Context) error {
-		if held.registry.Durable() {
-			return nil
-		}
-		return checkpointer.Save(ctx)
 	}
 }
 
@@ -176,16 +163,21 @@ func (h *Holdings) Save(ctx context.Context, chosen func(*nodestate.Checkpointer
 func (h *Holdings) StopSaving(ctx context.Context) {
 	var wait sync.WaitGroup
 	for _, checkpointer := range h.checkpointers {
-		wait.Go(func() { _ = checkpointer.Stop(ctx) }) // reported
+		wait.Go(func() { _ = checkpointer.Stop(ctx, nil) }) // reported
 	}
 	wait.Wait()
 	clear(h.checkpointers)
+	for place, e := range h.entries {
+		if rows, is := e.(*materialized); is && h.awaited(place) {
+			rows.saved.Released(ack.ErrStopped)
+		}
+	}
 }
 
 // StopSavingAt ends the checkpointer of a place, if it has one, with everything saved.
 func (h *Holdings) StopSavingAt(ctx context.Context, place nodestate.Place) {
 	if checkpointer := h.checkpointers[place]; checkpointer != nil {
-		_ = checkpointer.Stop(ctx) // reported
+		_ = checkpointer.Stop(ctx, nil) // reported
 		delete(h.checkpointers, place)
 	}
 }

@@ -9,7 +9,7 @@ import (
 	"nervix/generated/revision"
 )
 
-// Emptied are the steps that began without their state because the store had nothing of their domain.
+// Emptied are the steps that began without their state because no disk had it.
 type Emptied struct {
 	// Steps is never changed.
 	Steps []revision.Identity
@@ -34,7 +34,10 @@ func (h *Holdings) FollowStore(desired *revision.ExecutionRevision, runs Runs) {
 	// A store of release 1 has places and no claims, and an early crash leaves a claim and no places.
 	first := isNew != nil && desired.StartVersion > 0 && h.reviewStore(desired) && *isNew
 	for i := range desired.Nodes {
-		if step := &desired.Nodes[i]; (first || slices.Contains(e.Steps, step.Identity)) && runs(step.Identity) && hasState(desired, step) {
+		step := &desired.Nodes[i]
+		// A succession finds out by itself whether any copy is left.
+		blank := first && !h.awaited(PlaceOf(h.config.Domain, step.Identity))
+		if (blank || slices.Contains(e.Steps, step.Identity)) && runs(step.Identity) && hasState(desired, step) {
 			stateful = append(stateful, step.Identity)
 		}
 	}
@@ -51,6 +54,17 @@ func (h *Holdings) FollowStore(desired *revision.ExecutionRevision, runs Runs) {
 		h.config.Metrics.FailoversTotal.With(metric.DomainLabels{Domain: h.config.Domain}).Add(float64(len(e.Steps)))
 	case e.start != desired.StartVersion:
 		e.Steps = nil
+	}
+}
+
+// beganEmpty reports a step of whose state no holder had a copy.
+func (h *Holdings) beganEmpty(desired *revision.ExecutionRevision, step revision.Identity) {
+	e := &h.emptied
+	e.Steps, e.At = append(slices.Clone(e.Steps), step), time.Now()
+	h.warn(step, 0, fmt.Sprintf("no node has a copy of its state, so it begins on node '%s' without it", h.config.Node))
+	if desired.Mode == revision.BuildModeRunning {
+		e.start = desired.StartVersion
+		h.config.Metrics.FailoversTotal.With(metric.DomainLabels{Domain: h.config.Domain}).Inc()
 	}
 }
 

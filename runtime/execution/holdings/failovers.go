@@ -15,10 +15,10 @@ import (
 
 // failovers tells people what the changes of owners have done to the state on this node.
 //
-// State stays on the disk of a former owner. If the step returns, its keys and offsets are still true, and its retained
+// Without replicas, state stays on the disk of a former owner. If the step returns, its keys and offsets are still true, and its retained
 // rows have yet to be delivered, so it goes on with them. Materialized rows may be superseded by then; see generation.
 type failovers struct {
-	// counts are the failovers of each step in the last revision.
+	// counts are the failovers of each step that left its state behind, in the last revision.
 	counts map[revision.Identity]uint64
 	// left has the steps that this node has owned, with the retained rows on its disk. A map is never changed.
 	left map[revision.Identity]int
@@ -28,6 +28,11 @@ type failovers struct {
 
 // LeftOnDisk returns the retained rows of the steps that have another owner now. The map never changes.
 func (h *Holdings) LeftOnDisk() map[revision.Identity]int { return h.failovers.left }
+
+// strandings counts the failovers of a step that left its state behind.
+func strandings(step *revision.Node) uint64 {
+	return step.Placement.Failovers - step.Placement.Recoveries
+}
 
 func (h *Holdings) hasOwned(step *revision.Node) bool {
 	return slices.Contains(step.Placement.Former, h.config.Node)
@@ -40,14 +45,14 @@ func (h *Holdings) FollowOwners(env *node.Environment, placed []revision.Node, r
 	ended := maps.Clone(h.failovers.left)
 	for i := range placed {
 		step := &placed[i]
-		next.counts[step.Identity] = step.Placement.Failovers
+		next.counts[step.Identity] = strandings(step)
 		switch count, known := h.failovers.counts[step.Identity]; {
 		case !runs(step.Identity):
+			h.forget(PlaceOf(h.config.Domain, step.Identity))
 			if h.hasOwned(step) {
 				next.left[step.Identity], next.meanings[step.Identity] = h.rowsLeft(env, step), fingerprintOf(step.State)
 			}
-			h.take(PlaceOf(h.config.Domain, step.Identity))
-		case known && count < step.Placement.Failovers && hasState(env.Revision, step):
+		case known && count < strandings(step) && hasState(env.Revision, step):
 			h.tellArrival(step)
 		}
 		if h.keepsLeft(step) {
@@ -73,6 +78,7 @@ func (h *Holdings) rowsLeft(env *node.Environment, step *revision.Node) (rows in
 	}
 	if state := h.stateOf(env, step); state != nil {
 		rows = state.Size().Rows
+		state.Discard(func(node.Size) {})
 	}
 	if rows > 0 {
 		h.warn(step.Identity, rows, fmt.Sprintf("it has another owner now; %d retained row(s) stay on the disk of node '%s'", rows, h.config.Node))
@@ -88,7 +94,7 @@ func hasState(desired *revision.ExecutionRevision, step *revision.Node) bool {
 	if ingestor, is := step.Plan.(*revision.Ingestor); is {
 		return driver.UseSource(ingestor.Source).OwnsOffsets
 	}
-	return node.NewRestoring(desired, step) != nil
+	return node.Saves(desired, step)
 }
 
 // tellArrival reports that a step with state has failed over to this node.

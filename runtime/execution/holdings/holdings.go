@@ -10,6 +10,7 @@ import (
 	"nervix/runtime/budget"
 	"nervix/runtime/clock"
 	"nervix/runtime/node"
+	"nervix/runtime/replica"
 	"nervix/runtime/report"
 	"nervix/runtime/store/nodestate"
 )
@@ -18,7 +19,9 @@ import (
 type Config struct {
 	Domain, Node string
 	// Store is nil where state lives in memory alone.
-	Store        *nodestate.Store
+	Store *nodestate.Store
+	// Replicas has the copies of that store.
+	Replicas     *replica.Node
 	SaveInterval time.Duration
 	Budget       *budget.Budget
 	Metrics      *metric.Families
@@ -33,6 +36,8 @@ type Holdings struct {
 	config        Config
 	entries       map[nodestate.Place]entry
 	checkpointers map[nodestate.Place]*nodestate.Checkpointer
+	reigns        map[nodestate.Place]*reign
+	arrivals      chan struct{} // has a value when the standing of a reign has changed
 	failovers     failovers
 	emptied       Emptied
 	claimed       atomic.Pointer[bool]
@@ -58,15 +63,18 @@ func (e inMemory) discard()           { e.account.Close() }
 
 // New returns holdings with nothing in memory.
 func New(config Config) *Holdings {
-	return &Holdings{config: config, entries: map[nodestate.Place]entry{}, checkpointers: map[nodestate.Place]*nodestate.Checkpointer{}}
+	return &Holdings{
+		config: config, entries: map[nodestate.Place]entry{}, checkpointers: map[nodestate.Place]*nodestate.Checkpointer{},
+		reigns: map[nodestate.Place]*reign{}, arrivals: make(chan struct{}, 1),
+	}
 }
 
 // Kinds of places beside those of steps. Only the first four are ever on disk.
 const (
-	kindBranch    = "branch"
+	kindBranch    = nodestate.KindBranch
 	kindRelay     = "relay"
 	kindSummaries = "summaries"
-	kindSessions  = "sessions"
+	kindSessions  = nodestate.KindSessions
 	kindTable     = "hash map"
 	kindBacklog   = "backlog"
 	kindRows      = "rows of " // and the kind of their step
@@ -100,28 +108,20 @@ func (h *Holdings) discard(place nodestate.Place) {
 type planned struct {
 	onDisk      bool
 	fingerprint nodestate.Fingerprint
-	// branch names the branches whose incarnations the state refers to; empty for none.
-	branch string
 }
 
 // plan lists the places of a revision.
 func (h *Holdings) plan(desired *revision.ExecutionRevision, runs Runs) map[nodestate.Place]planned {
 	places := map[nodestate.Place]planned{h.summariesPlace(): {onDisk: true, fingerprint: summariesFingerprint}}
 	places[h.place(kindSessions, "all")] = planned{onDisk: true}
-	branchOf := func(contract revision.BranchContract) string {
-		if !contract.Branched {
-			return ""
-		}
-		return desired.Branches[contract.Branch].Name
-	}
 	for i := range desired.Nodes {
 		step := &desired.Nodes[i]
 		onDisk := (runs(step.Identity) || h.hasOwned(step)) && hasState(desired, step)
-		places[PlaceOf(h.config.Domain, step.Identity)] = planned{onDisk, fingerprintOf(step.State), branchOf(step.Branch)}
+		places[PlaceOf(h.config.Domain, step.Identity)] = planned{onDisk, fingerprintOf(step.State)}
 	}
 	for i := range desired.Relays {
 		plan, place := &desired.Relays[i], h.place(kindRelay, desired.Relays[i].Name)
-		places[place] = planned{h.entries[place] != nil, relayFingerprint(desired, plan), branchOf(plan.Branch)}
+		places[place] = planned{plan.Materialized && runs(relayIdentity(plan)), relayFingerprint(desired, plan)} // a reader fetches its copy anew
 	}
 	for _, plan := range desired.Branches {
 		places[h.place(kindBranch, plan.Name)] = planned{onDisk: true, fingerprint: fingerprintOf(plan.State)}
@@ -157,6 +157,9 @@ func (h *Holdings) Rows() map[nodestate.Place]int {
 
 // Close empties the memory. What is on disk stays, so the state of steps is not reported as lost.
 func (h *Holdings) Close() {
+	for place := range h.reigns {
+		h.endReign(place)
+	}
 	for place := range h.entries {
 		h.take(place)
 		h.discard(place)

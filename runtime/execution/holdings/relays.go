@@ -50,23 +50,15 @@ func (h *Holdings) Branches(plan *revision.Branch, schema *revision.Schema) *bra
 	return held.registry
 }
 
-// lives returns the branches that are alive by incarnation; nil when unbranched.
-func lives(registry *branch.Registry) map[uint64]*branch.Key {
-	if registry == nil {
-		return map[uint64]*branch.Key{0: nil}
-	}
-	return registry.Live()
-}
-
-// generation is a span in which the materialized rows of a relay count. START begins one, and so does a failover: rows
-// from before it may have been replaced on another node. Only a copy in memory lives through one failover.
+// generation is a span in which the materialized rows of a relay count. START begins one, and so does a failover without
+// replicas: rows from before it may have been replaced on another node. Only a copy in memory lives through one of those.
 type generation struct{ start, failovers uint64 }
 
 func generationOf(desired *revision.ExecutionRevision, name string) generation {
 	g := generation{start: desired.StartVersion}
 	for i := range desired.Nodes {
 		if step := &desired.Nodes[i]; step.Identity == (revision.Identity{Kind: revision.NodeKindRelay, Name: name}) {
-			g.failovers = step.Placement.Failovers
+			g.failovers = strandings(step)
 		}
 	}
 	return g
@@ -100,12 +92,32 @@ func (e *materialized) discard()             { e.state.Uncount() }
 
 // Relay returns the materialized rows of a relay; nil unless it has some and they are needed on this node. A stopped
 // domain keeps them, and the next start empties them.
-func (h *Holdings) Relay(env *node.Environment, plan *revision.Relay, needed bool) *relay.State {
-	place, desired := h.place(kindRelay, plan.Name), env.Revision
+func (h *Holdings) Relay(env *node.Environment, plan *revision.Relay, needed, owned bool) *relay.State {
 	if !plan.Materialized || !needed {
-		h.discard(place)
+		h.discard(h.place(kindRelay, plan.Name))
 		return nil
 	}
+	held, isNew := h.rows(env, plan)
+	switch {
+	case !owned:
+	case h.await(env.Revision, relayIdentity(plan)):
+		// Rows may come meanwhile. Their sources wait for the first write, and readers of a new state for the saved rows.
+		if held.saved.Kept(); isNew {
+			held.state.Expect()
+		}
+	case isNew:
+		h.loadRows(env, plan, held)
+	}
+	return held.state
+}
+
+func relayIdentity(plan *revision.Relay) revision.Identity {
+	return revision.Identity{Kind: revision.NodeKindRelay, Name: plan.Name}
+}
+
+// rows returns the entry of a relay, which is new and empty unless the one in memory still counts.
+func (h *Holdings) rows(env *node.Environment, plan *revision.Relay) (_ *materialized, isNew bool) {
+	place, desired := h.place(kindRelay, plan.Name), env.Revision
 	schema, registry, now := env.Schema(plan.Schema), env.Registry(plan.Branch), generationOf(desired, plan.Name)
 	renew := func() *materialized {
 		h.discard(place)
@@ -129,22 +141,22 @@ func (h *Holdings) Relay(env *node.Environment, plan *revision.Relay, needed boo
 	if exists && held.registry == registry && held.schema.Equal(schema) {
 		switch {
 		case desired.Mode == revision.BuildModePassive || held.generation == now:
-			return held.state
+			return held, false
 		case now == generation{held.generation.start, held.generation.failovers + 1}:
 			held.generation, held.inherited = now, !held.state.Lacks()
-			return held.state
+			return held, false
 		}
 	}
-	made, live := renew(), lives(registry)
-	restore := func(section nodestate.Section) error {
-		made.saved.Restore(live, section)
-		return nil
+	return renew(), true
+}
+
+// loadRows adds the rows on this disk to those of an entry.
+func (h *Holdings) loadRows(env *node.Environment, plan *revision.Relay, held *materialized) {
+	place, restoring := h.place(kindRelay, plan.Name), held.saved.Restore(branch.NewCited(held.registry, env.Clock.Now()))
+	fingerprint, _, _ := h.savedAs(place, relayFingerprint(env.Revision, plan), plan.State)
+	if h.load(place, fingerprint, restoring.Shape(), restoring.Add) {
+		restoring.Finish()
 	}
-	fingerprint, _, _ := h.savedAs(place, relayFingerprint(desired, plan), plan.State)
-	if h.load(place, fingerprint, made.saved.Shape(), restore) {
-		return made.state
-	}
-	return renew().state
 }
 
 // DiscardRelays empties the materialized rows in memory.

@@ -1,6 +1,7 @@
 package holdings
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"sync/atomic"
@@ -21,24 +22,32 @@ type offsets struct {
 	inMemory
 	store *nodestate.Store
 	place nodestate.Place
-	last  atomic.Pointer[checkpoint.Offsets] // stands in for a store that is nil
+	reign *reign
+	last  atomic.Pointer[checkpoint.Offsets] // stands in for a reign that is nil
 }
 
-// Load returns what was saved last.
-func (e *offsets) Load() (*checkpoint.Offsets, error) {
-	if e.store == nil {
+// Load returns what was saved last, once that is confirmed: state downstream takes the start of a source for final.
+func (e *offsets) Load(ctx context.Context) (*checkpoint.Offsets, error) {
+	if e.reign == nil {
 		return e.last.Load(), nil
+	}
+	if err := e.reign.Confirmed(ctx); err != nil {
+		return nil, err
 	}
 	return e.store.LoadOffsets(e.place)
 }
 
 // Save replaces it.
-func (e *offsets) Save(next *checkpoint.Offsets) error {
-	if e.store == nil {
+func (e *offsets) Save(ctx context.Context, next *checkpoint.Offsets) error {
+	if e.reign == nil {
 		e.last.Store(next)
 		return nil
 	}
-	return e.store.SaveOffsets(e.place, next)
+	w, err := nodestate.OffsetsWrite(next)
+	if err != nil {
+		return err
+	}
+	return e.reign.Write(ctx, w)
 }
 
 // Offsets returns what keeps the positions of the ingestors that run here, where the domain owns them.
@@ -50,8 +59,9 @@ func (h *Holdings) Offsets(desired *revision.ExecutionRevision, runs Runs) map[r
 			continue
 		}
 		place := PlaceOf(h.config.Domain, step.Identity)
-		if h.entries[place] == nil {
-			h.entries[place] = &offsets{store: h.config.Store, place: place}
+		h.await(desired, step.Identity)
+		if held, exists := h.entries[place].(*offsets); !exists || held.reign != h.reigns[place] {
+			h.entries[place] = &offsets{store: h.config.Store, place: place, reign: h.reigns[place]}
 		}
 		stores[step.Identity] = h.entries[place].(*offsets)
 	}

@@ -55,13 +55,20 @@ func (h *Holdings) take(place nodestate.Place) *node.State {
 	return held.state
 }
 
+// forget ends the state of a stopped step in memory without a report: it goes on elsewhere.
+func (h *Holdings) forget(place nodestate.Place) {
+	if state := h.take(place); state != nil {
+		state.Discard(func(node.Size) {})
+	}
+}
+
 // stateOf takes the state of a step from memory, or else from the disk; nil when there is none.
 func (h *Holdings) stateOf(env *node.Environment, step *revision.Node) *node.State {
 	place := PlaceOf(h.config.Domain, step.Identity)
 	if state := h.take(place); state != nil {
 		return state
 	}
-	restoring := node.NewRestoring(env.Revision, step)
+	restoring := node.NewRestoring(env, step)
 	if restoring == nil || h.config.Store == nil {
 		return nil
 	}
@@ -74,7 +81,7 @@ func (h *Holdings) stateOf(env *node.Environment, step *revision.Node) *node.Sta
 		// The place stays as it is until the step runs and replaces it.
 		rest := node.NewSalvaging()
 		if found, _ := h.config.Store.Salvage(place, rest.Shape(), rest.Add); found {
-			if state := rest.State(nil); state.Size().Rows > 0 {
+			if state := rest.State(h.wentBack(place)); state.Size().Rows > 0 {
 				h.report(err)
 				return state
 			}
@@ -84,11 +91,16 @@ func (h *Holdings) stateOf(env *node.Environment, step *revision.Node) *node.Sta
 	if !found {
 		return nil
 	}
-	return restoring.State(lives(env.Registry(step.Branch)))
+	return restoring.State(h.wentBack(place))
 }
 
-// Restore gives a new task the state of its predecessor, as far as that means the same to it.
+// Restore gives a new task the state of its predecessor, as far as that means the same to it. A task whose state is
+// not on this disk yet gets it from Receive.
 func (h *Holdings) Restore(env *node.Environment, task *node.Task, step *revision.Node) {
+	if task.Saved() != nil && h.await(env.Revision, step.Identity) {
+		task.Await()
+		return
+	}
 	if state := h.stateOf(env, step); state != nil {
 		h.lost(step.Identity, state.PassTo(task))
 	}
@@ -104,7 +116,7 @@ func (h *Holdings) Keep(task *node.Task) { h.hold(task.Identity(), task.TakeStat
 func (h *Holdings) Load(env *node.Environment, runs Runs) {
 	for i := range env.Revision.Nodes {
 		step := &env.Revision.Nodes[i]
-		if !runs(step.Identity) {
+		if !runs(step.Identity) || !node.Saves(env.Revision, step) || h.await(env.Revision, step.Identity) {
 			continue
 		}
 		if held, exists := h.entries[PlaceOf(h.config.Domain, step.Identity)].(stopped); exists {

@@ -158,7 +158,7 @@ func (s *Summaries) Urgent() <-chan struct{} { return nil }
 func (s *Summaries) Kept() {}
 
 // Released has nothing to end.
-func (s *Summaries) Released() {}
+func (s *Summaries) Released(error) {}
 
 // Capture returns the summaries that changed since the previous call.
 func (s *Summaries) Capture(_ context.Context, whole bool) (nodestate.Changes, error) {

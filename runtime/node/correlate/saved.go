@@ -38,7 +38,7 @@ func savedSide(schema *revision.Schema) *arrow.Schema {
 }
 
 // Saving does nothing: no source waits for the rows alone.
-func (*Set) Saving(bool) {}
+func (*Set) Saving(bool, error) {}
 
 // Capture returns what changed since the previous call, or everything.
 func (s *Set) Capture(whole bool) nodestate.Changes {
@@ -50,13 +50,14 @@ func (s *Set) Capture(whole bool) nodestate.Changes {
 			last.fresh = append(last.fresh, sides[:]...)
 		}
 	}
-	changes := nodestate.Changes{Live: s.rows}
+	changes := nodestate.Changes{Live: s.rows + 2*len(s.branches)}
 	changes.AddIntegers(endedTable, savedEnded, last.ended)
 	var sides [2]capturedSide
 	for _, w := range last.fresh {
 		w.unsaved = false
 		sides[w.Side].add(w, last.serial)
 	}
+	branch.Cite(&changes, slices.Concat(sides[Left].keys, sides[Right].keys))
 	for side := range sides {
 		if captured := &sides[side]; captured.cells != nil {
 			changes.Named = append(changes.Named, func() (nodestate.Named, error) {
@@ -71,6 +72,7 @@ func (s *Set) Capture(whole bool) nodestate.Changes {
 // capturedSide refers to rows of many branches. Their columns never change, and are copied beside the flow.
 type capturedSide struct {
 	cells []int64
+	keys  []*branch.Key
 	parts []Waiting
 	rows  [][]int32
 }
@@ -86,6 +88,7 @@ func (s *capturedSide) add(w *Waiting, after int64) {
 	}
 	if rows != nil {
 		s.parts, s.rows = append(s.parts, Waiting{parts: slices.Clone(w.parts)}), append(s.rows, rows)
+		s.keys = append(s.keys, w.Key)
 	}
 }
 
@@ -146,21 +149,24 @@ func (r *Restoring) Add(from nodestate.Section) {
 }
 
 // waiting lists the rows of a table that still wait, by branch.
-func (r *Restoring) waiting(table nodestate.Named, live map[uint64]*branch.Key) map[*branch.Key][]int32 {
+func (r *Restoring) waiting(table nodestate.Named, cited *branch.Cited) map[*branch.Key][]int32 {
 	found, serials := map[*branch.Key][]int32{}, table.Integers(1)
 	for row, incarnation := range table.Integers(0) {
-		if key, alive := live[uint64(incarnation)]; alive && !r.ended[serials[row]] {
+		if r.ended[serials[row]] {
+			continue
+		}
+		if key, known := cited.Key(uint64(incarnation)); known {
 			found[key] = append(found[key], int32(row))
 		}
 	}
 	return found
 }
 
-// Size returns the rows of living branches, and the bytes of all.
-func (r *Restoring) Size(live map[uint64]*branch.Key) (count int, bytes int64) {
+// Size returns the rows that still wait, and the bytes of all.
+func (r *Restoring) Size(cited *branch.Cited) (count int, bytes int64) {
 	for _, table := range r.tables {
 		bytes += columnar.Bytes(table.Columns)
-		for _, rows := range r.waiting(table, live) {
+		for _, rows := range r.waiting(table, cited) {
 			count += len(rows)
 		}
 	}
@@ -170,9 +176,9 @@ func (r *Restoring) Size(live map[uint64]*branch.Key) (count int, bytes int64) {
 // Hash computes the hashes of the keys of some rows of a side. It returns program.ErrSplit when they are too large together.
 type Hash func(side, rows int, columns []arrow.Array) ([]uint64, error)
 
-// Into lets the rows of living branches wait in a set from now on. Their hashes are no part of the saved form. failed
+// Into lets the rows wait in a set from now on. Their hashes are no part of the saved form. failed
 // learns of the rows that have none.
-func (r *Restoring) Into(s *Set, live map[uint64]*branch.Key, now int64, hash Hash, failed func(err error, rows int)) {
+func (r *Restoring) Into(s *Set, cited *branch.Cited, now int64, hash Hash, failed func(err error, rows int)) {
 	for tables := slices.Clone(r.tables); len(tables) > 0; {
 		table := tables[0]
 		tables = tables[1:]
@@ -190,7 +196,7 @@ func (r *Restoring) Into(s *Set, live map[uint64]*branch.Key, now int64, hash Ha
 			failed(err, table.Rows())
 		default:
 			rows, pinned := Arrivals{columns, table.Integers(2), table.Integers(3), hashes, now}, table.Integers(4)
-			for key, selected := range r.waiting(table, live) {
+			for key, selected := range r.waiting(table, cited) {
 				s.Wait(s.Sides(key)[side], rows, selected, pinned[selected[0]] != 0)
 			}
 		}

@@ -65,7 +65,7 @@ func (k *Keys) Guard(acks ack.Set, rows int, reserved *Reservation) ack.Set {
 		return acks
 	}
 	return ack.Intercept(acks, rows, func(row int, err error, share ack.Share) {
-		taken, followers := k.settle(reserved, int32(row), err, share)
+		taken, followers, err := k.settle(reserved, int32(row), err, share)
 		if !taken {
 			share.Resolve(err)
 		}

@@ -1,6 +1,8 @@
 package dedup
 
 import (
+	"time"
+
 	"github.com/apache/arrow-go/v18/arrow"
 
 	"nervix/runtime/ack"
@@ -33,9 +35,11 @@ type track struct {
 	trackID
 	source *ack.Log // nil after a restart, until a row comes
 	// floor is the committed offset; no earlier one is remembered.
-	floor   int64
-	words   map[wordID]*uint64
-	changed bool
+	floor int64
+	// opened is the latest ack.Log.Opened, and used when the track was last saved with a change, in Unix seconds.
+	opened, used int64
+	words        map[wordID]*uint64
+	changed      bool
 	// word is the one that was used last, and id its name.
 	word *uint64
 	id   wordID
@@ -89,8 +93,12 @@ func (t *track) prune() {
 	if t.source == nil {
 		return
 	}
-	committed := t.source.Committed.Load()
-	if committed == t.floor {
+	committed, opened := t.source.State()
+	rewound := opened == 0 || opened > t.opened
+	if opened > t.opened {
+		t.opened, t.changed = opened, true
+	}
+	if committed == t.floor || committed < t.floor && !rewound {
 		return
 	}
 	first := committed >> 6
@@ -113,30 +121,43 @@ func (t *track) prune() {
 const (
 	positionsTable = "positions"
 	itemsTable     = "items"
+	tracksTable    = "tracks"
 )
 
 var (
 	savedPositions = nodestate.IntegerSchema("log", "path", "floor", "word", "bits")
 	savedItems     = nodestate.IntegerSchema("log", "path", "floor", "offset", "bits", "word")
+	savedTracks    = nodestate.IntegerSchema("log", "path", "items", "opened", "used")
 )
+
+// trackMemory is how long a track without positions keeps its floor. A former owner that was frozen may deliver a row
+// from below it when it goes on.
+const trackMemory = 24 * time.Hour
 
 // Capture adds the tracks that have changed, or all.
 func (p *Positions) Capture(changes *nodestate.Changes, whole bool) {
-	var records, items []int64
+	var records, items, tracks []int64
+	now := time.Now().Unix()
 	for id, t := range p.tracks {
-		switch t.prune(); {
-		case !t.changed && !whole:
-		case t.items:
+		if t.prune(); t.changed {
+			t.used = now
+		}
+		if len(t.words) == 0 && now-t.used > int64(trackMemory.Seconds()) {
+			delete(p.tracks, id)
+			continue
+		}
+		changes.Live += 2 + len(t.words)
+		if !t.changed && !whole {
+			continue
+		}
+		if t.changed = false; t.items {
 			items = t.appendRows(items)
-		default:
+		} else {
 			records = t.appendRows(records)
 		}
-		changes.Live += 1 + len(t.words)
-		t.changed = false
-		if len(t.words) == 0 {
-			delete(p.tracks, id)
-		}
+		tracks = append(tracks, int64(t.log), int64(t.path), nodestate.Flag(t.items), t.opened, t.used)
 	}
+	changes.AddIntegers(tracksTable, savedTracks, tracks)
 	changes.AddIntegers(positionsTable, savedPositions, records)
 	changes.AddIntegers(itemsTable, savedItems, items)
 }
@@ -157,11 +178,18 @@ func (t *track) appendRows(cells []int64) []int64 {
 
 // PositionsShape returns the columns of a table of positions; nil for any other table.
 func PositionsShape(name string) *arrow.Schema {
-	return map[string]*arrow.Schema{positionsTable: savedPositions, itemsTable: savedItems}[name]
+	return map[string]*arrow.Schema{positionsTable: savedPositions, itemsTable: savedItems, tracksTable: savedTracks}[name]
 }
 
 // Restore applies such a table.
 func (p *Positions) Restore(from nodestate.Named) {
+	if cell := from.Integers; from.Name == tracksTable {
+		for row, log := range cell(0) {
+			t := p.track(trackID{uint64(log), uint32(cell(1)[row]), cell(2)[row] != 0})
+			t.opened, t.used = cell(3)[row], cell(4)[row]
+		}
+		return
+	}
 	logs, paths, floors, indexes, bits := from.Integers(0), from.Integers(1), from.Integers(2), from.Integers(3), from.Integers(4)
 	for row := range logs {
 		t, id := p.track(trackID{uint64(logs[row]), uint32(paths[row]), from.Name == itemsTable}), wordID{index: indexes[row]}

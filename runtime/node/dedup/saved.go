@@ -25,14 +25,16 @@ type savedRecent struct {
 	waiting   []ack.Share
 	// unwritten tells that captured keys are not durable: their write is under way, or has failed.
 	unwritten bool
+	// lost tells why no key is saved any more, although the state goes on.
+	lost error
 }
 
 // settle ends the way of a reserved key's row. It reports whether the row's share was taken over, to wait until
-// the key is saved; those of its repetitions go the same way, or are given to the caller.
-func (k *Keys) settle(r *Reservation, row int32, err error, share ack.Share) (taken bool, followers []ack.Share) {
+// the key is saved; those of its repetitions go the same way, or are given to the caller with their outcome.
+func (k *Keys) settle(r *Reservation, row int32, err error, share ack.Share) (taken bool, followers []ack.Share, outcome error) {
 	at, known := slices.BinarySearch(r.rows, row)
 	if !known {
-		return false, nil
+		return false, nil, err
 	}
 	number := r.first + uint64(at)
 	k.mu.Lock()
@@ -42,21 +44,21 @@ func (k *Keys) settle(r *Reservation, row int32, err error, share ack.Share) (ta
 	k.release(r)
 	if err != nil {
 		k.remove(number)
-		return false, followers
+		return false, followers, err
 	}
 	if !k.lives(number) || k.entry(number).removed {
-		return false, followers
+		return false, followers, nil
 	}
 	k.entry(number).open = false
 	if !k.saved.checkpointed {
-		return false, followers
+		return false, followers, k.saved.lost
 	}
 	if number < k.saved.next {
 		k.saved.confirmed = append(k.saved.confirmed, number)
 	}
 	k.saved.waiting = append(append(k.saved.waiting, share), followers...)
 	k.urge()
-	return true, nil
+	return true, nil, nil
 }
 
 // awaitSave lets the share of a repetition wait until the key of an entry is saved, and reports whether it
@@ -77,14 +79,14 @@ var savedKeys = arrow.NewSchema([]arrow.Field{
 	{Name: "key", Type: arrow.ListOfNonNullable(arrow.PrimitiveTypes.Uint8)},
 }, nil)
 
-// Saving lets sources wait until their keys are saved, or wait no more.
-func (k *Keys) Saving(on bool) {
+// Saving lets sources wait until their keys are saved, or wait no more. The cause is that of nodestate.Part.Released.
+func (k *Keys) Saving(on bool, cause error) {
 	k.mu.Lock()
 	waiting := k.saved.waiting
-	k.saved = savedRecent{checkpointed: on}
+	k.saved = savedRecent{checkpointed: on, lost: cause}
 	k.mu.Unlock()
 	for _, share := range waiting {
-		share.Resolve(nil)
+		share.Resolve(cause)
 	}
 }
 

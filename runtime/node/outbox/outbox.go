@@ -84,7 +84,11 @@ const (
 )
 
 // New returns an empty outbox.
-func New() *Outbox { return &Outbox{log: &ack.Log{ID: rand.Uint64()}} }
+func New() *Outbox {
+	o := &Outbox{log: &ack.Log{ID: rand.Uint64()}}
+	o.log.Opened.Store(ack.NeverRewound)
+	return o
+}
 
 // Stage takes rows that wait only for the results before them.
 func (o *Outbox) Stage(route Route, rows *batch.Batch) {

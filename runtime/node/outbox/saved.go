@@ -1,6 +1,7 @@
 package outbox
 
 import (
+	"math/rand/v2"
 	"slices"
 	"sort"
 	"strings"
@@ -109,8 +110,11 @@ func (c *Restoring) Add(from nodestate.Named) {
 	}
 }
 
-// Finish ends the restore. The results are due at once.
-func (c *Restoring) Finish() {
+// Finish ends the restore, in the saved log or a new one. The results are due at once.
+func (c *Restoring) Finish(newLog bool) {
+	if newLog {
+		c.into.log.ID = rand.Uint64()
+	}
 	for _, r := range c.results {
 		if r.table.Rows() > 0 {
 			c.into.add(r)

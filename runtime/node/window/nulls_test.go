@@ -50,7 +50,7 @@ func moved(t *testing.T, from *Set, plan *revision.WindowProcessor, carry staten
 			section.Named = append(section.Named, table)
 		}
 		restoring.Add(section)
-		from, carry = restoring.Finish(map[uint64]*branch.Key{0: nil}), statename.Carry{}
+		from, carry = restoring.Finish(branch.NewCited(nil, 0)), statename.Carry{}
 	}
 	next := NewSet(plan, 0)
 	next.TakeOver(from, carry, 1000)

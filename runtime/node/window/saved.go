@@ -116,7 +116,7 @@ type capturedWindows struct {
 }
 
 // Saving does nothing: no source waits for the windows alone.
-func (*Set) Saving(bool) {}
+func (*Set) Saving(bool, error) {}
 
 // Stop tells that Running changes no more, so that the next capture saves it.
 func (w *Set) Stop() { w.saved.stopped = true }
@@ -124,22 +124,27 @@ func (w *Set) Stop() { w.saved.stopped = true }
 // Capture returns what changed since the previous call, or everything.
 func (w *Set) Capture(whole bool) nodestate.Changes {
 	saved := &w.saved
-	changes := nodestate.Changes{Live: w.rows + 2*len(w.windows), Gone: saved.gone}
+	changes := nodestate.Changes{Live: w.rows + 3*len(w.windows), Gone: saved.gone}
 	if whole {
 		saved.fresh, changes.Gone = slices.Collect(maps.Values(w.windows)), nil
 	}
 	if len(saved.fresh) > 0 {
 		c := &capturedWindows{pane: pane{values: make([]series, len(w.plan.ArgumentTypes))}, departed: array.NewRecordBuilder(memory.DefaultAllocator, savedDepartures)}
+		cited := make([]*branch.Key, 0, len(saved.fresh))
 		for _, open := range saved.fresh {
 			if whole || open.unsaved { // or else it has ended
 				if open.rewritten && !whole {
 					changes.Gone = append(changes.Gone, open.key.Life())
+				}
+				if open.rows() > 0 || len(open.panes) > 0 || len(open.departed) > 0 {
+					cited = append(cited, open.key)
 				}
 				c.add(open, whole || open.rewritten)
 			}
 		}
 		changes.Tables = func() (nodestate.Table, nodestate.Table, error) { return c.tables(windowShape(w.plan).Rows) }
 		changes.AddIntegers(branchesTable, savedBranches, c.branches)
+		branch.Cite(&changes, cited)
 	}
 	silence := w.Running - saved.running
 	aged := w.rows > 0 && silence > 0 && (saved.stopped || silence >= w.plan.Width.Duration/16)
@@ -366,13 +371,15 @@ func (r *Restoring) window(incarnation uint64) *window {
 	return w
 }
 
-// Finish returns the windows of branches that are still alive.
-func (r *Restoring) Finish(live map[uint64]*branch.Key) *Set {
-	for incarnation, w := range r.list {
-		key, alive := live[incarnation]
-		if !alive {
+// Finish returns the windows. Of two lives of one branch the earlier has ended.
+func (r *Restoring) Finish(cited *branch.Cited) *Set {
+	r.set.windows = make(map[*branch.Key]*window, len(r.list))
+	for _, incarnation := range slices.Backward(slices.Sorted(maps.Keys(r.list))) {
+		key, known := cited.Key(incarnation)
+		if !known || r.set.windows[key] != nil {
 			continue
 		}
+		w := r.list[incarnation]
 		_, rows, bytes := w.size()
 		w.key, r.set.windows[key] = key, w
 		r.set.rows, r.set.bytes = r.set.rows+rows, r.set.bytes+bytes

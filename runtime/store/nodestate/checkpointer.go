@@ -1,9 +1,11 @@
 package nodestate
 
 import (
+	"cmp"
 	"context"
-	"sync"
 	"time"
+
+	"nervix/generated/message"
 )
 
 // Part is a piece of state that a Checkpointer writes. It belongs to one checkpointer at a time.
@@ -13,9 +15,10 @@ type Part interface {
 	Capture(ctx context.Context, whole bool) (Changes, error)
 	// Urgent delivers when a change must not wait for the interval; nil never does.
 	Urgent() <-chan struct{}
-	// Kept tells that a checkpointer has begun, and Released that it has stopped.
+	// Kept tells that a checkpointer has begun, and Released that it has stopped. Whatever still waits for a write ends
+	// with the cause, which is nil unless the state goes on elsewhere without it.
 	Kept()
-	Released()
+	Released(cause error)
 }
 
 // Changes are what a part captured.
@@ -44,8 +47,8 @@ type Config struct {
 	Part        Part
 	// Interval is the longest time between a change and its capture.
 	Interval time.Duration
-	// First makes durable what the captured state refers to, before that is written. It may be nil.
-	First func(ctx context.Context) error
+	// Confirm returns when a write is on the disks that must have it. Default: on this one.
+	Confirm func(ctx context.Context, w Write) error
 	// Saved observes every write: the time that it took, its bytes, and whether it failed. Nil
 	// observes nothing.
 	Saved func(elapsed time.Duration, bytes int, err error)
@@ -58,12 +61,11 @@ const slack = 1 << 12
 // Checkpointer makes the changes of one part durable, on a goroutine of its own. After a failed write the
 // next one is complete.
 type Checkpointer struct {
-	store *Store
 	Config
-	cancel context.CancelFunc
-	ended  chan struct{}
+	cancel      context.CancelFunc
+	stop, ended chan struct{}
 
-	saving   sync.Mutex
+	saving   chan struct{} // holds a value during a write
 	whole    bool
 	sections uint64
 	stored   int // rows of all sections
@@ -72,7 +74,10 @@ type Checkpointer struct {
 // Keep starts to keep a part. Its first write replaces what the place holds.
 func (s *Store) Keep(keeping Config) *Checkpointer {
 	ctx, cancel := context.WithCancel(context.Background())
-	k := &Checkpointer{store: s, Config: keeping, cancel: cancel, ended: make(chan struct{}), whole: true}
+	if keeping.Confirm == nil {
+		keeping.Confirm = func(_ context.Context, w Write) error { return s.Write(keeping.Place, 0, w) }
+	}
+	k := &Checkpointer{Config: keeping, cancel: cancel, stop: make(chan struct{}), ended: make(chan struct{}), saving: make(chan struct{}, 1), whole: true}
 	keeping.Part.Kept()
 	go k.run(ctx)
 	return k
@@ -85,7 +90,7 @@ func (k *Checkpointer) run(ctx context.Context) {
 	defer ticker.Stop()
 	for aligned := false; ; {
 		select {
-		case <-ctx.Done():
+		case <-k.stop:
 			return
 		case <-ticker.C:
 			if !aligned {
@@ -98,10 +103,18 @@ func (k *Checkpointer) run(ctx context.Context) {
 	}
 }
 
-// Save makes everything up to now durable.
+// Save makes everything up to now durable. The context ends the wait for other disks.
 func (k *Checkpointer) Save(ctx context.Context) error {
-	k.saving.Lock()
-	defer k.saving.Unlock()
+	select {
+	case k.saving <- struct{}{}:
+		defer func() { <-k.saving }()
+		return k.save(ctx)
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+}
+
+func (k *Checkpointer) save(ctx context.Context) error {
 	changes, err := k.Part.Capture(ctx, k.whole)
 	if err != nil {
 		k.whole = true // the part may have handed over its changes
@@ -125,11 +138,6 @@ func (k *Checkpointer) Save(ctx context.Context) error {
 func (k *Checkpointer) write(ctx context.Context, changes *Changes) (bytes int, err error) {
 	whole := k.whole
 	k.whole = true // until it has gone well
-	if k.First != nil {
-		if err := k.First(ctx); err != nil {
-			return 0, err
-		}
-	}
 	section := Section{Gone: changes.Gone}
 	if changes.Tables != nil {
 		if section.Rows, section.Departed, err = changes.Tables(); err != nil {
@@ -148,13 +156,14 @@ func (k *Checkpointer) write(ctx context.Context, changes *Changes) (bytes int, 
 	if err != nil {
 		return 0, written(k.Place.String(), err)
 	}
-	for _, part := range encoded {
-		bytes += len(part)
+	w := Write{Whole: whole, Fingerprint: []byte(k.Fingerprint.name()), Sections: make([]message.Chunk, len(encoded))}
+	for i, part := range encoded {
+		w.Sections[i].Bytes, bytes = part, bytes+len(part)
 	}
 	if whole {
 		k.sections, k.stored = 0, 0
 	}
-	if err := k.store.write(k.Place, k.Fingerprint, k.sections, encoded); err != nil {
+	if err := k.Confirm(ctx, w); err != nil {
 		return bytes, err
 	}
 	k.sections += uint64(len(encoded))
@@ -170,11 +179,16 @@ const (
 	rowsPerSection = 32
 )
 
-// Stop ends the checkpointer after it made everything up to now durable, as far as the context allows.
-func (k *Checkpointer) Stop(ctx context.Context) error {
-	k.cancel()
+// Stop ends the checkpointer after it made everything up to now durable. Once the context has ended, only this disk is
+// waited for. The cause is that of Part.Released.
+func (k *Checkpointer) Stop(ctx context.Context, cause error) error {
+	defer k.cancel()
+	defer context.AfterFunc(ctx, k.cancel)()
+	close(k.stop)
 	<-k.ended
-	err := k.Save(ctx)
-	k.Part.Released()
+	k.saving <- struct{}{}
+	defer func() { <-k.saving }()
+	err := k.save(ctx)
+	k.Part.Released(cmp.Or(err, cause))
 	return err
 }

@@ -6,7 +6,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
-	"nervix/generated/checkpoint"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -15,7 +14,7 @@ func TestStateBelongsToTheDomainThatClaimedIt(t *testing.T) {
 	require.NoError(t, err)
 	defer func() { require.NoError(t, store.Close()) }()
 	save := func(domain string) {
-		require.NoError(t, store.SaveOffsets(nodestate.Place{Domain: domain, Kind: "ingestor", Name: "in"}, &checkpoint.Offsets{Topic: "t"}))
+		require.NoError(t, store.Write(nodestate.Place{Domain: domain, Kind: "ingestor", Name: "in"}, 0, nodestate.Write{Whole: true}))
 	}
 	holds := func(domain string) bool {
 		places, err := store.Places(domain)

@@ -11,6 +11,8 @@ import (
 	"nervix/runtime/store/database/databasetest"
 )
 
+var source = Place{Domain: "shop", Kind: "ingestor", Name: "in"}
+
 // Nothing counts as saved once the journal has failed, even when the disk works again.
 func TestFailingDiskSavesNothing(t *testing.T) {
 	for name, fault := range databasetest.Faults {
@@ -20,7 +22,7 @@ func TestFailingDiskSavesNothing(t *testing.T) {
 				store, part := open(t, disk), newTexts()
 				checkpointer := store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour})
 				saves := []func(string) error{
-					func(text string) error { return store.SaveOffsets(place, &checkpoint.Offsets{Topic: text}) },
+					func(text string) error { return saveOffsets(store, source, &checkpoint.Offsets{Topic: text}) },
 					func(text string) error { part.set(1, text); return checkpointer.Save(t.Context()) },
 				}
 				for _, save := range saves {
@@ -32,12 +34,12 @@ func TestFailingDiskSavesNothing(t *testing.T) {
 				for _, save := range saves {
 					require.ErrorIs(t, save("later"), failure.CodeStoreWrite)
 				}
-				require.ErrorIs(t, checkpointer.Stop(t.Context()), failure.CodeStoreWrite)
+				require.ErrorIs(t, checkpointer.Stop(t.Context(), nil), failure.CodeStoreWrite)
 				require.NoError(t, store.Close())
 
 				crashed := open(t, disk.Crash())
 				defer crashed.Close()
-				offsets, err := crashed.LoadOffsets(place)
+				offsets, err := crashed.LoadOffsets(source)
 				require.NoError(t, err)
 				require.Equal(t, "saved", offsets.Topic)
 				rows, _ := read(t, crashed, fingerprint)
@@ -57,5 +59,5 @@ func TestUpgradedStoreIsClosedToRelease1(t *testing.T) {
 	defer store.Close()
 	stamp, err := store.db.Get(format.Key)
 	require.NoError(t, err)
-	require.Equal(t, "2:"+checkpoint.Fingerprint, string(stamp))
+	require.Equal(t, "3:"+checkpoint.Fingerprint, string(stamp))
 }

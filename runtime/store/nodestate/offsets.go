@@ -1,30 +1,45 @@
 package nodestate
 
-import "nervix/generated/checkpoint"
+import (
+	"nervix/generated/checkpoint"
+	"nervix/generated/message"
+)
 
-// LoadOffsets returns the positions of a source that were saved last; nil when none were. It fails with
-// failure.CorruptRecord or failure.StoreRead.
+// OffsetsWrite returns the write that replaces the positions of a source. Its one section has the record in place of rows.
+func OffsetsWrite(offsets *checkpoint.Offsets) (Write, error) {
+	data, err := offsets.Encode()
+	if err != nil {
+		return Write{}, err
+	}
+	return offsetsWrite(data)
+}
+
+func offsetsWrite(record []byte) (Write, error) {
+	section, err := encodeSection(checkpoint.Section{Rows: record})
+	return Write{Whole: true, Fingerprint: []byte("offsets"), Sections: []message.Chunk{{Bytes: section}}}, err
+}
+
+// LoadOffsets returns the positions of a source that were written last; nil when none were. No write of the place runs
+// meanwhile. It fails with failure.CorruptRecord or failure.StoreRead.
 func (s *Store) LoadOffsets(place Place) (*checkpoint.Offsets, error) {
-	data, err := s.db.Get(place.key(spaceOffsets))
-	if data == nil || err != nil {
+	header, err := headerOf(s.db.Reader, place)
+	if header == nil || header.Sections == 0 {
 		return nil, err
 	}
-	offsets, err := checkpoint.DecodeOffsets(data)
+	stored, err := s.section(place, header.First)
+	if err != nil {
+		return nil, err
+	}
+	offsets, err := checkpoint.DecodeOffsets(stored.Rows)
 	if err != nil {
 		return nil, corrupt(place, "offsets", err)
 	}
 	return offsets, nil
 }
 
-// SaveOffsets makes the positions of a source durable before it returns. It fails with
-// failure.StoreWrite.
-func (s *Store) SaveOffsets(place Place, offsets *checkpoint.Offsets) error {
-	return written("the offsets of "+place.Kind+" '"+place.Name+"'", s.saveRecord(place, offsets.Encode))
-}
-
 // LoadSessions returns the sessions that were saved last. It fails like LoadOffsets.
 func (s *Store) LoadSessions(place Place) ([]checkpoint.Session, error) {
-	data, err := s.db.Get(place.key(spaceOffsets))
+	data, err := s.db.Get(place.key(spaceRecords))
 	if data == nil || err != nil {
 		return nil, err
 	}
@@ -35,17 +50,13 @@ func (s *Store) LoadSessions(place Place) ([]checkpoint.Session, error) {
 	return sessions.List, nil
 }
 
-// SaveSessions is SaveOffsets for a place that holds sessions.
+// SaveSessions makes them durable before it returns. It fails with failure.StoreWrite.
 func (s *Store) SaveSessions(place Place, sessions *checkpoint.Sessions) error {
-	return written("the sessions of sources", s.saveRecord(place, sessions.Encode))
-}
-
-func (s *Store) saveRecord(place Place, encode func() ([]byte, error)) error {
-	data, err := encode()
-	if err != nil {
-		return err
+	data, err := sessions.Encode()
+	if err == nil {
+		batch := s.db.NewBatch()
+		batch.Set(place.key(spaceRecords), data)
+		err = s.save(batch)
 	}
-	batch := s.db.NewBatch()
-	batch.Set(place.key(spaceOffsets), data)
-	return s.save(batch)
+	return written("the sessions of sources", err)
 }

@@ -24,7 +24,7 @@ const (
 	spaceFormat   = 'f'
 	spaceHeaders  = 'h'
 	spaceSections = 's'
-	spaceOffsets  = 'o'
+	spaceRecords  = 'o'
 	spaceClaims   = 'c'
 )
 

@@ -126,14 +126,20 @@ type decoder struct {
 
 // section reads a stored section. One that is continued is empty.
 func (d *decoder) section(data []byte) (Section, error) {
-	if len(data) < checksumBytes {
-		return Section{}, checksumError{}
-	}
-	body, sum := data[:len(data)-checksumBytes], binary.LittleEndian.Uint64(data[len(data)-checksumBytes:])
-	if xxh3.Hash(body) != sum {
-		return Section{}, checksumError{}
+	body, err := checked(data)
+	if err != nil {
+		return Section{}, err
 	}
 	return d.body(body)
+}
+
+// checked returns a stored section without its checksum.
+func checked(data []byte) ([]byte, error) {
+	end := len(data) - checksumBytes
+	if end < 0 || xxh3.Hash(data[:end]) != binary.LittleEndian.Uint64(data[end:]) {
+		return nil, checksumError{}
+	}
+	return data[:end], nil
 }
 
 // body reads a section without its checksum.

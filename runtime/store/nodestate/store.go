@@ -1,6 +1,7 @@
 package nodestate
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"strings"
@@ -20,9 +21,10 @@ const (
 )
 
 // format is the shape of the store: the layout of its keys and that of its records.
-// Layout 2 names state by its Fingerprint. Release 1 must refuse it, because it would drop such state.
+// Layout 2 names state by its Fingerprint, and in layout 3 a chain has the keys of its branches. An earlier release
+// must refuse each, because it would drop such state.
 var format = &database.Format{
-	Key: []byte{spaceFormat}, Layout: "2", Earlier: []string{"1"}, Fingerprint: checkpoint.Fingerprint, Readable: checkpoint.Readable,
+	Key: []byte{spaceFormat}, Layout: "3", Earlier: []string{"1", "2"}, Fingerprint: checkpoint.Fingerprint, Readable: checkpoint.Readable,
 }
 
 // Store is the durable node state of one cluster node. It is safe for concurrent use.
@@ -30,6 +32,9 @@ type Store struct {
 	db *database.DB
 	// claiming keeps the test of a claim and the purge that follows together.
 	claiming sync.Mutex
+	// purging keeps a purge from falling between a write and the header that it follows.
+	purging sync.RWMutex
+	staged  sync.Map // of Place to staged
 }
 
 // Open opens or creates the store in a directory of a file system; nil is the operating system's.
@@ -44,7 +49,11 @@ func Open(fs vfs.FS, dir string, env *database.Environment) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Store{db: db}, nil
+	s := &Store{db: db}
+	if err := s.prepare(); err != nil {
+		return nil, errors.Join(err, db.Close())
+	}
+	return s, nil
 }
 
 // Close ends the store; its checkpointers have been stopped.
@@ -72,8 +81,8 @@ func written(what string, err error) error {
 func (s *Store) Load(place Place, fingerprint Fingerprint, shape Shape, apply func(Section) error) (bool, error) {
 	view := s.db.Snapshot()
 	defer view.Close()
-	header, err := headerOf(view, place)
-	if err != nil || header == nil {
+	header, err := headerOf(view.Reader, place)
+	if err != nil || header == nil || header.Sections == 0 && len(header.Fingerprint) == 0 { // only a reign has begun
 		return false, err
 	}
 	if name := string(header.Fingerprint); !fingerprint.reads(name) {
@@ -90,7 +99,7 @@ func (s *Store) Load(place Place, fingerprint Fingerprint, shape Shape, apply fu
 func (s *Store) SavedAs(place Place, wanted Fingerprint) Fingerprint {
 	view := s.db.Snapshot()
 	defer view.Close()
-	header, err := headerOf(view, place)
+	header, err := headerOf(view.Reader, place)
 	if err != nil || header == nil || wanted.reads(string(header.Fingerprint)) {
 		return wanted
 	}
@@ -104,7 +113,7 @@ func (s *Store) SavedAs(place Place, wanted Fingerprint) Fingerprint {
 func (s *Store) Salvage(place Place, shape Shape, apply func(Section) error) (bool, error) {
 	view := s.db.Snapshot()
 	defer view.Close()
-	header, err := headerOf(view, place)
+	header, err := headerOf(view.Reader, place)
 	if err != nil || header == nil {
 		return false, err
 	}
@@ -113,7 +122,7 @@ func (s *Store) Salvage(place Place, shape Shape, apply func(Section) error) (bo
 
 func readSections(view database.Snapshot, place Place, header *checkpoint.Header, decode decoder, apply func(Section) error) (bool, error) {
 	for number := range header.Sections {
-		data, err := view.Get(place.section(number))
+		data, err := view.Get(place.section(header.First + number))
 		if err != nil {
 			return false, err
 		}
@@ -125,7 +134,7 @@ func readSections(view database.Snapshot, place Place, header *checkpoint.Header
 			err = apply(section)
 		}
 		if err != nil {
-			return false, corrupt(place, fmt.Sprintf("section %d", number), err)
+			return false, corruptSection(place, number, err)
 		}
 	}
 	return true, nil
@@ -135,7 +144,28 @@ func corrupt(place Place, part string, cause error) error {
 	return new(failure.CorruptRecord{Record: place.String(), Reason: part}).WithCause(cause)
 }
 
-func headerOf(view database.Snapshot, place Place) (*checkpoint.Header, error) {
+func corruptSection(place Place, number uint64, cause error) error {
+	return corrupt(place, fmt.Sprintf("section %d", number), cause)
+}
+
+// section returns a stored section with its rows undecoded.
+func (s *Store) section(place Place, number uint64) (*checkpoint.Section, error) {
+	data, err := s.db.Get(place.section(number))
+	if err != nil {
+		return nil, err
+	}
+	body, err := checked(data)
+	if err != nil {
+		return nil, corruptSection(place, number, err)
+	}
+	stored, err := checkpoint.DecodeSection(body)
+	if err != nil {
+		return nil, corruptSection(place, number, err)
+	}
+	return stored, nil
+}
+
+func headerOf(view database.Reader, place Place) (*checkpoint.Header, error) {
 	data, err := view.Get(place.key(spaceHeaders))
 	if data == nil || err != nil {
 		return nil, err
@@ -147,33 +177,21 @@ func headerOf(view database.Snapshot, place Place) (*checkpoint.Header, error) {
 	return header, nil
 }
 
-// write adds sections behind the first ones of a place, in one piece and synced. With none before
-// them they replace whatever was there.
-func (s *Store) write(place Place, fingerprint Fingerprint, before uint64, sections [][]byte) error {
-	header := checkpoint.Header{Fingerprint: []byte(fingerprint.name()), Sections: before + uint64(len(sections))}
-	encoded, err := header.Encode()
-	if err != nil {
-		return written(place.String(), err)
-	}
-	batch := s.db.NewBatch()
-	if before == 0 {
-		prefix := place.key(spaceSections)
-		batch.DeleteRange(prefix, after(prefix))
-	}
-	for i, section := range sections {
-		batch.Set(place.section(before+uint64(i)), section)
-	}
-	batch.Set(place.key(spaceHeaders), encoded)
-	return written(place.String(), s.save(batch))
-}
-
 // Purge forgets the state of a place.
 func (s *Store) Purge(place Place) error { return s.purge(place.key) }
 
 // purge forgets a place, or all of a domain: what begins with the key in each space.
 func (s *Store) purge(key func(space byte) []byte) error {
+	s.purging.Lock()
+	defer s.purging.Unlock()
+	s.staged.Range(func(place, _ any) bool {
+		if bytes.HasPrefix(place.(Place).key(spaceHeaders), key(spaceHeaders)) {
+			s.staged.Delete(place)
+		}
+		return true
+	})
 	batch := s.db.NewBatch()
-	for _, space := range []byte{spaceHeaders, spaceSections, spaceOffsets, spaceClaims} {
+	for _, space := range []byte{spaceHeaders, spaceSections, spaceRecords, spaceClaims} {
 		prefix := key(space)
 		batch.DeleteRange(prefix, after(prefix))
 	}
@@ -187,16 +205,18 @@ func (s *Store) PurgeDomain(domain string) error {
 
 // Places lists the places of a domain that hold state.
 func (s *Store) Places(domain string) ([]Place, error) {
-	stateful, err := s.placesIn(spaceHeaders, domain)
+	stateful, err := s.placesIn(domainKey(spaceHeaders, domain))
 	if err != nil {
 		return nil, err
 	}
-	positioned, err := s.placesIn(spaceOffsets, domain)
-	return append(stateful, positioned...), err
+	records, err := s.placesIn(domainKey(spaceRecords, domain))
+	return append(stateful, records...), err
 }
 
-func (s *Store) placesIn(space byte, domain string) ([]Place, error) {
-	prefix := domainKey(space, domain)
+// All lists the places of all domains that have a chain.
+func (s *Store) All() ([]Place, error) { return s.placesIn([]byte{spaceHeaders}) }
+
+func (s *Store) placesIn(prefix []byte) ([]Place, error) {
 	var places []Place
 	var malformed error
 	err := s.db.Scan(prefix, after(prefix), func(key, _ []byte) bool {

@@ -61,7 +61,7 @@ func (p *texts) remove(incarnation uint64) {
 
 func (p *texts) Urgent() <-chan struct{} { return nil }
 func (p *texts) Kept()                   {}
-func (p *texts) Released()               { p.released = true }
+func (p *texts) Released(error)          { p.released = true }
 
 func (p *texts) Capture(_ context.Context, whole bool) (Changes, error) {
 	changes := Changes{Live: len(p.all), Settled: func(err error) { p.settled++ }}
@@ -131,7 +131,7 @@ func TestSavedStateAgainstMap(t *testing.T) {
 			require.Equal(t, part.all, got)
 			require.NoError(t, crashed.Close())
 		}
-		require.NoError(t, checkpointer.Stop(context.Background()))
+		require.NoError(t, checkpointer.Stop(context.Background(), nil))
 		require.True(t, part.released)
 		require.NoError(t, store.Close())
 	})
@@ -151,7 +151,7 @@ func TestSectionsAreWrittenAnew(t *testing.T) {
 	}
 	require.Less(t, checkpointer.stored, 3*100+slack)
 	require.Equal(t, 300, part.settled)
-	require.NoError(t, checkpointer.Stop(t.Context()))
+	require.NoError(t, checkpointer.Stop(t.Context(), nil))
 }
 
 // More rows than one section holds, and rows that are long, are divided.
@@ -175,13 +175,13 @@ func TestLargeStatesAreDivided(t *testing.T) {
 	for incarnation := range uint64(2*sectionGone + 1) {
 		part.remove(incarnation)
 	}
-	require.NoError(t, checkpointer.Stop(t.Context()))
+	require.NoError(t, checkpointer.Stop(t.Context(), nil))
 	got, _ = read(t, store, fingerprint)
 	require.Empty(t, got)
 
 	part.set(1, string(make([]byte, 17<<20)))
 	checkpointer = store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour})
-	require.NoError(t, checkpointer.Stop(t.Context()))
+	require.NoError(t, checkpointer.Stop(t.Context(), nil))
 	got, _ = read(t, store, fingerprint)
 	require.Len(t, got[1], 17<<20, "a row may be larger than a section")
 }
@@ -192,7 +192,7 @@ func TestOtherMeaning(t *testing.T) {
 	defer store.Close()
 	part := newTexts()
 	part.set(1, "a")
-	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour}).Stop(t.Context()))
+	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour}).Stop(t.Context(), nil))
 	refused := func(fingerprint Fingerprint) {
 		found, err := store.Load(place, fingerprint, numbers, func(Section) error { return errors.New("it was read") })
 		require.False(t, found)
@@ -202,7 +202,7 @@ func TestOtherMeaning(t *testing.T) {
 	}
 	two := Fingerprint{Text: "two"}
 	refused(two)
-	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: two, Part: newTexts(), Interval: time.Hour}).Stop(t.Context()))
+	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: two, Part: newTexts(), Interval: time.Hour}).Stop(t.Context(), nil))
 	got, found := read(t, store, two)
 	require.True(t, found)
 	require.Empty(t, got)
@@ -220,14 +220,14 @@ func TestMeanings(t *testing.T) {
 	part := newTexts()
 	part.set(1, "a")
 	released := Fingerprint{Text: "\x01\x02\x03", Run: run(7).Run}
-	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: released, Part: part, Interval: time.Hour}).Stop(t.Context()))
+	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: released, Part: part, Interval: time.Hour}).Stop(t.Context(), nil))
 	got, found := read(t, store, run(7))
 	require.True(t, found)
 	require.Equal(t, map[uint64]string{1: "a"}, got)
 	_, found = read(t, store, run(8))
 	require.False(t, found)
 
-	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: run(7), Part: part, Interval: time.Hour}).Stop(t.Context()))
+	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: run(7), Part: part, Interval: time.Hour}).Stop(t.Context(), nil))
 	_, found = read(t, store, Fingerprint{Text: "rows", Run: run(7).Run})
 	require.True(t, found)
 	_, err := store.Load(place, Fingerprint{Text: "other rows", Run: run(7).Run}, numbers, nil)
@@ -256,7 +256,7 @@ func TestCheckpointerSavesByItself(t *testing.T) {
 	case <-time.After(time.Minute):
 		t.Fatal("nothing was saved")
 	}
-	require.NoError(t, checkpointer.Stop(t.Context()))
+	require.NoError(t, checkpointer.Stop(t.Context(), nil))
 }
 
 // Places and domains are forgotten alone, also when one name begins another.
@@ -267,7 +267,7 @@ func TestPurge(t *testing.T) {
 	part.set(1, "a")
 	list := []Place{{"a", "relay", "r"}, {"a", "relay", "rr"}, {"a", "window processor", "r"}, {"aa", "relay", "r"}}
 	for _, p := range list {
-		require.NoError(t, store.Keep(Config{Place: p, Fingerprint: fingerprint, Part: part, Interval: time.Hour}).Stop(t.Context()))
+		require.NoError(t, store.Keep(Config{Place: p, Fingerprint: fingerprint, Part: part, Interval: time.Hour}).Stop(t.Context(), nil))
 	}
 	require.NoError(t, store.Purge(list[0]))
 	places, err := store.Places("a")
@@ -288,7 +288,7 @@ func TestDamageIsNoticed(t *testing.T) {
 	defer store.Close()
 	part := newTexts()
 	part.set(7, "secret")
-	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour}).Stop(t.Context()))
+	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour}).Stop(t.Context(), nil))
 	good, err := store.db.Get(place.section(0))
 	require.NoError(t, err)
 	load := func() error {
@@ -355,10 +355,10 @@ func TestOffsetsAreDurable(t *testing.T) {
 	found, err := store.LoadOffsets(place)
 	require.NoError(t, err)
 	require.Nil(t, found)
-	require.NoError(t, store.SaveOffsets(place, &checkpoint.Offsets{Topic: "older"}))
-	require.NoError(t, store.SaveOffsets(place, offsets))
+	require.NoError(t, saveOffsets(store, place, &checkpoint.Offsets{Topic: "older"}))
+	require.NoError(t, saveOffsets(store, place, offsets))
 	other := Place{Domain: place.Domain, Kind: place.Kind, Name: place.Name + "2"}
-	require.NoError(t, store.SaveOffsets(other, offsets))
+	require.NoError(t, saveOffsets(store, other, offsets))
 
 	crashed := open(t, fs.CrashClone(vfs.CrashCloneCfg{}))
 	found, err = crashed.LoadOffsets(place)
@@ -371,7 +371,7 @@ func TestOffsetsAreDurable(t *testing.T) {
 	found, err = crashed.LoadOffsets(place)
 	require.NoError(t, err)
 	require.Nil(t, found)
-	require.NoError(t, crashed.db.Set(other.key(spaceOffsets), []byte("damaged")))
+	require.NoError(t, crashed.db.Set(other.section(0), []byte("damaged")))
 	_, err = crashed.LoadOffsets(other)
 	require.ErrorIs(t, err, failure.CodeCorruptRecord)
 	require.NoError(t, crashed.PurgeDomain(place.Domain))
@@ -380,4 +380,12 @@ func TestOffsetsAreDurable(t *testing.T) {
 	require.Empty(t, places)
 	require.NoError(t, crashed.Close())
 	require.NoError(t, store.Close())
+}
+
+func saveOffsets(store *Store, at Place, offsets *checkpoint.Offsets) error {
+	w, err := OffsetsWrite(offsets)
+	if err != nil {
+		return err
+	}
+	return store.Write(at, 0, w)
 }

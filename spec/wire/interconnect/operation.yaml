@@ -31,8 +31,10 @@ crews:
   - {name: commands, workers: 2, waiting: 128}
   - {name: relay, workers: 4, waiting: 128}
   - {name: bulk, workers: 2, waiting: 32}
+  - {name: state, workers: 2, waiting: 256}
 
-# 256 MiB in all. Incoming requests and frames cannot use the reserve, so that a full receiver can still answer.
+# 256 MiB in all, and 64 MiB for copies of state, which batches wait for.
+# Incoming requests and frames cannot use the reserve, so that a full receiver can still answer.
 budgets:
   - {name: management, kib: 8192}
   - {name: liveness, kib: 512}
@@ -44,6 +46,7 @@ budgets:
   - {name: commands, kib: 49152, reserve_kib: 8192}
   - {name: relay, kib: 163840, reserve_kib: 1024}
   - {name: bulk, kib: 32768, reserve_kib: 1024}
+  - {name: state, kib: 65536, reserve_kib: 18432}
 
 # Connections count for each peer and direction.
 classes:
@@ -52,6 +55,7 @@ classes:
   - {name: replication, connections: 1, crew: commands, limit_kib: 8192}
   - {name: relay, connections: 2, crew: relay, limit_kib: 32768}
   - {name: bulk, connections: 1, crew: bulk, limit_kib: 8192, on_demand: true}
+  - {name: state, connections: 1, crew: state, limit_kib: 9216, on_demand: true}
 
 # Streams count for each connection. Admitted exchanges count for the whole node, in each direction.
 quotas:
@@ -69,6 +73,7 @@ quotas:
   - {name: bulk, class: bulk, streams: 1, admitted: 8, budget: bulk}
   - {name: resource, class: bulk, streams: 2, admitted: 16, budget: bulk}
   - {name: snapshot, class: bulk, streams: 1, admitted: 8, budget: bulk}
+  - {name: state, class: state, streams: 32, admitted: 256, budget: state}
 
 defaults: {deadline: 10s, progress: 5s}
 
@@ -237,3 +242,31 @@ operations:
     deadline: 2s
     limit_kib: 8192
     records: [Departure, DepartureStatus]
+  - name: state_reign
+    doc: Asks the leader to propose a record.BeginReign or record.SetHolders of the caller, and is answered once that is applied.
+    form: request
+    quota: commands
+    deadline: 2s
+    limit_kib: 16
+    records: [Chunk, Applied]
+  - name: state_position
+    doc: Fences the former owner of a state, and asks what the copy of a holder has.
+    form: request
+    quota: state
+    deadline: 2s
+    limit_kib: 16
+    records: [StateQuestion, StateAnswer]
+  - name: state_write
+    doc: Brings a replica one piece of a write.
+    form: request
+    quota: state
+    deadline: 10s
+    limit_kib: 9216
+    records: [StateWrite, StateAnswer]
+  - name: state_fetch
+    doc: Asks a holder for one piece of its copy.
+    form: request
+    quota: state
+    deadline: 10s
+    limit_kib: 9216
+    records: [StateQuestion, StatePiece]

@@ -89,8 +89,8 @@ type keeper struct {
 	consumer *consumer
 }
 
-func (k keeper) Save(offsets *checkpoint.Offsets) error {
-	err := k.OffsetStore.Save(offsets)
+func (k keeper) Save(ctx context.Context, offsets *checkpoint.Offsets) error {
+	err := k.OffsetStore.Save(ctx, offsets)
 	if err == nil {
 		k.consumer.mu.Lock()
 		defer k.consumer.mu.Unlock()

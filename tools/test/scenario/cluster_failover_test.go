@@ -2,7 +2,6 @@ package scenario
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"net/http"
 	"slices"
@@ -138,7 +137,7 @@ func TestKilledOwnerLosesNothingThatWasAnswered(t *testing.T) {
 	}
 	require.Equal(t, besideBefore, beside.owners())
 	require.Contains(t, c.status(leader).Sections["schedule"],
-		"- domain=hit kind=junction name=first owner="+after["junction first"]+" replicas=- former="+victim.Name)
+		"- domain=hit kind=junction name=first owner="+after["junction first"]+" replicas=-")
 
 	c.run("DROP NODE " + victim.Name + ";")
 	require.Equal(t, []string{leader.Name, other.Name}, c.status(leader).Voters)
@@ -226,13 +225,7 @@ func TestRecordsThatCrossNodesCountOnce(t *testing.T) {
 	// An order of the next day closes the last minutes, and stays in its own.
 	c.must(b.writer.ProduceSync(c.ctx, orderRecord("orders", 100_000, 0)).FirstErr())
 	orders := rounds * ordersPerRound
-	want, got := windowSums{orders, orders * (orders - 1) / 2}, map[string]windowSums{}
-	c.must(c.Until(c.ctx, func() error {
-		if got = sumWindows(t, topicValues(t, c.ctx, b.log, "out")); got["counted"].Rows < orders || got["minutes"].Rows < orders {
-			return fmt.Errorf("the windows hold %v of %d orders", got, orders)
-		}
-		return nil
-	}))
-	require.Equal(t, map[string]windowSums{"counted": want, "minutes": want}, got)
+	want := windowSums{orders, orders * (orders - 1) / 2}
+	require.Equal(t, map[string]windowSums{"counted": want, "minutes": want}, c.awaitSums(b, orders, "counted", "minutes"))
 	require.Equal(t, owners, c.owners())
 }

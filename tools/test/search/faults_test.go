@@ -125,12 +125,12 @@ type offsets struct {
 	faults *faults
 }
 
-func (o offsets) Save(positions *checkpoint.Offsets) error {
+func (o offsets) Save(ctx context.Context, positions *checkpoint.Offsets) error {
 	if o.faults.unsaved.Load() > 0 {
 		o.faults.reach("offsets not saved")
 		return errInjected
 	}
-	return o.OffsetStore.Save(positions)
+	return o.OffsetStore.Save(ctx, positions)
 }
 
 // sink enters what it gets in the ledger.

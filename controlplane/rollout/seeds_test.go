@@ -1,0 +1,97 @@
+package rollout_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+)
+
+// A record is one digit to the base 4 of the sum of its block, so a lost one and a doubled one cannot cancel out.
+const block = 30
+
+// TestStateSurvivesFaults posts through a deduplicator and two windows while one node after the other is killed, wiped
+// or cut off. Every record must be in exactly one result of each window.
+func TestStateSurvivesFaults(t *testing.T) {
+	for seed := *firstSeed; seed < *firstSeed+*seedCount; seed++ {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			simulateWith(t, seed, 1+uint32(seed%5/4), func(w *world) {
+				w.must(declarations + relays("r1", "r2", "r3") + ingestor("in", acknowledged, "json", "r1", immediate) + once + emitter("r3") +
+					sums("r2", "WIDTH 7s DURATION STEP 7s DURATION", "r3") +
+					"CREATE WINDOW PROCESSOR negated FROM r2 WIDTH 20s DURATION STEP 20s DURATION BRANCHED BY by_k TO r3 SET k = branch.k, v = 0 - SUM(input.v) ON MESSAGE ERROR LOG; START;")
+				var posted atomic.Int64
+				var over atomic.Bool
+				var senders sync.WaitGroup
+				for sender := range 3 {
+					senders.Go(func() {
+						for !over.Load() {
+							n := posted.Add(1) - 1
+							for at := sender; !w.confirmed(names[at%len(names)], "in", row(fmt.Sprint(n/block), 1<<(2*(n%block)))); at++ {
+								time.Sleep(100 * time.Millisecond)
+							}
+							time.Sleep(300 * time.Millisecond)
+						}
+					})
+				}
+				dice := rand.New(rand.NewPCG(seed, 0))
+				for range 4 {
+					time.Sleep(time.Duration(dice.Int64N(int64(time.Second))))
+					w.disturb(dice)
+				}
+				over.Store(true)
+				senders.Wait()
+				elapse(2 * time.Minute)
+
+				for _, step := range []string{"once", "sums", "negated"} {
+					w.requireCopies(step)
+				}
+				wanted, totals := map[string]int64{}, map[bool]map[string]int64{false: {}, true: {}}
+				for n := range posted.Load() {
+					wanted[fmt.Sprint(n/block)] += 1 << (2 * (n % block))
+				}
+				for _, text := range slices.Compact(slices.Sorted(slices.Values(w.take()))) { // a result may come twice
+					var result struct {
+						K string `json:"k"`
+						V int64  `json:"v"`
+					}
+					require.NoError(w, json.Unmarshal([]byte(text), &result))
+					totals[result.V < 0][result.K] += max(result.V, -result.V)
+				}
+				require.Equal(w, []map[string]int64{wanted, wanted}, []map[string]int64{totals[false], totals[true]})
+			})
+		})
+	}
+}
+
+// disturb takes one node away, for less or more than the unavailability interval, and returns when every state has its
+// copies again.
+func (w *world) disturb(dice *rand.Rand) {
+	at := dice.IntN(len(names))
+	victim, away := names[at], time.Duration(dice.Int64N(int64(2*unavailability)))
+	fault := []string{"kill", "wipe", "cut", "terminate"}[dice.IntN(4)]
+	w.Logf("%s %s for %s", fault, victim, away)
+	if w.leader.name == victim {
+		w.elect(names[(at+1)%len(names)])
+	}
+	back := func() { w.start(victim) }
+	switch fault {
+	case "kill":
+		w.kill(victim)
+	case "terminate":
+		w.terminate(victim)
+	case "wipe":
+		w.wipe(victim)
+		back = func() {}
+	case "cut":
+		back = w.isolate(victim)
+	}
+	time.Sleep(away)
+	back()
+	time.Sleep(failover)
+}

@@ -1,0 +1,155 @@
+package state
+
+import (
+	"errors"
+	"slices"
+
+	"nervix/controlplane/consensus"
+	"nervix/controlplane/scheduler"
+	"nervix/generated/model"
+	"nervix/generated/record"
+)
+
+// Copies finds which cluster nodes have the state of a node. A cluster of release 2 knows of none.
+func (v *View) Copies(domain string, k model.Key) (*record.Copies, bool) {
+	return v.copies.Get(modelName(domain, k))
+}
+
+// Holders lists the cluster nodes that have every confirmed write of the state of a node.
+func (v *View) Holders(domain string, k model.Key) []string {
+	if c, exists := v.Copies(domain, k); exists {
+		return c.Holders
+	}
+	return nil
+}
+
+// HeldOnlyBy lists the states that have no holder but one cluster node.
+func (v *View) HeldOnlyBy(node string) []*record.Copies {
+	return slices.DeleteFunc(v.copies.Values(), func(c *record.Copies) bool { return !slices.Equal(c.Holders, []string{node}) })
+}
+
+func (w *work) putCopies(c record.Copies) error {
+	name := modelName(c.Domain, c.Key)
+	c.Changed = w.entry.Index
+	w.copies.Set(name, &c)
+	return w.put(key(kindCopies, name), &c)
+}
+
+func (w *work) removeCopies(domain string, k model.Key) {
+	if _, existed := w.copies.Delete(modelName(domain, k)); existed {
+		w.remove(key(kindCopies, modelName(domain, k)))
+	}
+}
+
+// stateful lists the entries of the nodes of a domain that save state.
+func (d *Domain) stateful() (entries []*record.ScheduledNode) {
+	for _, m := range d.Schedule.Models {
+		if entry := scheduler.Find(d.Schedule, m.ModelKey()); entry != nil && scheduler.Saves(m) {
+			entries = append(entries, entry)
+		}
+	}
+	return entries
+}
+
+// beginCopies gives every state its owner as the only holder. The reign is new, because the stranded copies of former
+// owners have reign 0 too.
+func (w *work) beginCopies() (err error) {
+	for _, d := range w.Domains() {
+		for _, entry := range d.stateful() {
+			c := record.Copies{Domain: d.Record.Name, Key: entry.Key, Reign: w.entry.Index}
+			if d.Record.StartVersion > 0 {
+				c.Holders = []string{entry.Primary}
+			}
+			err = errors.Join(err, w.putCopies(c))
+		}
+	}
+	return err
+}
+
+// followSchedule creates, changes and removes the copies of a domain with its nodes. before is nil for a new domain.
+func (w *work) followSchedule(before, after *Domain) (err error) {
+	if !w.Raised() || before == nil {
+		return nil
+	}
+	name, stays := after.Record.Name, map[model.Key]bool{}
+	for _, entry := range after.stateful() {
+		stays[entry.Key] = true
+		known, exists := w.Copies(name, entry.Key)
+		if !exists {
+			err = errors.Join(err, w.putCopies(record.Copies{Domain: name, Key: entry.Key, Born: w.entry.Index, Owned: w.entry.Index, Reign: w.entry.Index}))
+			continue
+		}
+		c, old := *known, scheduler.Find(before.Schedule, entry.Key)
+		if old.Primary == entry.Primary && slices.Equal(old.Replicas, entry.Replicas) {
+			continue
+		}
+		if old.Primary != entry.Primary {
+			c.Owned = w.entry.Index
+		}
+		if entry.Failovers-entry.Recoveries > old.Failovers-old.Recoveries {
+			c.Holders = nil // without replicas, the new owner does not wait for the state
+		}
+		err = errors.Join(err, w.putCopies(c))
+	}
+	for _, entry := range before.Record.Nodes {
+		if !stays[entry.Key] {
+			w.removeCopies(name, entry.Key)
+		}
+	}
+	return err
+}
+
+// followMembers takes dropped cluster nodes out of the holders.
+func (w *work) followMembers() error {
+	return w.dropHolders(func(node string) bool {
+		return !slices.ContainsFunc(w.Membership.Members, func(m consensus.Member) bool { return m.Node == node })
+	}, true)
+}
+
+// dropHolders takes some nodes out of all holders. With anew, a state that has none left is born again, so that no
+// leftover copy returns.
+func (w *work) dropHolders(gone func(node string) bool, anew bool) (err error) {
+	for _, known := range w.copies.Values() {
+		c := *known
+		if c.Holders = slices.DeleteFunc(slices.Clone(c.Holders), gone); len(c.Holders) == len(known.Holders) {
+			continue
+		}
+		if len(c.Holders) == 0 {
+			if c.Holders = nil; anew {
+				c.Born, c.Reign = w.entry.Index, w.entry.Index
+			}
+		}
+		err = errors.Join(err, w.putCopies(c))
+	}
+	return err
+}
+
+// copiesOf returns those of a state whose primary is a cluster node.
+func (w *work) copiesOf(domain string, k model.Key, primary string) (record.Copies, bool) {
+	c, exists := w.Copies(domain, k)
+	if !exists {
+		return record.Copies{}, false
+	}
+	d, _ := w.Domain(domain)
+	return *c, scheduler.Find(d.Schedule, k).Primary == primary
+}
+
+func (w *work) beginReign(command *record.BeginReign) (Answer, error) {
+	c, owns := w.copiesOf(command.Domain, command.Key, command.Node)
+	if !owns || c.Owned != command.Owned {
+		return Answer{Stale: true}, nil
+	}
+	c.Reign = w.entry.Index
+	return Answer{}, w.putCopies(c)
+}
+
+// setHolders is stale after any change since its base. A late command would name a node that has purged its copy, or
+// has missed writes.
+func (w *work) setHolders(command *record.SetHolders) (Answer, error) {
+	c, owns := w.copiesOf(command.Domain, command.Key, command.Node)
+	if !owns || c.Reign != command.Reign || c.Changed > command.Base {
+		return Answer{Stale: true}, nil
+	}
+	c.Holders = command.Holders
+	return Answer{}, w.putCopies(c)
+}

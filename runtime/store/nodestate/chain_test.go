@@ -1,0 +1,174 @@
+package nodestate
+
+import (
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/stretchr/testify/require"
+
+	"nervix/generated/checkpoint"
+	"nervix/generated/failure"
+	"nervix/generated/message"
+)
+
+// writeOf makes a write with one section for each text.
+func writeOf(t *testing.T, whole bool, texts map[uint64]string) Write {
+	w := Write{Whole: whole, Fingerprint: []byte(fingerprint.name())}
+	for incarnation, text := range texts {
+		sections, err := Section{Rows: table([]uint64{incarnation}, []string{text})}.encode()
+		require.NoError(t, err)
+		w.Sections = append(w.Sections, message.Chunk{Bytes: sections[0]})
+	}
+	return w
+}
+
+func longTexts() map[uint64]string {
+	texts := map[uint64]string{}
+	for incarnation := range uint64(5) {
+		texts[incarnation] = strings.Repeat("x", pieceBytes/2)
+	}
+	return texts
+}
+
+func TestAChainCopiedInPiecesLoadsWholeOrNotAtAll(t *testing.T) {
+	disk := vfs.NewCrashableMem()
+	from, to := open(t, vfs.NewMem()), open(t, disk)
+	defer from.Close()
+	defer to.Close()
+	require.NoError(t, to.Write(place, 3, writeOf(t, true, map[uint64]string{9: "older"})))
+	require.NoError(t, from.Write(place, 4, writeOf(t, true, longTexts())))
+	require.NoError(t, from.Write(place, 4, writeOf(t, false, map[uint64]string{1: "changed"})))
+	want, _ := read(t, from, fingerprint)
+
+	pieces := 0
+	for offset, more := uint64(0), true; more; pieces++ {
+		for _, unsynced := range []int{0, 100} {
+			crashed := open(t, disk.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: unsynced, RNG: rand.New(rand.NewPCG(1, 2))}))
+			got, _ := read(t, crashed, fingerprint)
+			require.Equal(t, map[uint64]string{9: "older"}, got)
+			require.NoError(t, crashed.Close())
+		}
+		piece, err := from.Read(place, offset)
+		require.NoError(t, err)
+		require.NoError(t, to.Put(place, piece))
+		offset, more = offset+uint64(len(piece.Sections)), piece.More
+	}
+	require.Equal(t, 5, pieces)
+	got, _ := read(t, to, fingerprint)
+	require.Equal(t, want, got)
+	copied, err := to.Copy(place)
+	require.NoError(t, err)
+	require.Equal(t, &Copy{At: Position{Reign: 4, Write: 2}}, copied)
+}
+
+func TestAWriteMustFollowTheCopy(t *testing.T) {
+	store := open(t, vfs.NewMem())
+	defer store.Close()
+	put := func(text string, after *Position, reign, write uint64) error {
+		piece := writeOf(t, true, map[uint64]string{write: text}).Following(nil, Position{Reign: reign, Write: write})
+		piece.After = after
+		return store.Put(place, piece)
+	}
+	require.ErrorIs(t, put("no copy", &Position{Reign: 5, Write: 1}, 5, 2), ErrGap)
+	require.NoError(t, put("a", nil, 5, 2))
+	require.NoError(t, put("b", &Position{Reign: 5, Write: 2}, 5, 3))
+	require.NoError(t, put("repeated", &Position{Reign: 5, Write: 2}, 5, 3))
+	require.ErrorIs(t, put("one is missing", &Position{Reign: 5, Write: 4}, 5, 5), ErrGap)
+	require.ErrorIs(t, put("an earlier write", nil, 5, 1), ErrGap)
+	require.ErrorIs(t, put("an earlier reign", nil, 4, 9), ErrGap)
+	require.NoError(t, put("c", &Position{Reign: 5, Write: 3}, 8, 1))
+	require.ErrorIs(t, store.Put(place, &Piece{At: Position{Reign: 9, Write: 1}, Offset: 2}), ErrGap, "the first piece never came")
+
+	require.NoError(t, store.Put(place, &Piece{At: Position{Reign: 9, Write: 1}, Sections: writeOf(t, true, map[uint64]string{7: "x"}).Sections, More: true}))
+	got, _ := read(t, store, fingerprint)
+	require.Equal(t, map[uint64]string{2: "a", 3: "b", 1: "c"}, got)
+	require.NoError(t, store.Purge(place))
+	require.ErrorIs(t, store.Put(place, &Piece{At: Position{Reign: 9, Write: 1}, Offset: 1}), ErrGap, "the first piece was purged")
+}
+
+func TestADamagedSectionIsNotPassedOn(t *testing.T) {
+	store := open(t, vfs.NewMem())
+	defer store.Close()
+	require.NoError(t, store.Write(place, 1, writeOf(t, true, map[uint64]string{1: "a"})))
+	require.NoError(t, store.db.Set(place.section(0), []byte("not what was written")))
+	_, err := store.Read(place, 0)
+	require.ErrorIs(t, err, failure.CodeCorruptRecord)
+}
+
+func TestACopyIsDoubtedUntilItsNextWrite(t *testing.T) {
+	disk := vfs.NewMem()
+	store := open(t, disk)
+	require.NoError(t, store.Write(place, 1, writeOf(t, true, map[uint64]string{1: "a"})))
+	require.NoError(t, store.Write(place, 1, writeOf(t, false, map[uint64]string{2: "b"})))
+	require.NoError(t, store.Close())
+	names, err := disk.List("nodes")
+	require.NoError(t, err)
+	for _, name := range names {
+		if strings.HasSuffix(name, ".log") {
+			journal, err := disk.OpenReadWrite("nodes/"+name, vfs.WriteCategoryUnspecified)
+			require.NoError(t, err)
+			info, err := journal.Stat()
+			require.NoError(t, err)
+			_, err = journal.WriteAt([]byte("damage"), info.Size()-100)
+			require.NoError(t, err)
+			require.NoError(t, journal.Close())
+		}
+	}
+	require.NoError(t, open(t, disk).Close())
+
+	store = open(t, disk)
+	defer store.Close()
+	found, err := store.Copy(place)
+	require.NoError(t, err)
+	require.Equal(t, &Copy{At: Position{Reign: 1, Write: 1}, Doubted: true}, found)
+	require.NoError(t, store.Write(place, 2, Write{}))
+	found, err = store.Copy(place)
+	require.NoError(t, err)
+	require.Equal(t, &Copy{At: Position{Reign: 2, Write: 2}}, found)
+}
+
+func TestAStoreOfRelease2GetsChainsThatNeedNothingElse(t *testing.T) {
+	disk := vfs.NewMem()
+	store, registry := open(t, disk), Place{Domain: place.Domain, Kind: KindBranch, Name: "tenant"}
+	for at, text := range map[Place]string{place: "row", registry: "key", {Domain: "other", Kind: KindBranch, Name: "tenant"}: "foreign"} {
+		part := newTexts()
+		part.set(7, text)
+		require.NoError(t, store.Keep(Config{Place: at, Fingerprint: fingerprint, Part: part, Interval: time.Hour}).Stop(t.Context(), nil))
+		header, err := (&checkpoint.Header{Fingerprint: []byte(fingerprint.name()), Sections: 1}).Encode()
+		require.NoError(t, err)
+		require.NoError(t, store.db.Set(at.key(spaceHeaders), header))
+	}
+	offsets := &checkpoint.Offsets{Topic: "t", Partitions: []checkpoint.PartitionOffset{{Next: 6}}}
+	record, err := offsets.Encode()
+	require.NoError(t, err)
+	require.NoError(t, store.db.Set(source.key(spaceRecords), record))
+	sessions := Place{Domain: place.Domain, Kind: KindSessions, Name: "all"}
+	require.NoError(t, store.SaveSessions(sessions, &checkpoint.Sessions{List: []checkpoint.Session{{ID: "s"}}}))
+	require.NoError(t, store.Close())
+	require.NoError(t, open(t, disk).Close())
+
+	store = open(t, disk)
+	defer store.Close()
+	var found []string
+	shape := Shape{Rows: numbers.Rows, Named: func(string, *arrow.Schema) *arrow.Schema { return numbers.Rows }}
+	_, err = store.Load(place, fingerprint, shape, func(s Section) error {
+		for _, named := range append(s.Named, Named{"rows", s.Rows}) {
+			for row := range named.Rows() {
+				found = append(found, named.Name+": "+named.Columns[1].ValueStr(row))
+			}
+		}
+		return nil
+	})
+	require.NoError(t, err)
+	require.Equal(t, []string{"rows: row", "branches of tenant: key"}, found)
+	loaded, err := store.LoadOffsets(source)
+	require.NoError(t, err)
+	require.Equal(t, offsets, loaded)
+	kept, err := store.LoadSessions(sessions)
+	require.NoError(t, err)
+	require.Len(t, kept, 1)
+}
