@@ -268,6 +268,7 @@ func (r *running) draw(patient bool) (*replay.Graph, error) {
 		return nil, err
 	}
 	r.remark(drawn)
+	inference.Named = drawn.Reads
 	graph, findings := lean.Graph()
 	if graph == nil {
 		return nil, r.mistakes("the graph of the flags", lean.Script, findings)

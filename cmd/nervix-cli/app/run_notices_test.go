@@ -62,7 +62,7 @@ func TestAHeaderThatNothingProvesIsTold(t *testing.T) {
 			if _, errs := d.ends(0, "", "run", "a.csv"); told {
 				require.Contains(t, errs, "--no-header")
 			} else {
-				require.NotContains(t, errs, "header")
+				require.NotContains(t, errs, "-header")
 			}
 			_, errs := d.ends(0, "", "run", "a.csv", "--header")
 			require.NotContains(t, errs, "--no-header")

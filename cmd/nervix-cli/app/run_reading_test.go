@@ -213,7 +213,7 @@ func TestGuessesOfTheTimeAreRightOrTold(t *testing.T) {
 		"a zone":           {"a.log", "2026-03-01 10:00:05.123 CET [1] LOG: x", hourly(), 0, at(9), nil},
 		"hours of a zone":  {"a.log", "2026-03-01 10:00:05.123 +03 [1] LOG: x", hourly(), 0, at(7), nil},
 		"an unclear zone":  {"a.log", "2026-03-01 10:00:05 IST x", hourly(), 0, at(10), []string{"'IST'", "--zone"}},
-		"a named zone":     {"a.log", "2026-03-01 10:00:05 IST x", hourly("--zone", "Asia/Kolkata"), 0, at(4), nil},
+		"a named zone":     {"a.log", "2026-03-01 10:00:05 IST x", hourly("--zone", "Asia/Kolkata"), 0, at(4), []string{"clocks of UTC"}},
 		"afternoon":        {"a.log", "2026-03-01 01:00:05 PM started", hourly(), 0, at(13), nil},
 		"midnight":         {"a.log", "2026-03-01 12:00:05 am GET /", hourly(), 0, at(0), nil},
 		"twelve digits":    {"a.csv", "time,q / 202603011000,2", hourly(), 0, at(10), nil},

@@ -22,7 +22,7 @@ func (t *Times) appendCell(to []byte, field *revision.WireField, text []byte) []
 	switch field.Type {
 	case revision.WireTypeString:
 		if field.RFC3339 {
-			if at, is := t.parse(text); is {
+			if at, is := t.parse(field.Name, text); is {
 				return appendInstant(to, at)
 			}
 			if written, is := wholeStamp(text); is && (written.year < 1677 || written.year > 2262) { // the decoder then names the range

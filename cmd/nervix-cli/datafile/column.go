@@ -178,6 +178,11 @@ func (c Column) Figured() bool {
 	return c.figured && !c.marked && !c.Instants && !c.Ambiguous && (!c.Converted || c.Readings != nil)
 }
 
+// GuessedInteger reports whether only its values make the column one of integers.
+func (c Column) GuessedInteger() bool {
+	return c.Type.Kind < datatype.KindF32 && !c.declared && (!c.Converted || c.Readings != nil)
+}
+
 // Wide tells that DATETIME cannot hold all instants of the column.
 func (c Column) Wide() bool { return c.wide }
 

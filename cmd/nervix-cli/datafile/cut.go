@@ -48,6 +48,8 @@ func (in *Input) Objects(fields []revision.WireField) (cut Cutter, err error) {
 	case JSON:
 		if in.inference == nil {
 			in.tellUnmatched(fields)
+		} else {
+			in.tellLacking()
 		}
 		cut = in.Values(true)
 	case Arrow, Parquet:

@@ -40,7 +40,7 @@ var (
 func kindOf(cell string) cellKind {
 	_, isInstant := wholeStamp([]byte(cell))
 	switch _, isTruth := parseTruth([]byte(cell)); {
-	case new(Options).isNull([]byte(cell)):
+	case new(Options).isNull([]byte(cell), 0):
 		return noKind
 	case isInstant || anyDate.MatchString(cell):
 		return timeKind

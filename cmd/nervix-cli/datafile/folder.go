@@ -52,7 +52,7 @@ func (in *Input) withFolders(cut Cutter, fields []revision.WireField) Cutter {
 			if field.Type == revision.WireTypeObject { // the value has no spelling in JSON that could be kept
 				field = f.inference.column(f.name).Wire()
 			}
-			if strings.TrimPrefix(fields[i].Name, Original) == f.name && f.value != "" && (isText(&field) || !in.options.isNull([]byte(f.value))) {
+			if strings.TrimPrefix(fields[i].Name, Original) == f.name && f.value != "" && (isText(&field) || !in.options.isNull([]byte(f.value), 0)) {
 				members = append(appendText(members, fields[i].Name), ':')
 				members = append(in.options.Times.appendCell(members, &field, []byte(f.value)), ',')
 			}

@@ -20,7 +20,7 @@ type Inference struct {
 	// Paths lead into nested objects, as request.host does. Those at which records have values become columns.
 	Paths []string
 	// Named reports whether a flag may name a column; it may be nil. Such a column is there even if the first lines of
-	// a log have no value for it.
+	// a log have no value for it. Behind the samples it tells which columns the flags read, and may be more exact.
 	Named func(name string) bool
 	// Typed tells that an output needs the types of all columns, and not only those of the named ones. Spelled tells that
 	// one is JSON, which needs them of tables.
@@ -33,6 +33,8 @@ type Inference struct {
 	tallies []*tally
 	index   map[string]int
 	finder  finder
+	// converts tells that a number stands for null, and that an input is no table of text: only a conversion finds it there.
+	converts bool
 	// late are the columns for whose first values the sample goes on; nil before it does.
 	late []*tally
 }
@@ -59,8 +61,15 @@ func (f *Inference) Sample(in *Input, records int) error {
 		f.sampleFolders(in, before)
 	}
 	f.Columns = f.Columns[:0]
+	f.converts = f.converts || in.table == nil && len(in.options.nullNumbers) > 0
 	for _, t := range f.tallies {
-		f.Columns = append(f.Columns, t.column())
+		c := t.column()
+		if f.converts && !c.Verbatim && c.Type.Kind <= datatype.KindF64 {
+			if c.Converted = true; c.Readings == nil {
+				c.Readings = []datatype.Type{c.Type}
+			}
+		}
+		f.Columns = append(f.Columns, c)
 	}
 	return err
 }
@@ -150,6 +159,7 @@ func (f *Inference) sampleMore(in *Input, found int) (bool, error) {
 func (f *Inference) sampleJSON(in *Input, records int) error {
 	split, decoder := connector.Splitter{Elements: true}, new(jsontext.Decoder)
 	objects, found := 0, 0
+	in.members = map[string]bool{}
 	for f.goesOn(found, records, split.Scanned(), f.Typed) {
 		record, start := split.Next(in.text, in.ended)
 		if record == nil {
@@ -199,6 +209,7 @@ func (f *Inference) object(decoder *jsontext.Decoder, at sight) {
 		name := token.String()
 		value, _ := decoder.ReadValue()
 		if f.looksAt(name) {
+			at.in.members[name] = true
 			f.tally(name).json(value, at)
 		}
 		f.lift(name, value, at)
@@ -216,7 +227,7 @@ func (f *Inference) lift(name string, value []byte, at sight) {
 		if first, rest, _ := strings.Cut(path, "."); first == Identifier(name) && f.looksAt(path) {
 			if nested := f.finder.path(value, rest); nested != nil {
 				t := f.tally(path)
-				t.lifted = true
+				t.lifted, at.in.members[path] = true, true
 				t.json(nested, at)
 			}
 		}

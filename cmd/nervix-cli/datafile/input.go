@@ -44,7 +44,10 @@ type Input struct {
 
 	options Options
 	// told are the notices that were given.
-	told []string
+	told   []string
+	counts []counts
+	// members are the keys and paths that the sample of JSON has.
+	members map[string]bool
 	// unicode tells that the text is known to be UTF-8.
 	unicode bool
 	legacy  bool
@@ -81,6 +84,7 @@ func Open(ctx context.Context, path string, standard io.Reader, format Format) (
 
 // Open opens a file, and reads as much as tells its compression and its format. The context ends every later read.
 func (o Options) Open(ctx context.Context, path string, standard io.Reader) (_ *Input, err error) {
+	o.nullNumbers = numbersOf(o.Nulls)
 	in := &Input{Name: path, reader: standard, options: o}
 	if path == Standard {
 		in.Name = "<standard input>"
@@ -89,7 +93,7 @@ func (o Options) Open(ctx context.Context, path string, standard io.Reader) (_ *
 	} else {
 		in.reader = in.file
 	}
-	in.options.Times.doubt = func(text string) { in.notice("%s", text) }
+	in.options.Times.doubt, in.options.Times.counted = func(text string) { in.notice("%s", text) }, in.tellCount
 	defer func() {
 		if err != nil {
 			in.Close()

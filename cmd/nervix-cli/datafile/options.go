@@ -32,6 +32,8 @@ type Options struct {
 	Times    Times
 	// Notice gets each guess that could be wrong.
 	Notice func(string)
+
+	nullNumbers []float64
 }
 
 // EncodingOf finds an encoding by one of the names that browsers know.
@@ -54,10 +56,10 @@ func (in *Input) notice(format string, arguments ...any) {
 // usualNulls are what databases, spreadsheets and data frames write for no value.
 var usualNulls = []string{"NA", "N/A", "#N/A", "NULL", `\N`, "NaN", "None", "NaT"}
 
-// isNull reports whether a text stands for null in a column that is not text.
-func (o *Options) isNull(text []byte) bool {
+// isNull reports whether a text stands for null in a column that is not text. mark is that of plainNumber.
+func (o *Options) isNull(text []byte, mark byte) bool {
 	if o.Nulls != nil {
-		return len(text) == 0 || o.namesNull(text)
+		return len(text) == 0 || o.namesNull(text) || o.equalsNull(text, mark)
 	}
 	return len(text) == 0 || text[0]-'0' > 9 && slices.ContainsFunc(usualNulls, func(null string) bool {
 		return len(null) == len(text) && strings.EqualFold(null, string(text))
@@ -66,6 +68,39 @@ func (o *Options) isNull(text []byte) bool {
 
 func (o *Options) namesNull(text []byte) bool {
 	return slices.ContainsFunc(o.Nulls, func(null string) bool { return null == string(text) })
+}
+
+// equalsNull reports whether a text is a number of Nulls in another spelling, as -99.0 is -99.
+func (o *Options) equalsNull(text []byte, mark byte) bool {
+	if len(o.nullNumbers) == 0 || len(text) == 0 || isCode(text) {
+		return false
+	}
+	value, is := exactFloat(plainNumber(text, mark))
+	return is && slices.Contains(o.nullNumbers, value)
+}
+
+// numbersOf returns the texts that are numbers, with either decimal mark.
+func numbersOf(texts []string) (numbers []float64) {
+	for _, text := range texts {
+		plain := []byte(text)
+		if !thousands.Match(plain) {
+			plain = bytes.Replace(plain, []byte(","), []byte("."), 1)
+		}
+		if value, is := exactFloat(plain); is && !isCode(plain) {
+			numbers = append(numbers, value)
+		}
+	}
+	return numbers
+}
+
+// exactFloat reads a number that shares its float with no other.
+func exactFloat(text []byte) (float64, bool) {
+	number, is := appendNumber(make([]byte, 0, 32), text)
+	if !is || len(number) > decimalDigits && significant(number) > decimalDigits {
+		return 0, false
+	}
+	value, err := strconv.ParseFloat(string(number), 64)
+	return value, err == nil
 }
 
 // isUTF8 reports whether a text has characters of several bytes, and no more bytes that are none. Windows-1252 forms

@@ -94,13 +94,16 @@ func (r *reshaper) convert(to []byte, field *revision.WireField, value, record [
 	case isText(field):
 		return appendText(to, value)
 	}
-	text := spelling(value)
+	text, mark := spelling(value), byte(0)
+	if value[0] == '"' {
+		mark = r.options.Decimals[""]
+	}
 	switch {
-	case r.options.isNull(text):
+	case r.options.isNull(text, mark):
 		return append(to, "null"...)
 	case r.Clock == "" || field.Name != r.Day:
-		if value[0] == '"' && field.Type != revision.WireTypeString {
-			text = plainNumber(text, r.options.Decimals[""])
+		if field.Type != revision.WireTypeString {
+			text = plainNumber(text, mark)
 		}
 		return r.options.Times.appendCell(to, field, text)
 	}

@@ -2,6 +2,7 @@ package datafile
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -37,11 +38,13 @@ type textTable struct {
 	names []string
 	// header holds the cells of the header. It comes again where files were joined.
 	header []string
+	// repeated tells that the last row was the header.
+	repeated bool
 	// known are the columns of a format that fixes them. The first lines have no value for the rare ones.
 	known []Column
 	rare  map[string]bool
 	// commas tells that numbers are guessed to have decimal commas. doubtful tells that the first ones leave room for the
-	// other mark: a table with semicolons has both marks, or none that cannot group thousands.
+	// other mark: a table with semicolons has both marks, or none that cannot group thousands; any other has such commas only.
 	commas, doubtful bool
 	// tabs tells that the separator is a tab. Many writers of such tables know no quoting.
 	tabs bool
@@ -120,6 +123,8 @@ func (in *Input) delimitedTable(l *layout, wanted []revision.WireField) *textTab
 		if table.commas, table.doubtful = commaNumber.Match(in.text), !points; table.commas {
 			table.doubtful = points || !decimalComma.Match(in.text)
 		}
+	} else {
+		table.doubtful = l.hasCell(decimalComma) && !l.hasCell(decimalPoint)
 	}
 	in.text, in.lines = in.text[first.end:], in.lines+countLines(in.text[:first.end])
 	return table
@@ -147,7 +152,8 @@ func (t *textTable) row(text []byte, ended bool, to []cell) ([]cell, int, error)
 	for len(cells) > len(t.names) && len(cells[len(cells)-1].text) == 0 {
 		cells = cells[:len(cells)-1]
 	}
-	if len(cells) > 1 && slices.EqualFunc(cells, t.header, func(c cell, name string) bool { return string(bytes.TrimSpace(c.text)) == name }) {
+	t.repeated = len(cells) > 1 && slices.EqualFunc(cells, t.header, func(c cell, name string) bool { return string(bytes.TrimSpace(c.text)) == name })
+	if t.repeated {
 		return cells[:0], size, err
 	}
 	if err == nil && len(cells) > 0 && len(cells) != len(t.names) {
@@ -200,6 +206,7 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 	var group records
 	var cells []cell
 	empty := 0 // the line of the first row without a value; -1 once that is told
+	var repeats repeatedHeaders
 	return func() (Piece, error) {
 		group.reset()
 		for full := false; ; {
@@ -211,6 +218,7 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 			if table.tabs && size > 0 && (errors.Is(err, errQuote) || slices.ContainsFunc(cells, cell.joinsLines)) {
 				in.doubtQuotes(table, in.lines)
 			}
+			repeats.note(in, size > 0 && table.repeated, size == 0 && !full)
 			if size > 0 && len(cells) == 0 && table.isEmptyRow(in.text[:size]) {
 				if in.options.namesNull(nil) {
 					cells = append(cells, make([]cell, len(table.names))...)
@@ -251,6 +259,20 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 			in.text, in.lines = in.text[size:], in.lines+countLines(in.text[:size])
 		}
 	}, nil
+}
+
+// repeatedHeaders counts the rows that are left out because they equal the header.
+type repeatedHeaders struct{ count, told, line int }
+
+// note counts a row if it repeats the header. When the text is used up it tells at the end, and once for a pipe that is silent.
+func (r *repeatedHeaders) note(in *Input, repeats, usedUp bool) {
+	if repeats {
+		r.count, r.line = r.count+1, cmp.Or(r.line, in.lines+1)
+	}
+	if r.count > r.told && usedUp && (in.ended || in.idle && r.told == 0) {
+		r.told = r.count
+		in.notice("%d row(s) from line %d on repeat the header, and are left out", r.count, r.line)
+	}
 }
 
 // prepare tells the members how their cells are read. It returns the rare columns that an inference has left out.
@@ -301,14 +323,14 @@ func (in *Input) appendObject(to []byte, members []member, cells []cell) []byte 
 		m := &members[i]
 		c := cells[m.column]
 		if isText(m.field) {
-			if len(c.text) == 0 && !c.quoted && m.field.Optional || options.Nulls != nil && options.namesNull(bytes.TrimSpace(c.text)) {
+			if len(c.text) == 0 && !c.quoted && m.field.Optional || options.Nulls != nil && m.isNullText(options, bytes.TrimSpace(c.text)) {
 				continue
 			}
 			to = appendText(append(to, m.key...), c.text)
 			continue
 		}
 		value := bytes.TrimSpace(c.text)
-		if len(value) == 0 || (value[0]-'0' > 9 || options.Nulls != nil) && options.isNull(value) {
+		if len(value) == 0 || (value[0]-'0' > 9 || options.Nulls != nil) && options.isNull(value, m.mark) {
 			continue
 		}
 		switch to = append(to, m.key...); {
@@ -394,6 +416,11 @@ type member struct {
 	guessed bool
 }
 
+// isNullText reports whether the options make null of a cell that goes on as text. Numbers may do so only to be written.
+func (m *member) isNullText(o *Options, value []byte) bool {
+	return o.namesNull(value) || m.inferred != nil && (m.usual <= datatype.KindF64 || m.inferred.open) && o.equalsNull(value, m.mark)
+}
+
 // match finds the column of each field.
 func (in *Input) match(names []string, fields []revision.WireField) ([]member, error) {
 	var members []member
@@ -423,6 +450,7 @@ func (in *Input) match(names []string, fields []revision.WireField) ([]member, e
 	if len(members) == 0 && len(in.folders) == 0 {
 		return nil, unusable(in.Name, fmt.Sprintf("none of its columns is a field of the schema; it was read as %s", in.Format))
 	}
+	in.tellTwins(members)
 	unread := slices.DeleteFunc(slices.Clone(names), func(name string) bool {
 		return slices.ContainsFunc(members, func(m member) bool { return names[m.column] == name })
 	})

@@ -126,7 +126,7 @@ func (t *tally) json(value jsontext.Value, at sight) {
 
 // cell counts a cell of a table, whose numbers have a decimal mark.
 func (t *tally) cell(value []byte, mark byte, guessed bool, at sight) {
-	if t.tabled = true; len(value) == 0 || at.in.options.namesNull(value) {
+	if t.tabled = true; len(value) == 0 || at.in.options.namesNull(value) || at.in.options.equalsNull(value, mark) {
 		return
 	}
 	t.all.merge(Column{Type: text}, false)
@@ -146,7 +146,7 @@ var address = regexp.MustCompile(`^\d{1,3}(?:\.\d{1,3}){3}$`)
 
 // spelled counts a text, which is of a sort if it is a number.
 func (t *tally) spelled(value []byte, s sort, mark byte, at sight) {
-	if at.in.options.isNull(value) {
+	if at.in.options.isNull(value, mark) {
 		t.note(blank, value, at)
 		return
 	}

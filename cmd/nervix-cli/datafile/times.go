@@ -2,6 +2,7 @@ package datafile
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"time"
 
@@ -21,6 +22,8 @@ type Times struct {
 
 	// doubt gets what a reading leaves open; it may be nil.
 	doubt func(string)
+	// counted gets each number of a field whose unit is guessed; it may be nil.
+	counted func(field string, magnitude float64)
 }
 
 // Units are those of numbers that tell a time, by their names.
@@ -108,8 +111,8 @@ func (t *Times) of(written *stamp) (int64, bool) {
 	return at, exists && fits
 }
 
-// parse reads an instant or a number.
-func (t *Times) parse(text []byte) (int64, bool) {
+// parse reads an instant or a number of a field.
+func (t *Times) parse(field string, text []byte) (int64, bool) {
 	if at, is := t.spelled(text); is || t.Pattern != nil {
 		return at, is
 	}
@@ -120,6 +123,9 @@ func (t *Times) parse(text []byte) (int64, bool) {
 	unit := t.Unit
 	if unit == 0 {
 		magnitude, _ := strconv.ParseFloat(string(number), 64)
+		if t.counted != nil {
+			t.counted(field, magnitude)
+		}
 		if unit = UnitOf(magnitude); unit == Digits {
 			written, is := digitStamp(int64(magnitude))
 			at, fits := t.of(&written)
@@ -132,7 +138,7 @@ func (t *Times) parse(text []byte) (int64, bool) {
 
 // onDay returns the instant of a date and a time of day that are written apart. digits are those of digitClock.
 func (t *Times) onDay(date, clock []byte, digits int) (int64, bool) {
-	day, dated := (&Times{Pattern: t.Pattern, Unit: t.Unit}).parse(date)
+	day, dated := (&Times{Pattern: t.Pattern, Unit: t.Unit}).parse("", date)
 	written, timed := wholeClock(clock)
 	if !timed && digits > 0 {
 		written, timed = digitClock(clock, digits)
@@ -180,6 +186,42 @@ func digitStamp(digits int64) (stamp, bool) {
 	return t, exists && t.month >= 1 && t.month <= 12 && part(1e4) < 24 && part(100) < 60 && part(1) < 60
 }
 
+// CountNotice has the name of a field, and what DoubtfulCount says of it.
+const CountNotice = "the numbers of '%s' are read %s; --time-format names their unit (s, ms, us, ns) or their spelling, such as '%%Y%%m%%d%%H'"
+
+// counts is what is known of the numbers that a field of instants has had.
+type counts struct {
+	field   string
+	unit    instant.Unit // of the first
+	settled bool         // nothing more is told
+}
+
+// tellCount tells once for each field of a number that may be no time in the unit of its size.
+func (in *Input) tellCount(field string, magnitude float64) {
+	at := slices.IndexFunc(in.counts, func(c counts) bool { return c.field == field })
+	if at < 0 {
+		var sampled *Column
+		if in.inference != nil {
+			sampled = in.inference.column(field)
+		}
+		// The short form judges a column of numbers that it takes for the time as a whole.
+		at, in.counts = len(in.counts), append(in.counts, counts{field, UnitOf(magnitude), sampled != nil && sampled.Largest > 0 && !sampled.Instants})
+	}
+	if c := &in.counts[at]; !c.settled && magnitude >= 0 {
+		how := DoubtfulCount(&Column{Smallest: magnitude, Largest: magnitude})
+		if unit := UnitOf(magnitude); how == "" && unit == instant.Seconds && magnitude < 1e8 {
+			how = asSeconds
+		} else if how == "" && unit != c.unit {
+			how = bySize
+		}
+		if c.settled = how != ""; c.settled {
+			in.notice(CountNotice, field, how)
+		}
+	}
+}
+
+const asSeconds, bySize = "as seconds since 1970", "each in the unit that its size tells"
+
 // DoubtfulCount tells how the numbers of a column are read as times if they may mean something else; empty otherwise.
 func DoubtfulCount(c *Column) string {
 	unit := UnitOf(c.Largest)
@@ -188,13 +230,13 @@ func DoubtfulCount(c *Column) string {
 	switch {
 	case c.Largest == 0:
 	case UnitOf(c.Smallest) != unit:
-		return "each in the unit that its size tells"
+		return bySize
 	case unit == instant.Milliseconds && c.Largest < 6e11:
 		return "as milliseconds since 1970"
 	// Years, days of a spreadsheet, months, hours, and what lies behind the year 2100.
 	case unit == instant.Seconds && (within(1900, 2100) || within(30000, 60000) || within(190001, 210012) ||
 		within(1900010100, 2100000000) && spellsHour || c.Largest > 4.1e9):
-		return "as seconds since 1970"
+		return asSeconds
 	}
 	return ""
 }

@@ -38,6 +38,37 @@ func (in *Input) tellUnmatched(fields []revision.WireField) {
 	}
 }
 
+// tellLacking tells of the columns that flags read, and that only other inputs have.
+func (in *Input) tellLacking() {
+	unread := slices.DeleteFunc(slices.Sorted(maps.Keys(in.members)), in.inference.named)
+	for _, c := range in.inference.Columns {
+		if len(in.members) > 0 && !in.members[c.Name] && !in.inFolder(c.Name) && in.inference.named(c.Name) {
+			in.notice("its first records have no member '%s', so the flags see null there%s", c.Name, nearest(unread, c.Name))
+		}
+	}
+}
+
+// tellTwins tells of the columns that nothing reads, although their header fits the name of a member as well as its own.
+func (in *Input) tellTwins(members []member) {
+	if in.table == nil {
+		return
+	}
+	names, header := in.table.names, in.table.header
+	members = slices.DeleteFunc(slices.Clone(members), func(m member) bool { return in.inference != nil && !in.inference.named(m.field.Name) })
+	for other, written := range header {
+		if written == "" || slices.ContainsFunc(members, func(m member) bool { return m.column == other }) {
+			continue
+		}
+		for _, m := range members {
+			if written == header[m.column] {
+				in.notice("column %d is headed %s too; that name reads column %d, and %s the other", other+1, shown([]byte(written)), m.column+1, Latin(names[other]))
+			} else if in.inference == nil && names[m.column] != m.field.Name && Find(names[other:other+1], m.field.Name) == 0 {
+				in.notice("column %d is headed %s too, and is left out; '%s' reads column %d", other+1, shown([]byte(written)), m.field.Name, m.column+1)
+			}
+		}
+	}
+}
+
 // nearest ends a notice with the one of some names that a field may mean; empty if none is near.
 func nearest(names []string, field string) string {
 	plain := make([]string, len(names))

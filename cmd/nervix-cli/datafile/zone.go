@@ -1,6 +1,7 @@
 package datafile
 
 import (
+	"slices"
 	"sync"
 	"time"
 
@@ -21,6 +22,17 @@ func LoadZone(name string) *Zone {
 		return nil
 	}
 	return &Zone{zone, location}
+}
+
+// Name returns that of the IANA.
+func (z *Zone) Name() string { return z.location.String() }
+
+// Shifts reports whether multiples of a span since 1970 are other instants on the clocks of the zone, in winter or summer.
+func (z *Zone) Shifts(span time.Duration) bool {
+	return z != nil && slices.ContainsFunc([]time.Month{time.January, time.July}, func(month time.Month) bool {
+		_, offset := time.Date(time.Now().Year(), month, 1, 0, 0, 0, 0, z.location).Zone()
+		return time.Duration(offset)*time.Second%span != 0
+	})
 }
 
 // places holds the zones that inputs have named. The database of zones bounds it.

@@ -8,6 +8,7 @@ import (
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
+	"nervix/generated/function"
 	"nervix/generated/model"
 	"nervix/generated/revision"
 	"nervix/runtime/text/instant"
@@ -123,6 +124,72 @@ func (s *scope) noteOrder(e model.Expression) {
 			if column := &s.drawn.short.columns[at]; column.Figured() && s.input[at].Type.Kind == datatype.KindString && !slices.Contains(names, column.field) {
 				s.drawn.remark("the texts of '%s' are ordered letter by letter, so 10 comes before 9; a number that is cut out and cast, "+
 					"as in replace(%[1]s, '$', '') AS F64, has its own order, and --type %[1]s=STRING confirms the letters", column.field)
+			}
+		}
+		return true
+	})
+}
+
+// noteDivisions tells of a division that drops its fraction only because the sample had none.
+func (s *scope) noteDivisions(e model.Expression, env *typing.Environment) {
+	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
+		binary, is := part.(*model.Binary)
+		if !is || binary.Operator != model.BinaryOperatorDivide {
+			return true
+		}
+		whole := func(env *typing.Environment) bool {
+			return env != nil && !slices.ContainsFunc([]model.Expression{binary.Left, binary.Right}, func(side model.Expression) bool {
+				typed := typing.Check(new(violation.Report), env, "", side)
+				return typed == nil || typed.Facts().Type.Kind >= datatype.KindF32
+			})
+		}
+		if names := s.guessedIntegers(binary); len(names) > 0 && (whole(env) || whole(env.Aggregates)) {
+			s.drawn.remark("/ drops the fraction, because the first records have only whole numbers in '%s'; --type %s=F64 keeps it, and --type %s=I64 confirms it",
+				strings.Join(names, "' and '"), names[0], strings.Join(names, "=I64,"))
+		}
+		return true
+	})
+}
+
+// guessedIntegers returns the columns that would make an expression a float if one of their values had a fraction.
+func (s *scope) guessedIntegers(e model.Expression) (names []string) {
+	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
+		switch part := part.(type) {
+		case *model.Cast:
+			return false
+		case *model.Call:
+			return part.Function != "count"
+		case *model.Binary:
+			return !slices.Contains(comparisons, part.Operator)
+		case *model.FieldReference:
+			found, assigned := s.guessed[part.Field]
+			if part.Scope != model.ScopeOutput || !assigned {
+				found = nil
+				if slices.ContainsFunc(s.drawn.short.columns, func(c inferred) bool { return c.field == part.Field && c.GuessedInteger() }) {
+					found = []string{part.Field}
+				}
+			}
+			for _, name := range found {
+				if !slices.Contains(names, name) {
+					names = append(names, name)
+				}
+			}
+		}
+		return true
+	})
+	return names
+}
+
+// zoned are the functions whose third argument is a zone.
+var zoned = strings.Fields("parse_time try_parse_time format_time time_floor")
+
+// addZone gives the zone of --zone to the calls that name none.
+func (s *scope) addZone(e model.Expression) {
+	zone := s.drawn.short.Times.Zone
+	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
+		if call, is := part.(*model.Call); is && zone != nil && len(call.Arguments) == 2 {
+			if called, known := function.Lookup(call.Function); known && slices.Contains(zoned, called.Name) {
+				call.Arguments = append(call.Arguments, &model.StringLiteral{Value: zone.Name()})
 			}
 		}
 		return true

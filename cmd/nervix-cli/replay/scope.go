@@ -27,11 +27,13 @@ type scope struct {
 	assigned, assignments []string
 	// spelled are the assigned names as they were typed.
 	spelled []string
+	// guessed holds, for each assigned name, the guessed integers that its value is made of.
+	guessed map[string][]string
 	drawn   *Drawn
 }
 
 func newScope(d *Drawn, key []revision.Field) *scope {
-	return &scope{input: d.input.schema, key: key, drawn: d}
+	return &scope{input: d.input.schema, key: key, guessed: map[string][]string{}, drawn: d}
 }
 
 func view(name string, fields []revision.Field, source revision.ColumnSource, prefix string) typing.View {
@@ -99,6 +101,8 @@ func (s *scope) check(flag, text string, clause *clauses.Clause, check checker) 
 	}
 	s.noteReads(expression)
 	s.noteOrder(expression)
+	s.addZone(expression)
+	s.noteDivisions(expression, s.environment(clause))
 	s.widen(expression, func(report *violation.Report) { check(report, s.environment(clause), "", expression) })
 	var report violation.Report
 	typed := check(&report, s.environment(clause), "", expression)
@@ -193,6 +197,9 @@ func (s *scope) assign(name, value string) error {
 	qualified, facts, err := s.check("--set", value, clause, typing.Check)
 	if err != nil {
 		return err
+	}
+	if e, _, err := grammar.ParseExpr(qualified); err == nil {
+		s.guessed[name] = s.guessedIntegers(e)
 	}
 	field := revision.Field{Name: name, Type: facts.Type, Nullable: facts.Nullable}
 	switch at := slices.IndexFunc(s.output, func(f revision.Field) bool { return f.Name == name }); {

@@ -47,6 +47,19 @@ func (s *Short) Names(column string) bool {
 		datafile.Latin(column) == "")
 }
 
+// Reads reports whether the flags read a column.
+func (d *Drawn) Reads(column string) bool {
+	at := slices.IndexFunc(d.short.columns, func(c inferred) bool { return c.Name == column })
+	if at < 0 {
+		return false
+	}
+	field := d.short.columns[at].field
+	return d.used[field] || field == d.input.time || field == d.input.clock || slices.ContainsFunc(slices.Concat(d.short.By, d.short.Fields), func(name string) bool {
+		found, err := d.input.field("", name)
+		return err == nil && found == at
+	})
+}
+
 // flatten writes fields by their names in NSPL where a flag has others: dotted keys and paths, keys that only capitals
 // or signs tell apart, headers in backticks or with other letters than ASCII, and former names.
 func (in *intake) flatten(text string) string {

@@ -89,6 +89,9 @@ func (s *Short) windows(d *Drawn) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	if zone := s.Times.Zone; zone.Shifts(cmp.Or(s.Step, s.Window)) {
+		d.remark("the windows begin by the clocks of UTC, and not by those of %s; without --zone, times that have no offset keep their day and hour", zone.Name())
+	}
 	key, sets := []revision.Field{}, []string{"window_start = window_start()"}
 	for _, name := range s.By {
 		at, err := d.input.field("--by", name)

@@ -77,12 +77,18 @@ func (s *Short) timeless() (int, error) {
 		return 0, ErrNoValue
 	}
 	if at := slices.IndexFunc(s.columns, func(c inferred) bool { return c.Ambiguous }); at >= 0 {
-		return 0, ambiguous(&s.columns[at])
+		return 0, s.ambiguous(&s.columns[at])
+	}
+	if s.Times.Pattern != nil {
+		return 0, usage("windows need the time of each record, and no field has times that fit --time-format")
 	}
 	return 0, usage("windows need the time of each record, and no field looks like one; --time FIELD names it, and --time-format its spelling")
 }
 
-func ambiguous(column *inferred) error {
+func (s *Short) ambiguous(column *inferred) error {
+	if s.Times.Pattern != nil {
+		return usage("--time-format does not fit, so %s; %%Y reads a year of four digits, and %%y one of two", column.Reason())
+	}
 	if column.Zone != "" {
 		return usage("'%s' behind the times of '%s' names no zone for certain; --zone names one, such as Europe/London", column.Zone, column.field)
 	}
@@ -112,7 +118,7 @@ func (s *Short) date(d *Drawn) error {
 	}
 	field, column := &d.input.schema[at], &s.columns[at]
 	if column.Ambiguous && !column.Instants && !s.Formatted {
-		return ambiguous(column)
+		return s.ambiguous(column)
 	}
 	if column.Clocks && !s.Formatted {
 		return usage("'%s' has times of day without a date; --time DATE,%[1]s adds them to the field DATE", field.Name)
@@ -125,7 +131,7 @@ func (s *Short) date(d *Drawn) error {
 	}
 	unit, isNumber := datafile.UnitOf(column.Largest), column.Type.Kind <= datatype.KindF64
 	if how := datafile.DoubtfulCount(&column.Column); how != "" && !s.Formatted && !column.Instants {
-		d.remark("the numbers of '%s' are read %s; --time-format names their unit (s, ms, us, ns) or their spelling, such as '%%Y%%m%%d%%H'", field.Name, how)
+		d.remark(datafile.CountNotice, field.Name, how)
 	}
 	switch plain := isNumber && !s.Formatted && !column.Converted && clock < 0 && unit == datafile.UnitOf(column.Smallest); {
 	case plain && unit == instant.Seconds:
