@@ -36,10 +36,8 @@ func (c *connection) cutAfter(ctx context.Context) (spare func() bool) {
 // to the backlog, and from there into the graph as far as that takes it without a wait. A sound link stays open
 // for a successor.
 func (s *source) leave(ctx context.Context, l *link, instances []*instance, spare func() bool) {
-	for _, i := range instances {
-		s.bequeath(slices.Concat(i.queue.Rest(), s.pending(i.subscription)))
-	}
-	stays := ctx.Err() != nil && s.backlog.Continued.Load() && l.sound()
+	s.retire(instances)
+	stays := ctx.Err() != nil && len(l.subscriptions) > 0 && s.backlog.Continued.Load() && l.sound()
 	if spare() && stays {
 		open := slices.Clone(l.subscriptions)
 		l.uncount = s.holding.Watch(func() int64 { return holds(open) })
@@ -50,6 +48,16 @@ func (s *source) leave(ctx context.Context, l *link, instances []*instance, spar
 	ended, end := context.WithCancel(ctx)
 	end()
 	_ = s.backlog.Admit(ended, s.admission) // the rest stays for the successor
+}
+
+// retire keeps what the instances have received in the backlog, and forgets them.
+func (s *source) retire(instances []*instance) {
+	for _, i := range instances {
+		if i != nil {
+			s.bequeath(slices.Concat(i.queue.Rest(), s.pending(i.subscription)))
+		}
+	}
+	clear(instances)
 }
 
 // bequeath keeps messages in the backlog.

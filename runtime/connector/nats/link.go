@@ -20,6 +20,9 @@ type link struct {
 	owner atomic.Pointer[source]
 	// lost is the connection once it was lost, or not made at first.
 	lost atomic.Pointer[nats.Conn]
+	// denials holds one of the refusals of a subscription. overcome is the last one, once the server has taken them again.
+	denials  chan error
+	overcome error
 	// uncount ends the accounting of a link between two sources; nil while a source runs.
 	uncount func()
 }
@@ -41,7 +44,7 @@ func (s *source) link(ctx context.Context) (*link, error) {
 	if left != nil {
 		left.Close() // it may be that of another system
 	}
-	l := &link{}
+	l := &link{denials: make(chan error, 1)}
 	l.owner.Store(s)
 	return l, l.connect(ctx, s.dialer)
 }
@@ -71,11 +74,17 @@ func (l *link) connect(ctx context.Context, d *dialer) (err error) {
 			l.owner.Load().Report(err, d.delay(int(conn.Reconnects)+1))
 		}),
 		nats.ErrorHandler(func(_ *nats.Conn, subscription *nats.Subscription, err error) {
-			if errors.Is(err, nats.ErrSlowConsumer) {
+			switch {
+			case errors.Is(err, nats.ErrSlowConsumer):
 				l.owner.Load().overrun(subscription)
-				return
+			case errors.Is(err, nats.ErrPermissionViolation):
+				select {
+				case l.denials <- err:
+				default:
+				}
+			default:
+				l.owner.Load().Report(err, 0)
 			}
-			l.owner.Load().Report(err, 0)
 		}),
 	)
 	return err
@@ -134,13 +143,22 @@ func (l *link) shrink(count int) {
 	l.subscriptions = slices.Delete(l.subscriptions, count, len(l.subscriptions))
 }
 
+// unsubscribe ends all subscriptions of a link that stays.
+func (l *link) unsubscribe() {
+	ended := slices.Clone(l.subscriptions)
+	l.shrink(0)
+	for _, subscription := range ended {
+		_ = subscription.Unsubscribe() // a reconnect must not renew it
+	}
+}
+
 // sound reports whether the link receives. A successor makes another one afresh, which may cure it.
 func (l *link) sound() bool {
 	if !l.IsConnected() {
 		return false
 	}
 	err := l.LastError()
-	return err == nil || errors.Is(err, nats.ErrSlowConsumer)
+	return err == nil || errors.Is(err, l.overcome) || errors.Is(err, nats.ErrSlowConsumer)
 }
 
 // holds returns the bytes that wait in the client library for the given subscriptions.

@@ -1,6 +1,7 @@
 package nats
 
 import (
+	"errors"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -49,6 +50,35 @@ func TestSourceGoesOnAfterRefusedLogins(t *testing.T) {
 		publish(t, conn, "a")
 		return len(graph.Records()) > 0
 	})
+}
+
+func TestSourceSubscribesAgainOnceItMay(t *testing.T) {
+	options := func(denied ...string) *server.Options {
+		return &server.Options{Host: "127.0.0.1", Port: -1, NoSigs: true, NoLog: true, NoAuthUser: "u", Users: []*server.User{
+			{Username: "u", Password: "p", Permissions: &server.Permissions{Subscribe: &server.SubjectPermission{Deny: denied}}},
+		}}
+	}
+	s, err := server.NewServer(options("in"))
+	require.NoError(t, err)
+	s.Start()
+	require.True(t, s.ReadyForConnections(patience))
+	t.Cleanup(func() { stop(s) })
+	var heard connectortest.Heard
+	graph, conn, opened := &connectortest.Graph{}, connect(t, s), open(t, s.ClientURL(), revision.Quiesce{}, 2)
+	opened.(*source).notices = heard.Notices()
+	run(t, opened, graph)
+	for round := 1; round <= 2; round++ { // denied from the start, then while it receives
+		eventually(t, func() bool { return errors.Is(graph.State(), nats.ErrPermissionViolation) })
+		require.NoError(t, s.ReloadOptions(options("other")))
+		eventually(t, func() bool { return graph.State() == nil })
+		publish(t, conn, "a")
+		eventually(t, func() bool { return len(graph.Records()) == round })
+		require.Len(t, heard.Gaps(), round)
+		subscribed, err := s.Subsz(&server.SubszOptions{Subscriptions: true, Test: "in"})
+		require.NoError(t, err)
+		require.Len(t, subscribed.Subs, 2)
+		require.NoError(t, s.ReloadOptions(options("in")))
+	}
 }
 
 func TestForbiddenSubjectIsNoSuccess(t *testing.T) {

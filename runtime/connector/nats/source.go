@@ -14,6 +14,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/clock"
 	"nervix/runtime/columnar/header"
 	"nervix/runtime/connector"
 )
@@ -46,6 +47,7 @@ type source struct {
 
 	stopping  context.Context // that of Run
 	admission connector.Admission
+	denied    time.Time // since when the server denies the subscription; zero while it does not
 
 	mu      sync.Mutex                 // held while a loss or its end is reported, so that the two keep their order
 	settled map[*nats.Subscription]int // losses that were reported and are over
@@ -81,15 +83,51 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	instances := make([]*instance, max(s.plan.Instances, 1))
 	defer s.leave(ctx, conn, instances, spare)
 	conn.shrink(len(instances))
+	// The server forgets a subscription that it denies, and the client library repeats it only on a new connection.
+	for attempts := 1; ; attempts++ {
+		err := s.receive(ctx, conn, instances)
+		switch {
+		case ctx.Err() != nil:
+			return nil
+		case !errors.Is(err, nats.ErrPermissionViolation):
+			return err
+		case s.denied.IsZero():
+			s.denied, attempts = time.Now(), 1
+		}
+		delay := s.dialer.delay(attempts)
+		s.Report(err, delay)
+		s.retire(instances)
+		conn.unsubscribe()
+		if !clock.Sleep(ctx, delay) {
+			return nil
+		}
+		select {
+		case <-conn.denials: // that of a further instance
+		default:
+		}
+	}
+}
+
+// receive runs the instances until one fails, the server denies a subscription, or the context ends.
+func (s *source) receive(ctx context.Context, conn *link, instances []*instance) error {
+	earlier := conn.LastError()
 	group, running := errgroup.WithContext(ctx)
 	// What the predecessor left is older than everything that arrives.
 	inherited := make(chan struct{})
 	group.Go(func() error {
-		err := s.backlog.Admit(running, admission)
+		err := s.backlog.Admit(running, s.admission)
 		if err == nil {
 			close(inherited)
 		}
 		return err
+	})
+	group.Go(func() error {
+		select {
+		case err := <-conn.denials:
+			return err
+		case <-running.Done():
+			return nil
+		}
 	})
 	for n := range instances {
 		subscription, err := conn.subscription(n)
@@ -111,20 +149,23 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 	}
 	// The server knows the subscriptions before the source counts as ready.
 	if conn.IsConnected() {
-		if conn.inherited {
+		if conn.inherited && s.denied.IsZero() {
 			s.Report(nil, 0) // no handler tells of a connection that stands
 		}
 		if err := conn.FlushTimeout(dialTimeout); err != nil {
 			s.Report(err, 0)
+		} else if !s.denied.IsZero() && errors.Is(conn.LastError(), earlier) { // a denial comes before the answer to a flush
+			s.notices.Gap(0, "the server denied the subscription for "+time.Since(s.denied).Round(time.Millisecond).String()+
+				", and keeps nothing; what was published meanwhile is missing")
+			conn.overcome, s.denied = earlier, time.Time{}
+			s.Report(nil, 0)
 		}
 	} else {
+		s.denied = time.Time{} // the lost connection has a gap of its own
 		s.Report(nats.ErrNoServers, s.dialer.delay(1))
 	}
 	s.MarkReady()
-	if err := group.Wait(); ctx.Err() == nil {
-		return err
-	}
-	return nil
+	return group.Wait()
 }
 
 // overrun reports how many messages a subscription lost. The client library tells it in its own
