@@ -46,8 +46,10 @@ func (r *Checker) warn() {
 // ModelWarnings returns the warnings about a model in a graph, each with its path; nil for none.
 func ModelWarnings(graph *registry.Graph, m model.Model) error {
 	var all []error
-	for _, warning := range clientcheck.Warnings(m) {
-		all = append(all, warning)
+	if client, is := m.(*model.Client); is {
+		for _, warning := range append(clientcheck.Warnings(m), clientcheck.Unread(graph, client)...) {
+			all = append(all, warning)
+		}
 	}
 	if window, is := m.(*model.WindowProcessor); is {
 		all = append(all, emptyAggregates(graph, window)...)

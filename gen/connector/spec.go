@@ -49,7 +49,9 @@ type Setting struct {
 	Alias string `yaml:"alias"`
 	// Needs is another setting, and then the values of it without which this one has no effect.
 	Needs []string `yaml:"needs"`
-	Doc   string   `yaml:"doc"`
+	// Only is ingestor or emitter where the other does not read the setting.
+	Only string `yaml:"only"`
+	Doc  string `yaml:"doc"`
 }
 
 // Form is one form of ON QUIESCE.

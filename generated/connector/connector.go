@@ -888,6 +888,43 @@ var Aliases = map[Setting]string{
 	{model.ClientTypeGcs, "endpoint"}:                "service_path",
 }
 
+// Only has the kind of step that alone reads a setting.
+var Only = map[Setting]model.Kind{
+	{model.ClientTypeKafka, "auto.offset.reset"}:             model.KindIngestor,
+	{model.ClientTypeKafka, "request.timeout.ms"}:            model.KindEmitter,
+	{model.ClientTypeKafka, "session.timeout.ms"}:            model.KindIngestor,
+	{model.ClientTypeKafka, "heartbeat.interval.ms"}:         model.KindIngestor,
+	{model.ClientTypeKafka, "max.poll.interval.ms"}:          model.KindIngestor,
+	{model.ClientTypeKafka, "fetch.wait.max.ms"}:             model.KindIngestor,
+	{model.ClientTypeKafka, "fetch.min.bytes"}:               model.KindIngestor,
+	{model.ClientTypeKafka, "fetch.max.bytes"}:               model.KindIngestor,
+	{model.ClientTypeKafka, "max.partition.fetch.bytes"}:     model.KindIngestor,
+	{model.ClientTypeKafka, "fetch.message.max.bytes"}:       model.KindIngestor,
+	{model.ClientTypeKafka, "linger.ms"}:                     model.KindEmitter,
+	{model.ClientTypeKafka, "queue.buffering.max.ms"}:        model.KindEmitter,
+	{model.ClientTypeKafka, "message.timeout.ms"}:            model.KindEmitter,
+	{model.ClientTypeKafka, "delivery.timeout.ms"}:           model.KindEmitter,
+	{model.ClientTypeKafka, "message.max.bytes"}:             model.KindEmitter,
+	{model.ClientTypeKafka, "queue.buffering.max.kbytes"}:    model.KindEmitter,
+	{model.ClientTypeKafka, "queue.buffering.max.messages"}:  model.KindEmitter,
+	{model.ClientTypeKafka, "isolation.level"}:               model.KindIngestor,
+	{model.ClientTypeKafka, "partition.assignment.strategy"}: model.KindIngestor,
+	{model.ClientTypeKafka, "acks"}:                          model.KindEmitter,
+	{model.ClientTypeKafka, "enable.idempotence"}:            model.KindEmitter,
+	{model.ClientTypeKafka, "compression.type"}:              model.KindEmitter,
+	{model.ClientTypeKafka, "partitioner"}:                   model.KindEmitter,
+	{model.ClientTypeKafka, "allow.auto.create.topics"}:      model.KindEmitter,
+	{model.ClientTypeKafka, "use.schema.id"}:                 model.KindEmitter,
+	{model.ClientTypeKafka, "use.latest.version"}:            model.KindEmitter,
+	{model.ClientTypeHTTP, "method"}:                         model.KindIngestor,
+	{model.ClientTypeHTTP, "batch_format"}:                   model.KindEmitter,
+	{model.ClientTypeHTTP, "fail_on_status"}:                 model.KindEmitter,
+	{model.ClientTypeHTTP, "retry_on_status"}:                model.KindEmitter,
+	{model.ClientTypeMqtt, "emitter_client_id"}:              model.KindEmitter,
+	{model.ClientTypeMqtt, "read_retained"}:                  model.KindIngestor,
+	{model.ClientTypeMqtt, "max_packet_bytes"}:               model.KindEmitter,
+}
+
 // Need is another setting, with the values of it that give a setting its effect.
 type Need struct {
 	Name   string

@@ -4,6 +4,7 @@
 # largest value in `most`. One that names a local file or directory has `file`.
 # {{ secret name }} may stand in a `credential`, in the login of a `url`, and as a value in its `query`; connectors never print those.
 # `alias` is another name. `needs` is a further setting, and then the values of it without which this one has no effect.
+# `only` is ingestor or emitter where the other does not read the setting.
 # A client that is `open` passes further settings on to its system.
 groups:
   - {name: tls, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}, {name: tls_cert_file, file: true, doc: Own certificate; only with tls_key_file.}, {name: tls_key_file, file: true, doc: Key of the own certificate.}, {name: tls_hostname_verification_enabled, default: "true", doc: "false takes every certificate that an authority of tls_ca_file has signed, whatever host it names."}]}
@@ -20,7 +21,7 @@ clients:
   - type: KAFKA
     settings:
       - {name: bootstrap.servers, alias: metadata.broker.list, required: true, doc: "Brokers. It and every other setting have librdkafka's names."}
-      - {name: auto.offset.reset, doc: "Where a reader without an offset begins: earliest, latest or error. Without it, latest, which skips what the topic already holds; but a reader whose offset the topic no longer has goes on at the oldest record."}
+      - {name: auto.offset.reset, only: ingestor, doc: "Where a reader without an offset begins: earliest, latest or error. Without it, latest, which skips what the topic already holds; but a reader whose offset the topic no longer has goes on at the oldest record."}
       - {name: security.protocol, default: plaintext, doc: "plaintext, ssl, sasl_plaintext or sasl_ssl."}
       - {name: ssl.ca.location, needs: [security.protocol, ssl, sasl_ssl], file: true, doc: "File or directory with certificates of trusted authorities; those of the system without one, or with probe."}
       - {name: ssl.ca.pem, needs: [security.protocol, ssl, sasl_ssl], credential: true, doc: Certificates of trusted authorities as text.}
@@ -34,33 +35,33 @@ clients:
       - {name: sasl.mechanism, alias: sasl.mechanisms, needs: [security.protocol, sasl_plaintext, sasl_ssl], doc: "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512. Needed for sasl_plaintext and sasl_ssl."}
       - {name: sasl.username, needs: [security.protocol, sasl_plaintext, sasl_ssl], credential: true, doc: User of the mechanism.}
       - {name: sasl.password, needs: [security.protocol, sasl_plaintext, sasl_ssl], credential: true, doc: Password of the mechanism.}
-      - {name: request.timeout.ms, most: 2147483647, doc: Longest wait of a broker for its replicas.}
+      - {name: request.timeout.ms, only: emitter, most: 2147483647, doc: Longest wait of a broker for its replicas.}
       - {name: metadata.max.age.ms, most: 86400000, doc: Time between refreshes of metadata; at least 5 s and at most an hour are used.}
       - {name: connections.max.idle.ms, most: 2147483647, doc: "Idle time that closes a connection; 15 minutes for 0, and at most."}
       - {name: socket.connection.setup.timeout.ms, most: 2147483647, doc: Longest connection attempt.}
-      - {name: session.timeout.ms, most: 2147483647, doc: Silence that removes a member from its group.}
-      - {name: heartbeat.interval.ms, most: 2147483647, doc: Time between heartbeats; at most the session timeout.}
-      - {name: max.poll.interval.ms, most: 2147483647, doc: Longest rebalance.}
-      - {name: fetch.wait.max.ms, most: 2147483647, doc: Longest wait of a broker for records.}
-      - {name: fetch.min.bytes, most: 2147483647, doc: Bytes that a broker waits for.}
-      - {name: fetch.max.bytes, most: 2147483647, doc: Bytes of one fetch; no more than 100 MiB are used.}
-      - {name: max.partition.fetch.bytes, most: 2147483647, doc: Bytes of one fetch for each partition.}
-      - {name: fetch.message.max.bytes, most: 2147483647, doc: Another name of max.partition.fetch.bytes.}
-      - {name: linger.ms, most: 2147483647, doc: Wait for further records of a NO_ACK batch; no more than a minute is used.}
-      - {name: queue.buffering.max.ms, most: 2147483647, doc: Another name of linger.ms.}
-      - {name: message.timeout.ms, most: 2147483647, doc: Longest wait for a confirmation; 0 is no limit. A shorter ACK TIMEOUT wins.}
-      - {name: delivery.timeout.ms, most: 2147483647, doc: Another name of message.timeout.ms.}
-      - {name: message.max.bytes, most: 2147483647, doc: Bytes of one batch; no more than 100 MiB are used.}
-      - {name: queue.buffering.max.kbytes, most: 2147483647, doc: KiB that a producer queues.}
-      - {name: queue.buffering.max.messages, most: 2147483647, doc: Records that a producer queues; 0 stands for 1048576.}
+      - {name: session.timeout.ms, only: ingestor, most: 2147483647, doc: Silence that removes a member from its group.}
+      - {name: heartbeat.interval.ms, only: ingestor, most: 2147483647, doc: Time between heartbeats; at most the session timeout.}
+      - {name: max.poll.interval.ms, only: ingestor, most: 2147483647, doc: Longest rebalance.}
+      - {name: fetch.wait.max.ms, only: ingestor, most: 2147483647, doc: Longest wait of a broker for records.}
+      - {name: fetch.min.bytes, only: ingestor, most: 2147483647, doc: Bytes that a broker waits for.}
+      - {name: fetch.max.bytes, only: ingestor, most: 2147483647, doc: Bytes of one fetch; no more than 100 MiB are used.}
+      - {name: max.partition.fetch.bytes, only: ingestor, most: 2147483647, doc: Bytes of one fetch for each partition.}
+      - {name: fetch.message.max.bytes, only: ingestor, most: 2147483647, doc: Another name of max.partition.fetch.bytes.}
+      - {name: linger.ms, only: emitter, most: 2147483647, doc: Wait for further records of a NO_ACK batch; no more than a minute is used.}
+      - {name: queue.buffering.max.ms, only: emitter, most: 2147483647, doc: Another name of linger.ms.}
+      - {name: message.timeout.ms, only: emitter, most: 2147483647, doc: Longest wait for a confirmation; 0 is no limit. A shorter ACK TIMEOUT wins.}
+      - {name: delivery.timeout.ms, only: emitter, most: 2147483647, doc: Another name of message.timeout.ms.}
+      - {name: message.max.bytes, only: emitter, most: 2147483647, doc: Bytes of one batch; no more than 100 MiB are used.}
+      - {name: queue.buffering.max.kbytes, only: emitter, most: 2147483647, doc: KiB that a producer queues.}
+      - {name: queue.buffering.max.messages, only: emitter, most: 2147483647, doc: Records that a producer queues; 0 stands for 1048576.}
       - {name: client.id, doc: Name of the client at the brokers.}
-      - {name: isolation.level, doc: read_committed or read_uncommitted.}
-      - {name: partition.assignment.strategy, doc: "cooperative-sticky, range or roundrobin; several with commas between."}
-      - {name: acks, alias: request.required.acks, doc: "Replicas that confirm a record: all, 1 or 0. Without it, all."}
-      - {name: enable.idempotence, doc: "On unless it is false, or acks is not all."}
-      - {name: compression.type, alias: compression.codec, default: none, doc: "none, gzip, snappy, lz4 or zstd."}
-      - {name: partitioner, default: consistent_random, doc: "Partition of a key: consistent (CRC-32), murmur2 (as the Java client) or fnv1a. With _random behind the name, records without a key are spread; random spreads all."}
-      - {name: allow.auto.create.topics, default: "true", doc: Whether a broker that makes topics on demand may make the topic of an emitter.}
+      - {name: isolation.level, only: ingestor, doc: read_committed or read_uncommitted.}
+      - {name: partition.assignment.strategy, only: ingestor, doc: "cooperative-sticky, range or roundrobin; several with commas between."}
+      - {name: acks, only: emitter, alias: request.required.acks, doc: "Replicas that confirm a record: all, 1 or 0. Without it, all."}
+      - {name: enable.idempotence, only: emitter, doc: "On unless it is false, or acks is not all."}
+      - {name: compression.type, only: emitter, alias: compression.codec, default: none, doc: "none, gzip, snappy, lz4 or zstd."}
+      - {name: partitioner, only: emitter, default: consistent_random, doc: "Partition of a key: consistent (CRC-32), murmur2 (as the Java client) or fnv1a. With _random behind the name, records without a key are spread; random spreads all."}
+      - {name: allow.auto.create.topics, only: emitter, default: "true", doc: Whether a broker that makes topics on demand may make the topic of an emitter.}
       - {name: schema.registry.url, url: true, doc: "Addresses of a Confluent schema registry, with commas between."}
       - {name: schema.registry.basic.auth.user.info, credential: true, doc: "user:password at the registry."}
       - {name: basic.auth.user.info, credential: true, doc: "Another name of schema.registry.basic.auth.user.info."}
@@ -69,17 +70,17 @@ clients:
       - {name: schema.registry.ssl.certificate.location, file: true, doc: "File with the own certificate for the registry."}
       - {name: schema.registry.ssl.key.location, file: true, doc: "File with the key of that certificate."}
       - {name: schema.directory, file: true, doc: "Directory of schemas named by id, such as 7.avsc, 8-order.proto or 9.json. They come before the registry."}
-      - {name: use.schema.id, doc: "Emitters write the Confluent header with this id."}
-      - {name: use.latest.version, doc: "With true, emitters write the Confluent header with the latest schema of the subject TOPIC-value."}
+      - {name: use.schema.id, only: emitter, doc: "Emitters write the Confluent header with this id."}
+      - {name: use.latest.version, only: emitter, doc: "With true, emitters write the Confluent header with the latest schema of the subject TOPIC-value."}
   - {type: PULSAR, groups: [authority], settings: [{name: addr, url: true, required: true, doc: "Address, pulsar:// or pulsar+ssl://."}, {name: namespace, default: public/default, doc: Namespace of short topic names.}, {name: tls_allow_insecure_connection, default: "false", doc: Accept any certificate.}, {name: tls_hostname_verification_enabled, doc: Check the host name of the certificate.}]}
   - type: HTTP
     groups: [request, timeout, tls]
     settings:
       - {name: endpoint, url: true, query: true, required: true, doc: "Polled URL of a source, origin of a sink."}
-      - {name: method, default: GET, doc: Method of a poll.}
-      - {name: batch_format, default: lines, doc: "Body of a BATCH: lines of JSON, or a JSON array."}
-      - {name: fail_on_status, doc: "Statuses that fail the record of an emitter instead of being repeated, with commas between."}
-      - {name: retry_on_status, doc: "Statuses that an emitter repeats instead of failing the record, with commas between."}
+      - {name: method, only: ingestor, default: GET, doc: Method of a poll.}
+      - {name: batch_format, only: emitter, default: lines, doc: "Body of a BATCH: lines of JSON, or a JSON array."}
+      - {name: fail_on_status, only: emitter, doc: "Statuses that fail the record of an emitter instead of being repeated, with commas between."}
+      - {name: retry_on_status, only: emitter, doc: "Statuses that an emitter repeats instead of failing the record, with commas between."}
   - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, credential: true, required: true, doc: Address and key of the project.}]}
   - {type: PROMETHEUS, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: URL of the server.}]}
   - {type: RABBITMQ, groups: [authority], settings: [{name: addr, url: true, required: true, doc: "Address, amqp:// or amqps://."}]}
@@ -89,11 +90,11 @@ clients:
     settings:
       - {name: addr, url: true, required: true, doc: "Address, mqtt:// or mqtts://, with user:password@ for a login; TLS files make TLS obligatory too."}
       - {name: client_id, doc: "Identity of the subscriber; with INSTANCES above 1 it must contain {{instance}}. An emitter appends its own name."}
-      - {name: emitter_client_id, doc: "Exact identity of an emitter. Such a client serves one emitter."}
-      - {name: read_retained, default: "false", doc: "true gives a new subscription the retained messages that its topics already have."}
+      - {name: emitter_client_id, only: emitter, doc: "Exact identity of an emitter. Such a client serves one emitter."}
+      - {name: read_retained, only: ingestor, default: "false", doc: "true gives a new subscription the retained messages that its topics already have."}
       - {name: protocol_version, doc: "5 or 3.1.1. Without it, 5, and 3.1.1 where the broker refuses that."}
       - {name: keep_alive_seconds, most: 65535, default: "30", doc: "Silence after which either side gives a connection up; at least 1."}
-      - {name: max_packet_bytes, most: 268435455, doc: "Largest packet that an emitter sends. A broker tells its own limit only in MQTT 5."}
+      - {name: max_packet_bytes, only: emitter, most: 268435455, doc: "Largest packet that an emitter sends. A broker tells its own limit only in MQTT 5."}
   - type: NATS
     groups: [tls]
     settings:

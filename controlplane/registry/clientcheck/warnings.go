@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"nervix/controlplane/planner"
+	"nervix/controlplane/registry"
 	catalogue "nervix/generated/connector"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -45,6 +46,21 @@ func Warnings(m model.Model) (warnings []*failure.SettingWithoutEffect) {
 	}
 	if at, given := last["addr"]; given {
 		warnings = append(warnings, parameters(client, failure.AtPath(fmt.Sprintf("config[%d]", at)))...)
+	}
+	return warnings
+}
+
+// Unread returns the settings of a client that none of its steps in a graph reads. One without steps has none.
+func Unread(graph *registry.Graph, client *model.Client) (warnings []*failure.SettingWithoutEffect) {
+	users := graph.Dependents(client.ModelKey())
+	for i, entry := range client.Config {
+		kind, only := catalogue.Only[catalogue.Setting{Client: client.Type, Name: nameOf(client, entry)}]
+		if only && len(users) > 0 && !slices.ContainsFunc(users, func(user model.Key) bool { return user.Kind == kind }) {
+			warnings = append(warnings, &failure.SettingWithoutEffect{
+				Client: client.Name, Setting: entry.Key, Place: failure.AtPath(fmt.Sprintf("config[%d]", i)),
+				Reason: "only an " + kind.Text() + " reads it, and none uses this client",
+			})
+		}
 	}
 	return warnings
 }
