@@ -79,7 +79,9 @@ func narrow(previous, desired *revision.ExecutionRevision, change *quiesce.Resul
 	}
 	swap.GateRelays = slices.Clone(change.Scope.Relays)
 	for _, key := range change.Purged {
-		swap.Purges = append(swap.Purges, Identity(key))
+		if key.Kind != model.KindIngestor { // a source judges its saved offsets itself
+			swap.Purges = append(swap.Purges, Identity(key))
+		}
 	}
 	return swap
 }

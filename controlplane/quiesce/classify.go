@@ -23,7 +23,7 @@ type Result struct {
 	Aspects []Aspect
 	// Created, Changed and Dropped list the models of the net difference, in key order.
 	Created, Changed, Dropped []model.Key
-	// Purged lists the nodes whose state starts empty.
+	// Purged lists the nodes whose state starts empty, and the ingestors that begin without their offsets.
 	Purged []model.Key
 	// Refreshed lists the virtual hosts for which the HTTPS listener presents another version of the
 	// same resource (CP-105).
@@ -139,6 +139,26 @@ func (r *Result) compare(key model.Key, before, after model.Model) {
 			r.Purged = append(r.Purged, key)
 		}
 	}
+	if EndsOffsets(before, after) {
+		r.Purged = append(r.Purged, key)
+	}
+}
+
+// EndsOffsets reports whether an ingestor loses its place in a topic: the offsets that its domain keeps no longer count, or
+// take the place of those of its group. after is nil for a model that is dropped.
+func EndsOffsets(before, after model.Model) bool {
+	from, to := kafkaSource(before), kafkaSource(after)
+	if from == nil || to == nil || from.Topic != to.Topic {
+		return from != nil && from.ConsumerGroup == nil
+	}
+	return (from.ConsumerGroup == nil) != (to.ConsumerGroup == nil)
+}
+
+func kafkaSource(m model.Model) (source *model.KafkaSource) {
+	if ingestor, is := m.(*model.Ingestor); is {
+		source, _ = ingestor.Source.(*model.KafkaSource)
+	}
+	return source
 }
 
 // affected lists the nodes that an entity pause is about: those created, dropped or moved and those

@@ -30,7 +30,9 @@ func (p *Plan) assess(target *registry.Graph, change *quiesce.Result) {
 	}
 	for _, key := range base.Keys() {
 		carry, continues := planner.Continues(base, target, key)
-		if !continues || slices.Contains(change.Purged, key) && planner.HasState(base, key) {
+		before, _ := base.Find(key)
+		after, _ := target.Find(key)
+		if !continues || quiesce.EndsOffsets(before, after) || slices.Contains(change.Purged, key) && planner.HasState(base, key) {
 			d.Discards = append(d.Discards, output.Discard{Named: nameOf(key)})
 		} else if carry.Replaces {
 			d.Replaced = append(d.Replaced, nameOf(key))

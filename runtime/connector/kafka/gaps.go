@@ -15,6 +15,8 @@ type gaps struct {
 
 	mu   sync.Mutex
 	last map[int32]jump // by partition
+	// passed holds the records that lay before the beginning of each partition without an offset.
+	passed map[int32]int64
 }
 
 // jump leads from the offset that was due to that at which reading goes on.
@@ -54,6 +56,35 @@ func (g *gaps) replaced() {
 	clear(g.last)
 	g.mu.Unlock()
 	g.notices.Gap(0, fmt.Sprintf("topic '%s' was deleted and made anew; what had not been read of the earlier one is missing", g.topic))
+}
+
+// skipped tells of the records that a reader without offsets leaves out. They are no gap, because an earlier reader may
+// have had them. Behind such a reader they are a warning, which stands as long as the source.
+func (g *gaps) skipped(starts, beginnings map[int32]int64, warn bool) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	for partition, at := range beginnings {
+		g.passed[partition] = max(0, at-starts[partition])
+	}
+	var records int64
+	for _, passed := range g.passed {
+		records += passed
+	}
+	if records == 0 {
+		return
+	}
+	tell := g.notices.Show
+	if warn {
+		tell = g.notices.Warn
+	}
+	tell("skipped at start", fmt.Sprintf("the ingestor began without offsets in topic '%s', and skips %d record(s) that it held", g.topic, records))
+}
+
+// repeated tells the log that a group which has read before goes back to the oldest records, for lack of offsets.
+func (g *gaps) repeated(partitions []int32) {
+	const subject = "repeated records"
+	g.notices.Warn(subject, fmt.Sprintf("the group has no offsets in topic '%s' partitions %v; reading goes on at the oldest records, which may come again", g.topic, partitions))
+	g.notices.Warn(subject, "")
 }
 
 // forgotten reports that a group which has read before skips to the end of a partition, for lack of an offset.

@@ -200,7 +200,8 @@ func TestAGroupThatHasLostItsOffsetsIsNotTakenForANewOne(t *testing.T) {
 			graph, _ := r.start()
 			produce(t, foreign, 0, "9")
 			delivers(t, graph, numbers(first, 10)...)
-			require.Len(t, r.Gaps(), min(first-3, 1))
+			require.Len(t, r.Gaps(), 1+min(first-3, 1))
+			require.Contains(t, r.Gaps()[0].Text, "made anew")
 		})
 	}
 }

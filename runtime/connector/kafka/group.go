@@ -3,7 +3,6 @@ package kafka
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -31,6 +30,7 @@ type groupMember struct {
 	*member
 	// ends are those of the partitions before the source was ready. What is written later is never skipped.
 	ends    map[int32]int64
+	topic   kadm.TopicID
 	made    chan struct{} // closed when the client is known; callbacks may come earlier
 	joining atomic.Bool
 	// instanceID is nil for a dynamic member.
@@ -57,7 +57,7 @@ func (g *groupMember) options(watch *watch) []kgo.Opt {
 func (s *source) runMember(ctx context.Context, instance uint64, created bool) (err error) {
 	g := &groupMember{member: newMember(s), made: make(chan struct{}), instanceID: s.instanceID(instance)}
 	watch := &watch{changed: func(err error) { s.Report(err, retryDelay(1)) }}
-	if g.ends, err = s.awaitTopic(ctx, watch, created); err != nil {
+	if err = g.awaitTopic(ctx, watch, created); err != nil {
 		return err
 	}
 	life, cut := context.WithCancel(context.WithoutCancel(ctx))
@@ -75,35 +75,38 @@ func (s *source) runMember(ctx context.Context, instance uint64, created bool) (
 	return g.run(ctx)
 }
 
-// awaitTopic returns the ends of the partitions once the topic exists. A group that subscribed to a missing topic
+// awaitTopic notes the topic and the ends of its partitions once it exists. A group that subscribed to a missing topic
 // would not notice its creation for minutes, and would not say why nothing arrives.
-func (s *source) awaitTopic(ctx context.Context, watch *watch, created bool) (map[int32]int64, error) {
+func (g *groupMember) awaitTopic(ctx context.Context, watch *watch, created bool) error {
+	s := g.source
 	client, err := kgo.NewClient(append(s.clientOptions(watch), kgo.MetadataMinAge(probeAge))...)
 	if err != nil {
-		return nil, s.Unavailable(err)
+		return s.Unavailable(err)
 	}
 	defer client.Close()
 	backoff := connector.NewBackoff(connector.DefaultRetry)
 	for {
-		var ends map[int32]int64
-		err := checkTopic(ctx, client, s.plan.Topic)
+		g.topic, err = findTopic(ctx, client, s.plan.Topic)
 		// A topic that was missing holds nothing but new records.
 		if created = created || errors.Is(err, failure.CodeExternalMissing); err == nil && !created {
-			ends, err = s.ends(ctx, client)
+			g.ends, err = s.ends(ctx, client)
 		}
 		if ctx.Err() != nil {
-			return nil, context.Cause(ctx)
+			return context.Cause(ctx)
 		}
 		if err == nil {
+			if s.known.readAnother(g.topic) {
+				s.partitions.replace(g.topic)
+			}
 			s.Report(nil, 0)
 			s.MarkReady()
-			return ends, nil
+			return nil
 		}
 		delay := backoff.Next()
 		s.Report(watch.cause(err), delay)
 		s.MarkReady()
 		if !clock.Sleep(ctx, delay) {
-			return nil, context.Cause(ctx)
+			return context.Cause(ctx)
 		}
 	}
 }
@@ -124,7 +127,8 @@ func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]
 	starts, resumes := g.bounds(ctx, offsets)
 	var before []*kgo.Record
 	var unknown []int32
-	atEnd := s.reset == resetEnd && (s.skips || !s.group.old)
+	beginnings := map[int32]int64{}
+	atEnd := s.reset == resetEnd && (s.skips || !s.known.old)
 	for partition, offset := range offsets {
 		committed := offset.EpochOffset().Offset
 		at := committed
@@ -137,7 +141,9 @@ func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]
 			} else if s.reset == resetEnd {
 				at = starts[partition]
 			}
-			if s.group.old && atEnd && at > starts[partition] {
+			if !s.known.old {
+				beginnings[partition] = at
+			} else if atEnd && at > starts[partition] {
 				s.partitions.gaps.forgotten(partition, at)
 			}
 		case at < starts[partition]:
@@ -150,23 +156,15 @@ func (g *groupMember) locate(ctx context.Context, assigned map[string]map[int32]
 		}
 		s.partitions.begin(partition, at)
 	}
-	if len(before) > 0 {
+	if s.partitions.gaps.skipped(starts, beginnings, s.known.follows); len(before) > 0 {
 		if err := g.client.CommitRecords(ctx, before...); err != nil {
 			return nil, err
 		}
 	}
-	if len(unknown) > 0 {
-		level := slog.LevelInfo
-		if slices.Sort(unknown); s.group.old {
-			level = slog.LevelWarn // records may come again
-		}
-		slog.Log(ctx, level, "a Kafka group has no offsets in some partitions", slog.String("ingestor", s.ingestor),
-			slog.String("group", *s.plan.ConsumerGroup), slog.String("topic", s.plan.Topic), slog.Any("partitions", unknown),
-			slog.Bool("at_end", atEnd))
+	if slices.Sort(unknown); len(unknown) > 0 && s.known.old && !atEnd {
+		s.partitions.gaps.repeated(unknown)
 	}
-	if err := s.group.remember(); err != nil {
-		slog.Warn("a Kafka group could not be remembered", slog.String("ingestor", s.ingestor), slog.Any("error", err))
-	}
+	s.known.remember(g.topic)
 	g.recovered()
 	return assigned, nil
 }

@@ -2,30 +2,66 @@ package kafka
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
+	"github.com/twmb/franz-go/pkg/kadm"
+
 	"nervix/generated/checkpoint"
+	"nervix/generated/revision"
 	"nervix/runtime/connector"
 )
 
-// knownGroup remembers that this node has read a topic in a group. A broker cannot tell a new group from one whose
-// offsets have expired or went with their topic, and only a new one may begin at the end without a loss.
-type knownGroup struct {
+// knownReader remembers that this node has read a topic, in a group or without one. A broker cannot tell a new group from
+// one whose offsets have expired or went with their topic, and only a new one may begin at the end without a loss.
+type knownReader struct {
 	sessions *connector.Sessions
-	// entry names no ingestor, because a group outlives its ingestors.
+	notices  *connector.Notices
+	// entry names no ingestor, because a group outlives its ingestors. What is stored has the ID of the topic as its filter.
 	entry checkpoint.Session
-	// old is as of the opening, so that all members of a new group take it for new.
-	old bool
+	// old tells that it has read before, and follows that any reader of the domain has. Both are as of the opening, so that
+	// all members of a new group take it for new.
+	old, follows bool
 }
 
-func newKnownGroup(config connector.SourceConfig, group, topic string) *knownGroup {
-	k := &knownGroup{sessions: cmp.Or(config.Sessions, &connector.Sessions{}), entry: checkpoint.Session{
-		Address: connector.SettingsOf(config.Client).Get("bootstrap.servers"), ID: topic + " " + group, // a topic has no blank
+func newKnownReader(config connector.SourceConfig, plan *revision.KafkaSource) *knownReader {
+	k := &knownReader{sessions: cmp.Or(config.Sessions, &connector.Sessions{}), notices: config.Notices, entry: checkpoint.Session{
+		Address: connector.SettingsOf(config.Client).Get("bootstrap.servers"), ID: plan.Topic + " ", // a topic has no blank
 	}}
+	if plan.ConsumerGroup != nil {
+		k.entry.ID += *plan.ConsumerGroup
+	}
 	k.old = slices.ContainsFunc(k.sessions.List(), k.is)
+	k.follows = slices.ContainsFunc(k.sessions.List(), func(other checkpoint.Session) bool { return other.Ingestor == "" })
 	return k
 }
 
-func (k *knownGroup) is(other checkpoint.Session) bool { return other.Equal(&k.entry) }
+func (k *knownReader) is(other checkpoint.Session) bool {
+	other.Filters = nil
+	return other.Equal(&k.entry)
+}
 
-func (k *knownGroup) remember() error { return k.sessions.Replace(k.is, k.entry) }
+// filtersOf returns none for a broker that gives its topics no IDs.
+func filtersOf(topic kadm.TopicID) []string {
+	if topic == (kadm.TopicID{}) {
+		return nil
+	}
+	return []string{topic.String()}
+}
+
+// readAnother reports whether the name belonged to another topic when it was last read.
+func (k *knownReader) readAnother(topic kadm.TopicID) bool {
+	now := filtersOf(topic)
+	return now != nil && slices.ContainsFunc(k.sessions.List(), func(other checkpoint.Session) bool {
+		return k.is(other) && len(other.Filters) > 0 && !slices.Equal(other.Filters, now)
+	})
+}
+
+func (k *knownReader) remember(topic kadm.TopicID) {
+	entry, warning := k.entry, ""
+	entry.Filters = filtersOf(topic)
+	if err := k.sessions.Replace(k.is, entry); err != nil {
+		warning = fmt.Sprintf("this node could not note that it reads the topic, and may miss a later loss of the offsets: %v", err)
+	}
+	k.notices.Warn("known reader", warning)
+}

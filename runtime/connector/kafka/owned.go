@@ -27,6 +27,8 @@ type owned struct {
 	admin     *kadm.Client
 	consumers []*consumer // by number; nil for those without partitions
 	failed    chan error
+	// created tells that the topic was missing, so that it holds nothing but new records.
+	created bool
 }
 
 // consumer is a member that was given its partitions.
@@ -93,8 +95,9 @@ func (o *owned) refresh(ctx context.Context) error {
 	if err == nil {
 		err = topics.Error()
 	}
-	if err != nil {
-		return missing(err, o.plan.Topic)
+	if err = missing(err, o.plan.Topic); err != nil {
+		o.created = o.created || errors.Is(err, failure.CodeExternalMissing)
+		return err
 	}
 	topic := topics[o.plan.Topic]
 	assigned := assign(topic.Partitions.Numbers(), len(o.consumers))
@@ -150,6 +153,9 @@ func (o *owned) locate(ctx context.Context, topic *kadm.TopicDetail) error {
 		if initial, err = o.initial(ctx, starts, ends); err != nil {
 			return err
 		}
+		// Saved offsets that START AT sets aside are skipped on request.
+		saved := o.ledger.current()
+		o.partitions.gaps.skipped(starts, initial, saved == nil && o.known.follows || saved != nil && saved.Origin == o.version())
 	}
 	next := &checkpoint.Offsets{Topic: o.plan.Topic, TopicID: topic.ID[:], Origin: o.version(), Consumers: uint64(len(o.consumers))}
 	same, busy := o.sameLog(topic.ID), o.busy()
@@ -176,6 +182,7 @@ func (o *owned) locate(ctx context.Context, topic *kadm.TopicDetail) error {
 			o.partitions.gaps.cut(p.Partition, at, p.Next)
 		}
 	}
+	o.known.remember(topic.ID)
 	return o.ledger.adopt(ctx, next, busy)
 }
 
@@ -212,6 +219,8 @@ func (o *owned) initial(ctx context.Context, starts, ends map[int32]int64) (map[
 		return o.after(ctx, paced.Now())
 	case begins && o.origin.At != nil:
 		return o.after(ctx, *o.origin.At)
+	case o.created && (begins || o.reset == resetEnd):
+		return starts, nil
 	case begins:
 		return ends, nil
 	}

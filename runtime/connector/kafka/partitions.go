@@ -51,7 +51,7 @@ type partition struct {
 
 func newPartitions(config connector.SourceConfig, plan *revision.KafkaSource) *partitions {
 	p := &partitions{progress: config.Progress, reader: plan.Topic, acknowledged: config.Delivery.Mode != revision.AckModeNoAck, list: map[int32]*partition{}}
-	p.elsewhere, p.gaps = map[int32]int64{}, &gaps{notices: config.Notices, topic: plan.Topic, last: map[int32]jump{}}
+	p.elsewhere, p.gaps = map[int32]int64{}, &gaps{notices: config.Notices, topic: plan.Topic, last: map[int32]jump{}, passed: map[int32]int64{}}
 	if plan.ConsumerGroup != nil {
 		p.reader += " group " + *plan.ConsumerGroup
 	} else if config.Origin != nil {

@@ -38,7 +38,7 @@ type source struct {
 	skips      bool
 	ingestor   string
 	partitions *partitions
-	group      *knownGroup         // nil without one
+	known      *knownReader
 	ownership  connector.Ownership // nil where the members are dynamic
 
 	// These belong to sources whose domain owns the offsets.
@@ -66,10 +66,9 @@ func openSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	}
 	s.reset, s.skips = resetOf(config.Client)
 	s.skips = s.skips && s.reset == resetEnd
-	s.partitions = newPartitions(config, plan)
+	s.partitions, s.known = newPartitions(config, plan), newKnownReader(config, plan)
 	checked := s.ownedOptions(&watch{}, nil)
 	if plan.ConsumerGroup != nil {
-		s.group = newKnownGroup(config, *plan.ConsumerGroup, plan.Topic)
 		checked = (&groupMember{member: newMember(s)}).options(&watch{})
 	}
 	if err := kgo.ValidateOpts(checked...); err != nil {

@@ -80,15 +80,15 @@ func retryDelay(fails int) time.Duration {
 	return backoff.Next()
 }
 
-// checkTopic reports whether a topic exists.
-func checkTopic(ctx context.Context, client *kgo.Client, topic string) error {
+// findTopic returns the ID of a topic that exists.
+func findTopic(ctx context.Context, client *kgo.Client, topic string) (kadm.TopicID, error) {
 	limit, cancel := context.WithTimeout(ctx, probeTimeout)
 	defer cancel()
 	topics, err := kadm.NewClient(client).ListTopics(limit, topic)
 	if err == nil {
 		err = topics.Error()
 	}
-	return missing(err, topic)
+	return topics[topic].ID, missing(err, topic)
 }
 
 // missing names the topic in the error that says it does not exist.

@@ -1,0 +1,45 @@
+package apply
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/cmd/nervix-cli/output"
+	"nervix/controlplane/quiesce"
+	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/registrytest"
+)
+
+func TestOffsetsAreStateThatAChangeDiscards(t *testing.T) {
+	reading := func(name, source string) *registry.Graph {
+		return registrytest.Graph(t, `CREATE SCHEMA s (id I64); CREATE WIRE JSON SCHEMA s MODE STRICT (id integer);
+CREATE CODEC s FROM WIRE JSON SCHEMA s TO SCHEMA s; CREATE RELAY r SCHEMA s UNBRANCHED;
+CREATE CLIENT c TYPE KAFKA CONFIG {'bootstrap.servers' = 'h'};
+CREATE INGESTOR `+name+` FROM KAFKA c TOPIC `+source+` MODE NO_ACK PARALLEL ON QUIESCE SUSPEND DECODE USING s
+  TO r INHERIT ALL UNBRANCHED FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;`)
+	}
+	const owned, group = "a OFFSET BY DOMAIN", "a OFFSET BY CONSUMER GROUP g"
+	for name, c := range map[string]struct {
+		from, name, to string
+		discards       bool
+	}{
+		"another name":       {owned, "j", owned, true},
+		"another topic":      {owned, "i", "b OFFSET BY DOMAIN", true},
+		"to a group":         {owned, "i", group, true},
+		"from a group":       {group, "i", owned, true},
+		"more instances":     {owned, "i", owned + " INSTANCES 2", false},
+		"a group that stays": {group, "j", group, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p, target := &Plan{present: &domain{graph: reading("i", c.from)}}, reading(c.name, c.to)
+			change := quiesce.Classify(p.present.graph, target, true)
+			if p.assess(target, change); c.discards {
+				require.Equal(t, "ingestor i", output.Joined(p.Difference.Discards))
+			} else {
+				require.Empty(t, p.Difference.Discards)
+			}
+			require.Equal(t, c.discards && c.name == "i", len(change.Purged) == 1)
+		})
+	}
+}
