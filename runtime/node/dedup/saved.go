@@ -3,6 +3,7 @@ package dedup
 import (
 	"cmp"
 	"math"
+	"math/bits"
 	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -100,6 +101,12 @@ func (k *Keys) Capture(whole bool) nodestate.Changes {
 		from, confirmed = k.oldest, nil
 	}
 	var keys capturedKeys
+	if most := int(k.next-from) + len(confirmed); most > 0 {
+		keys.seen, keys.offsets = make([]int64, 0, most), make([]int32, 0, most+1)
+	}
+	if whole && from < k.next {
+		keys.text = make([]byte, 0, min(k.text.room, math.MaxInt32))
+	}
 	for _, number := range confirmed {
 		if k.lives(number) {
 			keys.add(k, k.entry(number))
@@ -151,29 +158,28 @@ func (c *capturedKeys) table() (rows, none nodestate.Table, err error) {
 	if c.over {
 		return rows, none, &failure.RecordTooLarge{Record: "the keys of a deduplicator", Size: uint64(len(c.text)), Limit: math.MaxInt32}
 	}
-	seen := array.NewInt64Builder(memory.DefaultAllocator)
-	seen.AppendValues(c.seen, nil)
-	keys := array.NewListBuilderWithField(memory.DefaultAllocator, arrow.Field{Name: "item", Type: arrow.PrimitiveTypes.Uint8})
-	bytes := keys.ValueBuilder().(*array.Uint8Builder)
-	for i, start := range c.offsets {
-		end := int32(len(c.text))
-		if i+1 < len(c.offsets) {
-			end = c.offsets[i+1]
-		}
-		keys.Append(true)
-		bytes.AppendValues(c.text[start:end], nil)
-	}
-	return nodestate.Table{Schema: savedKeys, Columns: []arrow.Array{seen.NewArray(), keys.NewArray()}}, none, nil
+	count := len(c.seen)
+	text := dataOf(arrow.PrimitiveTypes.Uint8, len(c.text), c.text)
+	keys := dataOf(savedKeys.Field(1).Type, count, arrow.GetBytes(append(c.offsets, int32(len(c.text)))), text)
+	seen := dataOf(arrow.PrimitiveTypes.Int64, count, arrow.GetBytes(c.seen))
+	return nodestate.Table{Schema: savedKeys, Columns: []arrow.Array{array.MakeFromData(seen), array.MakeFromData(keys)}}, none, nil
+}
+
+// dataOf makes a column without nulls of its bytes.
+func dataOf(kind arrow.DataType, rows int, values []byte, children ...arrow.ArrayData) arrow.ArrayData {
+	return array.NewData(kind, rows, []*memory.Buffer{nil, memory.NewBufferBytes(values)}, children, 0, 0)
 }
 
 // Restoring collects saved keys.
 type Restoring struct {
-	list []restoredKey
+	tables []nodestate.Table
+	count  int
 }
 
+// restoredKey is where a key stands. It has no pointer, so that the collector passes over a million of them.
 type restoredKey struct {
-	seen int64
-	key  []byte
+	seen       int64
+	table, row int32
 }
 
 // Shape returns the columns of saved keys.
@@ -183,29 +189,34 @@ func (r *Restoring) Shape() (nodestate.Shape, map[string]*arrow.Schema) {
 
 // Add applies one section.
 func (r *Restoring) Add(from nodestate.Section) {
-	rows := from.Rows.Rows()
-	if rows == 0 {
-		return
-	}
-	seen, keys := from.Rows.Columns[0].(*array.Int64), from.Rows.Columns[1].(*array.List)
-	text := keys.ListValues().(*array.Uint8).Uint8Values()
-	for row := range rows {
-		start, end := keys.ValueOffsets(row)
-		r.list = append(r.list, restoredKey{seen.Value(row), text[start:end]})
+	if rows := from.Rows.Rows(); rows > 0 {
+		r.tables, r.count = append(r.tables, from.Rows), r.count+rows
 	}
 }
 
 // Keys returns all saved keys, which outlive their branches. A key that was saved twice has expired in between.
 func (r *Restoring) Keys() *Keys {
-	slices.SortStableFunc(r.list, func(a, b restoredKey) int { return cmp.Compare(a.seen, b.seen) })
-	k := NewKeys()
-	last := make(map[string]int, len(r.list))
-	for i := range r.list {
-		last[string(r.list[i].key)] = i
+	list, texts := make([]restoredKey, 0, r.count), make([][]byte, len(r.tables))
+	for at, table := range r.tables {
+		texts[at] = table.Columns[1].(*array.List).ListValues().(*array.Uint8).Uint8Values()
+		for row, seen := range table.Integers(0) {
+			list = append(list, restoredKey{seen, int32(at), int32(row)})
+		}
 	}
-	for i, saved := range r.list {
-		if last[string(saved.key)] == i {
-			k.insert(saved.key, saved.seen)
+	slices.SortFunc(list, func(a, b restoredKey) int {
+		if a.seen != b.seen {
+			return cmp.Compare(a.seen, b.seen)
+		}
+		return cmp.Or(cmp.Compare(a.table, b.table), cmp.Compare(a.row, b.row))
+	})
+	k := NewKeys()
+	k.rehash(max(smallestIndex, 1<<bits.Len(uint(r.count+r.count/3))))
+	for _, saved := range list {
+		start, end := r.tables[saved.table].Columns[1].(*array.List).ValueOffsets(int(saved.row))
+		key := texts[saved.table][start:end]
+		if earlier, isNew := k.insert(key, saved.seen); !isNew {
+			k.remove(earlier)
+			k.insert(key, saved.seen)
 		}
 	}
 	return k
