@@ -7,6 +7,9 @@
 // the results to this program. With three nodes the junction is on the second and the emitter on the third, so every
 // record crosses twice. Each result is compared with its record, and must arrive exactly once.
 //
+// In the rows with a window, that sums the records beside the junction, and has a replica on three nodes. One closes
+// after 10 rows of a tenant, and the other keeps every record. The results of the windows are not checked here.
+//
 // The figure is the CPU time of all servers together, user and system, from the first post to the last result. One node
 // and three take turns, and each figure is the median of the runs. It needs the /proc of Linux.
 //

@@ -18,6 +18,8 @@ type row struct {
 	perPost int
 	// acked sources wait for the sink. Branched records have 1,000 tenants.
 	acked, branched bool
+	// window is the number of rows at which a window beside the junction closes for each tenant; 0 is no window.
+	window int
 }
 
 var rows = []row{
@@ -25,6 +27,8 @@ var rows = []row{
 	{name: "small", perPost: 100},
 	{name: "acked", perPost: 1000, acked: true},
 	{name: "branched", perPost: 1000, acked: true, branched: true},
+	{name: "window-of-10", perPost: 1000, acked: true, branched: true, window: 10},
+	{name: "window-of-all", perPost: 1000, acked: true, branched: true, window: 60_000},
 }
 
 type options struct {

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"regexp"
 	"strconv"
 	"strings"
 	"sync/atomic"
@@ -60,7 +61,12 @@ func (r row) parts(sink string) (parts []string) {
 	if r.branched {
 		branch, key = "BRANCHED BY by_tenant", "SET tenant = message.tenant"
 	}
-	for _, part := range graph {
+	for i, part := range graph {
+		if i == 1 && r.window > 0 {
+			part += fmt.Sprintf(`CREATE SCHEMA total (amount F64); CREATE RELAY totals SCHEMA total $BRANCH;
+				CREATE WINDOW PROCESSOR sums FROM received WIDTH %d MESSAGES STEP %[1]d MESSAGES $BRANCH TO totals SET amount = SUM(input.amount) ON MESSAGE ERROR LOG;`, r.window)
+			part = "BEGIN;" + part + "COMMIT;"
+		}
 		parts = append(parts, strings.NewReplacer("$MODE", mode, "$BRANCH", branch, "$KEY", key, "$SINK", sink).Replace(part))
 	}
 	return parts
@@ -114,6 +120,8 @@ func (r run) measure(ctx context.Context) (spent time.Duration, err error) {
 	return spent, errors.Join(err, execute(ctx, c, "STOP;"), j.verdict())
 }
 
+var twoHolders = regexp.MustCompile(`name=sums .* holders=\S+,\S+`)
+
 func (r run) install(ctx context.Context, c *localcluster.Cluster, sink string) error {
 	leader, err := c.StartAll(ctx)
 	if err != nil {
@@ -132,6 +140,9 @@ func (r run) install(ctx context.Context, c *localcluster.Cluster, sink string) 
 		if err == nil && owners[node] != c.Nodes[at%r.nodes].Name {
 			err = fmt.Errorf("the records would not cross twice: %v", owners)
 		}
+	}
+	if schedule := strings.Join(status.Sections["schedule"], "\n"); err == nil && r.window > 0 && r.nodes > 1 && !twoHolders.MatchString(schedule) {
+		err = fmt.Errorf("the window has no replica: %s", schedule)
 	}
 	return err
 }
