@@ -126,6 +126,7 @@ func TestNothingIsAcknowledgedWithOneCopy(t *testing.T) {
 		}
 		w.elect(spare)
 		elapse(time.Second)
+		tasks := w.nodes["b"].app.Domain("d").Snapshot().Tasks
 		w.Cut("b", replica) // the leader still reaches both
 		attempt, admitted := w.offer("b", "in", row("x", 1))
 		require.True(w, admitted)
@@ -137,6 +138,7 @@ func TestNothingIsAcknowledgedWithOneCopy(t *testing.T) {
 		require.Equal(w, []string{spare}, w.scheduled("sums").Replicas)
 		w.Heal("b", replica)
 		elapse(2 * time.Second)
+		require.True(w, slices.Equal(tasks, w.nodes["b"].app.Domain("d").Snapshot().Tasks), "a task was exchanged")
 		w.requireCopies("sums")
 	})
 }
@@ -229,5 +231,37 @@ func TestAWriteDoesNotGrowWithTheState(t *testing.T) {
 			require.True(w, settled)
 		}
 		require.InEpsilon(w, small, cost(), 0.25)
+	})
+}
+
+func TestAnIdleStateCostsNoTraffic(t *testing.T) {
+	traffic := func(replicas uint32) (bytes int64) {
+		simulateWith(t, 1, replicas, func(w *world) {
+			startCounting(w)
+			elapse(5 * time.Second)
+			before := w.written.Load()
+			elapse(10 * time.Second)
+			bytes = w.written.Load() - before
+		})
+		return bytes
+	}
+	require.InEpsilon(t, traffic(0), traffic(2), 0.05)
+}
+
+// The keys of the branches make the state larger than one request may be.
+func TestALargeStateTravelsInPieces(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.on("b", declarations+relays("r1", "r2")+ingestor("in", acknowledged, "json", "r1", immediate)+sums("r1", "WIDTH 2 MESSAGES STEP 2 MESSAGES", "r2"))
+		w.on("a", emitter("r2"))
+		w.must("START;")
+		key := func(n int) string { return strings.Repeat(fmt.Sprint(n%10), 100_000+n) }
+		for n := range 100 {
+			require.True(w, w.confirmed("b", "in", row(key(n), n)))
+		}
+		w.wipe("b")
+		elapse(10 * time.Second)
+		require.True(w, w.confirmed("b", "in", row(key(0), 1000)) && w.confirmed("b", "in", row(key(99), 1000)))
+		elapse(time.Second)
+		require.True(w, slices.Equal([]string{row(key(0), 1000), row(key(99), 1099)}, w.take()))
 	})
 }

@@ -20,7 +20,7 @@ func TestStalledPeerHoldsOnlyItsOwnStreams(t *testing.T) {
 		a, b := w.pair()
 		w.start("c")
 		a.join("c")
-		streams := [quotas]int{32, 4, 4, 8, 8, 4, 4, 16, 6, 2, 2 * 32, 1, 2, 1}
+		streams := [quotas]int{32, 4, 4, 8, 8, 4, 4, 16, 6, 2, 2 * 32, 1, 2, 1, 32}
 		var bursts []chan error
 		var waiting [quotas]int
 		var last time.Time
@@ -83,7 +83,7 @@ func TestMemoryIsChargedBeforeDecodingAndNeverBorrowed(t *testing.T) {
 	for _, budget := range operation.Budgets {
 		total += budget.Bytes
 	}
-	require.Equal(t, 256<<20, total)
+	require.Equal(t, (256+64)<<20, total)
 	simulate(t, func(w *world) {
 		a, b := w.pair()
 		const q, half = operation.QuotaLiveness, 256 << 10
@@ -164,13 +164,14 @@ func TestPeersSocketsAndHandshakesAreBounded(t *testing.T) {
 		for i := range 64 {
 			require.NoError(w, a.Join(interconnect.Target{Node: fmt.Sprint(i), Endpoint: "mute:1"}))
 			a.burst(1, fmt.Sprint(i), echo(operation.QuotaBulk))
+			a.burst(1, fmt.Sprint(i), echo(operation.QuotaState))
 		}
 		require.ErrorIs(w, a.Join(interconnect.Target{Node: "more", Endpoint: "mute:1"}), failure.CodeInterconnectFull)
-		for range 400 {
+		for range 500 {
 			go func() { _, _ = mute.Dial(w.Context(), "tcp", "a:1") }()
 		}
 		settle()
-		full := interconnect.Traffic{Sockets: 768 / 2, Handshakes: 32 / 2}
+		full := interconnect.Traffic{Sockets: 896 / 2, Handshakes: 32 / 2}
 		require.Equal(w, full, a.Stats().Incoming)
 		require.Equal(w, full, a.Stats().Outgoing)
 		_, _, err = interconnect.Bootstrap(w.Context(), a.Hub, interconnect.Seed{Endpoint: "mute:1"}, echo(shared), "")
@@ -178,6 +179,6 @@ func TestPeersSocketsAndHandshakesAreBounded(t *testing.T) {
 
 		elapse(5 * time.Second)
 		require.Zero(w, a.Stats().Incoming)
-		require.Equal(w, interconnect.Failures{Setup: 768 / 2}, a.Stats().Failures)
+		require.Equal(w, interconnect.Failures{Setup: 896 / 2}, a.Stats().Failures)
 	})
 }

@@ -157,7 +157,7 @@ func TestConnectionWithoutAGoodHelloIsClosed(t *testing.T) {
 		b := w.start("b")
 		w.connect()
 		require.Zero(w, w.post(w.connect(), "", "another fingerprint", w.hello(operation.ClassManagement)))
-		for _, hello := range slices.Concat(damaged, [][]byte{w.hello(5), w.frame(text("no hello")), w.frame(&message.Hello{Node: "x", Endpoint: "x"})}) {
+		for _, hello := range slices.Concat(damaged, [][]byte{w.hello(6), w.frame(text("no hello")), w.frame(&message.Hello{Node: "x", Endpoint: "x"})}) {
 			require.Equal(w, refusalFrame, w.post(w.connect(), "", operation.Contract, hello))
 		}
 		require.Zero(w, b.Stats().Incoming.Connections)

@@ -45,7 +45,7 @@ func TestFiveConnectionsStandAndBulkOpensOnUse(t *testing.T) {
 		require.Equal(w, standing, a.Stats().Outgoing.Connections)
 		require.ErrorIs(w, b.call("a", echo(shared), ""), failure.CodePeerDeparted, "connections are directed")
 		w.requireAll(a.burst(8, "b", echo(operation.QuotaResource)), nil)
-		require.Equal(w, [...]int{1, 1, 1, 2, 1}, b.Stats().Incoming.Connections)
+		require.Equal(w, [...]int{1, 1, 1, 2, 1, 0}, b.Stats().Incoming.Connections)
 		require.Zero(w, a.Stats().Failures)
 	})
 }

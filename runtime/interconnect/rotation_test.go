@@ -62,8 +62,8 @@ func TestRotationUnderLoadLosesNoRequest(t *testing.T) {
 		callers.Wait()
 		settle()
 		require.Greater(w, answered.Load(), int32(1000))
-		require.EqualValues(w, 4*6, dials.Load())
-		require.Equal(w, 6, b.Stats().Incoming.Sockets, "a drained connection closes with its last stream")
+		require.EqualValues(w, 4*7, dials.Load())
+		require.Equal(w, 7, b.Stats().Incoming.Sockets, "a drained connection closes with its last stream")
 		require.Zero(w, a.Stats().Failures)
 	})
 }

@@ -123,5 +123,5 @@ func TestStateCountsEveryElementOnce(t *testing.T) {
 	log.Committed.Store(2)
 	changes = nodestate.Changes{}
 	seen.Capture(&changes, false)
-	require.Equal(t, 2, changes.Live, "one track with the one word of the last record")
+	require.Equal(t, 3, changes.Live, "the two rows of one track, and the one word of the last record")
 }

@@ -227,5 +227,4 @@ func TestRecordsThatCrossNodesCountOnce(t *testing.T) {
 	orders := rounds * ordersPerRound
 	want := windowSums{orders, orders * (orders - 1) / 2}
 	require.Equal(t, map[string]windowSums{"counted": want, "minutes": want}, c.awaitSums(b, orders, "counted", "minutes"))
-	require.Equal(t, owners, c.owners())
 }

@@ -148,8 +148,8 @@ func TestShapeOfARunChangesNoTotal(t *testing.T) {
 					v.install()
 					// Every other run is undisturbed, and may then publish nothing twice.
 					restarts := (i + 1) % 2 * 2
-					v.send(entries, restarts)
-					v.judge(ledgerTotals(entries), restarts > 0)
+					killed := v.send(entries, restarts)
+					v.judge(ledgerTotals(entries), restarts > 0, killed && nodes > 1)
 				})
 			}
 		})
@@ -208,24 +208,31 @@ func (v variant) install() {
 }
 
 // send posts the entries in bodies of any size to any node, one after the other. Nodes restart between them.
-func (v variant) send(entries []entry, restarts int) {
+func (v variant) send(entries []entry, restarts int) (killed bool) {
 	stops := v.random.Perm(len(entries))[:restarts]
 	for from, to := 0, 0; from < len(entries); from = to {
 		body, limit := "", from+1+v.random.IntN(60)
 		for ; to < min(limit, len(entries)) && entries[to].door == entries[from].door; to++ {
 			body += entries[to].line()
 			if slices.Contains(stops, to) {
-				v.must([]func(*localcluster.Node) error{(*localcluster.Node).Stop, (*localcluster.Node).Kill}[v.random.IntN(2)](v.anyNode()))
+				way := v.random.IntN(2)
+				killed = killed || way == 1
+				v.must([]func(*localcluster.Node) error{(*localcluster.Node).Stop, (*localcluster.Node).Kill}[way](v.anyNode()))
 				v.startAll()
 			}
 		}
 		_, err := (&localcluster.Sender{Nodes: []*localcluster.Node{v.anyNode()}}).Post(v.ctx, "/"+v.domain+"/"+entries[from].door, []byte(body))
 		v.must(err)
 	}
+	return killed
 }
 
-// judge compares the results. A result that was on its way during a restart may be published again.
-func (v variant) judge(want []string, restarted bool) {
+// byOrder matches what the order of the rows of a tenant decides: the first of a day, and which seven are counted together.
+var byOrder = regexp.MustCompile(`("kind":"day","tenant":\d+),"first":\d+|("kind":"counted","tenant":\d+),"first":\d+(,"rows":\d+),"amount":\d+`)
+
+// judge compares the results. A result that was on its way during a restart may be published again. One that a killed
+// node had taken comes again behind newer ones.
+func (v variant) judge(want []string, restarted, overtaken bool) {
 	v.must(v.Until(v.ctx, func() error {
 		if got := v.out.received(); len(got) < len(want) {
 			return fmt.Errorf("these are missing: %v", slices.DeleteFunc(slices.Clone(want), func(line string) bool { return got[line] > 0 }))
@@ -240,5 +247,11 @@ func (v variant) judge(want []string, restarted bool) {
 		}
 		got = append(got, slices.Repeat([]string{line}, times)...)
 	}
-	require.Equal(v.t, want, slices.Sorted(slices.Values(got)))
+	for _, lines := range [][]string{want, got} {
+		for i := 0; overtaken && i < len(lines); i++ {
+			lines[i] = byOrder.ReplaceAllString(lines[i], "$1$2$3")
+		}
+		slices.Sort(lines)
+	}
+	require.Equal(v.t, want, got)
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -21,7 +22,7 @@ var released = flag.String("released", "", "directory of the programs of the lat
 
 // TestRollingUpgrade replaces the nodes of a released cluster one by one. In each mixture each build leads in turn,
 // and rows, drains and a STOP cross all three nodes. One domain takes rows and one window stays open all the while,
-// also when the release of the cluster is raised.
+// also when the release of the cluster is raised and the window gets a replica.
 func TestRollingUpgrade(t *testing.T) {
 	if *released == "" {
 		t.Skip("needs the latest release: make compat")
@@ -29,8 +30,8 @@ func TestRollingUpgrade(t *testing.T) {
 	config := lasting
 	config.Binaries = *released
 	c := startCluster(t, config)
-	// Every node takes a row before the upgrade, and after each of its three steps.
-	const counted = 12
+	// Every node takes a row before the upgrade, after each of its three steps, and when the owner of the window has lost its disk.
+	const counted = 15
 	totals := newOutlet(t)
 	c.on(c.Nodes[1], totals.client(), createRelay("totals"), fmt.Sprintf(
 		"CREATE WINDOW PROCESSOR total FROM rows WIDTH %d MESSAGES STEP %[1]d MESSAGES UNBRANCHED TO totals SET id = sum(input.id) ON MESSAGE ERROR LOG;", counted))
@@ -66,7 +67,13 @@ func TestRollingUpgrade(t *testing.T) {
 		c.showsRelease(n, 3)
 	}
 	c.run(countsRows)
+	c.shows(c.Nodes[1], "a replica of the window", func(s localcluster.Status) bool {
+		return regexp.MustCompile(`name=total owner=node-2 .* holders=\S+,\S+`).MatchString(strings.Join(s.Sections["schedule"], "\n"))
+	})
+	c.must(c.Nodes[1].Wipe())
+	c.startAll()
 	load.flows()
+	count()
 
 	missing, _ := load.end()
 	require.Empty(t, missing, "missing of %d rows", load.last.Load())
