@@ -10,7 +10,7 @@ export GOFLAGS := -ldflags=-w $(filter-out -trimpath -ldflags=-w,$(shell go env 
 BIN := bin
 VERSION ?= $(shell ./tools/pack/version)
 
-.PHONY: build demo cluster-demo test quick simulation scenarios-on-three mysql race generate toolchain check compat bench bench-cluster microbench soak crowd fuzz clean
+.PHONY: build demo cluster-demo test quick simulation mutants scenarios-on-three mysql race generate toolchain check compat bench bench-cluster microbench soak crowd fuzz clean
 
 build: ## Build the server and the command line client into bin/
 	go build -ldflags '-w -X main.version=$(VERSION)' -o $(BIN)/ ./cmd/...
@@ -66,9 +66,14 @@ quick: ## Run the checks and tests that the uncommitted change can affect
 	  ./tools/gate/check/run text tidy $$(git diff --quiet HEAD -- go.mod || echo vulnerabilities) code $$packages && \
 	  $(MAKE) test PACKAGES="$$(echo $$packages)"; fi
 
-simulation: ## Run seeded clusters and deliveries with cuts, stalls, resets and restarts, on two cores
+simulation: ## Run seeded clusters, deliveries and replicas with cuts, stalls, resets and restarts, on two cores
 	./tools/gate/check/worlds ./tools/test/simulation TestCommandsSurviveFaults 1 300
 	./tools/gate/check/worlds ./runtime/forward TestDeliveriesSurviveFaults 1 500
+	SHARE=6 ./tools/gate/check/worlds ./runtime/replica TestCopiesSurviveFaults 1 18
+	SHARE=4 ./tools/gate/check/worlds ./controlplane/rollout TestStateSurvivesFaults 1 8
+
+mutants: ## Take the invariants of replicas out one by one, and see their simulation fail
+	./tools/gate/check/mutants ./runtime/replica TestCopiesSurviveFaults
 
 scenarios-on-three: build ## Run the scenarios of one node on three; SCENARIOFLAGS='-sample -draws 2' runs those that a change touches and a tenth
 	go test -vet=off -tags=invariants -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks)$$' ./tools/test/scenario -nodes 3 $(SCENARIOFLAGS)

@@ -27,7 +27,8 @@ import (
 //	drain node=N MEMBERS  prints it after the moves of a drain that have a destination
 //	even MEMBERS …       prints it after the moves of a rebalancing
 //
-// MEMBERS are live=(…) [eligible=(…)] [away=(…)] [busy=(…)] [replicas=n]. Each name in busy is one node of another domain.
+// MEMBERS are live=(…) [eligible=(…)] [away=(…)] [busy=(…)] [leaving=(…)] [stuck=(OWNER,…)] [replicas=n]. Each name in busy is one
+// node of another domain.
 func TestPlace(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		graph := registrytest.Empty(t)
@@ -84,6 +85,9 @@ func membersOf(t *testing.T, d *datadriven.TestData) scheduler.Members {
 	}
 	for _, node := range values(d, "busy") {
 		members.Load[node]++
+	}
+	if members.Leaving = values(d, "leaving"); d.HasArg("stuck") {
+		members.Stuck = map[string][]string{values(d, "stuck")[0]: values(d, "stuck")[1:]}
 	}
 	d.MaybeScanArgs(t, "replicas", &members.Replicas)
 	return members

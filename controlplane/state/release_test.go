@@ -20,7 +20,7 @@ import (
 func (l *log) join(ids ...consensus.MemberID) {
 	membership := consensus.Membership{Voters: ids}
 	for _, id := range ids {
-		membership.Members = append(membership.Members, consensus.Member{ID: id, Node: fmt.Sprint("n", id)})
+		membership.Members = append(membership.Members, consensus.Member{ID: id, Node: fmt.Sprint("n", uint64(id))})
 	}
 	l.index++
 	entry := consensus.Entry{Position: consensus.Position{Index: l.index, Term: 1}, Kind: consensus.EntryMembership, Membership: membership}

@@ -30,6 +30,7 @@ func (r *Reign) run() {
 			r.node.config.Metrics.StateSuccessionSeconds.With(metric.DomainLabels{Domain: r.place.Domain}).Observe(time.Since(began).Seconds())
 		}
 		if standing.Deposed {
+			r.update(func() { clear(r.waiting) })
 			return
 		}
 		if !again {
@@ -144,30 +145,39 @@ func (r *Reign) bring(ctx context.Context, c Copies, node string, at nodestate.P
 	r.mu.Lock()
 	had := r.have[node].at == at
 	r.mu.Unlock()
-	// Before the first reign, copies at one position may differ.
-	if had || change == nil || change.After != nil && change.After.Reign == 0 {
+	// What a node has written alone has positions too, so the copy of one that is no holder may differ at an equal one.
+	if had || change == nil || change.After != nil && !slices.Contains(c.Holders, node) {
 		change = &nodestate.Piece{At: at, After: &at} // asks whether it is there
 	}
+	var unread error
 	err := r.send(ctx, c, node, change)
 	if errors.Is(err, nodestate.ErrGap) {
+		r.update(func() { r.behind[node] = true })
 		r.node.lock(r.place)() // the commit on this disk has ended
-		err = pieces(at, func(offset uint64) (*nodestate.Piece, error) { return r.node.config.Store.Read(r.place, offset) },
-			func(piece *nodestate.Piece) error { return r.send(ctx, c, node, piece) })
+		err = pieces(at, func(offset uint64) (piece *nodestate.Piece, _ error) {
+			piece, unread = r.node.config.Store.Read(r.place, offset)
+			return piece, unread
+		}, func(piece *nodestate.Piece) error { return r.send(ctx, c, node, piece) })
 	}
+	pause := retryInterval
 	r.update(func() {
 		switch {
 		case err == nil:
 			r.have[node] = receipt{at, c.Changed, incarnation}
 			delete(r.waiting, node)
+			delete(r.behind, node)
 		case errors.Is(err, errDeposed): // the log may not reach this node
 			r.refused, r.refusal = r.last, deposed(r.place)
+			delete(r.waiting, node)
+		case unread != nil: // the whole write that follows a failure mends this disk
+			r.refused, r.refusal, pause = at, r.unwritten(unread), reviewInterval
 			delete(r.waiting, node)
 		case ctx.Err() == nil && !errors.Is(err, errMoved):
 			r.waiting[node] = wait{r.waiting[node].since, true}
 		}
 	})
 	if err != nil {
-		clock.Sleep(ctx, retryInterval)
+		clock.Sleep(ctx, pause)
 	}
 }
 

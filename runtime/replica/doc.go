@@ -35,5 +35,7 @@
 //  9. After its start a node stores, purges and answers nothing before it has caught up with the leader.
 //  10. No write replaces a later one, and no number is used twice in a reign.
 //
+// seeds_test.go lets faults strike at every step. `make mutants` shows that it fails without any of the invariants 2 to 5.
+//
 // A node without a hub, and every node of a cluster of release 2, begins no reign and writes to its own disk alone.
 package replica

@@ -153,14 +153,14 @@ func (n *Node) sweep() bool {
 	return true
 }
 
-// Purge forgets the state of a place, unless the cluster counts on this copy.
+// Purge forgets the state of a place, unless the cluster counts on this copy. That includes one that has only begun to come.
 func (n *Node) Purge(place nodestate.Place) error {
 	defer n.lock(place)()
 	if c := n.config.Log.Copies(place); n.shares(c) {
 		n.mu.Lock()
 		writes := n.reigns[place] != nil
 		n.mu.Unlock()
-		if found, _ := n.config.Store.Copy(place); writes || found != nil && found.At.Reign >= c.Born && c.names(n.config.Self) {
+		if found, _ := n.config.Store.Copy(place); writes || c.names(n.config.Self) && (found == nil || found.At.Reign >= c.Born) {
 			return nil
 		}
 	}

@@ -43,6 +43,8 @@ type Reign struct {
 	// have is what the other nodes have answered, and waiting those that have yet to.
 	have    map[string]receipt
 	waiting map[string]wait
+	// behind are the nodes that are being brought the whole chain. They may be holders whose disks were emptied.
+	behind map[string]bool
 	// seen is Copies.Changed of the running attempt, which interrupt ends.
 	seen      uint64
 	interrupt func()
@@ -81,7 +83,7 @@ func (n *Node) Open(place nodestate.Place, notify func()) *Reign {
 	c := n.config.Log.Copies(place)
 	r := &Reign{
 		node: n, place: place, owned: c.Owned, notify: notify, wake: make(chan struct{}, 1), changed: make(chan struct{}),
-		have: map[string]receipt{}, waiting: map[string]wait{}, interrupt: func() {},
+		have: map[string]receipt{}, waiting: map[string]wait{}, behind: map[string]bool{}, interrupt: func() {},
 	}
 	r.life, r.end = context.WithCancel(context.Background())
 	if !n.shares(c) {
@@ -129,7 +131,7 @@ func (r *Reign) Outdated() bool {
 	return r.node.shares(c) && c.Primary == r.node.config.Self && c.Owned != r.owned
 }
 
-// Missing returns the number of nodes that should have a copy, and are no holders or have stopped storing.
+// Missing returns the number of nodes that should have a copy, and are no holders, have lost it or have stopped storing.
 func (r *Reign) Missing() (copies int) {
 	c := r.copies()
 	if !r.node.shares(c) {
@@ -139,7 +141,7 @@ func (r *Reign) Missing() (copies int) {
 	defer r.mu.Unlock()
 	overdue := r.overdue(r.node.config.Patience())
 	for _, node := range c.wanted() {
-		if !slices.Contains(c.Holders, node) || slices.Contains(overdue, node) {
+		if !slices.Contains(c.Holders, node) || r.behind[node] || slices.Contains(overdue, node) {
 			copies++
 		}
 	}
@@ -190,13 +192,15 @@ func (r *Reign) Settle(ctx context.Context) {
 func (r *Reign) Confirmed(ctx context.Context) error {
 	r.Settle(ctx)
 	r.mu.Lock()
-	standing, last := r.standing, r.last
+	standing, last, stored := r.standing, r.last, r.stored
 	r.mu.Unlock()
 	switch {
 	case standing.Deposed:
 		return deposed(r.place)
 	case !standing.Ready:
 		return cmp.Or(standing.Stalled, context.Cause(ctx))
+	case stored != last: // a write that has failed here is never confirmed
+		return r.Write(ctx, nodestate.Write{})
 	}
 	return r.await(ctx, last)
 }
@@ -253,7 +257,10 @@ func (r *Reign) commit(w nodestate.Write) (at nodestate.Position, shared bool, e
 	if !r.node.shares(c) {
 		return at, false, store.Write(r.place, c.Reign, w)
 	}
-	found, _ := store.Copy(r.place) // Put meets the failure again
+	found, err := store.Copy(r.place)
+	if err != nil && !w.Whole { // a change of nothing would start the place anew
+		return at, true, r.unwritten(err)
+	}
 	var piece *nodestate.Piece
 	r.update(func() {
 		if r.follow(c); !r.standing.Deposed {
@@ -268,10 +275,14 @@ func (r *Reign) commit(w nodestate.Write) (at nodestate.Position, shared bool, e
 	defer r.awaken()
 	r.awaken()
 	if err := store.Put(r.place, piece); err != nil {
-		return at, true, new(failure.StoreWrite{Operation: r.place.String()}).WithCause(err)
+		return at, true, r.unwritten(err)
 	}
 	r.update(func() { r.stored = piece.At })
 	return piece.At, true, nil
+}
+
+func (r *Reign) unwritten(cause error) error {
+	return new(failure.StoreWrite{Operation: r.place.String()}).WithCause(cause)
 }
 
 func (r *Reign) awaken() {

@@ -88,7 +88,7 @@ func (n *Node) position(ctx context.Context, _ interconnect.Peer, q *message.Sta
 // describe counts a copy whose header is damaged as none. The caller holds the lock of the place.
 func (n *Node) describe(place nodestate.Place, c Copies) (*message.StateAnswer, error) {
 	found, err := n.config.Store.Copy(place)
-	if errors.Is(err, failure.CodeStoreRead) {
+	if err != nil && !isDamage(err) {
 		return nil, err
 	}
 	if found == nil || found.At.Reign < c.Born {
@@ -97,10 +97,18 @@ func (n *Node) describe(place nodestate.Place, c Copies) (*message.StateAnswer, 
 	return &message.StateAnswer{At: &found.At, Doubted: found.Doubted}, nil
 }
 
+// isDamage tells a copy that is lost from a store that fails, whose next process may read it.
+func isDamage(err error) bool {
+	return errors.Is(err, failure.CodeCorruptRecord) || errors.Is(err, failure.CodeStoreDamaged)
+}
+
 // read answers with failure.RemoteUnavailable for a copy that is gone or damaged.
 func (n *Node) read(_ context.Context, _ interconnect.Peer, q *message.StateQuestion) (*nodestate.Piece, error) {
 	place := nodestate.Place(q.Place)
 	piece, err := n.config.Store.Read(place, q.Offset)
+	if err != nil && !isDamage(err) {
+		return nil, err
+	}
 	if err != nil {
 		n.config.Logger.Error("a copy of state cannot be read, and counts as none", "error", err)
 	}

@@ -3,6 +3,7 @@ package replica
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -68,16 +69,20 @@ func (s *succession) choose(ctx context.Context, c Copies) error {
 			from = node
 		}
 	}
+	s.update(func() { maps.DeleteFunc(s.waiting, func(node string, _ wait) bool { return node != from }) })
 	if from == "" {
 		_, _, err = s.commit(nodestate.Write{Whole: true})
 	} else {
 		err = s.take(ctx, c, from, *answers[from].At)
 	}
-	if errors.Is(err, failure.CodeRemoteUnavailable) || errors.Is(err, failure.CodeCorruptRecord) {
+	if errors.Is(err, failure.CodeRemoteUnavailable) || isDamage(err) {
 		s.damaged = append(s.damaged, from)
 	}
 	if err == nil {
-		s.update(func() { s.standing.Emptied, s.standing.WentBack = from == "" && s.held, from != "" && !sound(answers) })
+		s.update(func() {
+			s.standing.Emptied, s.standing.WentBack = from == "" && s.held, from != "" && !sound(answers)
+			delete(s.behind, self)
+		})
 	}
 	return err
 }
@@ -165,7 +170,7 @@ func (s *succession) take(ctx context.Context, c Copies, from string, at nodesta
 		// A damaged copy would otherwise replace the sound ones.
 		read := func(offset uint64) (*nodestate.Piece, error) { return n.config.Store.Read(s.place, offset) }
 		if err := pieces(at, read, func(*nodestate.Piece) error { return ctx.Err() }); err != nil {
-			if errors.Is(err, failure.CodeCorruptRecord) {
+			if isDamage(err) {
 				n.config.Logger.Error("a copy of state cannot be read, and counts as none", "error", err)
 			}
 			return err
@@ -176,7 +181,7 @@ func (s *succession) take(ctx context.Context, c Copies, from string, at nodesta
 	var first nodestate.Position
 	s.update(func() {
 		first = nodestate.Position{Reign: c.Reign, Write: s.last.Write + 1}
-		s.last = first
+		s.last, s.behind[n.config.Self] = first, true
 	})
 	err := pieces(at, func(offset uint64) (*nodestate.Piece, error) {
 		return interconnect.Call(ctx, n.config.Hub, from, operation.StateFetch, &message.StateQuestion{Place: message.StatePlace(s.place), Offset: offset})

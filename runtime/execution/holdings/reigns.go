@@ -136,7 +136,8 @@ func (h *Holdings) Successions() (settle func(context.Context)) {
 func (h *Holdings) Receive(env *node.Environment, taskOf func(revision.Identity) *node.Task) (tasks []*node.Task, loaded bool) {
 	for place, r := range h.reigns {
 		standing, step := r.Standing(), stepOf(env.Revision, r.step)
-		if r.loaded || step == nil {
+		// The disk of a deposed owner may have a write of its successor that is not confirmed.
+		if r.loaded || step == nil || standing.Deposed {
 			continue
 		}
 		if !standing.Ready {

@@ -81,9 +81,10 @@ func Split(whole *Piece) iter.Seq[*Piece] {
 	}
 }
 
-// staged is a write of which some sections lie behind the chain of its place.
+// staged is a write of which some sections lie behind the chain of its place. One position may come as a change and whole.
 type staged struct {
 	at       Position
+	whole    bool
 	sections uint64
 }
 
@@ -131,7 +132,7 @@ func (s *Store) put(place Place, piece *Piece) error {
 	case header == nil && whole: // also an unreadable one is replaced
 		header = &checkpoint.Header{}
 	case header == nil:
-		return cmp.Or(err, ErrGap)
+		return errors.Join(err, ErrGap)
 	case positionOf(header) == piece.At && !header.Doubted:
 		return s.db.InPlace()
 	case positionOf(header) == piece.At:
@@ -139,7 +140,7 @@ func (s *Store) put(place Place, piece *Piece) error {
 	case Compare(positionOf(header), piece.At) > 0, !whole && *piece.After != positionOf(header):
 		return ErrGap
 	}
-	if before, _ := s.staged.LoadAndDelete(place); piece.Offset > 0 && before != (staged{piece.At, piece.Offset}) {
+	if before, _ := s.staged.LoadAndDelete(place); piece.Offset > 0 && before != (staged{piece.At, whole, piece.Offset}) {
 		return ErrGap
 	}
 	batch, end, sections := s.db.NewBatch(), header.First+header.Sections, piece.Offset+uint64(len(piece.Sections))
@@ -147,7 +148,7 @@ func (s *Store) put(place Place, piece *Piece) error {
 		batch.Set(place.section(end+piece.Offset+uint64(i)), section.Bytes)
 	}
 	if piece.More {
-		s.staged.Store(place, staged{piece.At, sections})
+		s.staged.Store(place, staged{piece.At, whole, sections})
 		return batch.CommitUnsynced()
 	}
 	if prefix := place.key(spaceSections); whole {

@@ -172,3 +172,39 @@ func TestAStoreOfRelease2GetsChainsThatNeedNothingElse(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, kept, 1)
 }
+
+// An owner sends one position as a change and, after a gap, as the whole chain. A piece of either may come late.
+func TestPiecesOfAChangeAndOfAChainDoNotMix(t *testing.T) {
+	store := open(t, vfs.NewMem())
+	defer store.Close()
+	require.NoError(t, store.Write(place, 1, writeOf(t, true, map[uint64]string{1: "a"})))
+	before, at := Position{Reign: 1, Write: 1}, Position{Reign: 1, Write: 2}
+	require.NoError(t, store.Put(place, &Piece{At: at, After: &before, Sections: writeOf(t, false, map[uint64]string{2: "b"}).Sections, More: true}))
+	late := writeOf(t, true, map[uint64]string{3: "c"}).Following(nil, at)
+	late.Offset = 1
+	require.ErrorIs(t, store.Put(place, late), ErrGap)
+}
+
+// Its owner then sends the whole chain, and would repeat the change for ever otherwise.
+func TestAChangeOfADamagedHeaderIsAGap(t *testing.T) {
+	store := open(t, vfs.NewMem())
+	defer store.Close()
+	require.NoError(t, store.db.Set(place.key(spaceHeaders), []byte("not what was written")))
+	at := Position{Reign: 1, Write: 2}
+	require.ErrorIs(t, store.Put(place, &Piece{At: at, After: &at}), ErrGap)
+	require.NoError(t, store.Put(place, writeOf(t, true, map[uint64]string{1: "a"}).Following(nil, at)))
+}
+
+func TestAFirstWriteThatNeverEndedCanBeFoundAndPurged(t *testing.T) {
+	store := open(t, vfs.NewMem())
+	defer store.Close()
+	require.NoError(t, saveOffsets(store, source, &checkpoint.Offsets{}))
+	require.NoError(t, store.Put(place, &Piece{At: Position{Reign: 1, Write: 1}, Sections: writeOf(t, true, map[uint64]string{1: "a", 2: "b"}).Sections, More: true}))
+	places, err := store.All()
+	require.NoError(t, err)
+	require.ElementsMatch(t, []Place{source, place}, places)
+	require.NoError(t, store.Purge(place))
+	places, err = store.Places(place.Domain)
+	require.NoError(t, err)
+	require.Equal(t, []Place{source}, places)
+}

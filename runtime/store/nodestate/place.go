@@ -45,7 +45,7 @@ func appendText(key []byte, text string) []byte {
 	return append(binary.AppendUvarint(key, uint64(len(text))), text...)
 }
 
-// placeOf reads the key of a header.
+// placeOf reads the place with which a key begins.
 func placeOf(key []byte) (Place, error) {
 	var texts [3]string
 	rest := key[1:]

@@ -205,28 +205,38 @@ func (s *Store) PurgeDomain(domain string) error {
 
 // Places lists the places of a domain that hold state.
 func (s *Store) Places(domain string) ([]Place, error) {
-	stateful, err := s.placesIn(domainKey(spaceHeaders, domain))
-	if err != nil {
-		return nil, err
-	}
-	records, err := s.placesIn(domainKey(spaceRecords, domain))
-	return append(stateful, records...), err
+	return s.placesIn(domainKey(spaceHeaders, domain), domainKey(spaceSections, domain), domainKey(spaceRecords, domain))
 }
 
-// All lists the places of all domains that have a chain.
-func (s *Store) All() ([]Place, error) { return s.placesIn([]byte{spaceHeaders}) }
+// All lists the places of all domains that have a chain, or pieces of their first one.
+func (s *Store) All() ([]Place, error) {
+	return s.placesIn([]byte{spaceHeaders}, []byte{spaceSections})
+}
 
-func (s *Store) placesIn(prefix []byte) ([]Place, error) {
-	var places []Place
-	var malformed error
-	err := s.db.Scan(prefix, after(prefix), func(key, _ []byte) bool {
-		var place Place
-		place, malformed = placeOf(key)
-		places = append(places, place)
-		return malformed == nil
-	})
-	if err := errors.Join(err, malformed); err != nil {
-		return nil, err
+// placesIn lists each place once, and reads only its first key under a prefix.
+func (s *Store) placesIn(prefixes ...[]byte) (places []Place, _ error) {
+	listed := map[Place]bool{}
+	for _, prefix := range prefixes {
+		for from := prefix; ; {
+			var first []byte
+			err := s.db.Scan(from, after(prefix), func(key, _ []byte) bool {
+				first = bytes.Clone(key)
+				return false
+			})
+			if err != nil {
+				return nil, err
+			}
+			if first == nil {
+				break
+			}
+			place, err := placeOf(first)
+			if err != nil {
+				return nil, err
+			}
+			if from = after(place.key(prefix[0])); !listed[place] {
+				listed[place], places = true, append(places, place)
+			}
+		}
 	}
 	return places, nil
 }
