@@ -13,6 +13,8 @@ const (
 	Serving Stage = iota
 	// Terminating is one that still takes part in consensus and in every change, but gets no new work (CP-364).
 	Terminating
+	// Drained is one that has finished its own work, and still stores the last writes of other nodes that stop.
+	Drained
 	// Gone is one that has finished, and owns and holds nothing. Nobody needs to wait for its return.
 	Gone
 )

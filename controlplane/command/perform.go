@@ -27,8 +27,10 @@ func (i interrupted) Unwrap() error { return i.cause }
 // inputs captures what a plan is computed from.
 func (s *Service) inputs(provisional bool) transaction.Inputs {
 	view := s.View()
+	members := s.config.members().Without(view.Cordoned)
+	members.StateMoves = view.Raised()
 	return transaction.Inputs{
-		View: view, Members: s.config.members().Without(view.Cordoned), DeriveQuiesce: s.config.DeriveQuiesce, PlainOnly: s.config.PlainOnly,
+		View: view, Members: members, DeriveQuiesce: s.config.DeriveQuiesce, PlainOnly: s.config.PlainOnly,
 		ContentCheck: s.config.ContentCheck, Provisional: provisional,
 	}
 }

@@ -60,11 +60,6 @@ func (c Cluster) Relocate(domain string, m *statement.Relocation) (*Relocation, 
 	}
 	next := scheduler.HandOver(d.Schedule, keys, m.Node)
 	r := &Relocation{Step: transaction.Relocation(d, graph, next)}
-	for _, key := range r.Moved {
-		if err := scheduler.Immovable(d.Schedule, graph, key); err != nil {
-			return nil, err
-		}
-	}
 	r.Lines = slices.Concat(
 		[]string{
 			"relocation onto node '" + m.Node + "'", "quiesce level: " + r.Level.String(),

@@ -224,7 +224,7 @@ func TestLostNodeCatchesUpWithWhatItMissed(t *testing.T) {
 	}
 }
 
-func TestColocationDoesNotTakeANodeFromItsState(t *testing.T) {
+func TestColocationGoesToTheStateAndJoinsStates(t *testing.T) {
 	simulate(t, 1, func(w *world) {
 		startWindows(w, "json", "WIDTH 2 MESSAGES STEP 2 MESSAGES")
 		w.post("a", "in", row("x", 1))
@@ -236,8 +236,13 @@ func TestColocationDoesNotTakeANodeFromItsState(t *testing.T) {
 
 		w.must("ALTER DOMAIN SET PLACEMENT NEUTRAL;")
 		w.on("b", latest)
-		_, err := w.try("ALTER DOMAIN SET PLACEMENT REQUIRE COLOCATION;")
-		require.ErrorIs(w, err, failure.CodeStateImmovable)
+		w.post("a", "in", row("x", 10))
+		elapse(5 * time.Second)
+		w.must("CORDON NODE c; ALTER DOMAIN SET PLACEMENT REQUIRE COLOCATION;")
+		require.Equal(w, []any{"b b", []string{"c"}}, []any{w.owners("sums", "latest"), w.scheduled("sums").Replicas})
+		w.post("b", "in", row("x", 20))
+		elapse(5 * time.Second)
+		require.Equal(w, []string{row("x", 30)}, w.take())
 	})
 }
 

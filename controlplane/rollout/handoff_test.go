@@ -354,8 +354,9 @@ func TestLossDuringAHoldRecordsNoMove(t *testing.T) {
 	})
 }
 
+// Without replicas, the steps of a stopped domain stay with an owner that is lost.
 func TestRelocationNeedsLivingNodes(t *testing.T) {
-	simulate(t, 1, func(w *world) {
+	simulateWith(t, 1, 0, func(w *world) {
 		startChain(w, acknowledged)
 		w.must("STOP; CORDON NODE b; CORDON NODE c;")
 		refused := func(members, to, message string) {

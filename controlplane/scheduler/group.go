@@ -5,8 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"nervix/controlplane/registry"
-	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/record"
@@ -34,42 +32,33 @@ func (p *placement) gather(keys []model.Key) error {
 	return nil
 }
 
-// hostOf returns where the state of a group lies, or else most of its members; empty when it is free to go anywhere.
-// State does not move between cluster nodes, so a group with state on two of them cannot be joined.
+// hostOf returns where most of the state of a group lies, or else most of its members; empty when it is free to go anywhere.
 func (p *placement) hostOf(entries []*record.ScheduledNode) (string, error) {
-	var anchor *record.ScheduledNode
-	counts := map[string]int{}
+	states, members := map[string]int{}, map[string]int{}
 	for _, entry := range entries {
 		if entry.Primary == "" {
 			continue
 		}
-		switch counts[entry.Primary]++; {
-		case !p.hasState(entry.Key):
-		case anchor == nil:
-			anchor = entry
-		case anchor.Primary != entry.Primary:
-			return anchor.Primary, Immovable(p.previous, p.graph, entry.Key)
+		if members[entry.Primary]++; p.hasState(entry.Key) {
+			states[entry.Primary]++
 		}
 	}
-	if anchor != nil {
-		return anchor.Primary, nil
+	if anchors := slices.Sorted(maps.Keys(states)); !p.members.StateMoves && len(anchors) > 0 {
+		if len(anchors) > 1 {
+			return anchors[0], &failure.ReleasePending{Feature: "REQUIRE COLOCATION of state on two nodes"}
+		}
+		return anchors[0], nil
 	}
-	hosts := slices.Sorted(maps.Keys(counts))
+	hosts := slices.Sorted(maps.Keys(members))
 	if len(hosts) > 1 {
 		hosts = slices.DeleteFunc(hosts, func(host string) bool { return !slices.Contains(p.members.Eligible, host) })
 	}
 	if len(hosts) == 0 {
 		return "", nil
 	}
-	return slices.MaxFunc(hosts, func(a, b string) int { return cmp.Compare(counts[a], counts[b]) }), nil
-}
-
-// Immovable fails with failure.StateImmovable for a node that a move would take away from its saved state.
-func Immovable(s *record.DomainSchedule, graph *registry.Graph, key model.Key) error {
-	if (&placement{previous: s, graph: graph}).hasState(key) {
-		return &failure.StateImmovable{Step: violation.Owner(key), Node: Find(s, key).Primary}
-	}
-	return nil
+	return slices.MaxFunc(hosts, func(a, b string) int {
+		return cmp.Or(cmp.Compare(states[a], states[b]), cmp.Compare(members[a], members[b]))
+	}), nil
 }
 
 // hasState reports whether the owner of a node may have saved something for it.

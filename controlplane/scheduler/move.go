@@ -22,21 +22,28 @@ func HandOver(s *record.DomainSchedule, keys []model.Key, to string) *record.Dom
 	next.Nodes = slices.Clone(s.Nodes)
 	for _, key := range keys {
 		if entry := Find(&next, key); entry != nil {
-			handOver(entry, to)
+			entry.Primary, entry.Replicas, entry.Former = to, replicasUnder(entry, to), formerUnder(entry, to)
 		}
 	}
 	return &next
 }
 
-// handOver makes the former owner the first replica, if the node has any: it has the state already (CP-351).
-func handOver(entry *record.ScheduledNode, to string) {
-	if entry.Primary == to {
-		return
+// replicasUnder returns the replicas of a node under another owner. A former one that lives comes first, because it has the
+// state already (CP-351).
+func replicasUnder(entry *record.ScheduledNode, owner string) []string {
+	replicas := slices.DeleteFunc(slices.Concat([]string{entry.Primary}, entry.Replicas), func(node string) bool { return node == owner || node == "" })
+	if len(entry.Replicas) == 0 {
+		return nil
 	}
-	if count := len(entry.Replicas); count > 0 {
-		entry.Replicas = slices.DeleteFunc(slices.Concat([]string{entry.Primary}, entry.Replicas), func(node string) bool { return node == to })[:count]
+	return replicas[:min(len(replicas), len(entry.Replicas))]
+}
+
+// formerUnder returns the cluster nodes with stranded rows under another owner. The state that it fetches replaces its own.
+func formerUnder(entry *record.ScheduledNode, owner string) []string {
+	if !slices.Contains(entry.Former, owner) {
+		return entry.Former
 	}
-	entry.Primary = to
+	return slices.DeleteFunc(slices.Clone(entry.Former), func(node string) bool { return node == owner })
 }
 
 // Drain returns the moves that take everything from a cluster node. Each goes to a replica if one is eligible, and
@@ -158,14 +165,6 @@ func (p *placement) wishesOfMove(unit []*record.ScheduledNode) wishes {
 		}
 	}()
 	return p.wishes(unit)
-}
-
-func (p *placement) own(entry *record.ScheduledNode, node string) {
-	if works(entry) {
-		p.owned[entry.Primary]--
-		p.owned[node]++
-	}
-	entry.Primary = node
 }
 
 func (p *placement) move(unit []*record.ScheduledNode, to string) Move {

@@ -21,6 +21,8 @@ type Members struct {
 	Eligible []string
 	// Leaving are those of the live ones whose process is terminating.
 	Leaving []string
+	// StateMoves tells that a node can take its saved state to another owner, which release 2 cannot.
+	StateMoves bool
 	// Load counts what each owns of other domains; see Load.
 	Load map[string]int
 	// Replicas is the number of copies of a state besides that of its owner, as far as there are other nodes.
@@ -58,7 +60,7 @@ type Lifecycle struct {
 
 // Place computes the schedule of a graph. Owners of the previous schedule, which may be nil, stay on their node while
 // it lives (CP-207), unless REQUIRE COLOCATION joins them with others. The same input gives the same schedule. It fails
-// with failure.NoSchedulableNode when a node needs an owner and none is eligible, and with failure.StateImmovable.
+// with failure.NoSchedulableNode when a node needs an owner and none is eligible, and with failure.ReleasePending.
 func Place(previous *record.DomainSchedule, graph *registry.Graph, lifecycle Lifecycle, members Members) (*record.DomainSchedule, error) {
 	return newPlacement(previous, graph, lifecycle, members).complete()
 }
@@ -209,12 +211,20 @@ func (p *placement) model(key model.Key) model.Model {
 // give makes a cluster node the owner of nodes.
 func (p *placement) give(node string, entries ...*record.ScheduledNode) {
 	for _, entry := range entries {
-		if works(entry) {
-			p.owned[entry.Primary]--
-			p.owned[node]++
+		if entry.Primary != "" && entry.Primary != node {
+			entry.Former = formerUnder(entry, node)
 		}
-		entry.Primary, entry.Replicas = node, slices.DeleteFunc(entry.Replicas, func(replica string) bool { return replica == node })
+		entry.Replicas = replicasUnder(entry, node)
+		p.own(entry, node)
 	}
+}
+
+func (p *placement) own(entry *record.ScheduledNode, node string) {
+	if works(entry) {
+		p.owned[entry.Primary]--
+		p.owned[node]++
+	}
+	entry.Primary = node
 }
 
 // choose gives nodes to the eligible cluster node that suits them best, then to the one that owns least, then by name.

@@ -27,8 +27,8 @@ import (
 //	drain node=N MEMBERS  prints it after the moves of a drain that have a destination
 //	even MEMBERS …       prints it after the moves of a rebalancing
 //
-// MEMBERS are live=(…) [eligible=(…)] [away=(…)] [busy=(…)] [leaving=(…)] [stuck=(OWNER,…)] [replicas=n]. Each name in busy is one
-// node of another domain.
+// MEMBERS are live=(…) [eligible=(…)] [away=(…)] [busy=(…)] [leaving=(…)] [stuck=(OWNER,…)] [replicas=n] [raised]. Each name in
+// busy is one node of another domain.
 func TestPlace(t *testing.T) {
 	datadriven.Walk(t, "testdata", func(t *testing.T, path string) {
 		graph := registrytest.Empty(t)
@@ -89,6 +89,7 @@ func membersOf(t *testing.T, d *datadriven.TestData) scheduler.Members {
 	if members.Leaving = values(d, "leaving"); d.HasArg("stuck") {
 		members.Stuck = map[string][]string{values(d, "stuck")[0]: values(d, "stuck")[1:]}
 	}
+	members.StateMoves = d.HasArg("raised")
 	d.MaybeScanArgs(t, "replicas", &members.Replicas)
 	return members
 }
@@ -196,4 +197,11 @@ func TestPlaceKeepsLifecycleAndModels(t *testing.T) {
 	again, err := registry.NewGraph("shop", next.Models)
 	require.NoError(t, err)
 	require.Equal(t, graph.Keys(), again.Keys())
+}
+
+func TestHandOverGivesUpTheStrandedRowsOfItsDestination(t *testing.T) {
+	key := model.Key{Kind: model.KindDeduplicator, Name: "once"}
+	before := &record.DomainSchedule{Nodes: []record.ScheduledNode{{Key: key, Primary: "a", Former: []string{"b", "c"}}}}
+	require.Equal(t, []string{"c"}, scheduler.HandOver(before, []model.Key{key}, "b").Nodes[0].Former)
+	require.Equal(t, []string{"b", "c"}, before.Nodes[0].Former)
 }

@@ -44,6 +44,11 @@ func (m Members) keeps(entry *record.ScheduledNode, replica string) bool {
 	return m.stores(replica, entry.Primary) || !slices.ContainsFunc(m.spare(entry), func(node string) bool { return m.stores(node, entry.Primary) })
 }
 
+// Replaces reports whether Repair would name another cluster node in place of a replica.
+func (m Members) Replaces(entry *record.ScheduledNode, replica string) bool {
+	return !m.keeps(entry, replica)
+}
+
 // lacksReplicas reports whether replicate would change an entry with state.
 func (m Members) lacksReplicas(entry *record.ScheduledNode) bool {
 	return len(entry.Replicas) != m.WantedReplicas() || slices.ContainsFunc(entry.Replicas, func(replica string) bool { return !m.keeps(entry, replica) })

@@ -48,7 +48,7 @@ func TestEveryRuleGivesASchedule(t *testing.T) {
 		var previous *record.DomainSchedule
 		for step := range 4 {
 			live := rapid.SliceOfNDistinct(rapid.SampledFrom([]string{"a", "b", "c"}), 2, 3, rapid.ID[string]).Draw(r, "live")
-			nodes := scheduler.Members{Live: slices.Sorted(slices.Values(live)), Eligible: live}
+			nodes := scheduler.Members{Live: slices.Sorted(slices.Values(live)), Eligible: live, StateMoves: rapid.Bool().Draw(r, "raised")}
 			var err error
 			if previous != nil {
 				previous, err = scheduler.Repair(previous, graph, lifecycle.Policy, nodes)
@@ -58,7 +58,8 @@ func TestEveryRuleGivesASchedule(t *testing.T) {
 				step, members.Draw(r, "from"), members.Draw(r, "to"), words.Draw(r, "policy"), 9-step))
 			lifecycle.Policy, lifecycle.StartVersion = rapid.SampledFrom(policies).Draw(r, "default"), uint64(step/2)
 			if previous, err = scheduler.Place(previous, graph, lifecycle, nodes); err != nil {
-				require.ErrorIs(r, err, failure.CodeStateImmovable)
+				require.False(r, nodes.StateMoves)
+				require.ErrorIs(r, err, failure.CodeReleasePending)
 				return
 			}
 			requireOwners(r, previous, registry.Groups(graph, lifecycle.Policy), live)

@@ -44,7 +44,7 @@ func (m *member) handOver(ctx context.Context) {
 		// Leadership may come back, from another node that stops.
 		m.yield(ctx)
 		status, err := m.askToDepart(ctx)
-		if err != nil && m.state.View().CountOwned(m.settings.NodeID) == 0 {
+		if err != nil && !m.state.View().Holds(m.settings.NodeID) {
 			break // It needs no leader.
 		}
 		switch {
@@ -53,6 +53,10 @@ func (m *member) handOver(ctx context.Context) {
 			return
 		case err == nil && status.Done:
 			m.log.Info("this node has handed its steps over", "account", strings.Join(status.Account, "; "))
+			// Its own view must show that it holds nothing.
+			ctx, cancel := context.WithTimeout(ctx, announceTimeout)
+			defer cancel()
+			_, _ = m.commands.Read(ctx)
 			return
 		case !clock.Sleep(ctx, departurePause):
 			m.log.Warn("the time to hand steps over has ended; those that are left finish their work here", "steps", m.state.View().CountOwned(m.settings.NodeID))
@@ -95,7 +99,17 @@ func (m *member) resign(ctx context.Context) {
 }
 
 func (m *member) leave(ctx context.Context) {
-	if view := m.state.View(); view.Raised() && view.CountOwned(m.settings.NodeID) == 0 {
-		m.announce(ctx, cluster.Gone)
+	view := m.state.View()
+	// The time of the drain may be over, and the others must hear of that all the same.
+	switch telling := context.WithoutCancel(ctx); {
+	case !view.Raised():
+	case !view.Holds(m.settings.NodeID):
+		m.announce(telling, cluster.Gone)
+	default:
+		m.announce(telling, cluster.Drained)
+		draining := func(p cluster.Peer) bool { return p.Stage == cluster.Terminating && !m.port.Node(p.Node).Silent }
+		// With a successor the others move their steps, and would wait for this node as long as it answers.
+		for !m.hasSuccessor() && slices.ContainsFunc(m.group.Peers(), draining) && clock.Sleep(ctx, departurePause) {
+		}
 	}
 }

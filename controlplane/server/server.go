@@ -114,7 +114,7 @@ type topology interface {
 	handOver(ctx context.Context)
 	// resign ends the tenure of a node that stops, if another can go on with it.
 	resign(ctx context.Context)
-	// leave tells the other nodes if they need not wait for the return of this one.
+	// leave tells the other nodes if they need not wait for the return of this one. A replica stays for those that stop too.
 	leave(ctx context.Context)
 	// isolated reports whether there are other nodes, and this one reaches none.
 	isolated() bool

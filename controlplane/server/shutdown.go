@@ -66,14 +66,15 @@ func (s *Server) supportDrain(ctx context.Context, parts running) string {
 		s.log.Warn("source groups were open when the drain ended; their sources will deliver them again", "groups", open)
 	}
 	s.leaveLost(s.lostRows() - lost)
+	outcome := completed
 	if limit.Err() != nil {
-		return abandoned
+		outcome = abandoned
 	}
-	return completed
+	s.topology.leave(limit)
+	return outcome
 }
 
 func (s *Server) tearDown(ctx context.Context, parts running) string {
-	s.topology.leave(ctx)
 	s.sessions.Stop(ctx)
 	parts.endTasks()
 	s.close()

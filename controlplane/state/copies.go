@@ -23,6 +23,14 @@ func (v *View) Holders(domain string, k model.Key) []string {
 	return nil
 }
 
+// Holds reports whether a cluster node owns a node of any domain, or is a replica or a holder of a state.
+func (v *View) Holds(node string) bool {
+	return slices.ContainsFunc(v.copies.Values(), func(c *record.Copies) bool { return slices.Contains(c.Holders, node) }) ||
+		slices.ContainsFunc(v.Domains(), func(d *Domain) bool {
+			return slices.ContainsFunc(d.Record.Nodes, func(n record.ScheduledNode) bool { return n.Primary == node || slices.Contains(n.Replicas, node) })
+		})
+}
+
 // HeldOnlyBy lists the states that have no holder but one cluster node.
 func (v *View) HeldOnlyBy(node string) []*record.Copies {
 	return slices.DeleteFunc(v.copies.Values(), func(c *record.Copies) bool { return !slices.Equal(c.Holders, []string{node}) })

@@ -231,64 +231,6 @@ func (f *NoSchedulableNode) WithCause(cause error) *NoSchedulableNode {
 	return f
 }
 
-// StateImmovable reports: a move would take a step away from its saved state.
-//
-// Code state_immovable, class Unsupported.
-type StateImmovable struct {
-	Step  string
-	Node  string
-	cause error
-}
-
-// Message gives the text of the failure itself.
-func (f *StateImmovable) Message() string {
-	return "the state of " + f.Step + " cannot move from node '" + f.Node + "'"
-}
-
-// Error gives the text of the failure and, after a colon, of its cause.
-func (f *StateImmovable) Error() string {
-	return withCause(f.Message(), f.cause)
-}
-
-// Code gives state_immovable.
-func (f *StateImmovable) Code() Code {
-	return CodeStateImmovable
-}
-
-// Class gives Unsupported.
-func (f *StateImmovable) Class() Class {
-	return ClassUnsupported
-}
-
-// Hint advises what to do.
-func (f *StateImmovable) Hint() string {
-	return "drop the step, and create it again where it shall run"
-}
-
-// Fields lists the non-sensitive subject fields.
-func (f *StateImmovable) Fields() []Field {
-	return []Field{
-		{"Step", f.Step},
-		{"Node", f.Node},
-	}
-}
-
-// Unwrap gives the cause, or nil.
-func (f *StateImmovable) Unwrap() error {
-	return f.cause
-}
-
-// Is matches the code and the class of the failure.
-func (f *StateImmovable) Is(target error) bool {
-	return target == CodeStateImmovable || target == ClassUnsupported
-}
-
-// WithCause records what led to the failure and gives the failure back.
-func (f *StateImmovable) WithCause(cause error) *StateImmovable {
-	f.cause = cause
-	return f
-}
-
 // EngineMissing reports: a domain that runs, or is to run, needs something that has no engine.
 // Every missing one is reported and nothing changes.
 //

@@ -248,7 +248,6 @@ const (
 	CodeUnplacedNode      Code = "unplaced_node"
 	CodeDigestFailed      Code = "digest_failed"
 	CodeNoSchedulableNode Code = "no_schedulable_node"
-	CodeStateImmovable    Code = "state_immovable"
 	CodeEngineMissing     Code = "engine_missing"
 
 	// Area registry.
@@ -2897,18 +2896,6 @@ func All() []Description {
 			Name:    "NoSchedulableNode",
 			New: func() Failure {
 				return &NoSchedulableNode{}
-			},
-		},
-		{
-			Area:    "planner",
-			Class:   ClassUnsupported,
-			Code:    CodeStateImmovable,
-			Hint:    "drop the step, and create it again where it shall run",
-			Meaning: "A move would take a step away from its saved state.",
-			Message: "the state of {Step} cannot move from node '{Node}'",
-			Name:    "StateImmovable",
-			New: func() Failure {
-				return &StateImmovable{}
 			},
 		},
 		{

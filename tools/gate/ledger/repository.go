@@ -35,7 +35,7 @@ var simulators = map[string][]string{
 	"runtime/interconnect":               {"simulate", "simulateOn", "eitherWay"},
 	"controlplane/cluster/rafttransport": {"pair"},
 	"controlplane/cluster/gossip":        {"newWorld"},
-	"controlplane/rollout":               {"simulate", "eachSeed", "withFollower", "newCallers"},
+	"controlplane/rollout":               {"simulate", "simulateWith", "eachSeed", "withFollower", "newCallers"},
 	"controlplane/consensus":             {"newNetwork"},
 	"controlplane/pacing":                {"simulate"},
 	"runtime/forward":                    {"simulate", "calm"},

@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"maps"
 	"net"
@@ -37,6 +38,7 @@ func (c *running) stopTogether(nodes ...*localcluster.Node) time.Duration {
 func TestRollingRestartIsNotNoticed(t *testing.T) {
 	c := startCluster(t, lasting)
 	l := c.in(t, "through").startLine(unacked, c.Nodes[0], c.Nodes[1], c.Nodes[2])
+	countsOnce := l.addTotals(c.Nodes[0], c.Nodes[1])
 	load := l.startRows(c.Nodes, c.Nodes, c.Nodes)
 	for _, n := range c.Nodes {
 		c.must(n.Stop())
@@ -53,35 +55,46 @@ func TestRollingRestartIsNotNoticed(t *testing.T) {
 	}
 	require.Contains(t, c.status(c.settle()).Sections["raft"], "raft.cordoned_nodes: (none)")
 	require.Regexp(t, `^rebalanced all domains \(moved [1-9]`, l.run("REBALANCE;")[0])
-	owners := l.owners()
-	require.ElementsMatch(t, threeNodes, []string{owners["junction first"], owners["junction second"], owners["emitter out"]})
+	loads := map[string]int{}
+	for step, owner := range l.owners() {
+		if !strings.HasPrefix(step, "relay ") && step != "ingestor rows" {
+			loads[owner]++
+		}
+	}
+	require.Equal(t, map[string]int{"node-1": 2, "node-2": 2, "node-3": 2}, loads)
 	load.endExactly()
 	t.Log("the longest gap:", l.out.longestGap())
 	require.Less(t, l.out.longestGap(), *stopBound)
+	countsOnce(int(load.last.Load()))
 }
 
 func TestNodesStopTogether(t *testing.T) {
 	c := startCluster(t, lasting)
 	l := c.in(t, "through").startLine(unacked, c.Nodes[0], c.Nodes[1], c.Nodes[2])
-	for id, together := range [][]*localcluster.Node{c.Nodes, {c.settle(), c.Running(c.settle())[0]}} {
+	countsOnce, sent := l.addTotals(c.Nodes[0], c.Nodes[1]), 0
+	send := func(to *localcluster.Node) {
+		sent++
+		l.send(to, sent, http.StatusAccepted)
+	}
+	for _, together := range [][]*localcluster.Node{c.Nodes, {c.settle(), c.Running(c.settle())[0]}} {
 		c.session(client.Config{})
-		for i, n := range c.Nodes {
-			l.send(n, 10*id+i, http.StatusAccepted)
+		for _, n := range c.Nodes {
+			send(n)
 		}
-		l.until("the rows arrive", func() bool { return len(l.arrived()) == 3*(id+1) })
 		took := c.stopTogether(together...)
 		t.Log(len(together), "nodes have stopped in", took)
 		require.Less(t, took, *stopBound)
 		if rest := c.Running(); len(rest) > 0 {
 			// It has no majority, and needs none for what it owns.
-			l.send(rest[0], 99, http.StatusAccepted)
-			l.until("the last node does all the work", func() bool { return l.arrived()[99] == 1 })
+			send(rest[0])
+			l.arrivesOnce(sent)
 			require.Less(t, c.stopTogether(rest[0]), *stopBound)
 		}
 		c.startAll()
 	}
 	l.run("STOP;")
-	require.Equal(t, map[int]int{0: 1, 1: 1, 2: 1, 10: 1, 11: 1, 12: 1, 99: 1}, l.arrived())
+	l.arrivesOnce(sent)
+	countsOnce(sent)
 }
 
 // The sink keeps a drain waiting, so that the test can look at it.
@@ -165,9 +178,38 @@ func TestStuckNodesStopAtTheDrainTimeout(t *testing.T) {
 	config.Settings["drain-timeout"] = "1500ms"
 	c := startCluster(t, config)
 	l := c.in(t, "through").startLine(unacked, c.Nodes[0], c.Nodes[0], c.Nodes[1])
+	l.addTotals(c.Nodes[1], c.Nodes[2])
 	defer l.stall(c.Nodes[2])()
 	require.Less(t, c.stopTogether(c.Nodes[1]), 1500*time.Millisecond+*stopBound)
 	require.Regexp(t, `(?s)finish their work here.*drain-support phase finished" outcome=Abandoned.*terminal-teardown phase finished" outcome=Completed`, c.Nodes[1].Output())
 	require.Equal(t, c.Nodes[1].Name, l.owners()["emitter out"])
 	require.Less(t, c.stopTogether(c.Running()...), 1500*time.Millisecond+*stopBound)
+}
+
+// Each owner needs another node that stops for its last write.
+func TestNodesThatStopTogetherKeepWhatTheyHaveAcknowledged(t *testing.T) {
+	c := startCluster(t, lasting)
+	l := c.in(t, "through").startLine(acked, c.Nodes[0], c.Nodes[1], c.Nodes[2])
+	countsOnce := l.addTotals(c.Nodes[0], c.Nodes[1])
+	var answers []func()
+	for i, n := range c.Nodes {
+		answers = append(answers, c.meanwhile(func(ctx context.Context) error {
+			answer, err := n.Post(ctx, l.path(), oneRow(i+1))
+			if err == nil && answer.Status != http.StatusOK {
+				return errors.New(answer.Body)
+			}
+			return err
+		}))
+	}
+	l.arrivesOnce(len(answers))
+	took := c.stopTogether(c.Nodes...)
+	t.Log("the nodes have stopped in", took)
+	require.Less(t, took, *stopBound)
+	for _, accepted := range answers {
+		accepted()
+	}
+	c.startAll()
+	c.session(client.Config{})
+	l.run("STOP;")
+	countsOnce(len(answers))
 }
