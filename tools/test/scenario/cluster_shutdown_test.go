@@ -88,7 +88,8 @@ func TestNodesStopTogether(t *testing.T) {
 			// It has no majority, and needs none for what it owns.
 			send(rest[0])
 			l.arrivesOnce(sent)
-			require.Less(t, c.stopTogether(rest[0]), *stopBound)
+			// Its state may wait for the replicas, which have stopped, for two intervals of 3s.
+			require.Less(t, c.stopTogether(rest[0]), 6*time.Second+*stopBound)
 		}
 		c.startAll()
 	}
