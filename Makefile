@@ -10,7 +10,7 @@ export GOFLAGS := -ldflags=-w $(filter-out -trimpath -ldflags=-w,$(shell go env 
 BIN := bin
 VERSION ?= $(shell ./tools/pack/version)
 
-.PHONY: build demo cluster-demo test quick simulation mutants scenarios-on-three mysql race generate toolchain check compat bench bench-cluster microbench soak crowd fuzz clean
+.PHONY: build demo cluster-demo test quick simulation mutants scenarios-on-three mysql race generate toolchain check compat bench bench-cluster microbench soak soak-cluster crowd fuzz clean
 
 build: ## Build the server and the command line client into bin/
 	go build -ldflags '-w -X main.version=$(VERSION)' -o $(BIN)/ ./cmd/...
@@ -125,6 +125,12 @@ DURATION ?= 1h
 soak: build ## Run a disturbed server for DURATION and judge it; SOAKFLAGS='-overload -output json'
 	go build -o $(BIN)/nervix-soak ./tools/test/soak
 	$(BIN)/nervix-soak -bin $(BIN) -duration $(DURATION) $(SOAKFLAGS)
+
+LOSSES ?= 200
+soak-cluster: build ## Kill, freeze, wipe, cut off, drain and alter three nodes for DURATION and at least LOSSES times; needs Linux and iproute2
+	go test -vet=off -tags=invariants -c -o $(BIN)/scenario.test ./tools/test/scenario
+	cd tools/test/scenario && TEST_BINARIES=$(abspath $(BIN)) unshare --net --map-root-user $(abspath $(BIN))/scenario.test -test.v -test.timeout 0 \
+	  -test.run '^TestNoRecordIsLostWithItsNode$$' -namespaces -losses $(LOSSES) -losses-for $(DURATION)
 
 FUZZTIME ?= 20s
 crowd: build ## Serve users for two minutes among 1,000 clients that never authenticate

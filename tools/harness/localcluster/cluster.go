@@ -32,6 +32,9 @@ type Config struct {
 	Settings map[string]string
 	// RealHosts makes the files for nodes on real hosts, with TLS and a password, and then moves the nodes to loopback.
 	RealHosts bool
+	// Namespaces gives each node a network namespace, with TLS and a password, so that it can be cut off. The process must
+	// have a namespace of its own, and makes one such cluster.
+	Namespaces bool
 }
 
 // Cluster is a folder that cluster init made, with the processes of its nodes.
@@ -73,6 +76,11 @@ func New(ctx context.Context, directory string, config Config) (_ *Cluster, err 
 		return nil, err
 	}
 	c := &Cluster{Directory: directory, config: config, login: client.Config{User: "admin", Name: "localcluster"}}
+	if config.Namespaces {
+		if err := makeBridge(); err != nil {
+			return nil, err
+		}
+	}
 	arguments := []string{"init", directory}
 	for range cmp.Or(config.Nodes, 3) {
 		n, err := c.newNode()
@@ -89,7 +97,7 @@ func New(ctx context.Context, directory string, config Config) (_ *Cluster, err 
 			return nil, err
 		}
 	}
-	if config.RealHosts {
+	if config.RealHosts || config.Namespaces {
 		err = c.loadCredentials()
 	}
 	return c, err
@@ -110,9 +118,17 @@ func (c *Cluster) Add(ctx context.Context) (*Node, error) {
 func (c *Cluster) newNode() (_ *Node, err error) {
 	name := fmt.Sprintf("node-%d", len(c.Nodes)+1)
 	n := &Node{Name: name, Folder: filepath.Join(c.Directory, name), Binaries: c.config.Binaries, cluster: c}
+	if c.config.Namespaces {
+		if n.host, err = newHost(len(c.Nodes) + 1); err != nil {
+			return nil, err
+		}
+	}
 	for _, address := range []*string{&n.Endpoint, &n.Session, &n.HTTP, &n.HTTPS, &n.Observability} {
 		if *address, err = launch.LastingAddress(); err != nil {
 			return nil, err
+		}
+		if n.host != nil {
+			*address = strings.Replace(*address, "127.0.0.1", n.host.address, 1)
 		}
 	}
 	c.Nodes = append(c.Nodes, n)
@@ -177,6 +193,7 @@ func (c *Cluster) Close() (err error) {
 		if n.Running() {
 			err = errors.Join(err, n.Kill())
 		}
+		n.host.close()
 	}
 	return err
 }

@@ -1,4 +1,5 @@
-// Package localcluster runs a cluster of real server processes on loopback, for the programs and tests below tools.
+// Package localcluster runs a cluster of real server processes, for the programs and tests below tools. The nodes
+// run on loopback, or in network namespaces that no other process reaches.
 //
 // It makes the files with nervix-cli cluster init, gives every listener a free port, and starts each
 // nervix-server in its folder with the settings of its server.env. It builds nothing.

@@ -33,6 +33,7 @@ type Node struct {
 	Endpoint, Session, HTTP, HTTPS, Observability string
 
 	cluster *Cluster
+	host    *host // nil on loopback
 	command *exec.Cmd
 	// ended is closed when the present run is over; told says that its end was asked for.
 	ended chan struct{}
@@ -67,7 +68,7 @@ func (n *Node) Start() error {
 	}
 	// The process has its own descriptor of the file.
 	defer log.Close()
-	command := exec.Command(filepath.Join(n.Binaries, "nervix-server"))
+	command := n.host.command(filepath.Join(n.Binaries, "nervix-server"))
 	command.Dir, command.Stdout, command.Stderr = n.Folder, log, log
 	inherited := slices.DeleteFunc(command.Environ(), func(variable string) bool { return strings.HasPrefix(variable, "NERVIX_") })
 	// Go's own resolver is the one that is shipped, and tests rely on the names that it never asks for.

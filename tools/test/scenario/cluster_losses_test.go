@@ -5,37 +5,62 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"net"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/stretchr/testify/require"
+	"github.com/twmb/franz-go/pkg/kfake"
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"nervix/tools/harness/effort"
 	"nervix/tools/harness/localcluster"
 )
 
-var losses = flag.Int("losses", effort.Times(3, 6), "how often the test of replicas takes a node away")
+var (
+	losses     = flag.Int("losses", effort.Times(3, 6), "how often the test of replicas takes a node away")
+	lossesFor  = flag.Duration("losses-for", 0, "the least time for which it goes on with that")
+	namespaces = flag.Bool("namespaces", false, "it also cuts nodes off; needs `unshare --net --map-root-user`, ip and nsenter")
+)
+
+// loss is a way to take a node away and to bring it back.
+type loss struct {
+	name       string
+	begin, end func(*localcluster.Node) error
+}
+
+var hardLosses = []loss{
+	{"killed", (*localcluster.Node).Kill, (*localcluster.Node).Start},
+	{"frozen", (*localcluster.Node).Freeze, (*localcluster.Node).Thaw},
+	{"wiped", (*localcluster.Node).Wipe, (*localcluster.Node).Start},
+	{"cut off", (*localcluster.Node).Cut, (*localcluster.Node).Connect},
+}
 
 // TestNoRecordIsLostWithItsNode sends orders by Kafka and by posts through a deduplicator, a correlator, a reorderer and
-// two windows, while one node after the other is killed, frozen or wiped. Each order is in one result of each window.
+// two windows, while one node after the other is killed, frozen, wiped or cut off. Between the losses, and under the same
+// load, nodes are drained and stopped and steps are altered. Each order is in one result of each window.
 func TestNoRecordIsLostWithItsNode(t *testing.T) {
-	c := startCluster(t, localcluster.Config{}).in(t, "counted")
-	c.allow(patience + time.Duration(*losses)*time.Minute)
-	b := startCountingBrokers(t)
-	graph := strings.Replace(countingGraph, "COMMIT;", `CREATE VHOST site localhost, 127.0.0.1; CREATE ENDPOINT posted ON site PATH '/orders' TYPE HTTP;
+	c := startCluster(t, localcluster.Config{Namespaces: *namespaces}).in(t, "counted")
+	c.allow(patience + *lossesFor + time.Duration(*losses)*time.Minute)
+	ways, brokers := hardLosses[:3], "127.0.0.1"
+	if *namespaces {
+		ways, brokers = hardLosses, localcluster.Gateway
+	}
+	b := startCountingBrokers(t, kfake.ListenFn(func(network, _ string) (net.Listener, error) { return net.Listen(network, brokers+":0") }))
+	graph := strings.Replace(countingGraph, "COMMIT;", `CREATE VHOST site localhost, 127.0.0.1, 10.77.0.1, 10.77.0.2, 10.77.0.3; CREATE ENDPOINT posted ON site PATH '/orders' TYPE HTTP;
 		CREATE INGESTOR posted FROM ENDPOINT posted MODE ACK PARALLEL MAX 100 ACK TIMEOUT 10s ON QUIESCE REJECT RETRY AFTER 1s
 		DECODE USING json TIMESTAMP AT at TO orders $KEYED; COMMIT;`, 1)
 	c.run("CREATE DOMAIN counted;", strings.NewReplacer("$LOG", b.log.ListenAddrs()[0], "$FAILING", b.failing.ListenAddrs()[0],
 		"$ORDERS", "DOMAIN", "$PAYMENTS", "CONSUMER GROUP payments").Replace(countingClauses.Replace(graph)), "START;")
-	var gaps []time.Duration
-	for round := range *losses {
+	rounds := 0
+	// disturbed runs a round of orders. disturb may post one of them to nodes that stay.
+	disturbed := func(disturb func(victim *localcluster.Node, post func())) {
 		victim := c.Node(c.owners()[[]string{"deduplicator once", "window_processor counted", "window_processor minutes", "correlator pairs", "ingestor orders"}[rand.IntN(5)]])
-		others, back := c.Running(victim), victim.Start
-		sender := &localcluster.Sender{Nodes: others}
-		records, bodies := splitRound(round)
+		others := c.Running(victim)
+		records, bodies := splitRound(rounds)
+		rounds++
 		c.must(b.writer.ProduceSync(c.ctx, records...).FirstErr())
 		posted := c.meanwhile(func(ctx context.Context) error {
 			for _, body := range bodies[1:] {
@@ -45,44 +70,67 @@ func TestNoRecordIsLostWithItsNode(t *testing.T) {
 			}
 			return nil
 		})
-		b.awaitCopies(t, c.ctx)
-		switch round % 3 {
-		case 0:
-			c.must(victim.Kill())
-		case 1:
-			c.must(victim.Freeze())
-			back = victim.Thaw
-		case 2:
-			c.must(victim.Wipe())
-		}
-		began := time.Now()
-		if round%2 == 0 { // otherwise it is back before or around its failover
-			_, err := sender.Post(c.ctx, "/orders", bodies[0])
+		post := func() {
+			_, err := (&localcluster.Sender{Nodes: others}).Post(c.ctx, "/orders", bodies[0])
 			c.must(err)
-			gaps = append(gaps, time.Since(began).Round(time.Millisecond))
-		} else {
-			<-time.After(rand.N(5 * time.Second))
 		}
-		c.must(back())
-		_, err := sender.Post(c.ctx, "/orders", bodies[0])
-		c.must(err)
+		b.awaitCopies(t, c.ctx)
+		disturb(victim, post)
+		post()
 		posted()
-		c.awaitSums(b, (round+1)*ordersPerRound, "counted")
+		c.awaitSums(b, rounds*ordersPerRound, "counted")
 		c.shows(c.startAll(), "three voters, and two holders of every state", func(s localcluster.Status) bool {
 			return len(s.Voters) == 3 && !strings.Contains(strings.Join(s.Sections["warnings"], ""), "copies") &&
 				strings.Contains(strings.Join(s.Sections["schedule"], ""), "listeners=node-1,node-2,node-3")
 		})
 	}
+	gaps, lost := map[string][]time.Duration{}, 0
+	for end := time.Now().Add(*lossesFor); lost < *losses || time.Now().Before(end); lost++ {
+		way := ways[lost%len(ways)]
+		disturbed(func(victim *localcluster.Node, post func()) {
+			t.Logf("%s: %s is %s", time.Now().UTC().Format(time.TimeOnly), victim.Name, way.name)
+			c.must(way.begin(victim))
+			if began := time.Now(); (lost%len(ways)+lost/len(ways))%2 == 0 {
+				post()
+				gaps[way.name] = append(gaps[way.name], time.Since(began).Round(time.Millisecond))
+			} else { // it is back before or around its failover
+				<-time.After(rand.N(5 * time.Second))
+			}
+			c.must(way.end(victim))
+		})
+		if lost%3 == 2 {
+			disturbed(func(victim *localcluster.Node, _ func()) { c.changeAsPlanned(victim, lost/3) })
+		}
+	}
 	// An order of the next day closes the last minutes, and stays in its own.
-	last := orderRecord("orders", 100_000+*losses*ordersPerRound, 0)
+	last := orderRecord("orders", 100_000+rounds*ordersPerRound, 0)
 	c.must(b.writer.ProduceSync(c.ctx, last).FirstErr())
 	_, err := (&localcluster.Sender{Nodes: c.Nodes}).Post(c.ctx, "/orders", last.Value)
 	c.must(err)
-	orders := *losses * ordersPerRound
+	orders := rounds * ordersPerRound
 	want := windowSums{orders, orders * (orders - 1) / 2}
 	require.Equal(t, map[string]windowSums{"counted": want, "minutes": want}, c.awaitSums(b, orders, "counted", "minutes"))
-	slices.Sort(gaps)
-	t.Logf("%d losses; from a loss to the next post answered 200: %v", *losses, gaps)
+	t.Logf("%d losses, %d planned changes, %d orders", lost, rounds-lost, orders)
+	for way, times := range gaps {
+		slices.Sort(times)
+		t.Logf("%s: the next post is answered 200 after %s, at most %s", way, times[len(times)/2], times[len(times)-1])
+	}
+}
+
+// changeAsPlanned does what operators do, one thing after the other.
+func (c *running) changeAsPlanned(n *localcluster.Node, turn int) {
+	c.t.Logf("%s: planned change %d at %s", time.Now().UTC().Format(time.TimeOnly), turn%4, n.Name)
+	switch turn % 4 {
+	case 0:
+		c.run("DRAIN NODE "+n.Name+";", "UNCORDON NODE "+n.Name+";")
+	case 1:
+		c.run("ALTER EMITTER copied_orders SET DETACHED;", "ALTER EMITTER copied_orders SET ATTACHED;", "REBALANCE;")
+	case 2:
+		c.must(n.Stop())
+		c.must(n.Start())
+	case 3:
+		c.run("ALTER WIRE JSON SCHEMA wire MODE LOOSE;", "ALTER WIRE JSON SCHEMA wire MODE STRICT;")
+	}
 }
 
 // splitRound returns the payments and two thirds of the orders of a round as records, and the other orders as posts.

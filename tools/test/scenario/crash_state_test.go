@@ -131,13 +131,14 @@ type countingBrokers struct {
 	copies       chan struct{}
 }
 
-func startCountingBrokers(t *testing.T) *countingBrokers {
+func startCountingBrokers(t *testing.T, options ...kfake.Opt) *countingBrokers {
 	b := &countingBrokers{copies: make(chan struct{})}
 	var err error
-	b.log, err = kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(3, "orders", "payments"), kfake.SeedTopics(1, "out"), kfake.GroupMinSessionTimeout(time.Millisecond))
+	b.log, err = kfake.NewCluster(append(options, kfake.NumBrokers(1), kfake.SeedTopics(3, "orders", "payments"), kfake.SeedTopics(1, "out"),
+		kfake.GroupMinSessionTimeout(time.Millisecond))...)
 	require.NoError(t, err)
 	t.Cleanup(b.log.Close)
-	b.failing, err = kfake.NewCluster(kfake.NumBrokers(1), kfake.SeedTopics(1, "copies"))
+	b.failing, err = kfake.NewCluster(append(options, kfake.NumBrokers(1), kfake.SeedTopics(1, "copies"))...)
 	require.NoError(t, err)
 	t.Cleanup(b.failing.Close)
 	b.failing.ControlKey(kmsg.Produce.Int16(), func(kmsg.Request) (kmsg.Response, error, bool) {
