@@ -171,6 +171,44 @@ func TestCloseDrainsOutboundAndCutsInbound(t *testing.T) {
 	})
 }
 
+func TestCloseWaitsForNoHandshake(t *testing.T) {
+	simulate(t, func(w *world) {
+		a, mute := w.start("a"), w.Host("mute")
+		_, err := mute.Listen("1")
+		require.NoError(w, err)
+		require.NoError(w, a.Join(interconnect.Target{Node: "mute", Endpoint: "mute:1"}))
+		_, err = mute.Dial(w.Context(), "tcp", "a:1")
+		require.NoError(w, err)
+		waiting := a.burst(1, "mute", echo(shared))
+		settle()
+		require.Equal(w, [2]int{1, 5}, [2]int{a.Stats().Incoming.Handshakes, a.Stats().Outgoing.Handshakes})
+		start := time.Now()
+		a.Close()
+		require.Zero(w, time.Since(start))
+		w.requireAll(waiting, failure.CodeInterconnectClosed)
+		require.Zero(w, a.Stats().Incoming)
+		require.Zero(w, a.Stats().Outgoing)
+	})
+}
+
+// Calls that begin at the very moment of the close are either refused or waited for. None is cut.
+func TestCloseRacesWithCalls(t *testing.T) {
+	for range 20 {
+		simulate(t, func(w *world) {
+			a, _ := w.pair()
+			require.NoError(w, a.call("b", echo(shared), ""))
+			results := a.burst(30, "b", slow(shared))
+			a.Close()
+			require.Zero(w, a.Stats().Outgoing)
+			for range 30 {
+				if err := <-results; err != nil {
+					require.ErrorIs(w, err, failure.CodeInterconnectClosed)
+				}
+			}
+		})
+	}
+}
+
 func TestFaultsLeaveTypedFailuresAndNothingHeld(t *testing.T) {
 	lossy := simulation.Conditions{Latency: latency, Jitter: 20 * latency, Loss: 0.02, Stall: 300 * latency}
 	for seed := range uint64(4) {

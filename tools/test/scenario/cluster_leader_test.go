@@ -150,6 +150,7 @@ func TestStoppedLeaderHandsOver(t *testing.T) {
 	c.must(former.Stop())
 	c.shows(c.Running()[0], "another leader", func(s localcluster.Status) bool { return s.Leader != "" && s.Leader != former.Name })
 	require.Less(t, time.Since(asked), earliestElection)
+	require.Equal(t, []string{"node-1", "node-2", "node-3"}, c.status(c.Running()[0]).Voters)
 
 	c.must(former.Start())
 	completed(t, c.ctx, s, createRelay("after"))
