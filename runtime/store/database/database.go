@@ -45,6 +45,8 @@ type Config struct {
 	// AfterCut tells what follows when the newest writes are lost. With it a damaged journal is
 	// reported and read up to the damage. Without it Open refuses such a journal.
 	AfterCut string
+	// RemembersCut keeps Whole false at each Open until ForgetCut, so that a crash cannot hide a cut from its user.
+	RemembersCut bool
 	// Format is nil for a database whose records carry their own version.
 	Format       *Format
 	MemTableSize uint64
@@ -66,7 +68,7 @@ type DB struct {
 // Open opens or creates a database. It fails with failure.StoreUnavailable, failure.StoreDamaged,
 // failure.ForeignStore or failure.StoreFailed.
 func Open(config Config, env *Environment) (*DB, error) {
-	db := &DB{config: config, whole: true}
+	db := &DB{config: config}
 	if env != nil {
 		db.env = *env
 	}
@@ -119,6 +121,11 @@ func (db *DB) Close() error {
 
 // Whole is false when Open reported a damaged journal and went on without its end.
 func (db *DB) Whole() bool { return db.whole }
+
+// ForgetCut tells that all which follows from a cut is stored. See Config.RemembersCut.
+func (db *DB) ForgetCut() error {
+	return errors.Join(db.config.FS.Remove(db.path(cutNote)), db.syncDirectory())
+}
 
 // InPlace fails with failure.StoreUnfit while the store is missing or replaced. Commits succeed then,
 // because their files are open, but the next process would not find them.

@@ -17,9 +17,13 @@ import (
 	"nervix/generated/failure"
 )
 
+// cutNote names the empty file of Config.RemembersCut.
+const cutNote = "WAS-CUT"
+
 // verify checks a database before Pebble opens it for writing, which deletes what it cannot read.
 func (db *DB) verify() error {
 	names, err := db.config.FS.List(db.config.Dir)
+	db.whole = !slices.Contains(names, cutNote)
 	if err == nil {
 		err = db.verifyManifest(manifests.newest(names))
 	}
@@ -107,7 +111,14 @@ func (db *DB) lost(number uint64, reason string) error {
 	}
 	db.whole = false
 	db.env.Logger.Error("the newest writes of "+db.config.Subject+" are lost: "+db.config.AfterCut, "code", damage.Code(), "error", damage)
-	return nil
+	if !db.config.RemembersCut {
+		return nil
+	}
+	note, err := db.config.FS.Create(db.path(cutNote), vfs.WriteCategoryUnspecified)
+	if err != nil {
+		return err
+	}
+	return errors.Join(note.Sync(), note.Close(), db.syncDirectory())
 }
 
 // readable returns the size of the whole records with which a journal begins.

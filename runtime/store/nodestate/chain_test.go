@@ -13,6 +13,7 @@ import (
 	"nervix/generated/checkpoint"
 	"nervix/generated/failure"
 	"nervix/generated/message"
+	"nervix/runtime/store/database"
 )
 
 // writeOf makes a write with one section for each text.
@@ -118,10 +119,15 @@ func TestACopyIsDoubtedUntilItsNextWrite(t *testing.T) {
 			require.NoError(t, journal.Close())
 		}
 	}
+	// The first process cuts the journal, and ends before it has marked a copy.
+	db, err := database.Open(configOf("nodes", disk), nil)
+	require.NoError(t, err)
+	require.NoError(t, db.Close())
 	require.NoError(t, open(t, disk).Close())
 
 	store = open(t, disk)
 	defer store.Close()
+	require.True(t, store.db.Whole(), "copies that are written from now on are not doubted again")
 	found, err := store.Copy(place)
 	require.NoError(t, err)
 	require.Equal(t, &Copy{At: Position{Reign: 1, Write: 1}, Doubted: true}, found)

@@ -113,5 +113,8 @@ func (s *Store) doubtAll() error {
 			batch.Set(place.key(spaceHeaders), encoded)
 		}
 	}
-	return batch.Commit()
+	if err := batch.Commit(); err != nil {
+		return err
+	}
+	return s.db.ForgetCut()
 }

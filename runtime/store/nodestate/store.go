@@ -40,12 +40,7 @@ type Store struct {
 // Open opens or creates the store in a directory of a file system; nil is the operating system's.
 // It fails like database.Open.
 func Open(fs vfs.FS, dir string, env *database.Environment) (*Store, error) {
-	db, err := database.Open(database.Config{
-		FS: fs, Dir: dir, Format: format, MemTableSize: memTableBytes, OpenFiles: openFiles,
-		Subject:  "the node state",
-		Remedy:   "restore the store from a copy, or move this directory away to start without recent keys, windows, materialized rows and offsets",
-		AfterCut: "recent keys, windows, materialized rows and offsets go on from an earlier moment",
-	}, env)
+	db, err := database.Open(configOf(dir, fs), env)
 	if err != nil {
 		return nil, err
 	}
@@ -54,6 +49,15 @@ func Open(fs vfs.FS, dir string, env *database.Environment) (*Store, error) {
 		return nil, errors.Join(err, db.Close())
 	}
 	return s, nil
+}
+
+func configOf(dir string, fs vfs.FS) database.Config {
+	return database.Config{
+		FS: fs, Dir: dir, Format: format, MemTableSize: memTableBytes, OpenFiles: openFiles, RemembersCut: true,
+		Subject:  "the node state",
+		Remedy:   "restore the store from a copy, or move this directory away to start without recent keys, windows, materialized rows and offsets",
+		AfterCut: "recent keys, windows, materialized rows and offsets go on from an earlier moment",
+	}
 }
 
 // Close ends the store; its checkpointers have been stopped.
