@@ -275,3 +275,31 @@ func TestAStoredDefinitionKeepsWhatANewOneIsRefused(t *testing.T) {
 		"setting 'acks' of client 'c' is 0, so no broker confirms a record; MODE ACK needs all or 1",
 	}, texts)
 }
+
+func TestTwoSpellingsOfASettingThatDisagree(t *testing.T) {
+	kafka, web := sinks["KAFKA"], sinks["HTTP"]
+	mysql := func(query string) string { return sinks["MYSQL"].script("addr", "mysql://u@h/db?"+query) }
+	postgres := func(query string) string { return sinks["POSTGRES"].script("addr", "postgres://u@h/db?"+query) }
+	const contradicts = "setting 'addr' of client 'c' has parameters of TLS that contradict each other"
+	for script, want := range map[string]string{
+		mysql("require_ssl=true&ssl-mode=DISABLED"):         contradicts,
+		mysql("ssl-mode=VERIFY_IDENTITY&require_ssl=false"): contradicts,
+		mysql("require_ssl=true&require_ssl=false"):         contradicts,
+		mysql("ssl-mode=REQUIRED&ssl-mode=PREFERRED"):       contradicts,
+		mysql("ssl-mode=VERIFY_CA&verify_ca=false"):         contradicts,
+		mysql("verify_identity=true&verify_ca=false"):       contradicts,
+		mysql("ssl-mode=REQUIRED&require_ssl=true"):         "",
+		mysql("require_ssl=true&verify_identity=false"):     "",
+		postgres("sslmode=require&sslmode=disable"):         "setting 'sslmode' of client 'c' has no effect: the address gives it several values",
+		postgres("sslmode=require&sslmode=require"):         "",
+
+		kafka.with("metadata.broker.list", "g:9092"):                    "setting 'metadata.broker.list' of client 'c' has no effect: 'bootstrap.servers' is given too",
+		kafka.with("metadata.broker.list", "h:9092"):                    "",
+		kafka.with("use.schema.id", "7", "use.latest.version", "true"):  "setting 'use.latest.version' of client 'c' has no effect: 'use.schema.id' is given too",
+		web.with("headers", "authorization: a", "authorization", "b"):   "setting 'headers' of client 'c' has no effect: 'authorization' is given too",
+		web.with("headers", "X-Authorization: a", "authorization", "b"): "",
+		web.with("batch_format", "array"):                               "setting 'batch_format' of client 'c' has no effect: only an emitter with BATCH",
+	} {
+		says(t, script, want)
+	}
+}

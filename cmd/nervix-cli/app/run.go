@@ -93,7 +93,7 @@ func (a *application) replayCommand() *cobra.Command {
 	flags.StringVar(&r.job.Time, "time", "", "Field that tells when a record arrives; without a graph also DATE,TIME or one of --set. Default: that of TIMESTAMP AT.")
 	r.reading.declare(flags)
 	flags.StringVar(&r.start, "start", "", "Instant at which records without a time arrive. Default: now.")
-	flags.StringVar(&r.short.Where, "where", "", "Keeps the records for which this expression is true.")
+	flags.Var(&conjunction{joined: &r.short.Where}, "where", "Keeps the records for which this expression is true. May be repeated; all must be true.")
 	flags.StringArrayVar(&r.short.Set, "set", nil, "Assignments, such as 'total = price * 2'; with --window of aggregates. May be repeated.")
 	flags.StringSliceVar(&r.short.Fields, "fields", nil, "Writes only these fields, in this order.")
 	flags.StringVar(&r.window, "window", "", "Width of windows at full units of time, such as 1m. Without --set they count records.")
@@ -107,7 +107,7 @@ func (a *application) replayCommand() *cobra.Command {
 	flags.BoolVar(&r.job.LeakSensitive, "leak-sensitive", false, "Writes the sensitive fields of relays unmasked.")
 	flags.BoolVar(&r.job.Formulas, "csv-formulas", false, "Writes texts such as =1+1 to CSV without the apostrophe that keeps spreadsheets from running them.")
 	flags.BoolVar(&r.derive, "derive-quiesce", false, aboutDerive)
-	return command
+	return a.tellReplaced(command)
 }
 
 func formats(list []datafile.Format) string {

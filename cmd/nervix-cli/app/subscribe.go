@@ -45,7 +45,7 @@ func (a *application) subscribeCommand() *cobra.Command {
 	}
 	flags := command.Flags()
 	flags.SortFlags = false
-	flags.StringVar(&wanted.where, "where", "", "show only rows for which this NSPL expression holds")
+	flags.Var(&conjunction{joined: &wanted.where}, "where", "show only rows for which this NSPL expression holds; if it is repeated, all must hold")
 	flags.BoolVar(&wanted.dropping, "dropping", false, "discard rows that cannot be shown in time instead of slowing the relay down")
 	flags.BoolVar(&a.oneRun, "one-run", false, "need a started domain, and end at STOP, at a rebuild or with the connection")
 	flags.Float64Var(&wanted.sampleRate, "sample-rate", 1, "share of batches to show, from 0 to 1")

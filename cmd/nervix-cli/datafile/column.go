@@ -48,6 +48,8 @@ type Column struct {
 	open bool
 	// negative and long tell of a number below zero, and of an integer that a float would round.
 	negative, long bool
+	// rounded tells that the column has both such an integer and fractions.
+	rounded bool
 	// stray tells that all values but a few have the first of the Readings. wide tells of an instant that DATETIME cannot hold.
 	stray, wide bool
 	// points tells of decimal points in a file that has decimal commas.
@@ -61,6 +63,8 @@ type Column struct {
 	// example is the first value that is no number and no truth.
 	// null is the first text such as NA.
 	odd, example, null *place
+	// number is the first plain number, and noNumber a value that is none, with or without the quotes of JSON.
+	number, noNumber *place
 }
 
 // place is a value, and where it stands.
@@ -128,6 +132,9 @@ func (c Column) Undecided() bool { return c.open }
 func (c Column) Doubt(used, stored bool) string {
 	if c.odd == nil && c.points && c.example == nil && c.Type.Kind == datatype.KindString && !c.Converted {
 		return fmt.Sprintf("'%s' is read as text, because it has decimal points in a file with decimal commas; --decimal '%[1]s=.' reads numbers", c.Name)
+	}
+	if c.odd != nil && c.odd == c.number && c.Type.Kind <= datatype.KindF64 && !c.rounded { // it is odd only among texts
+		c.odd = c.noNumber
 	}
 	if c.odd == nil {
 		return ""

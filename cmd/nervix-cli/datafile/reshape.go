@@ -27,6 +27,7 @@ type Reshaping struct {
 
 // Objects is that of an input, with the changes. What is no valid object stays as it is, for the decoder to name.
 func (r Reshaping) Objects(in *Input, fields []revision.WireField) (Cutter, error) {
+	all := fields
 	fields = slices.DeleteFunc(slices.Clone(fields), func(f revision.WireField) bool { return slices.Contains(r.Lifted, f.Name) })
 	s := &reshaper{Reshaping: r, options: &in.options}
 	for i, field := range fields {
@@ -41,10 +42,13 @@ func (r Reshaping) Objects(in *Input, fields []revision.WireField) (Cutter, erro
 		s.Converted = slices.DeleteFunc(slices.Clone(r.Converted), func(f revision.WireField) bool { return r.Clock == "" || f.Name != r.Day })
 	}
 	cut, err := in.Objects(fields)
-	if len(s.Lifted)+len(s.Converted) == 0 {
-		return cut, err
+	if len(s.Lifted)+len(s.Converted) > 0 {
+		cut = rewritten(cut, s.append)
 	}
-	return rewritten(cut, s.append), err
+	if in.Format != Arrow && in.Format != Parquet {
+		cut = in.tellRounded(cut, all)
+	}
+	return cut, err
 }
 
 // reshaper changes the objects of one input.

@@ -247,6 +247,7 @@ func (t *tally) column() Column {
 	}
 	c.example, c.declared, c.Codes = t.first[other], t.fixed, t.count[code]+t.count[signed]+t.count[inexact] > 0
 	c.Numbers, c.Zone, c.null = 2*(t.count[number]+t.count[quoted]) > values, t.zone, t.first[blank]
+	c.number, c.noNumber, c.rounded = t.first[number], t.firstOdd(false), t.numbers.long && t.numbers.Type.Kind == datatype.KindF64
 	c.Instants = t.dated || 2*t.instants > values
 	c.Days, c.Clocks, c.Ambiguous = c.Instants && t.days > 0 && t.days == t.instants, t.clocks > 0 && 2*t.clocks >= values, t.slashed > 0 && 2*t.slashed >= values
 	c.figured = t.figured > 0 && 2*(t.figured+t.count[number]+t.count[quoted]) >= values

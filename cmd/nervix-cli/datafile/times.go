@@ -233,6 +233,10 @@ func DoubtfulCount(c *Column) string {
 		return bySize
 	case unit == instant.Milliseconds && c.Largest < 6e11:
 		return "as milliseconds since 1970"
+	case unit == Units["us"] && c.Largest < 6e14:
+		return "as microseconds since 1970"
+	case unit == Units["ns"] && c.Largest < 7e17: // FILETIME of Windows and the ticks of .NET
+		return "as nanoseconds since 1970"
 	// Years, days of a spreadsheet, months, hours, and what lies behind the year 2100.
 	case unit == instant.Seconds && (within(1900, 2100) || within(30000, 60000) || within(190001, 210012) ||
 		within(1900010100, 2100000000) && spellsHour || c.Largest > 4.1e9):

@@ -96,7 +96,7 @@ func allColumns(in *datafile.Input, sample int) (datafile.Cutter, bool, error) {
 	for i := range fields {
 		fields[i] = inference.Columns[i].Wire()
 	}
-	cut, err := in.Objects(fields)
+	cut, err := datafile.Reshaping{}.Objects(in, fields)
 	return cut, true, err
 }
 

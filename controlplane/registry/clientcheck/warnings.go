@@ -39,13 +39,16 @@ func Warnings(m model.Model) (warnings []*failure.SettingWithoutEffect) {
 		case needs && !met(client, last, need):
 			w.Reason = fmt.Sprintf("it needs '%s' to be %s", need.Name, strings.Join(need.Values, " or "))
 		default:
-			continue
+			if w.Reason = overruled(client, entry); w.Reason == "" {
+				continue
+			}
 		}
 		w.Place = failure.AtPath(fmt.Sprintf("config[%d]", i))
 		warnings = append(warnings, &w)
 	}
 	if at, given := last["addr"]; given {
-		warnings = append(warnings, parameters(client, failure.AtPath(fmt.Sprintf("config[%d]", at)))...)
+		place := failure.AtPath(fmt.Sprintf("config[%d]", at))
+		warnings = slices.Concat(warnings, parameters(client, place), repeatedParameters(client, place))
 	}
 	return warnings
 }
@@ -55,10 +58,15 @@ func Unread(graph *registry.Graph, client *model.Client) (warnings []*failure.Se
 	users := graph.Dependents(client.ModelKey())
 	for i, entry := range client.Config {
 		kind, only := catalogue.Only[catalogue.Setting{Client: client.Type, Name: nameOf(client, entry)}]
-		if only && len(users) > 0 && !slices.ContainsFunc(users, func(user model.Key) bool { return user.Kind == kind }) {
+		reader, batched := kind.Text(), nameOf(client, entry) == "batch_format"
+		if batched {
+			reader += " with BATCH"
+		}
+		reads := func(user model.Key) bool { return user.Kind == kind && (!batched || batches(graph, user)) }
+		if only && len(users) > 0 && !slices.ContainsFunc(users, reads) {
 			warnings = append(warnings, &failure.SettingWithoutEffect{
 				Client: client.Name, Setting: entry.Key, Place: failure.AtPath(fmt.Sprintf("config[%d]", i)),
-				Reason: "only an " + kind.Text() + " reads it, and none uses this client",
+				Reason: "only an " + reader + " reads it, and none uses this client",
 			})
 		}
 	}

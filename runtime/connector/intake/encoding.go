@@ -6,6 +6,7 @@ import (
 	"compress/gzip"
 	"compress/zlib"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -51,22 +52,27 @@ var codings = map[string]coding{
 	}},
 }
 
-// members reads the members of a gzip body, and passes over padding behind each as the gzip program does.
+// members reads the streams that are joined in a body, and passes over padding behind each as the gzip program does.
 type members struct {
-	*gzip.Reader
+	io.Reader
 	from *bufio.Reader
+	// next makes the reader begin the stream that follows.
+	next func() error
 }
 
 // longestPadding is a block of tar.
 const longestPadding = 10 << 10
 
 func gunzip(r *bufio.Reader) (io.Reader, error) {
-	first, err := gzip.NewReader(r)
-	return members{first, r}, err
+	stream := new(gzip.Reader)
+	next := func() error {
+		defer stream.Multistream(false)
+		return stream.Reset(r)
+	}
+	return members{stream, r, next}, next()
 }
 
 func (m members) Read(to []byte) (int, error) {
-	m.Multistream(false)
 	n, err := m.Reader.Read(to)
 	if err != io.EOF {
 		return n, err
@@ -79,15 +85,19 @@ func (m members) Read(to []byte) (int, error) {
 		}
 		_, _ = m.from.Discard(1)
 	}
-	return n, m.Reset(m.from)
+	return n, m.next()
 }
 
-// inflate reads deflate with or without the zlib header: senders use the name for both.
+var errTail = errors.New("the body goes on behind its deflate stream")
+
+// inflate reads deflate with or without the zlib header: senders use the name for both. Without the header
+// nothing tells a further stream from other bytes, so none may follow.
 func inflate(r *bufio.Reader) (io.Reader, error) {
 	if head, _ := r.Peek(2); len(head) == 2 && head[0]&0x0f == 8 && binary.BigEndian.Uint16(head)%31 == 0 {
-		return zlib.NewReader(r)
+		stream, err := zlib.NewReader(r)
+		return members{stream, r, func() error { return stream.(zlib.Resetter).Reset(r, nil) }}, err
 	}
-	return flate.NewReader(r), nil
+	return members{flate.NewReader(r), r, func() error { return errTail }}, nil
 }
 
 // unpack makes the request read its body through its content coding. It is false for an unknown coding,

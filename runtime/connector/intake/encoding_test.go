@@ -51,9 +51,14 @@ func TestCompressedBodies(t *testing.T) {
 		require.Equal(t, 415, post("br", lines, pack("4")))
 		require.Equal(t, 415, post(coding+", gzip", lines, pack("4")))
 		require.Equal(t, []string{"1", "2", "3"}, g.got(), coding)
-		if coding == "gzip" {
+		if coding == "gzip" || coding == "deflate" {
 			require.Equal(t, 202, post(coding, lines, slices.Concat(pack("4\n"), pack(""), make([]byte, 512), pack("5\n"), []byte("\r\n"))))
 			require.Equal(t, []string{"1", "2", "3", "4", "5"}, g.got())
+		}
+		require.Equal(t, 400, post(coding, lines, append(pack("6\n"), "{\"plain\":7}\n"...)), coding)
+		if coding == "Deflate" {
+			require.Equal(t, 400, post(coding, lines, append(pack("8\n"), pack("9\n")...)))
+			require.Equal(t, 202, post(coding, lines, append(pack("8\n"), "\r\n"...)))
 		}
 	}
 }

@@ -80,3 +80,25 @@ func TestATopicThatIsMadeAfterTheStartIsReadWhole(t *testing.T) {
 		})
 	}
 }
+
+func TestATopicThatWasMissingAtTheLastStartIsReadWhole(t *testing.T) {
+	for name, group := range map[string]*string{"domain": nil, "group": new("h")} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			r := newReader(t, nil, "")
+			foreign := kadm.NewClient(r.foreign)
+			_, err := foreign.DeleteTopic(t.Context(), "t")
+			require.NoError(t, err)
+			r.config.Offsets, r.config.Sessions = &saved{}, &connector.Sessions{}
+			r.config.Source = &revision.KafkaSource{Topic: "t", ConsumerGroup: group}
+			_, stop := r.start()
+			stop()
+			_, err = foreign.CreateTopic(t.Context(), 1, 1, nil, "t")
+			require.NoError(t, err)
+			produce(t, admin(t, r.config.Client.Settings[0].Value), 0, "a", "b")
+			graph, _ := r.start()
+			delivers(t, graph, "a", "b")
+			require.Empty(t, r.config.Notices.List())
+		})
+	}
+}

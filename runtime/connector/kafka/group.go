@@ -88,7 +88,10 @@ func (g *groupMember) awaitTopic(ctx context.Context, watch *watch, created bool
 	for {
 		g.topic, err = findTopic(ctx, client, s.plan.Topic)
 		// A topic that was missing holds nothing but new records.
-		if created = created || errors.Is(err, failure.CodeExternalMissing); err == nil && !created {
+		if errors.Is(err, failure.CodeExternalMissing) {
+			created = true
+			s.known.miss()
+		} else if err == nil && !created {
 			g.ends, err = s.ends(ctx, client)
 		}
 		if ctx.Err() != nil {

@@ -47,7 +47,7 @@ func (s *source) runOwned(ctx context.Context) error {
 	}
 	defer client.Close()
 	o := &owned{
-		source: s, admin: kadm.NewClient(client),
+		source: s, admin: kadm.NewClient(client), created: s.known.awaited,
 		consumers: make([]*consumer, max(s.plan.Instances, 1)), failed: make(chan error, 1),
 	}
 	for o.ledger, err = newLedger(ctx, s.offsets); errors.Is(err, failure.CodeStateUnavailable) && ctx.Err() == nil; {
@@ -96,7 +96,10 @@ func (o *owned) refresh(ctx context.Context) error {
 		err = topics.Error()
 	}
 	if err = missing(err, o.plan.Topic); err != nil {
-		o.created = o.created || errors.Is(err, failure.CodeExternalMissing)
+		if errors.Is(err, failure.CodeExternalMissing) {
+			o.created = true
+			o.known.miss()
+		}
 		return err
 	}
 	topic := topics[o.plan.Topic]

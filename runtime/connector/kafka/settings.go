@@ -228,13 +228,15 @@ func compression(value string) ([]kgo.Opt, bool) {
 	return opts(kgo.ProducerBatchCompression(codec)), known
 }
 
-// valuesOf returns the known properties under their main names.
+// valuesOf returns the known properties under their main names, which count in place of their aliases.
 func valuesOf(settings connector.Settings) map[string]string {
 	values := maps.Clone(producerDefaults)
 	for _, key := range settings.Keys() {
 		name := key
 		if alias, ok := aliases[key]; ok {
-			name = alias
+			if name = alias; strings.TrimSpace(settings.Get(name)) != "" {
+				continue
+			}
 		}
 		if _, mapped := properties[name]; !mapped && !slices.Contains(slices.Concat(handled, securing, framing), name) {
 			continue

@@ -114,7 +114,7 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 		return nil
 	}
 	// All members begin again when the topic is gone: the ends that they know are not those of its successor.
-	for created := false; ; {
+	for created := s.known.awaited; ; {
 		group, running := errgroup.WithContext(ctx)
 		for instance := range max(s.plan.Instances, 1) {
 			group.Go(func() error { return s.runMember(running, instance, created) })

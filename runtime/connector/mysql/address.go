@@ -5,6 +5,7 @@ import (
 	"maps"
 	"net"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -52,25 +53,56 @@ var modes = map[string]map[string]bool{
 	"charset=utf8mb4":        {}, // the session has it anyway
 }
 
-// switches reads the query of an address.
+var withoutDashes = strings.NewReplacer("-", "", "_", "")
+
+// meaning returns the options that a parameter sets.
+func meaning(key, value string) (options map[string]bool, understood bool) {
+	if mode, known := modes[withoutDashes.Replace(key+"="+value)]; known {
+		return mode, true
+	}
+	on, err := strconv.ParseBool(value)
+	return map[string]bool{key: on}, err == nil && (key == "require_ssl" || key == "verify_ca" || key == "verify_identity")
+}
+
+// switches reads the query of an address. Of parameters that disagree the last counts.
 func switches(query string) (options map[string]bool, understood bool) {
-	given, err := url.ParseQuery(strings.ToLower(query))
+	query = strings.ToLower(query)
+	given, err := url.ParseQuery(query)
 	if err != nil {
 		return nil, false
 	}
 	options = map[string]bool{}
-	for key, values := range given {
-		if mode, known := modes[strings.NewReplacer("-", "", "_", "").Replace(key+"="+values[len(values)-1])]; known {
-			maps.Copy(options, mode)
-			continue
-		}
-		on, err := strconv.ParseBool(values[len(values)-1])
-		if err != nil || (key != "require_ssl" && key != "verify_ca" && key != "verify_identity") {
+	at := func(key string) int { return strings.LastIndex("&"+query, "&"+key+"=") }
+	for _, key := range slices.SortedFunc(maps.Keys(given), func(a, b string) int { return at(a) - at(b) }) {
+		set, understood := meaning(key, given[key][len(given[key])-1])
+		if !understood {
 			return nil, false
 		}
-		options[key] = on
+		maps.Copy(options, set)
 	}
 	return options, true
+}
+
+// contradicts reports whether one parameter of an address turns off what another asks for.
+func contradicts(address string) bool {
+	on, off, named := map[string]bool{}, map[string]bool{}, map[string]bool{}
+	for key, values := range connector.ParametersOf(strings.ToLower(address)) {
+		for _, value := range values {
+			set, _ := meaning(key, value)
+			for option, is := range set {
+				on[option], off[option] = on[option] || is, off[option] || !is
+			}
+			if key := withoutDashes.Replace(key); key == "sslmode" || key == "sslaccept" {
+				mode := withoutDashes.Replace(value)
+				named[mode] = true
+				on["verify_ca"] = on["verify_ca"] || mode == "verifyca"
+				on["verify_identity"] = on["verify_identity"] || mode == "verifyidentity" || mode == "strict"
+			}
+		}
+	}
+	delete(named, "strict")
+	return len(named) > 1 || on["require_ssl"] && off["require_ssl"] || on["verify_identity"] && off["verify_identity"] ||
+		(on["verify_ca"] || on["verify_identity"]) && off["verify_ca"]
 }
 
 // secure settles TLS. Where nothing asks for it, it is used unverified if the server offers it, as MySQL's clients do.

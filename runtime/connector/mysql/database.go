@@ -88,7 +88,11 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 
 // Check implements connector.Check.
 func Check(client *revision.Client, _ bool) error {
-	_, _, err := read(connector.SettingsOf(client))
+	settings := connector.SettingsOf(client)
+	_, _, err := read(settings)
+	if err == nil && contradicts(settings.Get("addr")) {
+		return settings.Invalid("addr", "has parameters of TLS that contradict each other; keep one of them")
+	}
 	return err
 }
 

@@ -1,0 +1,159 @@
+package datafile
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/binary"
+	"errors"
+	"io"
+	"strconv"
+	"strings"
+
+	"nervix/generated/datatype"
+	"nervix/generated/revision"
+)
+
+// rounding counts the numbers that a field of guessed floats does not hold.
+type rounding struct {
+	field string
+	// key ends the text before a value of the field.
+	key               []byte
+	count, told, line int
+	// escaped tells that a file may spell the key in another way.
+	escaped bool
+}
+
+// tellRounded tells of the numbers that would have kept their column from being one of floats, had the sample seen them.
+func (in *Input) tellRounded(cut Cutter, fields []revision.WireField) Cutter {
+	var floats []rounding
+	for _, field := range fields {
+		if in.inference != nil && in.inference.guessesFloats(&field) {
+			escaped := strings.ContainsFunc(field.Name, func(r rune) bool { return r < ' ' || r > '~' || strings.ContainsRune(`"\/<>&'+`, r) })
+			floats = append(floats, rounding{field: field.Name, key: appendText(nil, field.Name), escaped: escaped})
+		}
+	}
+	if len(floats) == 0 {
+		return cut
+	}
+	var finder finder
+	return func() (Piece, error) {
+		piece, err := cut()
+		suspect := mayRound(piece.Lines, floats)
+		for _, record := range piece.Records {
+			suspect = suspect || mayRound(record, floats)
+		}
+		if suspect {
+			single := piece.Single()
+			for i, record := range single.Records {
+				countRounded(&finder, record, single.Piece.Starts[i].Lines+1, floats)
+			}
+		}
+		for i := range floats { // at the end, and once for a pipe that is silent
+			if f := &floats[i]; f.count > f.told && (errors.Is(err, io.EOF) || piece.Idle && f.told == 0) {
+				f.told = f.count
+				in.notice("'%s' is read as F64, which rounds %d number(s) from line %d on; --type '%[1]s=STRING' keeps their digits, and --sample N looks at more records", f.field, f.count, f.line)
+			}
+		}
+		return piece, err
+	}
+}
+
+// guessesFloats reports whether a field reads floats that nothing has declared, and of whose rounding the sample has not told.
+func (f *Inference) guessesFloats(field *revision.WireField) bool {
+	at, known := f.index[field.Name]
+	if !known {
+		return false
+	}
+	c, t := &f.Columns[at], f.tallies[at]
+	read := c.Usual().Type
+	floats := field.Type == revision.WireTypeNumber || field.Type == revision.WireTypeArray && read.Element != nil && read.Element.Kind == datatype.KindF64
+	return floats && !c.declared && (!c.Converted || c.Readings != nil) && t.count[inexact] == 0
+}
+
+func countRounded(finder *finder, record []byte, line int, floats []rounding) {
+	if !mayRound(record, floats) {
+		return
+	}
+	for i := range floats {
+		f := &floats[i]
+		value, _ := finder.member(record, func(name []byte) bool { return string(name) == f.field })
+		for from, end := nextLong(value, 0); from < end; from, end = nextLong(value, end) {
+			if rounds(value[from:end]) {
+				f.count, f.line = f.count+1, cmp.Or(f.line, line)
+			}
+		}
+	}
+}
+
+// mayRound is a quick look at JSON for a number that rounds, behind the key of a field, or anywhere if a key may have escapes.
+func mayRound(text []byte, floats []rounding) bool {
+	for from, end := nextLong(text, 0); from < end; from, end = nextLong(text, end) {
+		first := from
+		for first < end && text[first] <= '0' {
+			first++
+		}
+		if end-first <= floatDigits+1 && text[end-1] != '0' {
+			// What a float is written as: a fraction, with no more digits than it needs.
+			if point := bytes.IndexByte(text[from:end], '.'); point >= 0 && (from+point > first || end-first <= floatDigits) {
+				continue
+			}
+		}
+		key := text[:bytes.LastIndexByte(text[:from], '"')+1]
+		if len(key) == 0 || len(key) == from {
+			continue
+		}
+		named := false
+		for i := range floats {
+			named = named || floats[i].escaped || bytes.HasSuffix(key, floats[i].key)
+		}
+		if named && rounds(text[from:end]) {
+			return true
+		}
+	}
+	return false
+}
+
+// nextLong finds a run of digits and points that is longer than decimalDigits; an empty one if there is none. Every such
+// run has a byte at a multiple of that length, so only those are looked at.
+func nextLong(text []byte, behind int) (from, end int) {
+	within := func(b byte) bool { return b-'0' <= 9 || b == '.' }
+	for at := behind + decimalDigits; at < len(text); at = end + decimalDigits + 1 {
+		if from, end = at, at; !within(text[at]) {
+			continue
+		}
+		for from-8 >= behind && eightDigits(text[from-8:]) {
+			from -= 8
+		}
+		for end+8 <= len(text) && eightDigits(text[end:]) {
+			end += 8
+		}
+		for from > behind && within(text[from-1]) {
+			from--
+		}
+		for end < len(text) && within(text[end]) {
+			end++
+		}
+		if end-from > decimalDigits {
+			return from, end
+		}
+	}
+	return 0, 0
+}
+
+// eightDigits reports whether a text begins with eight digits.
+func eightDigits(text []byte) bool {
+	const each = 0x0101010101010101
+	word := binary.LittleEndian.Uint64(text)
+	return word&(0xf0*each) == '0'*each && (word+6*each)&(0xf0*each) == '0'*each
+}
+
+// rounds reports whether digits are too many for a float, as numberColumn judges, or an integer that comes back as another.
+func rounds(digits []byte) bool {
+	whole, fraction, _ := bytes.Cut(digits, []byte("."))
+	if len(bytes.TrimRight(fraction, "0")) > 0 {
+		digits = bytes.Trim(digits, "0.")
+		return len(digits)-bytes.Count(digits, []byte(".")) > floatDigits
+	}
+	value, _ := strconv.ParseFloat(string(whole), 64)
+	return len(whole) > decimalDigits && !bytes.Equal(strconv.AppendFloat(make([]byte, 0, 32), value, 'f', -1, 64), whole)
+}
