@@ -63,7 +63,7 @@ func (s *Service) rebalance(m *statement.Rebalance) route {
 // accounted returns the result of a list of moves. One that has failed fails the command (CP-356).
 func accounted(account *handoff.Account, lines []string) record.Outcome {
 	if account.Failed() {
-		return record.Outcome{Faults: state.Faults(&failure.MovesFailed{Account: strings.Join(lines, "\n")})}
+		return record.Outcome{Faults: state.Faults(&failure.MovesFailed{Account: strings.TrimPrefix(strings.Join(lines, "\n"), "could not ")})}
 	}
 	return record.Outcome{Lines: lines, Level: &account.Level}
 }

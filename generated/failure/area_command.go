@@ -1475,7 +1475,7 @@ type MovesFailed struct {
 
 // Message gives the text of the failure itself.
 func (f *MovesFailed) Message() string {
-	return f.Account
+	return "could not " + f.Account
 }
 
 // Error gives the text of the failure and, after a colon, of its cause.

@@ -1329,7 +1329,7 @@ func All() []Description {
 			Code:    CodeMovesFailed,
 			Hint:    "what has moved stays moved; run the statement again for the rest",
 			Meaning: "DRAIN NODE or REBALANCE could not make all of its moves. The message lists each with its result.",
-			Message: "{Account}",
+			Message: "could not {Account}",
 			Name:    "MovesFailed",
 			New: func() Failure {
 				return &MovesFailed{}
