@@ -156,6 +156,7 @@ func TestNothingIsUnused(t *testing.T) {
 			"Hello", "Welcome", "Reconnect", "Refusal", "GossipAnswer", "RaftMessages", "RaftRoute", "Chunk", "Receipt", "ContentQuestion", "ContentAnswer",
 			"Offer", "Verdict", "Report", "ReportAnswer", "Interests", "Probe", "ProbeAnswer", "Progresses", "BranchQuestion", "BranchAnswer",
 			"Subject", "Moves", "Roll", "Attendance", "Order", "Compliance", "Question", "Readings", "Notices",
+			"Departure", "DepartureStatus", "ClockProgress", "ClockReceipt", "Applied", "StateQuestion", "StateAnswer", "StateWrite", "StatePiece",
 		},
 	}
 	for _, p := range packages {
