@@ -7,6 +7,7 @@ import (
 	"io"
 	"math/rand/v2"
 	"net/http"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -27,7 +28,7 @@ type action func(ts *testscript.TestScript, neg bool, args []string) error
 // commonActions are the commands of every scenario; package documentation describes them.
 var commonActions = map[string]action{
 	"server": server, "cli": cli, "http": request, "certificate": issueCertificate,
-	"subscribe": subscribe, "unsubscribe": unsubscribe, "await": await, "outputs": outputs, "stay": stay,
+	"subscribe": subscribe, "unsubscribe": unsubscribe, "await": await, "outputs": outputs, "stay": stay, "gone": gone,
 }
 
 // commands turns actions into commands whose errors fail the script.
@@ -288,6 +289,18 @@ func send(given map[string]string, method, url, body string) (int, string, error
 	defer response.Body.Close()
 	answer, err := io.ReadAll(io.LimitReader(response.Body, 16<<20))
 	return response.StatusCode, string(answer), err
+}
+
+// gone is testscript's ! exists as an action, so that eventually can repeat it.
+func gone(ts *testscript.TestScript, neg bool, args []string) error {
+	if neg || len(args) != 1 {
+		return errors.New("usage: gone FILE")
+	}
+	_, err := os.Lstat(ts.MkAbs(args[0]))
+	if errors.Is(err, os.ErrNotExist) {
+		return nil
+	}
+	return errors.Join(fmt.Errorf("%s is still there", args[0]), err)
 }
 
 // eventually repeats an action until it passes. The pauses grow to 50 ms.

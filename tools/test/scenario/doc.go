@@ -45,6 +45,7 @@
 //	                             -sorted is for rows of several paths, -distinct for rows that repeat
 //	                             by time, -except for bulk; -mask hides times and ids, -optional drops
 //	                             lines that a race may or may not produce
+//	gone FILE                    assert that the file does not exist
 //	eventually [TIMEOUT] [!] COMMAND…
 //	                             repeat any of these commands until it passes (default 10s)
 //
