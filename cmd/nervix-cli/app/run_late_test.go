@@ -25,8 +25,10 @@ func TestNumbersThatAreRoundedBehindTheSampleAreTold(t *testing.T) {
 		"escaped":    {"a.json", `{"id":1,"\u00e9":1.5} / {"id":3,"\u00e9":9007199254740993}`, late("--out-format", "csv"), 0, "id,é", []string{"rounds 1 number(s)"}},
 		"nested":     {"a.json", `{"id":1,"a":{"v":1.5}} / {"id":3,"a":{"v":9007199254740993}}`, late("--fields", "a.v"), 0, "", []string{"'a.v' is read as F64, which rounds 1"}},
 		"in a list":  {"a.json", `{"id":1,"v":[1.5]} / {"id":3,"v":[2.5, 9007199254740993]}`, late("--out-format", "csv"), 0, "id,v", told("1", "2")},
+		"near zero":  {"a.csv", "id,v / 1,1.5 / 2,1e-400 / 3,-1.2345E-0322", late(), 0, `{"id":2,"v":0.0}`, told("2", "3")},
+		"sampled":    {"a.csv", "id,v / 1,1.5 / 2,1e-400", flags("--where", "id = 2"), 0, `{"id":2,"v":"1e-400"}`, []string{"line 3 has '1e-400'"}},
 		"held": {
-			"a.csv", "id,v,n / 1,1.5,1 / 3,0.30000000000000004,9007199254740993 / 4,10000000000000000,1 / 5,1.50000000000000000000,1", late(), 0, "", nil,
+			"a.csv", "id,v,n / 1,1.5,1 / 6,5e-324,1 / 7,0e-400,1 / 8,1.25e-300,1 / 3,0.30000000000000004,9007199254740993 / 4,10000000000000000,1 / 5,1.50000000000000000000,1", late(), 0, "", nil,
 		},
 	})
 }

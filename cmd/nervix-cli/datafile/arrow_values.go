@@ -101,7 +101,7 @@ func holds(from arrow.DataType, t *datatype.Type, value jsontext.Value) bool {
 	case arrow.IsDecimal(from.ID()) && t.Kind == datatype.KindI64:
 		return numberColumn(value).Type.Kind == t.Kind
 	case arrow.IsDecimal(from.ID()):
-		return significant(value) <= decimalDigits
+		return len(significantDigits(value)) <= decimalDigits
 	case t.Kind == datatype.KindDatetime:
 		_, is := instant.Parse(value[1 : len(value)-1])
 		return is

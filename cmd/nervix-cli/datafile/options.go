@@ -96,7 +96,7 @@ func numbersOf(texts []string) (numbers []float64) {
 // exactFloat reads a number that shares its float with no other.
 func exactFloat(text []byte) (float64, bool) {
 	number, is := appendNumber(make([]byte, 0, 32), text)
-	if !is || len(number) > decimalDigits && significant(number) > decimalDigits {
+	if !is || len(number) > decimalDigits && len(significantDigits(number)) > decimalDigits {
 		return 0, false
 	}
 	value, err := strconv.ParseFloat(string(number), 64)

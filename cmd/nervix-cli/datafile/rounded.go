@@ -82,6 +82,9 @@ func countRounded(finder *finder, record []byte, line int, floats []rounding) {
 				f.count, f.line = f.count+1, cmp.Or(f.line, line)
 			}
 		}
+		for rest := behindTiny(value); rest != nil; rest = behindTiny(rest) {
+			f.count, f.line = f.count+1, cmp.Or(f.line, line)
+		}
 	}
 }
 
@@ -110,7 +113,30 @@ func mayRound(text []byte, floats []rounding) bool {
 			return true
 		}
 	}
-	return false
+	return behindTiny(text) != nil
+}
+
+// behindTiny returns what follows the first number that underflows; nil if there is none. One with too many digits
+// is left to rounds.
+func behindTiny(text []byte) []byte {
+	for at := 0; ; {
+		next := bytes.IndexByte(text[at:], '-')
+		if next < 0 {
+			return nil
+		}
+		if at += next + 1; at < 3 || text[at-2]|0x20 != 'e' {
+			continue
+		}
+		exponent, rest := leadingDigits(text[at:])
+		if len(exponent) < 3 || len(exponent) > 11 || len(rest) > 0 && (rest[0] == '-' || rest[0]|0x20-'a' < 26) { // as in a UUID
+			continue
+		}
+		from := len(bytes.TrimRight(text[:at-2], "0123456789."))
+		number := text[from : at+len(exponent)]
+		if value, err := strconv.ParseFloat(string(number), 64); err == nil && underflows(number, value) && !rounds(text[from:at-2]) {
+			return text[len(text)-len(rest):]
+		}
+	}
 }
 
 // nextLong finds a run of digits and points that is longer than decimalDigits; an empty one if there is none. Every such

@@ -383,7 +383,7 @@ func (in *Input) appendAny(to []byte, m *member, text []byte) []byte {
 	switch {
 	case !is:
 		return appendText(to, text)
-	case usual == datatype.KindF64 && significant(number[len(to):]) <= decimalDigits:
+	case usual == datatype.KindF64 && len(significantDigits(number[len(to):])) <= decimalDigits:
 		if float, err := strconv.ParseFloat(string(number[len(to):]), 64); err == nil {
 			return columnar.AppendFloat(to, float, 64)
 		}

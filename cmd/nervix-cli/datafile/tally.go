@@ -336,7 +336,7 @@ const floatDigits = 17
 func numberColumn(number []byte) Column {
 	value, err := strconv.ParseFloat(string(number), 64)
 	column := Column{Type: float, Largest: math.Abs(value), negative: value < 0}
-	if err == nil && bytes.ContainsAny(number, ".eE") && significant(number) <= floatDigits {
+	if err == nil && bytes.ContainsAny(number, ".eE") && len(significantDigits(number)) <= floatDigits && !underflows(number, value) {
 		return column
 	}
 	column.long = column.Largest >= 1<<53
@@ -350,8 +350,16 @@ func numberColumn(number []byte) Column {
 	return column
 }
 
-// significant counts the digits of a number, without the zeros at both ends.
-func significant(number []byte) int {
+// underflows reports whether a number is so near zero that its float has lost digits, as 1e-400 loses all.
+func underflows(number []byte, value float64) bool {
+	if math.Abs(value) >= 0x1p-1022 {
+		return false
+	}
+	return !bytes.Equal(significantDigits(number), significantDigits(strconv.AppendFloat(nil, value, 'e', -1, 64)))
+}
+
+// significantDigits returns the digits of a number, without the zeros at both ends.
+func significantDigits(number []byte) []byte {
 	mantissa, _, _ := bytes.Cut(bytes.ToLower(number), []byte("e"))
-	return len(bytes.Trim(bytes.ReplaceAll(mantissa, []byte("."), nil), "-0"))
+	return bytes.Trim(bytes.ReplaceAll(mantissa, []byte("."), nil), "-0")
 }
