@@ -68,13 +68,14 @@ const (
 	HoldingClients  = "clients"
 )
 
-// The values of the label loss: why rows were given up: their node ended before they had left it, their branch did, their ingestor had no room for them, another cluster node did not confirm that it took them, or their system deleted them before the ingestor had read them.
+// The values of the label loss: why rows were given up: their node ended before they had left it, their branch did, their ingestor had no room for them, another cluster node did not confirm that it took them, their system deleted them before the ingestor had read them, or a NO_ACK emitter had queued them and its broker did not take them.
 const (
-	LossStopped   = "stopped"
-	LossEvicted   = "evicted"
-	LossDropped   = "dropped"
-	LossForwarded = "forwarded"
-	LossMissed    = "missed"
+	LossStopped     = "stopped"
+	LossEvicted     = "evicted"
+	LossDropped     = "dropped"
+	LossForwarded   = "forwarded"
+	LossMissed      = "missed"
+	LossUndelivered = "undelivered"
 )
 
 // The values of the label listener: the listener that a client came to.
@@ -610,8 +611,9 @@ func (f HoldGauge) With(labels HoldLabels) prometheus.Gauge {
 // LossLabels: lost rows by reason.
 type LossLabels struct {
 	// Loss: why rows were given up: their node ended before they had left it, their branch did, their
-	// ingestor had no room for them, another cluster node did not confirm that it took them, or their
-	// system deleted them before the ingestor had read them.
+	// ingestor had no room for them, another cluster node did not confirm that it took them, their
+	// system deleted them before the ingestor had read them, or a NO_ACK emitter had queued them and
+	// its broker did not take them.
 	Loss string
 }
 

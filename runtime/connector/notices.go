@@ -28,7 +28,7 @@ const (
 	NoticeFact NoticeKind = iota
 	// NoticeWarning is a state in which records can be lost, or a guarantee is weaker than declared.
 	NoticeWarning
-	// NoticeGap tells of records that the system had for a source, and that it will never get.
+	// NoticeGap tells of records that the system had for a source, and that it will never get; or of those that a LossySink has lost.
 	NoticeGap
 )
 

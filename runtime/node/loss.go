@@ -83,14 +83,17 @@ func (t *Task) Notices() []connector.Notice { return t.notices.List() }
 // newNotices reports the gaps and warnings of a connector, from any goroutine.
 func newNotices(env *Environment, step revision.Identity) *connector.Notices {
 	reporter, metrics, domain := env.Reporter, env.Metrics, env.Revision.Domain
+	kind, gap, loss := report.Gap, error(&failure.SourceGap{}), metric.LossMissed
+	if step.Kind == revision.NodeKindEmitter {
+		kind, gap, loss = report.RowLoss, &failure.SinkUnavailable{}, metric.LossUndelivered
+	}
 	return connector.NewNotices(func(notice connector.Notice) {
 		event := report.Event{Time: notice.Time, Severity: report.Warning, Kind: report.Caution, Domain: domain, Node: step, Message: notice.Text}
 		if notice.Kind == connector.NoticeGap {
-			gap := &failure.SourceGap{Reason: notice.Text}
-			event.Severity, event.Kind, event.Code, event.Rows = report.Failure, report.Gap, report.CodeOf(gap), int(notice.Records)
+			event.Severity, event.Kind, event.Code, event.Rows = report.Failure, kind, report.CodeOf(gap), int(notice.Records)
 		}
 		if event.Rows > 0 {
-			report.CountLost(metrics, metric.LossMissed, event.Rows)
+			report.CountLost(metrics, loss, event.Rows)
 		}
 		reporter.Report(event)
 	})

@@ -62,3 +62,13 @@ func TestAGapIsReportedAndCounted(t *testing.T) {
 	require.Len(t, told, 2)
 	require.Equal(t, []any{report.Failure, "source_gap", "some are gone"}, []any{told[1].Severity, told[1].Code, told[1].Message})
 }
+
+func TestWhatASinkLosesIsReportedAndCounted(t *testing.T) {
+	env, _ := benchEnvironment(t)
+	var told events
+	env.Reporter = &told
+	newNotices(env, revision.Identity{Kind: revision.NodeKindEmitter, Name: "e"}).Gap(2, "two are gone")
+	require.EqualValues(t, 2, testutil.ToFloat64(env.Metrics.RowsLostTotal.With(metric.LossLabels{Loss: metric.LossUndelivered})))
+	require.Len(t, told, 1)
+	require.Equal(t, []any{report.RowLoss, "sink_unavailable", 2}, []any{told[0].Kind, told[0].Code, told[0].Rows})
+}

@@ -2,7 +2,7 @@ package kafka
 
 import (
 	"context"
-	"log/slog"
+	"fmt"
 	"slices"
 	"strconv"
 	"sync"
@@ -30,8 +30,11 @@ type queue struct {
 	waiting        []*outgoing
 	records, bytes int64 // that wait or are being delivered
 	lost           uint64
-	logged         time.Time // of the last log line about losses
 	trouble        error
+
+	// untold are the lost records that no gap has named yet, and cause is the failure of the last. Both belong to the goroutine.
+	untold int64
+	cause  error
 }
 
 func openQueue(p *producer, linger time.Duration) (connector.Sink, error) {
@@ -87,8 +90,12 @@ func (q *queue) Publish(_ context.Context, messages []connector.Message, outcome
 
 // run delivers until open has ended and nothing waits.
 func (q *queue) run(ctx, open context.Context) {
+	defer q.tell()
+	var quiet <-chan time.Time // a broker that refuses every record makes one gap a second
 	for last := false; !last; {
 		select {
+		case <-quiet:
+			quiet = nil
 		case <-q.filled:
 			q.gather(open)
 		case <-open.Done():
@@ -99,7 +106,18 @@ func (q *queue) run(ctx, open context.Context) {
 		q.waiting = nil
 		q.mu.Unlock()
 		q.deliver(ctx, slices.Clone(taken))
-		q.settle(taken)
+		if q.settle(taken); q.untold > 0 && quiet == nil {
+			q.tell()
+			quiet = time.After(time.Second)
+		}
+	}
+}
+
+// tell reports the records that were lost since the last report.
+func (q *queue) tell() {
+	if q.untold > 0 {
+		q.producer.config.Notices.Gap(q.untold, fmt.Sprintf("%d queued record(s) were not delivered: %v", q.untold, q.cause))
+		q.untold = 0
 	}
 }
 
@@ -137,7 +155,7 @@ func (q *queue) deliver(ctx context.Context, records []*outgoing) {
 	}
 }
 
-// settle frees the room of records and counts those that were lost. It logs that at most once a second.
+// settle frees the room of records and counts those that were lost.
 func (q *queue) settle(records []*outgoing) {
 	if len(records) == 0 {
 		return
@@ -148,15 +166,11 @@ func (q *queue) settle(records []*outgoing) {
 	for _, record := range records {
 		if q.bytes -= bytesOf(&record.Record); record.outcome != nil {
 			q.lost, q.trouble = q.lost+1, record.outcome
+			q.untold, q.cause = q.untold+1, record.outcome
 		}
 	}
 	if q.trouble != nil {
 		q.producer.config.Notices.Show("undelivered rows", strconv.FormatUint(q.lost, 10))
-	}
-	if q.trouble != nil && time.Since(q.logged) >= time.Second {
-		q.logged = time.Now()
-		slog.Warn("Kafka records were not delivered", slog.String("emitter", q.producer.config.Emitter),
-			slog.Uint64("total", q.lost), slog.Any("error", q.trouble))
 	}
 }
 
@@ -167,8 +181,7 @@ func (q *queue) Close(ctx context.Context) error {
 	defer context.AfterFunc(ctx, q.abort)()
 	q.drain()
 	<-q.done
-	if total := q.Undelivered(); total > before && ctx.Err() != nil {
-		slog.Warn("a Kafka sink closed with undelivered records", slog.String("emitter", q.producer.config.Emitter), slog.Uint64("total", total))
+	if q.Undelivered() > before && ctx.Err() != nil {
 		return q.producer.explain(ctx.Err())
 	}
 	return nil

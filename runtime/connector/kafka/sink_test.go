@@ -73,7 +73,8 @@ func TestSinkNamesAMissingTopic(t *testing.T) {
 func TestSinkCountsWhatItAcceptedAndNeverDelivered(t *testing.T) {
 	cluster := broker(t, kfake.SeedTopics(1, "t"))
 	opened := openSinkTo(t, address(cluster), revision.Delivery{Mode: revision.AckModeNoAck})
-	notices := new(connectortest.Heard).Notices()
+	var heard connectortest.Heard
+	notices := heard.Notices()
 	opened.(*queue).producer.config.Notices = notices
 	require.Equal(t, []error{nil}, send(opened, messages("arrives")))
 	eventually(t, func() bool { return opened.(*queue).held() == 0 })
@@ -84,4 +85,9 @@ func TestSinkCountsWhatItAcceptedAndNeverDelivered(t *testing.T) {
 	_ = opened.Close(ended) // It fails unless the client has given the records up already.
 	require.EqualValues(t, 2, opened.(connector.LossySink).Undelivered())
 	require.Equal(t, "2", connectortest.Standing(notices, "undelivered rows"))
+	var told int64
+	for _, gap := range heard.Gaps() {
+		told += gap.Records
+	}
+	require.EqualValues(t, 2, told)
 }
