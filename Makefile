@@ -71,6 +71,8 @@ simulation: ## Run seeded clusters, deliveries and replicas with cuts, stalls, r
 	./tools/gate/check/worlds ./runtime/forward TestDeliveriesSurviveFaults 1 500
 	SHARE=6 ./tools/gate/check/worlds ./runtime/replica TestCopiesSurviveFaults 1 18
 	SHARE=4 ./tools/gate/check/worlds ./controlplane/rollout TestStateSurvivesFaults 1 8
+	SHARE=4 ./tools/gate/check/worlds ./controlplane/rollout TestHandoffsSurviveFaults 1 12
+	SHARE=4 ./tools/gate/check/worlds ./controlplane/rollout TestShutdownsSurviveFaults 1 4
 
 mutants: ## Take the invariants of replicas out one by one, and see their simulation fail
 	./tools/gate/check/mutants ./runtime/replica TestCopiesSurviveFaults

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -22,62 +23,79 @@ func TestStateSurvivesFaults(t *testing.T) {
 	for seed := *firstSeed; seed < *firstSeed+*seedCount; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			simulateWith(t, seed, 1+uint32(seed%5/4), func(w *world) {
-				w.must(declarations + relays("r1", "r2", "r3") + ingestor("in", acknowledged, "json", "r1", immediate) + once + emitter("r3") +
-					sums("r2", "WIDTH 7s DURATION STEP 7s DURATION", "r3") +
-					"CREATE WINDOW PROCESSOR negated FROM r2 WIDTH 20s DURATION STEP 20s DURATION BRANCHED BY by_k TO r3 SET k = branch.k, v = 0 - SUM(input.v) ON MESSAGE ERROR LOG; START;")
-				var posted atomic.Int64
-				var over atomic.Bool
-				var senders sync.WaitGroup
-				for sender := range 3 {
-					senders.Go(func() {
-						for !over.Load() {
-							n := posted.Add(1) - 1
-							for at := sender; !w.confirmed(names[at%len(names)], "in", row(fmt.Sprint(n/block), 1<<(2*(n%block)))); at++ {
-								time.Sleep(100 * time.Millisecond)
-							}
-							time.Sleep(300 * time.Millisecond)
-						}
-					})
-				}
+				judge := startJudged(w, 300*time.Millisecond)
 				dice := rand.New(rand.NewPCG(seed, 0))
 				for range 4 {
 					time.Sleep(time.Duration(dice.Int64N(int64(time.Second))))
 					w.disturb(dice)
 				}
-				over.Store(true)
-				senders.Wait()
-				elapse(2 * time.Minute)
-
-				for _, step := range []string{"once", "sums", "negated"} {
-					w.requireCopies(step)
-				}
-				wanted, totals := map[string]int64{}, map[bool]map[string]int64{false: {}, true: {}}
-				for n := range posted.Load() {
-					wanted[fmt.Sprint(n/block)] += 1 << (2 * (n % block))
-				}
-				for _, text := range slices.Compact(slices.Sorted(slices.Values(w.take()))) { // a result may come twice
-					var result struct {
-						K string `json:"k"`
-						V int64  `json:"v"`
-					}
-					require.NoError(w, json.Unmarshal([]byte(text), &result))
-					totals[result.V < 0][result.K] += max(result.V, -result.V)
-				}
-				require.Equal(w, []map[string]int64{wanted, wanted}, []map[string]int64{totals[false], totals[true]})
+				judge()
 			})
 		})
+	}
+}
+
+// startJudged starts that graph, and senders that rest between two records. The judge ends them, and returns all results.
+func startJudged(w *world, rest time.Duration) (judge func() (results []string)) {
+	w.must(strings.Replace(declarations, "TTL 1m", "TTL 1h", 1) + relays("r1", "r2", "r3") + ingestor("in", acknowledged, "json", "r1", immediate) + once + emitter("r3") +
+		sums("r2", "WIDTH 7s DURATION STEP 7s DURATION", "r3") +
+		"CREATE WINDOW PROCESSOR negated FROM r2 WIDTH 20s DURATION STEP 20s DURATION BRANCHED BY by_k TO r3 SET k = branch.k, v = 0 - SUM(input.v) ON MESSAGE ERROR LOG; START;")
+	var posted atomic.Int64
+	var over atomic.Bool
+	var senders sync.WaitGroup
+	for sender := range 3 {
+		senders.Go(func() {
+			for !over.Load() {
+				n := posted.Add(1) - 1
+				for at := sender; !w.confirmed(names[at%len(names)], "in", row(fmt.Sprint(n/block), 1<<(2*(n%block)))); at++ {
+					time.Sleep(100 * time.Millisecond)
+				}
+				time.Sleep(rest)
+			}
+		})
+	}
+	return func() (results []string) {
+		over.Store(true)
+		senders.Wait()
+		elapse(2 * time.Minute)
+
+		for _, step := range []string{"once", "sums", "negated"} {
+			w.requireCopies(step)
+		}
+		wanted, totals := map[string]int64{}, map[bool]map[string]int64{false: {}, true: {}}
+		for n := range posted.Load() {
+			wanted[fmt.Sprint(n/block)] += 1 << (2 * (n % block))
+		}
+		results = w.take()
+		for _, text := range slices.Compact(slices.Sorted(slices.Values(results))) { // a result may come twice
+			var result struct {
+				K string `json:"k"`
+				V int64  `json:"v"`
+			}
+			require.NoError(w, json.Unmarshal([]byte(text), &result))
+			totals[result.V < 0][result.K] += max(result.V, -result.V)
+		}
+		require.Equal(w, []map[string]int64{wanted, wanted}, []map[string]int64{totals[false], totals[true]})
+		return results
 	}
 }
 
 // disturb takes one node away, for less or more than the unavailability interval, and returns when every state has its
 // copies again.
 func (w *world) disturb(dice *rand.Rand) {
-	at := dice.IntN(len(names))
-	victim, away := names[at], time.Duration(dice.Int64N(int64(2*unavailability)))
-	fault := []string{"kill", "wipe", "cut", "terminate"}[dice.IntN(4)]
+	victim, away := names[dice.IntN(len(names))], time.Duration(dice.Int64N(int64(2*unavailability)))
+	w.strike([]string{"kill", "wipe", "cut", "terminate"}[dice.IntN(4)], victim, away)
+	time.Sleep(failover)
+}
+
+// next returns the name that follows another, round the cluster.
+func next(name string) string { return names[(slices.Index(names, name)+1)%len(names)] }
+
+// strike takes a node away, and brings it back after a time.
+func (w *world) strike(fault, victim string, away time.Duration) {
 	w.Logf("%s %s for %s", fault, victim, away)
 	if w.leader.name == victim {
-		w.elect(names[(at+1)%len(names)])
+		w.elect(next(victim))
 	}
 	back := func() { w.start(victim) }
 	switch fault {
@@ -93,5 +111,4 @@ func (w *world) disturb(dice *rand.Rand) {
 	}
 	time.Sleep(away)
 	back()
-	time.Sleep(failover)
 }

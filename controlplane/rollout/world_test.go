@@ -100,6 +100,12 @@ type world struct {
 	answerDelay atomic.Int64
 	// failingOver runs once, before the next failover enters the log.
 	failingOver atomic.Pointer[func(*record.Reassignment)]
+	// trap is the point at which the next fault strikes.
+	trap atomic.Pointer[trap]
+	// refusal is what the log answers to failovers; nil while it takes them.
+	refusal atomic.Pointer[error]
+	// logged has the lines of the leaders.
+	logged []string
 	// built runs once, when node a has next built a revision.
 	built atomic.Pointer[func()]
 	// sourceEnds runs once, when a source has next been told to end.
@@ -173,6 +179,13 @@ func (w *world) Propose(ctx context.Context, proposal []byte) (consensus.Result,
 			if hook := w.failingOver.Swap(nil); hook != nil {
 				(*hook)(failover)
 			}
+			if refusal := w.refusal.Load(); refusal != nil {
+				return consensus.Result{}, *refusal
+			}
+		}
+		if _, is := envelope.Command.(*record.RecordStep); is {
+			w.visit(ctx, unrecorded, "")
+			defer w.visit(ctx, recorded, "")
 		}
 	}
 	result, err := w.apply(ctx, proposal)
@@ -283,7 +296,7 @@ func (n *node) assemble() {
 		Connectors: connector.Registry{"ENDPOINT": {OpenSource: n.openSource}, "KAFKA": {OpenSource: n.openSource}, "NATS": {OpenSink: n.openSink}},
 	})
 	n.app = agent.NewDomains(n.machine.View, host, metrics, quiet)
-	n.agent = agent.New(agent.Config{State: n.machine, Runtime: n.app, Ready: func() { n.current.Store(true) }, Stuck: copies.Stuck})
+	n.agent = agent.New(agent.Config{State: n.machine, Runtime: trapped{n.app, n}, Ready: func() { n.current.Store(true) }, Stuck: copies.Stuck})
 	n.commands = command.New(command.Config{
 		Node: n.name, Log: n.world, State: n.machine, Cluster: several{Several: rollout.Several{Liveness: liveness, Local: n.agent, Hub: n.hub}},
 		Metrics: metrics, Logger: slog.New(slog.NewTextHandler(n, nil)), Settings: settings, Superuser: "admin",
@@ -306,6 +319,9 @@ func (w *world) Write(line []byte) (int, error) {
 	if bytes.Contains(line, []byte(`the drain of a stopping node was interrupted" node=b account=`)) {
 		w.interruptions.Add(1)
 	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.logged = append(w.logged, string(line))
 	return len(line), nil
 }
 
@@ -613,6 +629,7 @@ func (s sink) Publish(ctx context.Context, messages []connector.Message, outcome
 		case <-ctx.Done():
 		}
 	}
+	defer s.visit(ctx, published, string(messages[0].Payload))
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for i, m := range messages {

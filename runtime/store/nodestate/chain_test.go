@@ -3,11 +3,13 @@ package nodestate
 import (
 	"math/rand/v2"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"github.com/cockroachdb/pebble/v2/vfs/errorfs"
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/checkpoint"
@@ -139,6 +141,37 @@ func TestACopyIsDoubtedUntilItsNextWrite(t *testing.T) {
 
 func TestAStoreOfRelease2GetsChainsThatNeedNothingElse(t *testing.T) {
 	disk := vfs.NewMem()
+	writeAsRelease2(t, disk)
+	require.NoError(t, open(t, disk).Close())
+	requireMigrated(t, disk)
+}
+
+// The power fails before each write and each sync of the first start.
+func TestACrashAtAnyPointOfTheMigrationLosesAndDoublesNothing(t *testing.T) {
+	disk := vfs.NewCrashableMem()
+	writeAsRelease2(t, disk)
+	var mu sync.Mutex
+	var crashes []*vfs.MemFS
+	require.NoError(t, open(t, errorfs.Wrap(disk, errorfs.InjectorFunc(func(op errorfs.Op) error {
+		if strings.HasSuffix(op.Path, ".log") && op.Kind.ReadOrWrite() == errorfs.OpIsWrite {
+			mu.Lock()
+			defer mu.Unlock()
+			crashes = append(crashes, disk.CrashClone(vfs.CrashCloneCfg{}))
+		}
+		return nil
+	}))).Close())
+	require.Greater(t, len(crashes), 3, "the chain, the offsets and the end of their record are three writes")
+	for _, crashed := range crashes {
+		requireMigrated(t, crashed)
+	}
+}
+
+var (
+	formerOffsets  = &checkpoint.Offsets{Topic: "t", Partitions: []checkpoint.PartitionOffset{{Next: 6}}}
+	formerSessions = Place{Domain: place.Domain, Kind: KindSessions, Name: "all"}
+)
+
+func writeAsRelease2(t *testing.T, disk vfs.FS) {
 	store, registry := open(t, disk), Place{Domain: place.Domain, Kind: KindBranch, Name: "tenant"}
 	for at, text := range map[Place]string{place: "row", registry: "key", {Domain: "other", Kind: KindBranch, Name: "tenant"}: "foreign"} {
 		part := newTexts()
@@ -148,20 +181,19 @@ func TestAStoreOfRelease2GetsChainsThatNeedNothingElse(t *testing.T) {
 		require.NoError(t, err)
 		require.NoError(t, store.db.Set(at.key(spaceHeaders), header))
 	}
-	offsets := &checkpoint.Offsets{Topic: "t", Partitions: []checkpoint.PartitionOffset{{Next: 6}}}
-	record, err := offsets.Encode()
+	record, err := formerOffsets.Encode()
 	require.NoError(t, err)
 	require.NoError(t, store.db.Set(source.key(spaceRecords), record))
-	sessions := Place{Domain: place.Domain, Kind: KindSessions, Name: "all"}
-	require.NoError(t, store.SaveSessions(sessions, &checkpoint.Sessions{List: []checkpoint.Session{{ID: "s"}}}))
+	require.NoError(t, store.SaveSessions(formerSessions, &checkpoint.Sessions{List: []checkpoint.Session{{ID: "s"}}}))
 	require.NoError(t, store.Close())
-	require.NoError(t, open(t, disk).Close())
+}
 
-	store = open(t, disk)
+func requireMigrated(t *testing.T, disk vfs.FS) {
+	store := open(t, disk)
 	defer store.Close()
 	var found []string
 	shape := Shape{Rows: numbers.Rows, Named: func(string, *arrow.Schema) *arrow.Schema { return numbers.Rows }}
-	_, err = store.Load(place, fingerprint, shape, func(s Section) error {
+	_, err := store.Load(place, fingerprint, shape, func(s Section) error {
 		for _, named := range append(s.Named, Named{"rows", s.Rows}) {
 			for row := range named.Rows() {
 				found = append(found, named.Name+": "+named.Columns[1].ValueStr(row))
@@ -173,8 +205,8 @@ func TestAStoreOfRelease2GetsChainsThatNeedNothingElse(t *testing.T) {
 	require.Equal(t, []string{"rows: row", "branches of tenant: key"}, found)
 	loaded, err := store.LoadOffsets(source)
 	require.NoError(t, err)
-	require.Equal(t, offsets, loaded)
-	kept, err := store.LoadSessions(sessions)
+	require.Equal(t, formerOffsets, loaded)
+	kept, err := store.LoadSessions(formerSessions)
 	require.NoError(t, err)
 	require.Len(t, kept, 1)
 }
