@@ -99,13 +99,18 @@ func (s *Service) vacate(t *tenure, d *departure, node string, end time.Time) (m
 			err = limit.Err()
 		}
 	}
-	status := message.DepartureStatus{Done: true, Failed: account.Failed() || err != nil, Account: drainLines(account, node)}
+	status := message.DepartureStatus{Done: true, Failed: account.Failed() || err != nil}
+	result := "drained"
+	if status.Failed {
+		result = "could not drain"
+	}
+	status.Account = account.Lines(result+" node '"+node+"'", "moved")
 	if undecided(ctx, err) && time.Now().Before(end) {
 		s.config.Logger.Warn("the drain of a stopping node was interrupted", "node", node, "account", strings.Join(status.Account[1:], "; "), "error", err)
 		return status, err
 	}
 	if err != nil {
-		status.Account = append(account.Lines("could not drain node '"+node+"'", "moved"), err.Error())
+		status.Account = append(status.Account, err.Error())
 	}
 	return status, nil
 }

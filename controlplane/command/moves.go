@@ -31,15 +31,8 @@ func (s *Service) drainNode(m *statement.DrainNode) route {
 		if err != nil {
 			return err
 		}
-		return s.finish(ctx, e, accounted(account, drainLines(account, m.Node)))
+		return s.finish(ctx, e, accounted(account, "drain", "drained", "node '"+m.Node+"'"))
 	}}
-}
-
-func drainLines(account *handoff.Account, node string) []string {
-	if account.Failed() {
-		return account.Lines("could not drain node '"+node+"'", "moved")
-	}
-	return account.Lines("drained node '"+node+"'", "moved")
 }
 
 // rebalance routes REBALANCE.
@@ -52,20 +45,17 @@ func (s *Service) rebalance(m *statement.Rebalance) route {
 		if err != nil {
 			return err
 		}
-		done := "rebalanced "
-		if account.Failed() {
-			done = "could not rebalance "
-		}
-		return s.finish(ctx, e, accounted(account, account.Lines(done+handoff.Rebalanced(m.Domain), "moved")))
+		return s.finish(ctx, e, accounted(account, "rebalance", "rebalanced", handoff.Rebalanced(m.Domain)))
 	}}
 }
 
-// accounted returns the result of a list of moves. One that has failed fails the command (CP-356).
-func accounted(account *handoff.Account, lines []string) record.Outcome {
+// accounted returns the result of a list of moves, which were to do something to a subject. One that has failed fails the
+// command (CP-356).
+func accounted(account *handoff.Account, do, done, subject string) record.Outcome {
 	if account.Failed() {
-		return record.Outcome{Faults: state.Faults(&failure.MovesFailed{Account: strings.TrimPrefix(strings.Join(lines, "\n"), "could not ")})}
+		return record.Outcome{Faults: state.Faults(&failure.MovesFailed{Account: strings.Join(account.Lines(do+" "+subject, "moved"), "\n")})}
 	}
-	return record.Outcome{Lines: lines, Level: &account.Level}
+	return record.Outcome{Lines: account.Lines(done+" "+subject, "moved"), Level: &account.Level}
 }
 
 // unit names what a move is about.
