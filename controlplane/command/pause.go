@@ -22,7 +22,7 @@ func (r *stepRun) engage(ctx context.Context, d *state.Domain) error {
 	if level == model.LevelDynamic || d == nil || state.Outdated(r.step, d) {
 		return nil
 	}
-	if err := r.inTime(ctx, func(ctx context.Context) error { return s.rollout().Restore(ctx, r.domain) }); err != nil {
+	if err := r.inTime(ctx, r.restore); err != nil || r.outdated() {
 		return err
 	}
 	if s.rollout().ComingUp(r.domain) && !r.stops() {
@@ -54,6 +54,23 @@ func (r *stepRun) engage(ctx context.Context, d *state.Domain) error {
 		event = machine.EngagementEventRefused
 	}
 	return cmp.Or(r.became(ctx, number, event), err)
+}
+
+// restore waits until each silent node has the domain again or is lost, and what it owned has failed over. A drain would
+// give up the rows that wait for it. Without replicas a failover costs state, so a STOP does not hasten it.
+func (r *stepRun) restore(ctx context.Context) error {
+	s := r.service
+	err := s.rollout().Restore(ctx, r.domain)
+	if err == nil && (!r.stops() || s.View().Settings.ReplicaCount > 0) {
+		s.rollout().FailOver(ctx, r.domain)
+	}
+	return cmp.Or(err, ctx.Err())
+}
+
+// outdated reports whether the domain has changed since the step was planned, so that the log will refuse it.
+func (r *stepRun) outdated() bool {
+	d, dropped := r.service.View().Domain(r.domain)
+	return dropped != nil || state.Outdated(r.step, d)
 }
 
 // release ends the pause of this run. One that cannot be released ends with its lease.

@@ -8,7 +8,6 @@ import (
 
 	"nervix/controlplane/handoff"
 	"nervix/controlplane/scheduler"
-	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/record"
 	"nervix/generated/statement"
@@ -63,16 +62,16 @@ func (r *stepRun) inTime(ctx context.Context, pause func(context.Context) error)
 	return err
 }
 
-// revalidate looks at the nodes again after the pause of a step that moves something. A former owner that was lost
-// meanwhile has drained nothing. Its failover comes first, and makes the step stale or changes it (CP-388).
+// revalidate looks at the nodes again before a step is recorded that has paused or moves something. A node that was lost
+// meanwhile has drained nothing, and rows wait for it. Its failover comes first, and makes the step stale or changes it (CP-388).
 func (r *stepRun) revalidate(ctx context.Context) error {
 	s := r.service
-	if len(r.step.Impact.Moved) == 0 {
+	if r.pause == nil && len(r.step.Impact.Moved) == 0 {
 		return nil
 	}
 	s.rollout().FailOver(ctx, r.domain)
 	c, relocates := r.step.Effect.(*record.Relocation)
-	if d, dropped := s.View().Domain(r.domain); !relocates || dropped != nil || state.Outdated(r.step, d) {
+	if !relocates || r.outdated() {
 		return nil
 	}
 	to := scheduler.Find(&record.DomainSchedule{Nodes: c.Nodes}, r.step.Impact.Moved[0]).Primary

@@ -9,6 +9,8 @@ import (
 
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
+	"nervix/generated/failure"
+	"nervix/generated/machine"
 	"nervix/generated/metric"
 	"nervix/generated/record"
 )
@@ -25,8 +27,15 @@ func (r *Rollout) Repair(ctx context.Context) error {
 	return cmp.Or(err, ctx.Err())
 }
 
-// FailOver gives other owners to what lost nodes have of a domain now, and not a moment later. Run reports a failure.
-func (r *Rollout) FailOver(ctx context.Context, domain string) { _, _ = r.failOver(ctx, domain) }
+// FailOver gives other owners to what lost nodes have of a domain now, and returns once all nodes have built that. The rows
+// that waited for a lost node are then with the new owners, where a change can drain them. It waits for no domain that is
+// coming up. Run reports a failure.
+func (r *Rollout) FailOver(ctx context.Context, domain string) {
+	_, _ = r.failOver(ctx, domain)
+	r.until(ctx, domain, func(p *progress) bool {
+		return p.comingUp || p.state != machine.RolloutStatePreparing && !p.differs(committed(r.config.State.View(), domain))
+	})
+}
 
 // failOverAll runs failOver for the domains that need it, and returns their names.
 func (r *Rollout) failOverAll(ctx context.Context) (repaired []string, failed error) {
@@ -43,7 +52,13 @@ func (r *Rollout) failOverAll(ctx context.Context) (repaired []string, failed er
 		}
 		r.mu.Lock()
 		p := r.progress(d.Record.Name)
-		if err != nil && !p.unplaced && ctx.Err() == nil {
+		switch {
+		case err == nil || p.unplaced || ctx.Err() != nil:
+		case errors.Is(err, failure.ClassRedirect) || errors.Is(err, failure.ClassOutcomeUnknown):
+			r.config.Logger.Info("the new owners of a domain wait for a leader", "domain", p.domain, "cause", err)
+		case errors.Is(err, errNotStored):
+			r.config.Logger.Error("the new owners of a domain could not be stored", "domain", p.domain, "error", err)
+		default:
 			r.config.Logger.Error("a domain lacks an owner", "domain", p.domain, "error", err)
 		}
 		p.unplaced = err != nil

@@ -89,7 +89,7 @@ func (l *Liveness) members() (list []member) {
 		if at := slices.IndexFunc(peers, func(p cluster.Peer) bool { return p.Node == name }); at >= 0 {
 			p = peers[at]
 		}
-		m := member{Node: forward.Node{Name: name, Incarnation: p.Incarnation}, voter: voters[name], answering: l.answering[name]}
+		m := member{Node: forward.Node{Name: name, Incarnation: p.Incarnation, Drained: p.Stage == cluster.Drained}, voter: voters[name], answering: l.answering[name]}
 		// A new process answers probes before gossip counts it as live.
 		m.available = name == l.self || p.Available || p.Health.Outcome == cluster.Healthy && now.Sub(p.Health.At) < interval
 		absent := l.absent(name, p.Health, voters, now.Add(-interval))

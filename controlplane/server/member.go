@@ -40,6 +40,7 @@ type member struct {
 	copies      *replica.Node
 	distributor *distribution.Distributor
 	pacer       *pacing.Pacer
+	thaw        *thaw
 	export      func(context.Context) // carries notices to the other nodes
 }
 
@@ -72,7 +73,8 @@ func (s *Server) openMember() error {
 	hub.Watch(c.identity.Read)
 	m := &member{Server: s, hub: hub}
 	s.topology, c.consensus.Self.Address, c.sessions.Nodes = m, endpoint, m.sessionAddresses
-	c.host.Ownership = m.ownershipOf
+	m.thaw = newThaw(m, s.log)
+	c.host.Ownership, c.host.Stale = m.ownershipOf, m.thaw.hold
 	c.member.Addresses = cluster.Addresses{
 		Session: advertised(c.advertise.sessions, c.listen.sessions, l.session, endpoint),
 		HTTP:    advertised(c.advertise.intake, c.listen.intake, l.intake, endpoint),
@@ -178,7 +180,7 @@ func (m *member) clockAuthority() (leader string, term uint64) {
 }
 
 func (m *member) tasks() []func(context.Context) {
-	return []func(context.Context){m.Liveness.Run, m.copies.Run, m.export, m.countInterconnect, m.watchExpiry, m.distributor.Run, m.sweepWhenReady, m.pacer.Run}
+	return []func(context.Context){m.Liveness.Run, m.copies.Run, m.export, m.countInterconnect, m.watchExpiry, m.distributor.Run, m.sweepWhenReady, m.pacer.Run, m.thaw.run}
 }
 
 // beforeFirstTenure has nothing to do: the node fetches the content that it lacks, and sweeps whether or not it leads.

@@ -18,6 +18,8 @@ const (
 	announceTimeout = 250 * time.Millisecond
 	// departurePause lies between two requests to the leader.
 	departurePause = 20 * time.Millisecond
+	// flushMoment lies between two looks at the other nodes while the last rows leave.
+	flushMoment = 100 * time.Millisecond
 	// lastMoveTimeout bounds the wait for a move that was begun just before all nodes were told to stop.
 	lastMoveTimeout = time.Second
 )
@@ -36,10 +38,24 @@ func (m *member) terminate(ctx context.Context) {
 	}
 }
 
-func (m *member) handOver(ctx context.Context) {
+func (m *member) handOver(ctx context.Context) (unfinished bool) {
 	if !m.state.View().Raised() {
-		return
+		return false
 	}
+	if !m.moveSteps(ctx) {
+		return m.hasSuccessor()
+	}
+	// Its last posts may wait for a node that is about to be lost. Only an agent that still runs hears of the new owners.
+	for flushed := false; !flushed && ctx.Err() == nil && m.hasSuccessor(); {
+		moment, cancel := context.WithTimeout(ctx, flushMoment)
+		flushed = m.domains.Flush(moment)
+		cancel()
+	}
+	return false
+}
+
+// moveSteps reports whether the leader has moved all that it could.
+func (m *member) moveSteps(ctx context.Context) bool {
 	for m.hasSuccessor() {
 		// Leadership may come back, from another node that stops.
 		m.yield(ctx)
@@ -50,23 +66,24 @@ func (m *member) handOver(ctx context.Context) {
 		switch {
 		case err == nil && status.Done && status.Failed:
 			m.log.Warn("some steps stay on this node, and finish their work here", "account", strings.Join(status.Account, "; "))
-			return
+			return false
 		case err == nil && status.Done:
 			m.log.Info("this node has handed its steps over", "account", strings.Join(status.Account, "; "))
 			// Its own view must show that it holds nothing.
 			ctx, cancel := context.WithTimeout(ctx, announceTimeout)
 			defer cancel()
 			_, _ = m.commands.Read(ctx)
-			return
+			return true
 		case !clock.Sleep(ctx, departurePause):
 			m.log.Warn("the time to hand steps over has ended; those that are left finish their work here", "steps", m.state.View().CountOwned(m.settings.NodeID))
-			return
+			return false
 		}
 	}
 	// Nodes that left in the middle of a move would hold rows for revisions that the others never get.
 	ctx, cancel := context.WithTimeout(ctx, lastMoveTimeout)
 	defer cancel()
 	_ = m.commands.AwaitRelocations(ctx)
+	return true
 }
 
 // hasSuccessor reports whether another node may take steps of this one, and a majority may decide that. Whether that

@@ -110,8 +110,9 @@ type topology interface {
 	setUnfit(unfit bool)
 	yield(ctx context.Context)
 	// terminate keeps new work away from a node that stops, and handOver has its steps moved until the context ends.
+	// That reports whether steps or copies stay which another node could have taken.
 	terminate(ctx context.Context)
-	handOver(ctx context.Context)
+	handOver(ctx context.Context) (unfinished bool)
 	// resign ends the tenure of a node that stops, if another can go on with it.
 	resign(ctx context.Context)
 	// leave tells the other nodes if they need not wait for the return of this one. A replica stays for those that stop too.

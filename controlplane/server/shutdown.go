@@ -58,7 +58,7 @@ func (s *Server) supportDrain(ctx context.Context, parts running) string {
 	moving, cancel := context.WithTimeout(ctx, s.config.drain/3*2)
 	defer cancel()
 	lost := s.lostRows()
-	s.topology.handOver(moving)
+	unfinished := s.topology.handOver(moving)
 	parts.endLeading()
 	s.topology.resign(limit)
 	s.agent.Leave()
@@ -67,7 +67,7 @@ func (s *Server) supportDrain(ctx context.Context, parts running) string {
 	}
 	s.leaveLost(s.lostRows() - lost)
 	outcome := completed
-	if limit.Err() != nil {
+	if unfinished || limit.Err() != nil {
 		outcome = abandoned
 	}
 	s.topology.leave(limit)

@@ -83,7 +83,7 @@ func (single) setUnfit(bool)                    {}
 func (single) yield(context.Context)            {}
 func (single) resign(context.Context)           {}
 func (single) terminate(context.Context)        {}
-func (single) handOver(context.Context)         {}
+func (single) handOver(context.Context) bool    { return false }
 func (single) leave(context.Context)            {}
 func (single) describe(*inspect.Cluster)        {}
 func (single) isolated() bool                   { return false }

@@ -143,7 +143,7 @@ func families(content *content) *jen.File {
 			g.Add(emit.Doc(emit.Camel(family.Name) + ": " + emit.Sentence(family.Doc)))
 			g.Id(emit.Camel(family.Name)).Add(fieldType(family))
 		}
-		g.Line().Id("series").Index().Id("series")
+		g.Line().Id("series").Map(jen.String()).Id("series")
 	})
 	file.Add(emit.Doc("New makes the families and registers them, together with the collectors of the Go runtime and the process. A nil registerer registers nothing. All faults are joined."))
 	file.Func().Id("New").Params(jen.Id("registerer").Qual(prometheus, "Registerer")).Params(jen.Op("*").Id("Families"), jen.Error()).BlockFunc(func(g *jen.Group) {

@@ -1325,7 +1325,7 @@ func (f *UnknownNode) Locate(place Place) {
 	f.Place = place
 }
 
-// LiveNode reports: DROP NODE names a node that is up.
+// LiveNode reports: DROP NODE names a node that is up, or is not lost yet.
 //
 // Code live_node, class State.
 type LiveNode struct {
@@ -1357,7 +1357,7 @@ func (f *LiveNode) Class() Class {
 
 // Hint advises what to do.
 func (f *LiveNode) Hint() string {
-	return "stop its process first"
+	return "stop its process, and try again once the status shows it as unavailable; a node that has crashed is live for --node-unavailability-interval"
 }
 
 // Fields lists the non-sensitive subject fields.

@@ -755,8 +755,8 @@ func (f *AckTimeout) WithCause(cause error) *AckTimeout {
 	return f
 }
 
-// ExecutionStopped reports: a record was still held when its execution ended; its source delivers
-// it again.
+// ExecutionStopped reports: a record was still held when its step, or its way to another node,
+// ended. A source with an ACK mode delivers it again.
 //
 // Code execution_stopped, class Cancelled.
 type ExecutionStopped struct {
@@ -765,7 +765,7 @@ type ExecutionStopped struct {
 
 // Message gives the text of the failure itself.
 func (f *ExecutionStopped) Message() string {
-	return "the domain was stopped"
+	return "the work was cut short by a stop, a change or a failover"
 }
 
 // Error gives the text of the failure and, after a colon, of its cause.

@@ -1304,8 +1304,8 @@ func All() []Description {
 			Area:    "command",
 			Class:   ClassState,
 			Code:    CodeLiveNode,
-			Hint:    "stop its process first",
-			Meaning: "DROP NODE names a node that is up.",
+			Hint:    "stop its process, and try again once the status shows it as unavailable; a node that has crashed is live for --node-unavailability-interval",
+			Meaning: "DROP NODE names a node that is up, or is not lost yet.",
 			Message: "cannot drop live node '{Node}'",
 			Name:    "LiveNode",
 			New: func() Failure {
@@ -3590,8 +3590,8 @@ func All() []Description {
 			Area:    "runtime",
 			Class:   ClassCancelled,
 			Code:    CodeExecutionStopped,
-			Meaning: "A record was still held when its execution ended; its source delivers it again.",
-			Message: "the domain was stopped",
+			Meaning: "A record was still held when its step, or its way to another node, ended. A source with an ACK mode delivers it again.",
+			Message: "the work was cut short by a stop, a change or a failover",
 			Name:    "ExecutionStopped",
 			New: func() Failure {
 				return &ExecutionStopped{}

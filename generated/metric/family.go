@@ -200,7 +200,7 @@ type Families struct {
 	// AllocatorRetainedBytes: mapped memory that was returned to the system.
 	AllocatorRetainedBytes Watched
 
-	series []series
+	series map[string]series
 }
 
 // New makes the families and registers them, together with the collectors of the Go runtime and

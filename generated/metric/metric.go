@@ -24,7 +24,7 @@ const None = "-"
 type registry struct {
 	registerer prometheus.Registerer
 	faults     []error
-	series     []series
+	series     map[string]series // by the name of the family
 }
 
 // series is a family with labels; its series can end.
@@ -33,13 +33,23 @@ type series interface {
 }
 
 // Forget ends every series of all families that carries these labels, such as those of a domain
-// that stopped. Handles kept of them measure into nothing. It gives the number of series.
-func (f *Families) Forget(labels prometheus.Labels) int {
+// that stopped. Handles kept of them measure into nothing. It spares the named families, and gives
+// the number of series.
+func (f *Families) Forget(labels prometheus.Labels, spared ...string) int {
 	ended := 0
-	for _, family := range f.series {
-		ended += family.DeletePartialMatch(labels)
+	for name, family := range f.series {
+		if !slices.Contains(spared, name) {
+			ended += family.DeletePartialMatch(labels)
+		}
 	}
 	return ended
+}
+
+func (r *registry) track(name string, family series) {
+	if r.series == nil {
+		r.series = map[string]series{}
+	}
+	r.series[name] = family
 }
 
 func (r *registry) join() error { return errors.Join(r.faults...) }
@@ -68,7 +78,7 @@ func (r *registry) counter(name, help string) prometheus.Counter {
 func (r *registry) counters(name, help string, labels ...string) *prometheus.CounterVec {
 	vector := prometheus.NewCounterVec(prometheus.CounterOpts{Name: name, Help: help}, labels)
 	r.register(vector)
-	r.series = append(r.series, vector)
+	r.track(name, vector)
 	return vector
 }
 
@@ -81,7 +91,7 @@ func (r *registry) gauge(name, help string) prometheus.Gauge {
 func (r *registry) gauges(name, help string, labels ...string) *prometheus.GaugeVec {
 	vector := prometheus.NewGaugeVec(prometheus.GaugeOpts{Name: name, Help: help}, labels)
 	r.register(vector)
-	r.series = append(r.series, vector)
+	r.track(name, vector)
 	return vector
 }
 
@@ -94,21 +104,21 @@ func (r *registry) histogram(name, help string, buckets []float64) prometheus.Ob
 func (r *registry) histograms(name, help string, buckets []float64, labels ...string) *prometheus.HistogramVec {
 	vector := prometheus.NewHistogramVec(prometheus.HistogramOpts{Name: name, Help: help, Buckets: buckets}, labels)
 	r.register(vector)
-	r.series = append(r.series, vector)
+	r.track(name, vector)
 	return vector
 }
 
 func (r *registry) watched(name, help string, labels ...string) *watcher {
 	watcher := &watcher{description: prometheus.NewDesc(name, help, labels, nil), names: labels, series: map[string]*watch{}}
 	r.register(watcher)
-	r.series = append(r.series, watcher)
+	r.track(name, watcher)
 	return watcher
 }
 
 func (r *registry) tallies(name, help string, bounds []float64, labels ...string) *tallies {
 	made := &tallies{description: prometheus.NewDesc(name, help, labels, nil), names: labels, bounds: bounds, series: map[string]*Tally{}}
 	r.register(made)
-	r.series = append(r.series, made)
+	r.track(name, made)
 	return made
 }
 

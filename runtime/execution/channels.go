@@ -99,6 +99,9 @@ func (d *Domain) run(tasks []*node.Task) {
 	for _, task := range d.running.channels.without(s.channels) {
 		task.Stop(ack.ErrStopped)
 	}
+	for _, outlet := range s.channels.outlets {
+		outlet.Resume()
+	}
 	d.running = s
 	for _, task := range tasks {
 		task.Start()
@@ -151,7 +154,8 @@ func (d *Domain) copyStates(s *Snapshot) {
 	}
 }
 
-// skipsWait reports whether the outlets to a node may give up instead of waiting for it, which only a drain allows.
+// skipsWait reports whether the outlets to a node may stop waiting for it, which only a drain allows. A failover
+// takes the turn of the domain, so it cannot end that wait.
 // They keep waiting for a node that seems lost from here while the schedule still places work on it.
 func (d *Domain) skipsWait(peer string) bool {
 	barrier := d.draining.Load()

@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"nervix/generated/machine"
@@ -19,6 +20,9 @@ import (
 // roundPause lies between two rounds in which nothing has moved, for work that no flush speeds up, such as a group
 // in decoding.
 const roundPause = time.Millisecond
+
+// awayPause lies between two looks at a node that has yet to answer.
+const awayPause = 50 * time.Millisecond
 
 // rounds flushes until again says no, or the context ends. A round returns the count of all moves so far and whether a
 // task is busy; again learns whether there may be work left.
@@ -75,6 +79,23 @@ func (d *Domain) drain(ctx context.Context, barrier pause.Barrier, phase machine
 	}
 }
 
+// Flush brings what the domains hold to its next node or sink, while they go on following their revisions. It reports
+// whether nothing was left before the context ended.
+func (h *Host) Flush(ctx context.Context) bool {
+	h.mu.Lock()
+	names := slices.Collect(maps.Keys(h.slots))
+	h.mu.Unlock()
+	for _, name := range names {
+		rounds(ctx, func() (uint64, bool) {
+			if d := h.Domain(name); d != nil {
+				return flushRound(ctx, d.all())
+			}
+			return 0, false
+		}, func(busy bool) bool { return busy })
+	}
+	return ctx.Err() == nil
+}
+
 // flushAcross brings what this node has admitted through the other nodes, which go on. Their own records may keep the
 // graph busy for ever, so the rounds are bounded: each takes the rows over one channel at least, and their outcomes back.
 func (d *Domain) flushAcross(ctx context.Context) {
@@ -85,18 +106,36 @@ func (d *Domain) flushAcross(ctx context.Context) {
 		moves, busy := flushRound(ctx, d.all())
 		// A node that has stopped too is not asked again. The others may still hold rows for this one.
 		others = slices.DeleteFunc(others, func(other string) bool {
-			if port.Node(other).Silent {
-				return true
-			}
-			moved, err := interconnect.Call(ctx, port.Hub(), other, operation.DomainFlush, &message.Subject{Domain: s.Revision.Domain})
-			if err == nil {
-				moves += moved.Count
-			}
-			return err != nil
+			moved, answered := flushAt(ctx, port, other, s.Revision.Domain)
+			moves += moved
+			return !answered
 		})
 		return moves, busy
 	}
 	rounds(ctx, round, func(busy bool) bool { return busy && left > 0 })
+}
+
+// flushAt has another node flush a domain, and returns the count of its moves. The call would wait for a connection until
+// its deadline, so it ends as soon as the node is known to be away.
+func flushAt(ctx context.Context, port *forward.Port, other, domain string) (moves uint64, answered bool) {
+	away := func() bool { n := port.Node(other); return n.Silent || n.Drained }
+	if away() {
+		return 0, false
+	}
+	var watching sync.WaitGroup
+	defer watching.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	watching.Go(func() {
+		defer cancel()
+		for clock.Sleep(ctx, awayPause) && !away() {
+		}
+	})
+	moved, err := interconnect.Call(ctx, port.Hub(), other, operation.DomainFlush, &message.Subject{Domain: domain})
+	if err != nil {
+		return 0, false
+	}
+	return moved.Count, true
 }
 
 // depart ends the channels of a node that stops while the others go on. What they send afterwards waits for its return.

@@ -8,6 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
+
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/metric"
@@ -68,6 +70,9 @@ type Config struct {
 	Peers *Peers
 	// Ownership returns the claim of this node to an ingestor. Default: no other node could have one.
 	Ownership func(domain, ingestor string) connector.Ownership
+	// Stale returns what keeps the posts of a domain waiting while others may run it without this node; nil for nothing.
+	// It is called for each group of records. Default: nothing does.
+	Stale func(domain string) *connector.Held
 	// Wall is the wall clock. Default: that of the machine.
 	Wall clock.Wall
 
@@ -342,7 +347,7 @@ func (h *Host) teardown(ctx context.Context, barrier pause.Barrier, s *slot) Out
 // Remove ends a dropped domain with its subscriptions, certificates, series and saved state.
 func (h *Host) Remove(ctx context.Context, barrier pause.Barrier, domain string) error {
 	_, err := h.Prepare(ctx, barrier, &revision.ExecutionRevision{Domain: domain}, &revision.ExecutionDelta{Domain: domain, Change: &revision.Teardown{}})
-	forgetDomain(&h.config, domain)
+	h.config.Metrics.Forget(prometheus.Labels{"domain": domain})
 	return err
 }
 

@@ -103,9 +103,10 @@ func (d *Domain) forgetNode(identity revision.Identity) {
 	})
 }
 
-// forgetDomain ends every series of a domain whose tasks have stopped.
+// forgetDomain ends the series of a domain whose tasks have stopped. The count of its failovers stays: the installation of a
+// failover may be what stops them.
 func forgetDomain(config *Config, domain string) {
-	config.Metrics.Forget(prometheus.Labels{"domain": domain})
+	config.Metrics.Forget(prometheus.Labels{"domain": domain}, "nervix_failovers_total")
 }
 
 // countEvictions counts ended branches, by runs of one branch and reason.

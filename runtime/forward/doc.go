@@ -16,7 +16,8 @@
 //
 // A Receiver that has ended takes that memory with it. A batch whose body it may have had is indeterminate: its rows
 // fail, and nothing repeats it but its source. A node that stops in order therefore finishes its receivers first.
-// A Sender that is stopped keeps the rows that it has not sent and that no source awaits, for the next owner.
+// A Sender that is stopped, or whose peer is lost during a drain, keeps the rows that it has not sent and that no source
+// awaits, for the next owner.
 //
 // # Revisions
 //

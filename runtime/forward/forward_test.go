@@ -241,12 +241,13 @@ func TestOnlyADrainGivesUpOnALostNode(t *testing.T) {
 		var skipsWait atomic.Bool
 		w.Cut("a", "b")
 		w.lose("b")
-		on := send(w.Context(), a.NewSender(channel("r", "b"), plain, skipsWait.Load), rowsOf(1))
+		s := a.NewSender(channel("r", "b"), plain, skipsWait.Load)
+		on := send(w.Context(), s, rowsOf(1))
 		elapse(time.Minute)
 		require.False(w, ended(on.done))
 		skipsWait.Store(true)
 		require.ErrorIs(w, on.wait(), failure.CodeDeliveryRefused)
-		require.Equal(w, 1, on.lost)
+		require.Equal(w, []any{0, []int64{1}}, []any{on.lost, idsOf(s.Unsent()[0])})
 	})
 }
 

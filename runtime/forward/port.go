@@ -39,6 +39,8 @@ type Node struct {
 	Incarnation uint64
 	// Silent tells that its probes keep failing. Lost tells that the cluster goes on without it.
 	Silent, Lost bool
+	// Drained tells that it stops, and has ended its domains.
+	Drained bool
 }
 
 // Config assembles a port.

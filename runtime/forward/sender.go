@@ -61,8 +61,8 @@ var (
 // errAbsent is the trouble of a sender whose peer answers, but does not run the domain.
 var errAbsent = errors.New("the domain does not run there")
 
-// NewSender returns the sender of a channel. While skipsWait says so, it gives a batch up instead of waiting for a node
-// that is lost or does not run the domain.
+// NewSender returns the sender of a channel. While skipsWait says so, it waits for no node that is lost
+// or does not run the domain.
 func (p *Port) NewSender(c Channel, shape Shape, skipsWait func() bool) *Sender {
 	s := &Sender{port: p, channel: c, shape: shape, skipsWait: skipsWait, id: p.numbers.Add(1), place: make(chan struct{}, 1), unwatch: func() {}}
 	metrics, labels := p.config.Metrics, metric.ChannelLabels{Domain: c.Domain, Relay: c.Relay, Node: c.Peer}
@@ -95,20 +95,31 @@ func (s *Sender) Waiting() (time.Duration, string) {
 // a repeated row. With an error the shares that were not admitted have failed, and lost counts those of their rows
 // that no source delivers again.
 //
-// The end of the context loses no such row that the peer has certainly not got. It stays open, in Unsent.
+// Neither the end of the context nor the loss of the peer loses such a row that the peer has certainly not got. It stays
+// open for the next owner, in Unsent, or else goes first in the next call. The batch may be nil for that.
 func (s *Sender) Send(ctx context.Context, b *batch.Batch, positions bool) (lost int, err error) {
 	s.since.Store(new(time.Now()))
 	defer s.since.Store(nil)
-	for _, piece := range pieces(b) {
+	var queue []*batch.Batch
+	keeps := len(s.unsent) > 0 && s.skipsWait() && s.peerIsLost()
+	if keeps {
+		err = s.unreached()
+	} else {
+		queue = s.Unsent()
+	}
+	if b != nil {
+		queue = append(queue, pieces(b)...)
+	}
+	for _, piece := range queue {
 		// After a failure no piece is sent: it must not overtake the repetition of the one before.
 		rest, doubtful := piece, false
 		if err == nil {
 			rest, err = s.send(ctx, piece, positions)
-			doubtful = errors.Is(err, failure.CodeDeliveryIndeterminate)
+			doubtful, keeps = errors.Is(err, failure.CodeDeliveryIndeterminate), err != nil && (ctx.Err() != nil || s.peerIsLost())
 		}
 		if err == nil {
 			rest.Acks.Resolve(nil)
-		} else if rest = Unawaited(rest, err); ctx.Err() == nil || doubtful {
+		} else if rest = Unawaited(rest, err); !keeps || doubtful {
 			lost += rest.Rows
 			rest.Acks.Resolve(err)
 		} else if rest.Rows > 0 {
@@ -116,6 +127,11 @@ func (s *Sender) Send(ctx context.Context, b *batch.Batch, positions bool) (lost
 		}
 	}
 	return lost, err
+}
+
+// peerIsLost reports whether the last offer has failed, and the cluster goes on without the peer. No viewer has a successor.
+func (s *Sender) peerIsLost() bool {
+	return s.trouble != nil && s.channel.Role != message.RoleWatched && s.port.Node(s.channel.Peer).Lost
 }
 
 // Unsent takes the rows that Send has kept, in order. The caller settles them.
@@ -242,7 +258,7 @@ func (s *Sender) hopeless() bool {
 	case s.channel.Role == message.RoleWatched:
 		return s.port.Node(s.channel.Peer).Silent || s.gaveUpOnAbsent()
 	}
-	return s.skipsWait() && (s.port.Node(s.channel.Peer).Lost || s.gaveUpOnAbsent())
+	return s.skipsWait() && (s.peerIsLost() || s.gaveUpOnAbsent())
 }
 
 // gaveUpOnAbsent gives up one batch for each answer that the domain does not run. The next one asks again.
@@ -257,7 +273,7 @@ func (s *Sender) gaveUpOnAbsent() bool {
 // withdraw fences an offer, and returns nil if it was admitted first.
 func (s *Sender) withdraw(ctx context.Context, offer *message.Offer, state machine.DeliveryState) error {
 	if state == machine.DeliveryStateOpening {
-		return &failure.DeliveryRefused{Node: s.channel.Peer, Relay: s.channel.Relay, Reason: "it was not reached in time"}
+		return s.unreached()
 	}
 	if s.port.Node(s.channel.Peer).Silent {
 		return s.indeterminate()
@@ -270,6 +286,10 @@ func (s *Sender) withdraw(ctx context.Context, offer *message.Offer, state machi
 	default:
 		return errorOf(verdict.Fault)
 	}
+}
+
+func (s *Sender) unreached() error {
+	return &failure.DeliveryRefused{Node: s.channel.Peer, Relay: s.channel.Relay, Reason: "it was not reached in time"}
 }
 
 func (s *Sender) indeterminate() error {

@@ -63,6 +63,8 @@ type Environment struct {
 	Sessions *connector.Sessions
 	// Ownership returns the claim of this node to an ingestor; it and its result may be nil.
 	Ownership func(domain, ingestor string) connector.Ownership
+	// Stale returns what keeps records out of the ingestors in Shared, beside their own holds; it and its result may be nil.
+	Stale func(domain string) *connector.Held
 }
 
 func (e *Environment) flow(node revision.Identity, relay string, sent bool) *summary.Flow {

@@ -87,6 +87,11 @@ func (n *ingestor) enter() *connector.Held {
 	if held := n.holds.current.Load(); held != nil {
 		return held
 	}
+	if env := n.task.env; n.task.listens && env.Stale != nil {
+		if held := env.Stale(env.Revision.Domain); held != nil {
+			return held
+		}
+	}
 	n.task.env.Budget.Heed()
 	n.entering.Add(1)
 	held := n.holds.current.Load()

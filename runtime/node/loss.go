@@ -52,7 +52,7 @@ func (t *Task) loseUndelivered(ctx context.Context, rows int, err error) {
 	before := t.lost
 	t.lose(rows, err)
 	if ctx.Err() == nil {
-		t.tellLoss(t.lost-before, "ended with the node that they waited for", err)
+		t.tellLoss(t.lost-before, "were lost, because the step that they waited for could not take them", err)
 		t.lost = before
 	}
 }
@@ -66,7 +66,13 @@ func (t *Task) loseQueued(rows int) {
 }
 
 // reportLoss tells at the end of the task how many rows ended with it.
-func (t *Task) reportLoss(err error) { t.tellLoss(t.lost, "ended with the node", err) }
+func (t *Task) reportLoss(err error) {
+	how := "were lost when the step ended"
+	if o, is := t.work.(*Outlet); is {
+		how = "were lost on their way to node '" + o.Sender.Channel().Peer + "'"
+	}
+	t.tellLoss(t.lost, how, err)
+}
 
 func (t *Task) tellLoss(rows int, how string, err error) {
 	if rows == 0 {

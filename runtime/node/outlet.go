@@ -83,8 +83,17 @@ func (o *Outlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.A
 			return
 		}
 	}
-	rows := b.Rows
-	lost, err := o.Sender.Send(ctx, b, retained)
+	o.send(ctx, b, retained, b.Rows-b.Acks.Unawaited(b.Rows))
+}
+
+// Resume offers again the rows that a drain has passed by. It is for an outlet that outlives a change, and does not wait.
+func (o *Outlet) Resume() {
+	o.Task.offer(func(ctx context.Context) { o.send(ctx, nil, false, 0) })
+}
+
+// send reports the first of failures in a row. Rows that the sender keeps have not failed.
+func (o *Outlet) send(ctx context.Context, b *batch.Batch, positions bool, awaited int) {
+	lost, err := o.Sender.Send(ctx, b, positions)
 	if o.Task.forSubscribers {
 		return
 	}
@@ -92,10 +101,11 @@ func (o *Outlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.A
 		o.countLost(lost)
 		o.Task.lost += lost
 	}
-	if err != nil && !o.failing && ctx.Err() == nil {
-		o.Task.general(report.GeneralError, err, rows)
+	failed := err != nil && lost+awaited > 0
+	if failed && !o.failing && ctx.Err() == nil {
+		o.Task.general(report.GeneralError, err, lost+awaited)
 	}
-	o.failing = err != nil
+	o.failing = failed || o.failing && b == nil
 }
 
 // countLost makes the series at the first loss, as for every other kind of loss.

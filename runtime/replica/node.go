@@ -101,6 +101,15 @@ func (n *Node) peer(name string) forward.Node {
 	return forward.Node{Name: name, Silent: true, Lost: true}
 }
 
+// hasEnded reports whether a node that stops has closed its connections. A call would wait for new ones until its deadline.
+func (n *Node) hasEnded(name string) bool {
+	if !n.peer(name).Drained {
+		return false
+	}
+	_, connected := n.config.Hub.Ready(name)
+	return !connected
+}
+
 // Run lets the reigns follow the log and the other nodes, and purges the copies that are not wanted here any more. It
 // returns when the context ends.
 func (n *Node) Run(ctx context.Context) {

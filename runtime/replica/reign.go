@@ -221,6 +221,9 @@ func (r *Reign) Write(ctx context.Context, w nodestate.Write) error {
 }
 
 func (r *Reign) await(ctx context.Context, at nodestate.Position) (err error) {
+	if r.node.leaving.Load() {
+		r.review() // The last writes come one after the other, and each would wait for the next look.
+	}
 	r.until(ctx, func() bool {
 		switch {
 		case nodestate.Compare(r.confirmed, at) >= 0:
@@ -337,7 +340,7 @@ func (r *Reign) review() {
 		// Nobody replaces the nodes that a last write waits for.
 		leaving := n.leaving.Load()
 		for node, w := range r.waiting {
-			gone := n.peer(node).Silent || time.Since(w.since) >= n.config.Patience() || leaving && w.failed
+			gone := n.peer(node).Silent || time.Since(w.since) >= n.config.Patience() || leaving && (w.failed || n.hasEnded(node))
 			if gone && (leaving || c.Primary != n.config.Self) {
 				r.refused, r.refusal = r.last, r.unavailable([]string{node})
 			}

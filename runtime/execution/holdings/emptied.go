@@ -25,8 +25,7 @@ func (h *Holdings) Emptied() Emptied { return h.emptied }
 // store. It is safe for concurrent use.
 func (h *Holdings) Claimed(isNew bool) { h.claimed.Store(&isNew) }
 
-// FollowStore reports the steps whose state was lost with the store. It counts them as failovers once the domain runs:
-// a stopped one has no series.
+// FollowStore reports the steps whose state was lost with the store. It counts them as failovers once the domain runs.
 func (h *Holdings) FollowStore(desired *revision.ExecutionRevision, runs Runs) {
 	e := &h.emptied
 	var stateful []revision.Identity

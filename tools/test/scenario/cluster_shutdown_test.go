@@ -88,8 +88,9 @@ func TestNodesStopTogether(t *testing.T) {
 			// It has no majority, and needs none for what it owns.
 			send(rest[0])
 			l.arrivesOnce(sent)
-			// Its state may wait for the replicas, which have stopped, for two intervals of 3s.
-			require.Less(t, c.stopTogether(rest[0]), 6*time.Second+*stopBound)
+			took = c.stopTogether(rest[0])
+			t.Log("the last node has stopped in", took)
+			require.Less(t, took, *stopBound)
 		}
 		c.startAll()
 	}
