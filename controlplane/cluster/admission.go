@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"nervix/controlplane/cluster/gossip"
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
 )
@@ -127,12 +128,17 @@ func (c *Cluster) Remove(ctx context.Context, node string) error {
 	}
 }
 
+// unheardSince returns the newest incarnation that a node can have of which gossip knows nothing. It has been away since
+// this process started, or for so long that it is forgotten.
+func unheardSince(started uint64, now time.Time) uint64 {
+	return max(started, uint64(now.Add(-gossip.Retention).UnixNano()))
+}
+
 func (c *Cluster) remove(node string) error {
 	if c.changes.open() {
 		return &failure.MembershipRefused{Reason: "an earlier change is not applied yet"}
 	}
-	// A node that was never heard of has been away since this process started.
-	fence := consensus.Removal{Node: node, Incarnation: c.self.Incarnation}
+	fence := consensus.Removal{Node: node, Incarnation: unheardSince(c.self.Incarnation, time.Now())}
 	for _, p := range c.Peers() {
 		if p.Node != node {
 			continue

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/controlplane/cluster/gossip"
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
 	"nervix/runtime/interconnect"
@@ -68,6 +69,21 @@ func TestPlan(t *testing.T) {
 	require.Nil(t, plan(m, process(2), false))
 	require.Equal(t, change{{Kind: consensus.ChangeRemove, Member: member(1)}, {Kind: consensus.ChangeAddVoter, Member: member(2)}}, plan(m, process(2), true))
 	require.Equal(t, change{{Kind: consensus.ChangeRemove, Member: member(2)}}, plan(m, process(3), false), "wiped again")
+}
+
+// The leader has run for a week. The node has started after it, and was cut off until gossip forgot it.
+func TestRemovalKeepsAForgottenProcessOut(t *testing.T) {
+	now := time.Now()
+	ago := func(d time.Duration) uint64 { return uint64(now.Add(-d).UnixNano()) }
+	excludes := func(leader, node time.Duration) bool {
+		var m consensus.Membership
+		m.Removals = []consensus.Removal{{Node: "a", Incarnation: unheardSince(ago(leader), now)}}
+		return m.Excludes("a", ago(node))
+	}
+	const week = 7 * 24 * time.Hour
+	require.True(t, excludes(week, gossip.Retention+time.Minute))
+	require.True(t, excludes(time.Hour, 2*time.Hour), "it was away before the leader started")
+	require.False(t, excludes(week, -time.Second), "its next process may join")
 }
 
 func TestLimitsThatCannotWorkAreRefused(t *testing.T) {

@@ -46,7 +46,7 @@ func (g *Gossip) Close(answer *message.Gossip, now time.Time) *message.Gossip {
 }
 
 func (g *Gossip) speaksOf(r *replica, now time.Time) bool {
-	return r == g.self || now.Sub(r.last) < retention/2
+	return r == g.self || now.Sub(r.last) < Retention/2
 }
 
 // fill adds what a peer lacks to a message. The order is random, so that one busy process starves no other.

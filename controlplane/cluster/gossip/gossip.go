@@ -13,8 +13,8 @@ import (
 const (
 	// fanOut is how many live processes a round exchanges with.
 	fanOut = 3
-	// retention is how long a silent process is kept (IC-363).
-	retention = 24 * time.Hour
+	// Retention is how long a silent process is kept (IC-363).
+	Retention = 24 * time.Hour
 
 	// The summaries of maxNodes nodes fill half of a message at most.
 	maxNodes = 128
@@ -90,7 +90,7 @@ func (g *Gossip) Round(now time.Time) []message.Process {
 		case r == g.self:
 		case r.live(now):
 			live = append(live, r.identity)
-		case now.Sub(r.last) < retention:
+		case now.Sub(r.last) < Retention:
 			dead = append(dead, r.identity)
 		default:
 			delete(g.replicas, r.identity.Node)
