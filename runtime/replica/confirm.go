@@ -173,10 +173,13 @@ func (r *Reign) bring(ctx context.Context, c Copies, node string, at nodestate.P
 			r.refused, r.refusal, pause = at, r.unwritten(unread), reviewInterval
 			delete(r.waiting, node)
 		case ctx.Err() == nil && !errors.Is(err, errMoved):
-			r.waiting[node] = wait{r.waiting[node].since, true}
+			w := r.waiting[node]
+			w.failed = true
+			r.waiting[node] = w
 		}
 	})
 	if err != nil {
+		r.explain(ctx, node, err)
 		clock.Sleep(ctx, pause)
 	}
 }

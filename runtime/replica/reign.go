@@ -75,6 +75,8 @@ type receipt struct {
 type wait struct {
 	since  time.Time
 	failed bool
+	// told is the code of the cause that the log has for this wait.
+	told string
 }
 
 // Open returns the reign over a place that has none open. It is ready at once where there are no other copies, and

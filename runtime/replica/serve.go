@@ -66,6 +66,7 @@ func (n *Node) put(place nodestate.Place, piece *nodestate.Piece) error {
 			return err
 		}
 	}
+	n.trace(place, piece)
 	return n.config.Store.Put(place, piece)
 }
 

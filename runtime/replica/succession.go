@@ -74,6 +74,7 @@ func (s *succession) choose(ctx context.Context, c Copies) error {
 		_, _, err = s.commit(nodestate.Write{Whole: true})
 	} else {
 		err = s.take(ctx, c, from, *answers[from].At)
+		s.explain(ctx, from, err)
 	}
 	if errors.Is(err, failure.CodeRemoteUnavailable) || isDamage(err) {
 		s.damaged = append(s.damaged, from)
@@ -157,6 +158,7 @@ func (s *succession) ask(ctx context.Context, c Copies, node string) *message.St
 		if err == nil && answer.Verdict == message.StateVerdictDone {
 			return answer
 		}
+		s.explain(ctx, node, err)
 		if !clock.Sleep(ctx, retryInterval) {
 			return nil
 		}
