@@ -75,10 +75,7 @@ func (r *stepRun) revalidate(ctx context.Context) error {
 		return nil
 	}
 	to := scheduler.Find(&record.DomainSchedule{Nodes: c.Nodes}, r.step.Impact.Moved[0]).Primary
-	if !slices.Contains(s.config.members().Live, to) {
-		return &failure.RelocationTarget{Node: to, Reason: "it is not live"}
-	}
-	return nil
+	return s.Handoffs().Accepts(to)
 }
 
 // AwaitRelocations returns once no relocation is under way in the cluster, or with the error of the context.

@@ -48,7 +48,7 @@ func (c Cluster) Relocate(domain string, m *statement.Relocation) (*Relocation, 
 	if err != nil {
 		return nil, err
 	}
-	if err := c.accepts(m.Node); err != nil {
+	if err := c.Accepts(m.Node); err != nil {
 		return nil, err
 	}
 	var keys []model.Key
@@ -83,8 +83,8 @@ func selected(graph *registry.Graph, rules *registry.Rules, m *statement.Relocat
 	return target.Select(graph, rules, m)
 }
 
-// accepts returns why a node is no destination.
-func (c Cluster) accepts(node string) error {
+// Accepts returns why a node is no destination.
+func (c Cluster) Accepts(node string) error {
 	refused := &failure.RelocationTarget{Node: node, Place: failure.AtPath("relocation.node")}
 	live, terminating := slices.Contains(c.Members.Live, node), slices.Contains(c.Members.Leaving, node)
 	switch {

@@ -108,6 +108,15 @@ type world struct {
 	logged []string
 	// built runs once, when node a has next built a revision.
 	built atomic.Pointer[func()]
+	// sourceStarts runs before each source is ready, and asked before each request of the leader to a node.
+	sourceStarts atomic.Pointer[func(connector.SourceConfig)]
+	asked        atomic.Pointer[func(node string, request agent.Request)]
+	// distributing runs while an upload goes to the nodes.
+	distributing atomic.Pointer[func()]
+	// learning tells that the cluster has a fourth member, which does not vote and never answers.
+	learning atomic.Bool
+	// probesHang tells that no probe ends, and that gossip misses nobody.
+	probesHang atomic.Bool
 	// sourceEnds runs once, when a source has next been told to end.
 	sourceEnds atomic.Pointer[func()]
 	// closeDelay is what the close of a sink takes, and sinksOverlapped tells that two were open at a time.
@@ -273,7 +282,7 @@ func (c counted) Write(p []byte) (int, error) {
 func (n *node) assemble() {
 	quiet := slog.New(slog.DiscardHandler)
 	metrics, _ := metric.New(nil)
-	liveness := rollout.NewLiveness(n.name, always(unavailability), membership, n.peers)
+	liveness := rollout.NewLiveness(n.name, always(unavailability), n.membership, n.peers)
 	var err error
 	n.metrics = metrics
 	n.store, err = nodestate.Open(n.disks[n.name], "nodes", nil)
@@ -298,7 +307,7 @@ func (n *node) assemble() {
 	n.app = agent.NewDomains(n.machine.View, host, metrics, quiet)
 	n.agent = agent.New(agent.Config{State: n.machine, Runtime: trapped{n.app, n}, Ready: func() { n.current.Store(true) }, Stuck: copies.Stuck})
 	n.commands = command.New(command.Config{
-		Node: n.name, Log: n.world, State: n.machine, Cluster: several{Several: rollout.Several{Liveness: liveness, Local: n.agent, Hub: n.hub}},
+		Node: n.name, Log: n.world, State: n.machine, Cluster: several{Several: rollout.Several{Liveness: liveness, Local: n.agent, Hub: n.hub}, world: n.world},
 		Metrics: metrics, Logger: slog.New(slog.NewTextHandler(n, nil)), Settings: settings, Superuser: "admin",
 	})
 	require.NoError(n, n.agent.Serve(n.hub, liveness.Called))
@@ -325,16 +334,50 @@ func (w *world) Write(line []byte) (int, error) {
 	return len(line), nil
 }
 
-// several is a command.Cluster whose members never change, and that has no resources.
+// several is a command.Cluster whose voters never change, and that stores no resources.
 type several struct {
 	rollout.Several
+	world *world
 }
 
-func (several) Remove(context.Context, string) error                      { return errors.ErrUnsupported }
-func (several) Distribute(context.Context, *record.ResourceVersion) error { return nil }
-func (several) Redirect() error                                           { return &failure.NoLeaderAddress{} }
-func (several) Upgraded(consensus.Member) bool                            { return true }
-func (several) Takeover(*state.View) (*record.Takeover, error)            { return nil, nil }
+func (s several) Agent(node string) rollout.Agent {
+	return overheard{s.Several.Agent(node), node, s.world}
+}
+
+// overheard shows the requests to a node to the test.
+type overheard struct {
+	rollout.Agent
+	node  string
+	world *world
+}
+
+func (o overheard) Handle(ctx context.Context, leader string, request agent.Request) (agent.Status, error) {
+	if asked := o.world.asked.Load(); asked != nil {
+		(*asked)(o.node, request)
+	}
+	return o.Agent.Handle(ctx, leader, request)
+}
+
+func (several) Remove(context.Context, string) error { return errors.ErrUnsupported }
+
+func (several) Redirect() error                                { return &failure.NoLeaderAddress{} }
+func (several) Upgraded(consensus.Member) bool                 { return true }
+func (several) Takeover(*state.View) (*record.Takeover, error) { return nil, nil }
+
+func (s several) Distribute(context.Context, *record.ResourceVersion) error {
+	if distributing := s.world.distributing.Load(); distributing != nil {
+		(*distributing)()
+	}
+	return nil
+}
+
+func (w *world) membership() consensus.Membership {
+	m := membership()
+	if w.learning.Load() {
+		m.Members, m.Learners = append(m.Members, consensus.Member{ID: 4, Node: "learner"}), []consensus.MemberID{4}
+	}
+	return m
+}
 
 func always(interval time.Duration) func() time.Duration {
 	return func() time.Duration { return interval }
@@ -359,8 +402,8 @@ func (n *node) peers() (list []cluster.Peer) {
 				p.Health, p.Available = cluster.Health{Outcome: cluster.Failed, At: now, Since: since}, now.Sub(since) < unavailability
 			}
 		}
-		if name == n.unprobed {
-			p.Health, p.Available = cluster.Health{}, false
+		if name == n.unprobed || n.probesHang.Load() {
+			p.Health, p.Available = cluster.Health{}, name != n.unprobed
 		}
 		list = append(list, p)
 	}
@@ -541,19 +584,22 @@ func (n *node) Report(event report.Event) {
 // source is an endpoint to which the test posts.
 type source struct {
 	*node
-	ingestor string
-	ready    chan struct{}
+	config connector.SourceConfig
+	ready  chan struct{}
 }
 
 func (n *node) openSource(_ context.Context, config connector.SourceConfig) (connector.Source, error) {
-	return source{n, config.Ingestor, make(chan struct{})}, nil
+	return source{n, config, make(chan struct{})}, nil
 }
 
 func (s source) Ready() <-chan struct{} { return s.ready }
 
 func (s source) Run(ctx context.Context, admission connector.Admission) error {
-	s.sources.Store(s.ingestor, admission)
-	defer s.sources.CompareAndDelete(s.ingestor, admission)
+	s.sources.Store(s.config.Ingestor, admission)
+	defer s.sources.CompareAndDelete(s.config.Ingestor, admission)
+	if starts := s.sourceStarts.Load(); starts != nil {
+		(*starts)(s.config)
+	}
 	close(s.ready)
 	<-ctx.Done()
 	if ends := s.sourceEnds.Swap(nil); ends != nil {
