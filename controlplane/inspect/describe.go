@@ -40,10 +40,9 @@ type Subject struct {
 	Elsewhere []Reading
 }
 
-// Spread reports whether the description of a Model needs Elsewhere.
+// Spread reports whether the description of a Model needs Elsewhere. The former owners of a step keep what they have counted.
 func (s *Subject) Spread(key model.Key) bool {
-	node := scheduled(s.Domain.Schedule, key)
-	return key.Kind == model.KindHashMap || node != nil && (node.EveryNode || key.Kind == model.KindRelay)
+	return key.Kind == model.KindHashMap || scheduled(s.Domain.Schedule, key) != nil
 }
 
 // Inspect returns the state of a node here, with what it has done elsewhere; false when it is not installed here.

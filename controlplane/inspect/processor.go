@@ -1,6 +1,7 @@
 package inspect
 
 import (
+	"nervix/controlplane/planner"
 	"nervix/generated/model"
 	"nervix/grammar"
 )
@@ -79,9 +80,11 @@ func (d *description) guest(m *model.WASMProcessor) {
 	d.localMetrics()
 }
 
-// retained writes the rows that the state of a node holds, if there are any.
+// retained writes the rows that the state of a node holds, if there are any. Those that are stranded elsewhere do not count.
 func (d *description) retained() {
-	if local, _ := d.local(); local.Retained > 0 {
-		d.line("retained_rows", local.Retained)
+	if here := d.subject.Snapshot; here != nil {
+		if rows := here.Retained(planner.Identity(d.key)); rows > 0 {
+			d.line("retained_rows", rows)
+		}
 	}
 }

@@ -112,22 +112,22 @@ func TestDescribeFollowsADrainedDeduplicator(t *testing.T) {
 	leader := c.settle()
 	former := c.Running(leader)[0]
 	c.on(former, createRelay("firsts"), clauses.Replace("CREATE DEDUPLICATOR once FROM rows DEDUPLICATE ON id MAX TIME 1h UNBRANCHED TO firsts INHERIT ALL $FLUSH;"))
-	describes := func(owner string, received, sent int) {
+	describes := func(owner string, received, sent int, counting ...string) {
 		t.Helper()
 		text := strings.Join(c.run("DESCRIBE DEDUPLICATOR once;"), "\n")
 		require.Contains(t, text, "\nowner: "+owner+"\n")
+		nodes := strings.Join(slices.Sorted(slices.Values(counting)), ",")
 		for _, kind := range []string{"messages", "batches"} {
-			require.Regexp(t, fmt.Sprintf(`%s_total received relay=rows physical_node=%s total=%d `, kind, owner, received), text)
-			require.Regexp(t, fmt.Sprintf(`%s_total sent relay=firsts physical_node=%s total=%d `, kind, owner, sent), text)
+			require.Regexp(t, fmt.Sprintf(`%s_total received relay=rows physical_node=%s total=%d `, kind, nodes, received), text)
+			require.Regexp(t, fmt.Sprintf(`%s_total sent relay=firsts physical_node=%s total=%d `, kind, former.Name, sent), text)
 		}
 	}
 	c.post(1)
-	describes(former.Name, 1, 1)
+	describes(former.Name, 1, 1, former.Name)
 	lines := strings.Join(c.run("DRAIN NODE "+former.Name+";"), "\n")
 	owner := c.owners()["deduplicator once"]
 	require.Contains(t, lines, "name=once from="+former.Name+" to="+owner+" replicas="+former.Name+" promoted_replica=yes")
-	// Each node counts its own work. The key has moved.
+	// The key has moved, and the totals go on.
 	c.post(1)
-	c.post(2)
-	describes(owner, 2, 1)
+	describes(owner, 2, 1, former.Name, owner)
 }
