@@ -58,6 +58,8 @@ func (s *Server) watch() {
 	m.RaftTerm.Watch(func() float64 { return float64(s.consensus.Status().Term) })
 	m.RaftCommittedIndex.Watch(func() float64 { return float64(s.consensus.Status().Committed) })
 	m.RaftAppliedIndex.Watch(func() float64 { return float64(s.consensus.Status().Applied.Index) })
+	m.RaftLogEntries.Watch(func() float64 { return float64(s.consensus.Observations().LogEntries) })
+	m.RaftLogBytes.Watch(func() float64 { return float64(s.consensus.Observations().LogBytes) })
 	m.ClusterVoters.Watch(func() float64 { return float64(len(s.consensus.Status().Membership.Voters)) })
 	m.ClusterUnavailableMembers.Watch(s.unavailableMembers)
 	m.CommandHistory.Watch(func() float64 { return float64(s.state.View().History()) })

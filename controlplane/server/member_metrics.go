@@ -28,6 +28,10 @@ func (m *member) watchInterconnect() {
 	for i, crew := range operation.Crews {
 		m.metrics.InterconnectJobs.Watch(metric.CrewLabels{Crew: crew.Name}, func() float64 { return float64(m.hub.Stats().Jobs[i]) })
 	}
+	for i, quota := range operation.Quotas {
+		labels := metric.QuotaLabels{Quota: quota.Name, Way: metric.WayOutbound}
+		m.metrics.InterconnectWaitingExchanges.Watch(labels, func() float64 { return float64(m.hub.Stats().Waiting[i]) })
+	}
 	for way, of := range ways {
 		for i, class := range operation.Classes {
 			m.metrics.InterconnectConnections.Watch(metric.PoolLabels{Pool: class.Name, Way: way}, func() float64 { return float64(of(m.hub.Stats()).Connections[i]) })

@@ -14,6 +14,8 @@ type Families struct {
 	InterconnectConnections PoolWatched
 	// InterconnectExchanges: exchanges in flight.
 	InterconnectExchanges QuotaWatched
+	// InterconnectWaitingExchanges: outbound exchanges that wait for a connection or a free stream.
+	InterconnectWaitingExchanges QuotaWatched
 	// InterconnectMemoryBytes: memory that exchanges hold.
 	InterconnectMemoryBytes BudgetWatched
 	// InterconnectJobs: jobs that run or wait.
@@ -94,6 +96,10 @@ type Families struct {
 	RaftCommittedIndex Watched
 	// RaftAppliedIndex: last log entry applied durably.
 	RaftAppliedIndex Watched
+	// RaftLogEntries: entries that the log keeps until its next compaction.
+	RaftLogEntries Watched
+	// RaftLogBytes: bytes of those entries.
+	RaftLogBytes Watched
 	// RaftProposalsTotal: changes proposed on this node by outcome.
 	RaftProposalsTotal OutcomeCounter
 	// RaftProposalSeconds: time from a proposal to its durable application or its refusal.
@@ -212,6 +218,7 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		ClusterUnavailableMembers:            Watched{r.watched("nervix_cluster_unavailable_members", "Members that this node counts as unavailable, or has not heard of.")},
 		InterconnectConnections:              PoolWatched{r.watched("nervix_interconnect_connections", "Connections to other nodes.", "pool", "way")},
 		InterconnectExchanges:                QuotaWatched{r.watched("nervix_interconnect_exchanges", "Exchanges in flight.", "quota", "way")},
+		InterconnectWaitingExchanges:         QuotaWatched{r.watched("nervix_interconnect_waiting_exchanges", "Outbound exchanges that wait for a connection or a free stream.", "quota", "way")},
 		InterconnectMemoryBytes:              BudgetWatched{r.watched("nervix_interconnect_memory_bytes", "Memory that exchanges hold.", "budget")},
 		InterconnectJobs:                     CrewWatched{r.watched("nervix_interconnect_jobs", "Jobs that run or wait.", "crew")},
 		InterconnectRefusedTotal:             QuotaCounter{r.counters("nervix_interconnect_refused_total", "Exchanges that their quota did not admit.", "quota", "way")},
@@ -248,6 +255,8 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		RaftTerm:                             Watched{r.watched("nervix_raft_term", "Current term.")},
 		RaftCommittedIndex:                   Watched{r.watched("nervix_raft_committed_index", "Last committed log entry.")},
 		RaftAppliedIndex:                     Watched{r.watched("nervix_raft_applied_index", "Last log entry applied durably.")},
+		RaftLogEntries:                       Watched{r.watched("nervix_raft_log_entries", "Entries that the log keeps until its next compaction.")},
+		RaftLogBytes:                         Watched{r.watched("nervix_raft_log_bytes", "Bytes of those entries.")},
 		RaftProposalsTotal:                   OutcomeCounter{r.counters("nervix_raft_proposals_total", "Changes proposed on this node by outcome.", "outcome")},
 		RaftProposalSeconds:                  r.histogram("nervix_raft_proposal_seconds", "Time from a proposal to its durable application or its refusal.", []float64{0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0}),
 		RaftSnapshotsTotal:                   r.counter("nervix_raft_snapshots_total", "Log compactions to a snapshot."),

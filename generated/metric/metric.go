@@ -9,6 +9,7 @@ package metric
 
 import (
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -65,7 +66,9 @@ func (r *registry) register(collector prometheus.Collector) {
 
 // runtime registers the collectors of the Go runtime and of the process.
 func (r *registry) runtime() {
-	r.register(collectors.NewGoCollector())
+	// How long goroutines wait for a core tells a busy machine from a slow peer.
+	delays := collectors.GoRuntimeMetricsRule{Matcher: regexp.MustCompile(`^/sched/latencies:seconds$`)}
+	r.register(collectors.NewGoCollector(collectors.WithGoCollectorRuntimeMetrics(delays)))
 	r.register(collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
 }
 

@@ -5,6 +5,7 @@ families:
   - {name: cluster_unavailable_members, type: watched, doc: "Members that this node counts as unavailable, or has not heard of"}
   - {name: interconnect_connections, type: watched, label_set: Pool, doc: "Connections to other nodes"}
   - {name: interconnect_exchanges, type: watched, label_set: Quota, doc: "Exchanges in flight"}
+  - {name: interconnect_waiting_exchanges, type: watched, label_set: Quota, doc: "Outbound exchanges that wait for a connection or a free stream"}
   - {name: interconnect_memory_bytes, type: watched, label_set: Budget, doc: "Memory that exchanges hold"}
   - {name: interconnect_jobs, type: watched, label_set: Crew, doc: "Jobs that run or wait"}
   - {name: interconnect_refused_total, type: counter, label_set: Quota, doc: "Exchanges that their quota did not admit"}

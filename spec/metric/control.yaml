@@ -22,6 +22,8 @@ families:
   - {name: raft_term, type: watched, doc: "Current term"}
   - {name: raft_committed_index, type: watched, doc: "Last committed log entry"}
   - {name: raft_applied_index, type: watched, doc: "Last log entry applied durably"}
+  - {name: raft_log_entries, type: watched, doc: "Entries that the log keeps until its next compaction"}
+  - {name: raft_log_bytes, type: watched, doc: "Bytes of those entries"}
   - {name: raft_proposals_total, type: counter, label_set: Outcome, doc: "Changes proposed on this node by outcome"}
   - {name: raft_proposal_seconds, type: histogram, buckets: [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5], doc: "Time from a proposal to its durable application or its refusal"}
   - {name: raft_snapshots_total, type: counter, doc: "Log compactions to a snapshot"}
