@@ -53,6 +53,8 @@ type stage struct {
 	first *group
 	// dice draw the node that takes a request.
 	dice *rand.Rand
+	// replicas is the replica count of its clusters.
+	replicas int
 	// subscriptions are the background clients by their output file.
 	subscriptions map[string]*exec.Cmd
 	// outputs are the files of all subscriptions and recordings, ended ones too.

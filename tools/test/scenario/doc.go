@@ -59,7 +59,8 @@
 //
 // With -nodes 3 every server of a script is a cluster, and the expected output stays the same. make scenarios-on-three
 // runs all scripts so. -sample runs those that differ from main, or on main from the previous commit, and a tenth of
-// the others. -draws repeats the random choices of the run that printed it.
+// the others. -draws repeats the random choices of the run that printed it. Each script draws whether its state has a
+// replica; -replicas sets that for all.
 //
 //   - The verbs of server act on all nodes, and server log reads all logs. The variables name the first node.
 //   - A random node takes each client, subscription and request. A line with eventually keeps its node.

@@ -111,11 +111,15 @@ func setUp(env *testscript.Env) error {
 	s := &stage{
 		servers: map[string]*group{}, subscriptions: map[string]*exec.Cmd{}, outputs: map[string]completion{},
 		authorities: map[string]*certificatetest.Authority{}, dice: diceOf(*drawSeed, filepath.Base(env.WorkDir)),
+		replicas: replicasOf(*drawSeed, filepath.Base(env.WorkDir)),
 	}
 	env.Values[stageKey{}] = s
 	env.Setenv("NERVIX_COLOR", "never")
 	env.Setenv("PATH", binaries+string(filepath.ListSeparator)+env.Getenv("PATH"))
 	t := env.T()
+	if *clusterSize > 1 {
+		t.Log("the clusters of this script have --replica-count", s.replicas)
+	}
 	env.Defer(func() {
 		failed, known := t.(interface{ Failed() bool })
 		s.end(t.Log, !known || failed.Failed())

@@ -19,9 +19,10 @@ import (
 )
 
 var (
-	clusterSize = flag.Int("nodes", 1, "number of nodes of every server that a scenario starts")
-	drawSeed    = flag.Uint64("draws", 0, "seed of the nodes that take requests, and of -sample; 0 draws one")
-	sampled     = flag.Bool("sample", false, "run only the scenarios that the change touches and a tenth of the others")
+	clusterSize   = flag.Int("nodes", 1, "number of nodes of every server that a scenario starts")
+	drawSeed      = flag.Uint64("draws", 0, "seed of the nodes that take requests, and of -sample; 0 draws one")
+	givenReplicas = flag.Int("replicas", -1, "replica count of the clusters of -nodes; -1 draws 0 or 1 for each scenario")
+	sampled       = flag.Bool("sample", false, "run only the scenarios that the change touches and a tenth of the others")
 )
 
 // beginDraws settles the seed, and prints it if anything depends on it.
@@ -45,6 +46,14 @@ func diceOf(seed uint64, name string) *rand.Rand {
 	hash := fnv.New64a()
 	hash.Write([]byte(name))
 	return rand.New(rand.NewPCG(seed, hash.Sum64()))
+}
+
+// replicasOf returns the replica count of the clusters of a script.
+func replicasOf(seed uint64, script string) int {
+	if *givenReplicas >= 0 {
+		return *givenReplicas
+	}
+	return diceOf(seed, "replicas of "+script).IntN(2)
 }
 
 // scripts lists the files of a directory below testdata that are to run.
@@ -108,6 +117,20 @@ func TestSampleHasWhatIsTouchedAndATenth(t *testing.T) {
 	require.Subset(t, draw(1), []string{"c", "w"})
 	require.Equal(t, draw(1), draw(1))
 	require.NotEqual(t, draw(1), draw(2))
+}
+
+func TestScriptsDrawBothReplicaCounts(t *testing.T) {
+	if *givenReplicas >= 0 {
+		t.Skip("-replicas leaves nothing to draw")
+	}
+	scripts, err := filepath.Glob("testdata/flow/*.txtar")
+	require.NoError(t, err)
+	drawn := map[int]int{}
+	for _, script := range scripts {
+		drawn[replicasOf(1, script)]++
+	}
+	require.Len(t, drawn, 2)
+	require.InDelta(t, drawn[0], drawn[1], float64(len(scripts))/2)
 }
 
 func TestGitTellsWhatIsTouched(t *testing.T) {

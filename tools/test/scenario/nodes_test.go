@@ -7,6 +7,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -53,7 +54,7 @@ func (s *stage) newGroup(name, directory string, size int, flags, environment []
 	if size == 1 {
 		return g, nil
 	}
-	return g, g.enrol(filepath.Join(directory, name+"-cluster"))
+	return g, g.enrol(filepath.Join(directory, name+"-cluster"), s.replicas)
 }
 
 // forNode turns the stores in some flags into those of the node with an index.
@@ -68,14 +69,14 @@ func (s *stage) forNode(i int, flags []string) []string {
 }
 
 // enrol makes the nodes members of a cluster, which is new unless the group has one.
-func (g *group) enrol(directory string) (err error) {
+func (g *group) enrol(directory string, replicas int) (err error) {
 	if g.membership == nil {
 		if g.membership, err = initCluster(directory, len(g.nodes)); err != nil {
 			return err
 		}
 	}
 	for i, p := range g.nodes {
-		p.flags = slices.Concat(g.membership[i], calm, p.flags)
+		p.flags = slices.Concat(g.membership[i], calm, []string{"--replica-count", strconv.Itoa(replicas)}, p.flags)
 	}
 	return nil
 }
