@@ -38,6 +38,8 @@ var simulators = map[string][]string{
 	"controlplane/rollout":               {"simulate", "simulateWith", "eachSeed", "withFollower", "newCallers"},
 	"controlplane/consensus":             {"newNetwork"},
 	"controlplane/pacing":                {"simulate"},
+	"runtime/replica":                    {"simulate", "calm"},
+	"tools/test/scenario":                {"scenarios"}, // under make scenarios-on-three
 	"runtime/forward":                    {"simulate", "calm"},
 }
 

@@ -1,0 +1,133 @@
+package interconnect_test
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/generated/failure"
+	"nervix/generated/message"
+	"nervix/generated/operation"
+	"nervix/runtime/interconnect"
+)
+
+// ignore lets a node take the requests of an operation, and answer none.
+func ignore[Q, A operation.Record](n *node, op *operation.Request[Q, A]) {
+	require.NoError(n.w, interconnect.HandleCall(n.Hub, op, func(ctx context.Context, _ interconnect.Peer, _ Q) (none A, _ error) {
+		<-ctx.Done()
+		return none, ctx.Err()
+	}))
+}
+
+func ask[Q, A operation.Record](n *node, to string, op *operation.Request[Q, A], request Q) error {
+	_, err := interconnect.Call(n.w.Context(), n.Hub, to, op, request)
+	return err
+}
+
+func TestOperationsHaveTheirDeadlinesAndCountUnderTheirQuotas(t *testing.T) {
+	simulate(t, func(w *world) {
+		a, b := w.pair()
+		ignore(b, operation.ApplicationHealth)
+		ignore(b, operation.ClockProgress)
+		ignore(b, operation.StateFetch)
+		require.NoError(w, interconnect.HandleFetch(b.Hub, operation.ResourceArchiveFetch, func(ctx context.Context, _ interconnect.Peer, _ *message.Content) (io.ReadCloser, int64, error) {
+			<-ctx.Done()
+			return nil, 0, ctx.Err()
+		}))
+		for _, c := range []struct {
+			quota    string
+			deadline time.Duration
+			call     func() error
+		}{
+			{"liveness", time.Second, func() error { return ask(a, "b", operation.ApplicationHealth, &message.Process{}) }},
+			{"progress", 2 * time.Second, func() error { return ask(a, "b", operation.ClockProgress, &message.ClockProgress{}) }},
+			{"state", 10 * time.Second, func() error { return ask(a, "b", operation.StateFetch, &message.StateQuestion{}) }},
+			{"resource", 30 * time.Second, func() error {
+				_, err := interconnect.Fetch(w.Context(), a.Hub, "b", operation.ResourceArchiveFetch, &message.Content{})
+				return err
+			}},
+		} {
+			began, result := time.Now(), make(chan error)
+			go func() { result <- c.call() }()
+			settle()
+			var want [quotas]int
+			for q, quota := range operation.Quotas {
+				if quota.Name == c.quota {
+					want[q] = 1
+				}
+			}
+			sent, received := a.Stats().Outgoing.Admitted, b.Stats().Incoming.Admitted
+			require.ErrorIs(w, <-result, failure.CodeExchangeTimeout, c.quota)
+			require.Equal(w, []any{c.deadline, want, want}, []any{time.Since(began), sent, received}, c.quota)
+			settle()
+		}
+	})
+}
+
+func TestProgressIsBoundedOverAllPeersAndCrowdsNothingOut(t *testing.T) {
+	simulate(t, func(w *world) {
+		const streams, admitted = 4, 128
+		leader := w.start("leader")
+		for i := range admitted/streams + 1 {
+			peer := w.start(fmt.Sprint("n", i))
+			ignore(peer, operation.ClockProgress)
+			leader.join(peer.name)
+		}
+		elapse(time.Second)
+		results := make(chan error, admitted+streams)
+		for i := range cap(results) {
+			go func() {
+				results <- ask(leader, fmt.Sprint("n", i/streams), operation.ClockProgress, &message.ClockProgress{})
+			}()
+		}
+		settle()
+		arrived := 0
+		for _, n := range w.nodes {
+			arrived += n.Stats().Incoming.Admitted[operation.QuotaProgress]
+		}
+		require.Equal(w, admitted, arrived)
+		for _, q := range []operation.Quota{operation.QuotaLiveness, operation.QuotaAdmission, operation.QuotaCancellation, operation.QuotaTerminal} {
+			began := time.Now()
+			require.NoError(w, leader.call("n0", echo(q), ""))
+			require.Equal(w, 2*latency, time.Since(began))
+		}
+		w.requireAll(results, failure.CodeExchangeTimeout)
+	})
+}
+
+func TestEveryFormDeclinesInFourClasses(t *testing.T) {
+	simulate(t, func(w *world) {
+		a, b := w.pair()
+		classes := map[text]error{
+			"rejected": &failure.RemoteRejected{Subject: "s"}, "unavailable": &failure.RemoteUnavailable{Subject: "s"},
+			"not ready": &failure.RemoteNotReady{Subject: "s"}, "failed": &failure.RemoteFailed{Subject: "s", Reason: "why"},
+		}
+		call := request("call", shared)
+		event := &operation.Event[text]{Operation: streamed("event", shared, 100), Request: decodeText}
+		delivery := &operation.Delivery[text, text]{Operation: streamed("delivery", shared, 100), Request: decodeText, Answer: decodeText}
+		b.handle(call, func(_ context.Context, _ interconnect.Peer, q text) (text, error) { return "", classes[q] })
+		b.handleTalk(func(_ context.Context, q text, _ *stream) error { return classes[q] })
+		require.NoError(w, interconnect.HandleEvent(b.Hub, event, func(_ context.Context, _ interconnect.Peer, q text) error { return classes[q] }))
+		require.NoError(w, interconnect.HandleFetch(b.Hub, file, func(_ context.Context, _ interconnect.Peer, q text) (io.ReadCloser, int64, error) {
+			return nil, 0, classes[q]
+		}))
+		require.NoError(w, interconnect.HandleDelivery(b.Hub, delivery, func(_ context.Context, _ interconnect.Peer, q text, _ interconnect.Offer) (text, error) {
+			return "", classes[q]
+		}))
+		for q, want := range classes {
+			_, fetched := interconnect.Fetch(w.Context(), a.Hub, "b", file, q)
+			_, _, delivered := interconnect.Deliver(w.Context(), a.Hub, "b", delivery, q, []byte("body"))
+			s, talked := interconnect.Open(w.Context(), a.Hub, "b", talk, q)
+			if talked == nil {
+				_, talked = s.Receive(w.Context())
+				s.Close()
+			}
+			require.Equal(w, []error{want, want, want, want, want},
+				[]error{a.call("b", call, q), interconnect.Notify(w.Context(), a.Hub, "b", event, q), fetched, delivered, talked})
+		}
+	})
+}
