@@ -134,9 +134,10 @@ func (r *Reign) Outdated() bool {
 }
 
 // Missing returns the number of nodes that should have a copy, and are no holders, have lost it or have stopped storing.
+// A closed reign misses none: what it last knew never changes, and a snapshot may still list it.
 func (r *Reign) Missing() (copies int) {
 	c := r.copies()
-	if !r.node.shares(c) {
+	if !r.node.shares(c) || r.life.Err() != nil {
 		return 0
 	}
 	r.mu.Lock()
