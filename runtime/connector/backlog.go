@@ -40,16 +40,29 @@ type Backlog struct {
 	claim  func() Link // nil without a link
 	groups []Payloads
 	bytes  atomic.Int64
-	away   atomic.Pointer[time.Time] // nil unless a gap is yet to be reported
+	away   atomic.Pointer[absence] // nil unless a gap is yet to be reported
+}
+
+// absence is a time without a subscription. what begins the text of its gap.
+type absence struct {
+	since time.Time
+	what  string
 }
 
 // Away notes that a connection was lost to a system which keeps nothing. It is safe for concurrent use.
-func (b *Backlog) Away() { b.away.CompareAndSwap(nil, new(time.Now())) }
+func (b *Backlog) Away() {
+	b.away.CompareAndSwap(nil, &absence{time.Now(), "the connection was lost for at least "})
+}
 
-// Back reports the gap since Away, also if that was a predecessor's. It is safe for concurrent use.
+// Unsubscribed is Away for a subscription that was ended on this side, as one is that a successor cannot take over.
+func (b *Backlog) Unsubscribed() {
+	b.away.CompareAndSwap(nil, &absence{time.Now(), "the time between its last subscription and this one was about "})
+}
+
+// Back reports the gap since Away or Unsubscribed, also if that was a predecessor's. It is safe for concurrent use.
 func (b *Backlog) Back(notices *Notices) {
-	if since := b.away.Swap(nil); since != nil {
-		notices.Gap(0, "the connection was lost for at least "+time.Since(*since).Round(time.Millisecond).String()+
+	if away := b.away.Swap(nil); away != nil {
+		notices.Gap(0, away.what+time.Since(away.since).Round(time.Millisecond).String()+
 			", and the other side keeps nothing; what was published meanwhile is missing")
 	}
 }

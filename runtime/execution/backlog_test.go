@@ -43,3 +43,42 @@ func TestBacklogOutlivesItsSourceAndIsLostAloud(t *testing.T) {
 	require.Contains(t, log, "messages were dropped because the graph did not keep up")
 	require.Less(t, len(b.events.texts()), 50, "drops are gathered")
 }
+
+func TestRenamedIngestorKeepsItsSubscriptionOrReportsTheGap(t *testing.T) {
+	first := revision.NatsSource{Subject: "in", QueueGroup: "g"}
+	for name, c := range map[string]struct {
+		source    revision.NatsSource
+		kept, gap bool
+	}{
+		"the same":        {first, true, false},
+		"another group":   {revision.NatsSource{Subject: "in", QueueGroup: "h"}, false, true},
+		"another subject": {revision.NatsSource{Subject: "other", QueueGroup: "g"}, false, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newBench(t)
+			var backlogs []*connector.Backlog
+			continued := false
+			system := b.host.config.Connectors["NATS"]
+			system.OpenSource = func(_ context.Context, config connector.SourceConfig) (connector.Source, error) {
+				backlogs = append(backlogs, config.Backlog)
+				continued = backlogs[0].Continued.Load()
+				return newPipe(), nil
+			}
+			b.host.config.Connectors["NATS"] = system
+			before, after := b.passing("pass"), b.passing("pass")
+			before.Nodes[0].Plan.(*revision.Ingestor).Source = &first
+			after.Nodes[0].Plan.(*revision.Ingestor).Source, after.Nodes[0].Identity.Name = &c.source, "renamed"
+			b.run(before)
+			backlogs[0].Keep(connector.Payloads{Records: [][]byte{[]byte("1")}}, 2)
+
+			b.move(1, after, &revision.EntitySwap{Removed: []revision.Identity{before.Nodes[0].Identity}, Added: []revision.Identity{after.Nodes[0].Identity}})
+			require.Len(t, backlogs, 2)
+			require.Equal(t, c.kept, continued)
+			require.Equal(t, c.kept, backlogs[1].Bytes() == 1)
+			require.Equal(t, c.kept, b.lost("stopped") == 0)
+			gap := false
+			backlogs[1].Back(connector.NewNotices(func(connector.Notice) { gap = true }))
+			require.Equal(t, c.gap, gap)
+		})
+	}
+}

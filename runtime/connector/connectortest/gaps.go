@@ -51,6 +51,26 @@ func (s *sourceTest) inheritedGap() {
 	}
 }
 
+// resubscribed replaces a source twice. The first successor takes the connection over, and the second must make its own.
+func (s *sourceTest) resubscribed() {
+	s.config.Backlog = &connector.Backlog{}
+	for i, continued := range []bool{true, false, false} {
+		require.Empty(s.t, s.heard.Gaps())
+		s.graph = &Graph{}
+		stop := s.start()
+		s.send(strconv.Itoa(i))
+		eventually(s.t, "the record", func() bool { return slices.Contains(s.graph.Records(), strconv.Itoa(i)) })
+		if i == 2 && s.peer.Forget == nil {
+			eventually(s.t, "a report of the gap", func() bool { return len(s.heard.Gaps()) > 0 })
+		}
+		s.config.Backlog.Continued.Store(continued)
+		stop()
+	}
+	if s.peer.Forget != nil {
+		require.Empty(s.t, s.heard.Gaps())
+	}
+}
+
 // changes runs definitions with these numbers of instances, one after the other. Each record arrives once, also one
 // that the system keeps between two of them.
 func (s *sourceTest) changes(instances ...uint64) {

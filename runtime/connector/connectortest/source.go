@@ -85,6 +85,7 @@ func sourceCases(t *testing.T, declared *driver.Source, mode revision.AckMode) m
 		cases["passes its backlog on"] = (*sourceTest).backlog
 		if declared.Name != driver.HTTP {
 			cases["reports the gap of a predecessor"] = (*sourceTest).inheritedGap
+			cases["reports the gap between two subscriptions"] = (*sourceTest).resubscribed
 		}
 	}
 	if mode != revision.AckModeNoAck && declared.Name != driver.Endpoint { // the sender repeats a request

@@ -177,7 +177,10 @@ func (l *link) Close() {
 		l.uncount()
 	}
 	defer time.AfterFunc(leaveTimeout, l.cut).Stop()
-	l.shrink(0)
+	subscribed := len(l.subscriptions) > 0 && l.IsConnected()
+	if l.shrink(0); subscribed {
+		l.owner.Load().backlog.Unsubscribed()
+	}
 	limit, cancel := context.WithTimeout(context.Background(), stopTimeout)
 	defer cancel()
 	l.close(limit)

@@ -115,6 +115,9 @@ func (l *link) receive(ctx context.Context, subscription Subscription, n int) {
 			tried()
 		})
 		if ctx.Err() != nil {
+			if !since.IsZero() && !subscription.Keeps {
+				backlog.Unsubscribed()
+			}
 			return
 		}
 		if !since.IsZero() {

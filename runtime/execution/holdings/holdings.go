@@ -37,7 +37,8 @@ type Holdings struct {
 	entries       map[nodestate.Place]entry
 	checkpointers map[nodestate.Place]*nodestate.Checkpointer
 	reigns        map[nodestate.Place]*reign
-	arrivals      chan struct{} // has a value when the standing of a reign has changed
+	arrivals      chan struct{}           // has a value when the standing of a reign has changed
+	subscriptions map[string]subscription // of the ingestors of the last revision
 	failovers     failovers
 	emptied       Emptied
 	claimed       atomic.Pointer[bool]
@@ -164,7 +165,7 @@ func (h *Holdings) Close() {
 		h.take(place)
 		h.discard(place)
 	}
-	h.failovers, h.emptied, h.clock = failovers{}, Emptied{}, nil
+	h.failovers, h.emptied, h.clock, h.subscriptions = failovers{}, Emptied{}, nil, nil
 }
 
 // Clock returns the clock of a paced domain, and the same one for as long as its mapping stands. Others run on the wall.

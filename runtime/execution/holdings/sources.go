@@ -2,17 +2,11 @@ package holdings
 
 import (
 	"context"
-	"fmt"
-	"slices"
 	"sync/atomic"
 
 	"nervix/generated/checkpoint"
-	"nervix/generated/driver"
-	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
-	"nervix/runtime/node"
-	"nervix/runtime/report"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -95,76 +89,4 @@ func (h *Holdings) Sessions(desired *revision.ExecutionRevision) *connector.Sess
 	held := h.entries[place].(sessions).Sessions
 	held.Declare(ingestors)
 	return held
-}
-
-// backlog passes records from one source of an ingestor to the next, over an exchange or a rebuild.
-type backlog struct {
-	inMemory
-	*connector.Backlog
-	drops   *report.Tally
-	uncount func()
-}
-
-func (e backlog) size() node.Size { return node.Size{Bytes: e.Bytes()} }
-
-func (e backlog) discard() {
-	e.Discard()
-	e.uncount()
-	e.drops.Flush()
-}
-
-// backlogged lists the ingestors that run here and whose systems neither deliver again nor wait for an answer.
-func backlogged(desired *revision.ExecutionRevision, runs Runs) (ingestors []revision.Identity) {
-	for i := range desired.Nodes {
-		step := &desired.Nodes[i]
-		plan, is := step.Plan.(*revision.Ingestor)
-		if is && desired.Mode == revision.BuildModeRunning && runs(step.Identity) && driver.UseSource(plan.Source).Backlog {
-			ingestors = append(ingestors, step.Identity)
-		}
-	}
-	return ingestors
-}
-
-// Backlogs returns the backlogs that the sources of a revision use.
-func (h *Holdings) Backlogs(desired *revision.ExecutionRevision, runs Runs) map[revision.Identity]*connector.Backlog {
-	backlogs := map[revision.Identity]*connector.Backlog{}
-	for _, ingestor := range backlogged(desired, runs) {
-		place := h.place(kindBacklog, ingestor.Name)
-		if h.entries[place] == nil {
-			h.entries[place] = h.newBacklog(ingestor)
-		}
-		backlogs[ingestor] = h.entries[place].(backlog).Backlog
-	}
-	return backlogs
-}
-
-func (h *Holdings) newBacklog(ingestor revision.Identity) backlog {
-	c := &h.config
-	e := backlog{Backlog: &connector.Backlog{}, drops: report.NewTally(c.Reporter)}
-	e.Lost = func(records int) {
-		report.Lost(c.Metrics, c.Reporter, metric.LossStopped, report.Event{
-			Kind: report.RowLoss, Domain: c.Domain, Node: ingestor, Rows: records,
-			Message: fmt.Sprintf("%d row(s) that no source delivers again were received and never admitted", records),
-		})
-	}
-	e.Dropped = func(records int, why connector.DropReason) {
-		report.Lost(c.Metrics, e.drops, metric.LossDropped, report.Event{
-			Kind: report.Drop, Domain: c.Domain, Node: ingestor, Rows: records, Message: "messages were dropped because " + string(why),
-		})
-	}
-	e.uncount = c.Budget.Watch(metric.HoldingClients, c.Domain, ingestor.Kind.String()+" "+ingestor.Name, e.Bytes)
-	return e
-}
-
-// Announce tells the sources that have a successor in a revision, until the returned function is called.
-func (h *Holdings) Announce(desired *revision.ExecutionRevision, runs Runs) (done func()) {
-	tell := func(staying []revision.Identity) {
-		for place, e := range h.entries {
-			if held, is := e.(backlog); is {
-				held.Continued.Store(slices.ContainsFunc(staying, func(ingestor revision.Identity) bool { return ingestor.Name == place.Name }))
-			}
-		}
-	}
-	tell(backlogged(desired, runs))
-	return func() { tell(nil) }
 }
