@@ -38,24 +38,27 @@ func TestTextsWithNumbersInThemAreToldWhenOrdered(t *testing.T) {
 
 func TestAHeaderThatNothingProvesIsTold(t *testing.T) {
 	for in, told := range map[string]bool{
-		"anna,- / bob,4":                       true,
-		"anna,? / bob,4 / cy,5":                true,
-		"anna,yes / bob,true":                  true,
-		"anna,N / bob,TRUE / cy,FALSE":         true,
-		"anna,absent / bob,4 / cy,5":           true,
-		"anna,about 6 / bob,4 / cy,5":          true,
-		"anna,sick / bob,4 / cy,away / dora,5": true,
-		"anna,sick / bob,4 / anna,5":           true,
-		"anna,unknown / bob,2026-03-01":        true,
-		"anna,x / bob,Y":                       true,
-		"anna,berlin":                          true,
-		"k,n / a,4":                            false,
-		"k,v / a,9 / b,? / c,100":              false,
-		"k,paid / a,true":                      false,
-		"name,missing / a,4":                   false,
-		"k,v / a,4 / k,v / b,5":                false,
-		"who,where / Anna,Rome / Bob,Oslo":     false,
-		"id,name":                              false,
+		"anna,- / bob,4":                               true,
+		"anna,? / bob,4 / cy,5":                        true,
+		"anna,yes / bob,true":                          true,
+		"anna,N / bob,TRUE / cy,FALSE":                 true,
+		"anna,absent / bob,4 / cy,5":                   true,
+		"anna,about 6 / bob,4 / cy,5":                  true,
+		"anna,sick / bob,4 / cy,away / dora,5":         true,
+		"anna,sick / bob,4 / anna,5":                   true,
+		"anna,unknown / bob,2026-03-01":                true,
+		"anna,x / bob,Y":                               true,
+		"anna,berlin":                                  true,
+		"root,/bin/bash / Anna,/bin/sh / Bob,/bin/zsh": true,
+		"ABCDEF / A1B2C3 / 9F8E7D / 77AA01":            true,
+		"user,shell / Anna,/bin/sh / Bob,/bin/zsh":     false,
+		"k,n / a,4":                                    false,
+		"k,v / a,9 / b,? / c,100":                      false,
+		"k,paid / a,true":                              false,
+		"name,missing / a,4":                           false,
+		"k,v / a,4 / k,v / b,5":                        false,
+		"who,where / Anna,Rome / Bob,Oslo":             false,
+		"id,name":                                      false,
 	} {
 		t.Run(in, func(t *testing.T) {
 			d := newDesk(t, map[string]string{"a.csv": withLineEnds(in)})
@@ -105,5 +108,22 @@ func TestRowsWithoutAValueAreTold(t *testing.T) {
 		"as the last row":   {"a.csv", "k,v / a,1 / ,", nil, 0, `{"k":"a","v":1}`, told},
 		"kept":              {"a.csv", "k,v / a,1 / , /  / b,3", flags("--null", ""), 0, `{"k":"a","v":1} / {} / {"k":"b","v":3}`, nil},
 		"too few for a row": {"a.csv", "k,v / a,1 /  / b,3", nil, 0, `{"k":"a","v":1} / {"k":"b","v":3}`, nil},
+	})
+}
+
+func TestNumbersThatMayBeVersionsAreTold(t *testing.T) {
+	const versions = "n,v / a,1.10 / b,1.1"
+	told, both := []string{"line 2 has '1.10'", "--type 'v=STRING'"}, `{"n":"a","v":1.1} / {"n":"b","v":1.1}`
+	try(t, map[string]trial{
+		"written":   {"a.csv", versions, nil, 0, both, told},
+		"selected":  {"a.csv", versions, flags("--fields", "v", "--out-format", "csv"), 0, "v / 1.1 / 1.1", told},
+		"passed":    {"a.csv", versions, flags("--out-format", "csv"), 0, versions, nil},
+		"corrected": {"a.csv", versions, flags("--type", "v=STRING"), 0, `{"n":"a","v":"1.10"} / {"n":"b","v":"1.1"}`, nil},
+		"confirmed": {"a.csv", versions, flags("--type", "v=F64"), 0, both, nil},
+		"prices":    {"a.csv", "v / 1.10 / 1.25 / 2.5", nil, 0, `{"v":1.1} / {"v":1.25} / {"v":2.5}`, nil},
+		"a group": {
+			"a.csv", "time,v / 2026-03-01,1.10 / 2026-03-01,1.1", flags("--window", "1d", "--by", "v"), 0,
+			`{"window_start":"2026-03-01T00:00:00+00:00","v":1.1,"count":2}`, told,
+		},
 	})
 }

@@ -32,13 +32,17 @@ type arrowTable struct {
 	schema *arrow.Schema
 	// next returns the next batch, or io.EOF.
 	next func() (arrow.RecordBatch, error)
-	// int96 names the columns whose twelve bytes are instants.
-	int96 map[string]bool
-	// durations holds the types of the columns whose integers are durations, by their names.
-	durations map[string]arrow.DataType
+	// int96 tells of the columns whose twelve bytes are instants.
+	int96 map[int]bool
+	// durations holds the types of the columns whose integers are durations.
+	durations map[int]arrow.DataType
 }
 
-func (t *arrowTable) names() (names []string) {
+// names returns a distinct one for each column.
+func (t *arrowTable) names() []string { return distinct(t.header(), map[string]bool{}) }
+
+// header returns the names as the file has them.
+func (t *arrowTable) header() (names []string) {
 	for _, field := range t.schema.Fields() {
 		names = append(names, field.Name)
 	}
@@ -46,21 +50,27 @@ func (t *arrowTable) names() (names []string) {
 }
 
 func (t *arrowTable) typeAt(column int) arrow.DataType {
-	if t.int96[t.schema.Field(column).Name] {
+	if t.int96[column] {
 		return arrow.FixedWidthTypes.Timestamp_ns
 	}
-	return cmp.Or(t.durations[t.schema.Field(column).Name], t.schema.Field(column).Type)
+	return cmp.Or(t.durations[column], t.schema.Field(column).Type)
 }
 
-// values returns the appender of a column of a batch.
-func (t *arrowTable) values(batch arrow.RecordBatch, column int) appender {
-	if duration := t.durations[t.schema.Field(column).Name]; duration != nil {
+// hasFloats reports whether the column of a name holds floats.
+func (t *arrowTable) hasFloats(name string) bool {
+	column := Find(t.names(), name)
+	return column >= 0 && arrow.IsFloating(t.typeAt(column).ID())
+}
+
+// values returns the appender of a column of a batch. times has the zone of the dates and times that name none.
+func (t *arrowTable) values(batch arrow.RecordBatch, column int, times *Times) appender {
+	if duration := t.durations[column]; duration != nil {
 		counts := batch.Column(column).Data()
-		return nullable(array.MakeFromData(array.NewData(duration, counts.Len(), counts.Buffers(), nil, counts.NullN(), counts.Offset())))
+		return nullable(array.MakeFromData(array.NewData(duration, counts.Len(), counts.Buffers(), nil, counts.NullN(), counts.Offset())), times)
 	}
 	instants, is := batch.Column(column).(*array.FixedSizeBinary)
-	if !is || !t.int96[t.schema.Field(column).Name] {
-		return nullable(batch.Column(column))
+	if !is || !t.int96[column] {
+		return nullable(batch.Column(column), times)
 	}
 	return orNull(instants, func(to []byte, row int) []byte { return appendTime(to, int96Time(instants.Value(row))) })
 }
@@ -191,11 +201,11 @@ func (in *Input) openParquet(from parquet.ReaderAtSeeker) error {
 
 // durationsAsIntegers lets a reader go by the schema of Parquet alone if the one of Arrow in the file has a duration, which
 // the Arrow module cannot read. It returns the types of those at the top.
-func durationsAsIntegers(reader *pqarrow.FileReader, meta *metadata.FileMetaData) (_ map[string]arrow.DataType, err error) {
-	durations := map[string]arrow.DataType{}
-	for _, top := range reader.Manifest.Fields {
+func durationsAsIntegers(reader *pqarrow.FileReader, meta *metadata.FileMetaData) (_ map[int]arrow.DataType, err error) {
+	durations := map[int]arrow.DataType{}
+	for i, top := range reader.Manifest.Fields {
 		if top.Field.Type.ID() == arrow.DURATION {
-			durations[top.Field.Name] = top.Field.Type
+			durations[i] = top.Field.Type
 		}
 	}
 	if slices.ContainsFunc(reader.Manifest.Fields, hasDuration) {
@@ -208,25 +218,25 @@ func hasDuration(field pqarrow.SchemaField) bool {
 	return field.Field.Type.ID() == arrow.DURATION || slices.ContainsFunc(field.Children, hasDuration)
 }
 
-// int96AsBytes declares the INT96 columns at the top as twelve bytes, which are encoded alike, and returns their names.
+// int96AsBytes declares the INT96 columns at the top as twelve bytes, which are encoded alike, and returns their indexes.
 // The Arrow module would read them as nanoseconds, and refuse the whole file for one date such as 9999-12-31.
-func int96AsBytes(meta *metadata.FileMetaData) (map[string]bool, error) {
-	root, names := meta.Schema.Root(), map[string]bool{}
+func int96AsBytes(meta *metadata.FileMetaData) (map[int]bool, error) {
+	root, columns := meta.Schema.Root(), map[int]bool{}
 	fields := make(schema.FieldList, root.NumFields())
 	for i := range fields {
 		fields[i] = root.Field(i)
 		if leaf, is := fields[i].(*schema.PrimitiveNode); is && leaf.PhysicalType() == parquet.Types.Int96 && leaf.RepetitionType() != parquet.Repetitions.Repeated {
-			fields[i], names[leaf.Name()] = schema.NewFixedLenByteArrayNode(leaf.Name(), leaf.RepetitionType(), int32(parquet.Int96SizeBytes), leaf.FieldID()), true
+			fields[i], columns[i] = schema.NewFixedLenByteArrayNode(leaf.Name(), leaf.RepetitionType(), int32(parquet.Int96SizeBytes), leaf.FieldID()), true
 		}
 	}
-	if len(names) == 0 {
+	if len(columns) == 0 {
 		return nil, nil
 	}
 	root, err := schema.NewGroupNode(root.Name(), root.RepetitionType(), fields, root.FieldID())
 	if err == nil {
 		meta.Schema = schema.NewSchema(root)
 	}
-	return names, err
+	return columns, err
 }
 
 // positioned tells the progress of a file that is not read from its start to its end.
@@ -281,7 +291,11 @@ func (in *Input) arrowObjects(fields []revision.WireField) (Cutter, error) {
 			}
 			row, rows, values = 0, int(batch.NumRows()), values[:0]
 			for _, m := range members {
-				values = append(values, in.batches.values(batch, m.column))
+				times := &in.options.Times
+				if in.day != "" && m.field.Name == in.day {
+					times = new(Times)
+				}
+				values = append(values, in.batches.values(batch, m.column, times))
 			}
 		}
 		for full := false; !full && row < rows; row, in.lines = row+1, in.lines+1 {

@@ -23,7 +23,8 @@ func (f *Inference) sampleArrow(in *Input, records int) error {
 		return err
 	}
 	return in.guarded(func() error {
-		tallies := f.talliesOf(in.batches.names())
+		names := in.batches.names()
+		tallies := f.talliesOf(names)
 		for i, tally := range tallies {
 			t, fits := typeOf(in.batches.typeAt(i))
 			if !fits {
@@ -37,15 +38,15 @@ func (f *Inference) sampleArrow(in *Input, records int) error {
 		line, most := 0, max(records, pieceRecords)
 		for _, batch := range batches {
 			rows := min(int(batch.NumRows()), most-line)
-			for i, field := range in.batches.schema.Fields() {
-				value, tally, from := in.batches.values(batch, i), tallies[i], in.batches.typeAt(i)
+			for i, name := range names {
+				value, tally, from := in.batches.values(batch, i, new(Times)), tallies[i], in.batches.typeAt(i)
 				t, fits := typeOf(from)
 				for row := range rows {
 					seen, at := value(nil, row), sight{in, line + row + 1}
 					if string(seen) != "null" && fits {
 						tally.arrow(from, &t, seen, at)
 					}
-					f.lift(field.Name, seen, at)
+					f.lift(name, seen, at)
 				}
 			}
 			line += rows
@@ -76,10 +77,7 @@ func (t *tally) arrow(from arrow.DataType, as *datatype.Type, value jsontext.Val
 	case as.Kind == datatype.KindVec:
 		t.count[list]++
 	case as.Kind <= datatype.KindF64:
-		t.count[number]++
-		if value.Kind() == '0' {
-			t.measure(numberColumn(value).Largest)
-		}
+		t.declaredNumber(as, value, at)
 	case as.Kind == datatype.KindString && t.texts < sampledTexts:
 		seen := newTally("")
 		seen.json(value, at)
@@ -87,6 +85,22 @@ func (t *tally) arrow(from arrow.DataType, as *datatype.Type, value jsontext.Val
 		t.count[other], t.instants, t.days = t.count[other]+1, t.instants+seen.instants, t.days+seen.days
 		t.dates, t.clocks, t.slashed = t.dates+seen.dates, t.clocks+seen.clocks, t.slashed+seen.slashed
 		t.figured += seen.figured + seen.count[quoted]
+	}
+}
+
+// declaredNumber counts a number that its own type holds. The type that another file has for the column may not.
+func (t *tally) declaredNumber(as *datatype.Type, value jsontext.Value, at sight) {
+	var seen Column
+	if value.Kind() == '0' {
+		seen = numberColumn(value)
+	}
+	t.measure(seen.Largest)
+	own := Column{Type: *as, negative: seen.negative, long: seen.long && as.Kind < datatype.KindF32}
+	t.all.merge(own, true)
+	if t.numbers.merge(own, true); own.long {
+		t.note(number, value, at)
+	} else {
+		t.count[number]++
 	}
 }
 
@@ -153,7 +167,9 @@ func typeOf(t arrow.DataType) (datatype.Type, bool) {
 // appender appends the value of a row as JSON.
 type appender func(to []byte, row int) []byte
 
-func nullable(column arrow.Array) appender { return orNull(column, appenderOf(column)) }
+func nullable(column arrow.Array, times *Times) appender {
+	return orNull(column, appenderOf(column, times))
+}
 
 func orNull(column arrow.Array, value appender) appender {
 	if column.NullN() == 0 {
@@ -167,7 +183,7 @@ func orNull(column arrow.Array, value appender) appender {
 	}
 }
 
-func appenderOf(column arrow.Array) appender {
+func appenderOf(column arrow.Array, times *Times) appender {
 	switch c := column.(type) {
 	case *array.Int64:
 		return func(to []byte, row int) []byte { return strconv.AppendInt(to, c.Value(row), 10) }
@@ -182,12 +198,15 @@ func appenderOf(column arrow.Array) appender {
 	case array.ExtensionArray:
 		return func(to []byte, row int) []byte { return appendText(to, c.ValueStr(row)) }
 	case *array.Timestamp:
-		unit := c.DataType().(*arrow.TimestampType).Unit
-		return func(to []byte, row int) []byte { return appendTime(to, c.Value(row).ToTime(unit)) }
+		t := c.DataType().(*arrow.TimestampType)
+		if t.TimeZone != "" {
+			times = new(Times)
+		}
+		return func(to []byte, row int) []byte { return appendTime(to, times.inZone(c.Value(row).ToTime(t.Unit))) }
 	case *array.Date32:
-		return func(to []byte, row int) []byte { return appendTime(to, c.Value(row).ToTime()) }
+		return func(to []byte, row int) []byte { return appendTime(to, times.inZone(c.Value(row).ToTime())) }
 	case *array.Date64:
-		return func(to []byte, row int) []byte { return appendTime(to, c.Value(row).ToTime()) }
+		return func(to []byte, row int) []byte { return appendTime(to, times.inZone(c.Value(row).ToTime())) }
 	case interface{ Value(int) string }:
 		return func(to []byte, row int) []byte { return appendText(to, c.Value(row)) }
 	case interface{ Value(int) []byte }:
@@ -195,10 +214,10 @@ func appenderOf(column arrow.Array) appender {
 			return append(base64.StdEncoding.AppendEncode(append(to, '"'), c.Value(row)), '"')
 		}
 	case *array.Dictionary:
-		value := nullable(c.Dictionary())
+		value := nullable(c.Dictionary(), times)
 		return func(to []byte, row int) []byte { return value(to, c.GetValueIndex(row)) }
 	case array.ListLike:
-		return listAppender(c)
+		return listAppender(c, times)
 	}
 	if decimal, is := column.DataType().(arrow.DecimalType); is && decimal.ID() == arrow.DECIMAL128 {
 		// ValueStr goes through a float.
@@ -219,8 +238,8 @@ func appenderOf(column arrow.Array) appender {
 	}
 }
 
-func listAppender(column array.ListLike) appender {
-	item := nullable(column.ListValues())
+func listAppender(column array.ListLike, times *Times) appender {
+	item := nullable(column.ListValues(), times)
 	return func(to []byte, row int) []byte {
 		to = append(to, '[')
 		from, end := column.ValueOffsets(row)

@@ -2,9 +2,11 @@ package datafile
 
 import (
 	"bytes"
-	"slices"
+	"regexp"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf8"
 )
 
 // stamp is a date and a time of day as a text has them.
@@ -75,6 +77,28 @@ func (s *speller) word() []byte {
 	return s.text[from:s.at]
 }
 
+// inName reports whether the word that ends here is only the start of a name, as in pm1, pm-db and pm.example.com.
+func (s *speller) inName() bool {
+	rest := s.text[s.at:]
+	if len(rest) > 0 && strings.IndexByte("-./@=", rest[0]) >= 0 {
+		rest = rest[1:]
+	}
+	next, _ := utf8.DecodeRune(rest)
+	return next == '_' || unicode.IsLetter(next) || unicode.IsDigit(next)
+}
+
+var syslogTag = regexp.MustCompile(`^ [\w./-]+(\[\d+\])?: `)
+
+// isHost reports whether the word that ends here stands where syslog has the host: behind a time without a year, and
+// before the tag of a program. One without a process may be a level, as in "PM error:", so only small letters tell then.
+func (s *speller) isHost(t *stamp, word []byte) bool {
+	if t.month == 0 || t.year > 0 {
+		return false
+	}
+	tag := syslogTag.FindSubmatch(s.text[s.at:])
+	return tag != nil && (tag[1] != nil || word[0] >= 'a')
+}
+
 var (
 	months   = strings.Fields("january february march april may june july august september october november december")
 	weekdays = strings.Fields("monday tuesday wednesday thursday friday saturday sunday")
@@ -110,10 +134,16 @@ func (s *speller) stamp() (t stamp, ok bool) {
 		}
 	}
 	s.zone(&t)
-	if end := s.at; t.year == 0 && (!s.blanks() || !s.exactly(4, &t.year) || t.year < 1970 || t.year > 2100) {
+	if end := s.at; t.year == 0 && (!s.blanks() || !s.exactly(4, &t.year) || t.year < 1970 || t.year > 2100 || s.inName() || s.inAddress()) {
 		s.at, t.year = end, 0
 	}
 	return t, true
+}
+
+// inAddress reports whether the digits that end here begin an address such as 2001:db8::1.
+func (s *speller) inAddress() bool {
+	word, _, _ := bytes.Cut(s.text[s.at:], space)
+	return bytes.Count(word, []byte(":")) > 1
 }
 
 func (s *speller) date(t *stamp) bool {
@@ -164,12 +194,14 @@ func (s *speller) clock(t *stamp) bool {
 		s.at, second = end, 0
 	}
 	end := s.at
-	s.blanks()
+	detached := s.blanks()
 	half := s.word()
 	if len(half) == 1 && s.take(".") && s.take("mM") && s.take(".") {
 		half = []byte{half[0], 'm'}
 	}
 	switch isHalf := len(half) == 2 && half[1]|0x20 == 'm' && hour >= 1 && hour <= 12; {
+	case isHalf && detached && (s.inName() && !s.hasLongOffset() || s.hasProcess() && half[0] >= 'a' || s.isHost(t, half)):
+		s.at = end
 	case isHalf && half[0]|0x20 == 'a':
 		hour %= 12
 	case isHalf && half[0]|0x20 == 'p':
@@ -179,6 +211,12 @@ func (s *speller) clock(t *stamp) bool {
 	}
 	t.seconds = hour*3600 + minute*60 + second
 	return hour < 24 && minute < 60 && second < 60
+}
+
+// hasProcess reports whether the number of a process follows, as behind the name of a program.
+func (s *speller) hasProcess() bool {
+	ahead := *s
+	return ahead.take("[") && ahead.take("0123456789")
 }
 
 func (s *speller) fraction(t *stamp) {
@@ -195,81 +233,6 @@ func (s *speller) fraction(t *stamp) {
 	}
 }
 
-// zoneHours are the offsets of the abbreviations that have one meaning in practice.
-var zoneHours = map[string]float64{
-	"UTC": 0, "GMT": 0, "CET": 1, "CEST": 2, "MEZ": 1, "MESZ": 2, "EET": 2, "EEST": 3, "MSK": 3, "SAST": 2, "HKT": 8, "SGT": 8, "JST": 9, "KST": 9,
-	"AWST": 8, "ACST": 9.5, "ACDT": 10.5, "AEST": 10, "AEDT": 11, "NZST": 12, "NZDT": 13,
-	"EST": -5, "EDT": -4, "CDT": -5, "MST": -7, "MDT": -6, "PST": -8, "PDT": -7, "AKST": -9, "AKDT": -8, "HST": -10,
-}
-
-// noZones are the words of logs that look like the abbreviation of a zone.
-var noZones = strings.Fields("GET PUT POST CRIT INIT EXIT TEST OUT NOT SET HOST PORT BOOT WAIT NET ROOT SENT LIST")
-
-// areas begin the names of zones, as in Europe/Berlin.
-var areas = strings.Fields("Africa America Antarctica Arctic Asia Atlantic Australia Canada Etc Europe Indian Pacific US")
-
-// zone takes an offset or the name of a zone.
-func (s *speller) zone(t *stamp) {
-	end := s.at
-	detached := s.blanks()
-	from := s.at
-	name := s.word()
-	hours, known := zoneHours[string(name)]
-	switch {
-	case len(name) == 0 && s.offset(t, false):
-		// A blank and two digits may be a number of the message. PostgreSQL writes its process behind such an offset.
-		if rest := s.text[s.at:]; detached && s.at-from == len("+01") && len(rest) > 0 && !bytes.HasPrefix(rest, []byte(" [")) && rest[0] != ']' {
-			t.zoned, t.offset, t.unclear = false, 0, s.text[from:s.at]
-		} else if end = s.at; !s.blanks() || !looksLikeZone(s.word()) {
-			s.at = end
-		}
-	case slices.Contains(areas, string(name)) && s.take("/"):
-		for len(s.word()) > 0 && s.take("/_-") {
-		}
-		if t.place = placeOf(s.text[from:s.at]); t.place == nil {
-			t.unclear = s.text[from:s.at]
-		}
-	case known, len(name) == 1 && name[0]|0x20 == 'z' && (!detached || s.at == len(s.text)):
-		if t.zoned, t.offset = true, int(hours*3600); hours != 0 {
-			t.abbreviation = name
-		}
-		if end = s.at; hours != 0 || !s.offset(t, true) {
-			s.at = end
-		}
-	case looksLikeZone(name):
-		t.unclear, t.abbreviation = name, name
-	default:
-		s.at = end
-	}
-}
-
-func looksLikeZone(name []byte) bool {
-	return len(name) >= 3 && len(name) <= 4 && (name[len(name)-1] == 'T' || string(name) == "UTC" || string(name) == "MSK") &&
-		!slices.ContainsFunc(name, func(b byte) bool { return b > 'Z' }) && !slices.Contains(noZones, string(name))
-}
-
-// offset takes +hh, +hhmm or +hh:mm; behind a name also +h.
-func (s *speller) offset(t *stamp, named bool) bool {
-	if !s.take("+-") {
-		return false
-	}
-	west := s.text[s.at-1] == '-'
-	hours, digits := s.number(5)
-	minutes := 0
-	if end := s.at; digits == 4 {
-		hours, minutes = hours/100, hours%100
-	} else if !s.take(":") || !s.exactly(2, &minutes) {
-		s.at, minutes = end, 0
-	}
-	if digits != 2 && digits != 4 && (digits != 1 || !named) || hours > 14 || minutes > 59 {
-		return false
-	}
-	if t.zoned, t.offset = true, hours*3600+minutes*60; west {
-		t.offset = -t.offset
-	}
-	return true
-}
-
 // local returns the seconds since 1970 that the clocks showed; false for a day that its month has not.
 func (t *stamp) local() (int64, bool) {
 	day := time.Date(t.year, time.Month(t.month), t.day, 0, 0, 0, 0, time.UTC)
@@ -281,6 +244,12 @@ func wholeStamp(text []byte) (stamp, bool) {
 	s := speller{text: text}
 	t, ok := s.stamp()
 	return t, ok && s.at == len(text) && t.year > 0
+}
+
+// hasPlainOrder reports whether a text begins with a time of day, or with a date that tells its day, month and year apart.
+func hasPlainOrder(text []byte) bool {
+	var t stamp
+	return bytes.IndexByte(text[:min(len(text), len("24:"))], ':') > 0 || (&speller{text: text}).date(&t) && t.month <= 12
 }
 
 // digitClock reads a time of day that is a number of at least 2, 4 or 6 digits, whose leading zeros may be missing.

@@ -65,6 +65,8 @@ type Column struct {
 	odd, example, null *place
 	// number is the first plain number, and noNumber a value that is none, with or without the quotes of JSON.
 	number, noNumber *place
+	// version is a number such as 1.10 beside 1.9. impossible is a time such as 2026-02-30, where no date is ambiguous.
+	version, impossible *place
 }
 
 // place is a value, and where it stands.
@@ -122,6 +124,22 @@ func (c Column) Nulled(read *Column) string {
 		return ""
 	}
 	return fmt.Sprintf("expressions read '%s' as text, but it is written as %s: %s, which is null there; --type '%[1]s=STRING' writes all as text", c.Name, c.Type.Kind, c.null)
+}
+
+// Shortened tells of numbers that may be versions, and lose a zero; empty without any.
+func (c Column) Shortened() string {
+	if c.version == nil || c.Type.Kind != datatype.KindF64 {
+		return ""
+	}
+	return fmt.Sprintf("'%s' is read as F64, which drops zeros at the end: %s; --type '%[1]s=STRING' keeps versions apart, and --type '%[1]s=F64' confirms the numbers", c.Name, c.version)
+}
+
+// Impossible names a text that has the order of a time and is none; empty if there is none, or the order of a date is open.
+func (c Column) Impossible() string {
+	if c.impossible == nil {
+		return ""
+	}
+	return c.impossible.String()
 }
 
 // Undecided reports whether the sample had no value.

@@ -45,20 +45,30 @@ func hasNoWords(rows []row, column int) (typed bool) {
 }
 
 // provesHeader reports whether a row of texts is a header beyond doubt: no cell is also a value of its column, and one
-// is a name that could not be such a value.
+// is a name that could not be such a value, or all are spelled unlike their values.
 func (r *row) provesHeader(below []row) (proven bool) {
 	below = slices.DeleteFunc(slices.Clone(below), func(other row) bool { return slices.Equal(other.cells, r.cells) }) // files were joined
+	names, unlike := 0, 0
 	for column, cell := range r.cells {
 		switch kind, word := commonKind(below, column), Identifier(cell); {
 		case !nameLike.MatchString(cell):
+			continue
 		case slices.ContainsFunc(below, func(other row) bool { return column < len(other.cells) && other.cells[column] == cell }):
 			return false
 		case slices.Contains(absences, word), kind == truthKind && slices.Contains(answers, word), slices.ContainsFunc(strings.Fields(cell), isNumber):
-		case isUsualName(cell), hasNoWords(below, column), len(below) > 1 && spelledUnlike(cell, below, column):
+		case isUsualName(cell), hasNoWords(below, column):
 			proven = true
+		case len(below) > 1 && spelledUnlike(cell, below, column) && !hasLengthOfAll(cell, below, column):
+			unlike++
 		case len(below) == 0 && len(cell) == 1: // as in x,y
 			proven = true
 		}
+		names++
 	}
-	return proven
+	return proven || unlike > 0 && unlike == names
+}
+
+// hasLengthOfAll reports whether a cell is as long as each value of a column that all rows have, as codes are.
+func hasLengthOfAll(cell string, below []row, column int) bool {
+	return !slices.ContainsFunc(below, func(r row) bool { return len(r.cells[column]) != len(cell) })
 }

@@ -91,7 +91,7 @@ func (f *Inference) Declare(column int, t datatype.Type) {
 	c := &f.Columns[column]
 	*c = c.As(t)
 	c.Converted, c.Instants = true, c.Instants || t.Kind == datatype.KindDatetime
-	c.Readings, c.odd, c.stray, c.wide, c.open = nil, nil, false, false, false
+	c.Readings, c.odd, c.version, c.stray, c.wide, c.open = nil, nil, nil, false, false, false
 }
 
 func (f *Inference) column(name string) *Column {

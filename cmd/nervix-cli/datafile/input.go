@@ -53,6 +53,8 @@ type Input struct {
 	legacy  bool
 	// tabular tells that a text which is taken for lines may be a table without a header.
 	tabular bool
+	// day is the column of dates that get their zone only with the time of day of another; empty for none.
+	day string
 	// folders are the columns that the path of the file has.
 	folders []folder
 

@@ -1,6 +1,7 @@
 package datafile
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"unicode"
@@ -40,6 +41,17 @@ func Find(names []string, name string) int {
 		}
 	}
 	return column
+}
+
+// distinct adds the number of its column to each name that is taken, or that an earlier column has.
+func distinct(names []string, taken map[string]bool) []string {
+	for i := range names {
+		for taken[names[i]] {
+			names[i] = fmt.Sprintf("%s_%d", strings.TrimPrefix(names[i]+"_column", "_"), i+1)
+		}
+		taken[names[i]] = true
+	}
+	return names
 }
 
 // signs returns what has a meaning in a name, and no place in its Latin form: symbols, and letters of other scripts.

@@ -35,7 +35,7 @@ func (r Reshaping) Objects(in *Input, fields []revision.WireField) (Cutter, erro
 			s.originals = append(s.originals, name)
 		}
 		if r.Clock != "" && field.Name == r.Day {
-			fields[i].RFC3339 = false
+			fields[i].RFC3339, in.day = false, r.Day
 		}
 	}
 	if in.Format != JSON && in.Format != Arrow && in.Format != Parquet { // a table of text converts its cells
@@ -45,10 +45,7 @@ func (r Reshaping) Objects(in *Input, fields []revision.WireField) (Cutter, erro
 	if len(s.Lifted)+len(s.Converted) > 0 {
 		cut = rewritten(cut, s.append)
 	}
-	if in.Format != Arrow && in.Format != Parquet {
-		cut = in.tellRounded(cut, all)
-	}
-	return cut, err
+	return in.tellRounded(cut, all), err
 }
 
 // reshaper changes the objects of one input.

@@ -27,7 +27,7 @@ type rounding struct {
 func (in *Input) tellRounded(cut Cutter, fields []revision.WireField) Cutter {
 	var floats []rounding
 	for _, field := range fields {
-		if in.inference != nil && in.inference.guessesFloats(&field) {
+		if in.inference != nil && in.inference.guessesFloats(&field) && (in.batches == nil || !in.batches.hasFloats(field.Name)) {
 			escaped := strings.ContainsFunc(field.Name, func(r rune) bool { return r < ' ' || r > '~' || strings.ContainsRune(`"\/<>&'+`, r) })
 			floats = append(floats, rounding{field: field.Name, key: appendText(nil, field.Name), escaped: escaped})
 		}
@@ -58,7 +58,7 @@ func (in *Input) tellRounded(cut Cutter, fields []revision.WireField) Cutter {
 	}
 }
 
-// guessesFloats reports whether a field reads floats that nothing has declared, and of whose rounding the sample has not told.
+// guessesFloats reports whether a field reads floats that no flag has declared, and of whose rounding the sample has not told.
 func (f *Inference) guessesFloats(field *revision.WireField) bool {
 	at, known := f.index[field.Name]
 	if !known {
@@ -67,7 +67,7 @@ func (f *Inference) guessesFloats(field *revision.WireField) bool {
 	c, t := &f.Columns[at], f.tallies[at]
 	read := c.Usual().Type
 	floats := field.Type == revision.WireTypeNumber || field.Type == revision.WireTypeArray && read.Element != nil && read.Element.Kind == datatype.KindF64
-	return floats && !c.declared && (!c.Converted || c.Readings != nil) && t.count[inexact] == 0
+	return floats && (!c.Converted || c.Readings != nil) && t.count[inexact] == 0
 }
 
 func countRounded(finder *finder, record []byte, line int, floats []rounding) {

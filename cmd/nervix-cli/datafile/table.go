@@ -108,13 +108,10 @@ func (in *Input) delimitedTable(l *layout, wanted []revision.WireField) *textTab
 			}
 		}
 	}
-	taken := map[string]bool{"": true}
-	for i, name := range first.cells {
-		if name = string(in.recoded([]byte(name))); taken[name] {
-			name = fmt.Sprintf("%s_%d", strings.TrimPrefix(name+"_column", "_"), i+1)
-		}
-		table.names, taken[name] = append(table.names, name), true
+	for _, name := range first.cells {
+		table.names = append(table.names, string(in.recoded([]byte(name))))
 	}
+	table.names = distinct(table.names, map[string]bool{"": true})
 	for _, doubt := range l.doubts {
 		in.notice("%s", doubt)
 	}

@@ -50,6 +50,11 @@ type tally struct {
 	marked int
 	// figured counts the texts that are no numbers and have one in them, such as $9 and 9:30.
 	figured int
+	// impossible is the first text that is no time, although the order of its parts is plain. unordered tells of a date
+	// whose order is not.
+	impossible *place
+	unordered  bool
+	versions   versions
 	// fixed tells that a file declares the type.
 	fixed bool
 	// dated tells that the first text is an instant.
@@ -129,7 +134,7 @@ func (t *tally) cell(value []byte, mark byte, guessed bool, at sight) {
 	if t.tabled = true; len(value) == 0 || at.in.options.namesNull(value) || at.in.options.equalsNull(value, mark) {
 		return
 	}
-	t.all.merge(Column{Type: text}, false)
+	t.all.merge(Column{Type: text}, t.all.Type.Kind <= datatype.KindF64) // no STRING takes the numbers of another file
 	if _, is := parseTruth(value); is && len(value) > 1 {
 		t.note(truth, value, at)
 		return
@@ -139,7 +144,9 @@ func (t *tally) cell(value []byte, mark byte, guessed bool, at sight) {
 		t.spelled(value, code, 0, at)
 		return
 	}
-	t.spelled(value, number, mark, at)
+	if t.spelled(value, number, mark, at); mark != ',' {
+		t.versions.note(value, at)
+	}
 }
 
 var address = regexp.MustCompile(`^\d{1,3}(?:\.\d{1,3}){3}$`)
@@ -177,7 +184,11 @@ func (t *tally) spelled(value []byte, s sort, mark byte, at sight) {
 	} else if written, is := wholeStamp(value); is && written.unclear != nil {
 		t.slashed, t.zone = t.slashed+1, string(written.unclear)
 	} else if anyDate.Match(value) {
-		t.slashed++
+		if t.slashed++; !hasPlainOrder(value) {
+			t.unordered = true
+		} else if t.impossible == nil {
+			t.impossible = &place{at.in.Name, at.line, shown(value)}
+		}
 	}
 }
 
@@ -248,6 +259,9 @@ func (t *tally) column() Column {
 	c.example, c.declared, c.Codes = t.first[other], t.fixed, t.count[code]+t.count[signed]+t.count[inexact] > 0
 	c.Numbers, c.Zone, c.null = 2*(t.count[number]+t.count[quoted]) > values, t.zone, t.first[blank]
 	c.number, c.noNumber, c.rounded = t.first[number], t.firstOdd(false), t.numbers.long && t.numbers.Type.Kind == datatype.KindF64
+	if c.version = t.versions.found; !t.unordered {
+		c.impossible = t.impossible
+	}
 	c.Instants = t.dated || 2*t.instants > values
 	c.Days, c.Clocks, c.Ambiguous = c.Instants && t.days > 0 && t.days == t.instants, t.clocks > 0 && 2*t.clocks >= values, t.slashed > 0 && 2*t.slashed >= values
 	c.figured = t.figured > 0 && 2*(t.figured+t.count[number]+t.count[quoted]) >= values

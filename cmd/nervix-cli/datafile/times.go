@@ -111,6 +111,22 @@ func (t *Times) of(written *stamp) (int64, bool) {
 	return at, exists && fits
 }
 
+// inZone returns the instant at which the clocks of the zone show what those of UTC show at a time. One that DATETIME
+// cannot hold stays as it is.
+func (t *Times) inZone(local time.Time) time.Time {
+	if t.Zone == nil {
+		return local
+	}
+	at, fits := t.Zone.Instant(local.Unix(), int64(local.Nanosecond()))
+	if !fits {
+		return local
+	}
+	if t.Zone.repeats(at) {
+		t.tell(repeatedHour)
+	}
+	return time.Unix(0, at)
+}
+
 // parse reads an instant or a number of a field.
 func (t *Times) parse(field string, text []byte) (int64, bool) {
 	if at, is := t.spelled(text); is || t.Pattern != nil {

@@ -50,10 +50,12 @@ func (in *Input) tellLacking() {
 
 // tellTwins tells of the columns that nothing reads, although their header fits the name of a member as well as its own.
 func (in *Input) tellTwins(members []member) {
-	if in.table == nil {
-		return
+	var names, header []string
+	if in.table != nil {
+		names, header = in.table.names, in.table.header
+	} else {
+		names, header = in.batches.names(), in.batches.header()
 	}
-	names, header := in.table.names, in.table.header
 	members = slices.DeleteFunc(slices.Clone(members), func(m member) bool { return in.inference != nil && !in.inference.named(m.field.Name) })
 	for other, written := range header {
 		if written == "" || slices.ContainsFunc(members, func(m member) bool { return m.column == other }) {

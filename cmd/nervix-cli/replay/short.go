@@ -224,6 +224,7 @@ func (d *Drawn) Lean(columns []datafile.Column) (*Drawn, error) {
 			column.Column = s.passed(columns[i])
 			d.remark("%s", s.doubt(&column.Column))
 		}
+		d.remark("%s", column.Shortened())
 		s.columns = append(s.columns, column)
 	}
 	if len(s.columns) == 0 { // a schema needs a field

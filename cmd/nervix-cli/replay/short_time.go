@@ -92,6 +92,10 @@ func (s *Short) ambiguous(column *inferred) error {
 	if column.Zone != "" {
 		return usage("'%s' behind the times of '%s' names no zone for certain; --zone names one, such as Europe/London", column.Zone, column.field)
 	}
+	if place := column.Impossible(); place != "" {
+		return usage("the values of '%s' are no times: %s, which no calendar or clock shows, or which has other text behind it; "+
+			"--time-format names their spelling, and --time t --set 't = parse_time(…)' computes a time", column.field, place)
+	}
 	return usage("the dates of '%s' do not tell day, month and year apart; --time-format names their spelling, such as '%%d/%%m/%%Y %%H:%%M' or '%%m/%%d/%%y'", column.field)
 }
 

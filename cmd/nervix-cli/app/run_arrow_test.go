@@ -1,0 +1,103 @@
+package app
+
+import (
+	"errors"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/apache/arrow-go/v18/arrow/array"
+	"github.com/apache/arrow-go/v18/arrow/ipc"
+	"github.com/apache/arrow-go/v18/arrow/memory"
+	"github.com/apache/arrow-go/v18/parquet/pqarrow"
+	"github.com/stretchr/testify/require"
+)
+
+// typedColumn has its values as a list of JSON.
+type typedColumn struct {
+	name   string
+	of     arrow.DataType
+	values string
+}
+
+// writeTyped writes NAME.parquet and NAME.arrow.
+func writeTyped(t *testing.T, name string, columns ...typedColumn) {
+	var fields []arrow.Field
+	var arrays []arrow.Array
+	for _, c := range columns {
+		values, _, err := array.FromJSON(memory.DefaultAllocator, c.of, strings.NewReader(c.values), array.WithUseNumber())
+		require.NoError(t, err)
+		fields, arrays = append(fields, arrow.Field{Name: c.name, Type: c.of, Nullable: true}), append(arrays, values)
+	}
+	batch := array.NewRecordBatch(arrow.NewSchema(fields, nil), arrays, int64(arrays[0].Len()))
+	file, err := os.Create(name + ".parquet")
+	require.NoError(t, err)
+	writer, err := pqarrow.NewFileWriter(batch.Schema(), file, nil, pqarrow.DefaultWriterProps())
+	require.NoError(t, err)
+	require.NoError(t, errors.Join(writer.Write(batch), writer.Close()))
+	file, err = os.Create(name + ".arrow")
+	require.NoError(t, err)
+	stream := ipc.NewWriter(file, ipc.WithSchema(batch.Schema()))
+	require.NoError(t, errors.Join(stream.Write(batch), stream.Close(), file.Close()))
+}
+
+func TestFloatsOfAnotherFileRoundNoIntegerInSilence(t *testing.T) {
+	const id = "1234567890123456789"
+	d := newDesk(t, map[string]string{"f.csv": "id\n5.5\n", "f.json": `{"id":5.5}`, "late.csv": "id\n1\n" + id + "\n"})
+	writeTyped(t, "big", typedColumn{"id", arrow.PrimitiveTypes.Int64, "[" + id + "]"})
+	writeTyped(t, "small", typedColumn{"id", arrow.PrimitiveTypes.Int64, "[-1]"})
+	writeTyped(t, "late", typedColumn{"id", arrow.PrimitiveTypes.Int64, "[" + strings.Repeat("1,", 20_000) + id + "]"})
+	writeTyped(t, "f", typedColumn{"id", arrow.PrimitiveTypes.Float64, "[5.5]"})
+	for _, other := range []string{"f.parquet", "f.arrow", "f.csv", "f.json"} {
+		for _, files := range [][]string{{"big.parquet", other}, {other, "big.arrow"}} {
+			out, _ := d.ends(0, "", "run", files[0], files[1], "--out-format", "csv")
+			require.ElementsMatch(t, []string{"id", id, "5.5"}, strings.Fields(out), files)
+			_, errs := d.ends(0, "", "run", files[0], files[1], "--out", "x.parquet")
+			require.Contains(t, errs, "'id'", files)
+			out, _ = d.ends(0, "", "run", "x.parquet")
+			require.Contains(t, out, `"`+id+`"`, files)
+			_, errs = d.ends(0, "", "run", files[0], files[1], "--where", "id > 1")
+			require.Contains(t, errs, "rounds 1 number(s)", files)
+		}
+	}
+	d.gives(`{"id":-1.0} {"id":5.5}`, "", "small.parquet", "f.parquet")
+	d.gives(`{"id":`+id+`} {"id":-1}`, "", "big.parquet", "small.parquet")
+	for _, late := range []string{"late.parquet", "late.csv"} {
+		_, errs := d.ends(0, "", "run", late, "f.parquet", "--sample", "1", "--out", "x.parquet")
+		require.Contains(t, errs, late+": 'id' is read as F64, which rounds 1 number(s)")
+	}
+}
+
+func TestTheZoneHoldsForTypedTimesWithoutOne(t *testing.T) {
+	d := newDesk(t, map[string]string{"g.nspl": "CREATE SCHEMA s (local DATETIME); CREATE RELAY r SCHEMA s UNBRANCHED;"})
+	local := &arrow.TimestampType{Unit: arrow.Microsecond}
+	writeTyped(t, "a",
+		typedColumn{"local", local, `["2026-03-01T10:00:00"]`},
+		typedColumn{"utc", arrow.FixedWidthTypes.Timestamp_us, `["2026-03-01T10:00:00Z"]`},
+		typedColumn{"list", arrow.ListOf(local), `[["2026-07-01T10:00:00"]]`},
+		typedColumn{"twice", local, `["2026-10-25T02:30:00"]`},
+		typedColumn{"day", arrow.FixedWidthTypes.Date32, `["2026-03-01"]`},
+		typedColumn{"clock", arrow.BinaryTypes.String, `["10:00"]`})
+	for _, file := range []string{"a.parquet", "a.arrow"} {
+		berlin := func(more ...string) []string { return append(flags(file, "--zone", "Europe/Berlin"), more...) }
+		d.gives(`{"local":"2026-03-01T10:00:00+00:00"}`, "", file, "--fields", "local")
+		d.gives(`{"local":"2026-03-01T09:00:00+00:00","utc":"2026-03-01T10:00:00+00:00","list":["2026-07-01T08:00:00+00:00"]}`, "", berlin("--fields", "local,utc,list")...)
+		d.gives(`{"day":"2026-02-28T23:00:00+00:00"}`, "", berlin("--where", "day = '2026-03-01'", "--fields", "day")...)
+		d.gives(`{"day":"2026-03-01T09:00:00+00:00"}`, "", berlin("--time", "day,clock", "--fields", "day")...)
+		d.gives(`{"local":"2026-03-01T09:00:00+00:00"}`, "", "g.nspl", "--in", "r="+file, "--out", "r=-", "--zone", "Europe/Berlin")
+		_, errs := d.ends(0, "", append(flags("run"), berlin("--fields", "twice")...)...)
+		require.Contains(t, errs, "show twice")
+	}
+}
+
+func TestTypedColumnsOfOneNameAreKept(t *testing.T) {
+	d := newDesk(t, map[string]string{"a.csv": "id_column_3,id,id\n1,2,3\n"})
+	writeTyped(t, "a", typedColumn{"id", arrow.PrimitiveTypes.Int64, "[1]"}, typedColumn{"n", arrow.PrimitiveTypes.Int64, "[2]"}, typedColumn{"id", arrow.BinaryTypes.String, `["x"]`})
+	for _, file := range []string{"a.parquet", "a.arrow"} {
+		d.gives(`{"id":1,"n":2,"id_column_3":"x"}`, "", file)
+		_, errs := d.ends(0, "", "run", file, "--where", "id > 0")
+		require.Contains(t, errs, "column 3 is headed 'id' too; that name reads column 1, and id_column_3 the other")
+	}
+	d.gives(`{"id_column_3":1,"id":2,"id_column_3_column_3":3}`, "", "a.csv")
+}

@@ -1,0 +1,59 @@
+package app
+
+import "testing"
+
+func TestANameBehindATimeIsNoPartOfIt(t *testing.T) {
+	trials := map[string]trial{}
+	add := func(line, clock string, told ...string) {
+		trials[line] = trial{"a.log", line, flags("--year", "2026", "--fields", "time"), 0, `{"time":"2026-03-01T` + clock + `:05+00:00"}`, told}
+	}
+	for _, host := range []string{"pm-db", "pm1", "pm.example.com", "pm_db", "pm-01", "pmü", "pm", "EST-DB01", "EST1", "EST", "IST-01", "GMT-1a", "2001:db8::1", "2019-srv"} {
+		add("Mar  1 10:00:05 "+host+" sshd[1]: x", "10:00")
+	}
+	add("Mar  1 12:00:05 am-web01 sshd[1]: x", "12:00")
+	add("Mar  1 10:00:05 pm kernel: x", "10:00")
+	add("Mar  1 10:00:05 PM error: x", "22:00")
+	add("Sun Mar  1 10:00:05 PM CET 2026 x", "21:00")
+	for rest, clock := range map[string]string{
+		"PM2 log:": "10:00", "pm[7]: x": "10:00", "pm=4": "10:00", "UTC-5f3e.1a-LOG: x": "10:00",
+		"PM: x": "22:00", "p.m. x": "22:00", "PM. x": "22:00", "PM-01:00 x": "23:00", "CET[7] x": "09:00", "GMT-2 x": "12:00",
+	} {
+		add("2026-03-01 10:00:05 "+rest, clock)
+	}
+	add("2026-03-01 10:00:05 EST-DB01 x", "10:00", "'EST'", "--zone")
+	try(t, trials)
+}
+
+func TestZonesOfLogsInEverySpelling(t *testing.T) {
+	trials := map[string]trial{}
+	add := func(zone, clock string, told ...string) {
+		trials[zone] = trial{"a.log", "2026-03-01 10:00:05 " + zone + " x", flags("--fields", "time"), 0, `{"time":"2026-03-01T` + clock + `:05+00:00"}`, told}
+	}
+	for zone, clock := range map[string]string{
+		"(UTC+01:00)": "09:00", "(GMT+02:00)": "08:00", "[+0200]": "08:00", "(-03:30)": "13:30", "(CET)": "09:00", "[Europe/Berlin]": "09:00",
+		"UTC +01:00": "09:00", "UTC\u221205:00": "15:00", "Etc/GMT+2": "12:00", "[INFO]": "10:00", "[POST]": "10:00", "(+1200ms)": "10:00",
+	} {
+		add(zone, clock)
+	}
+	for zone, name := range map[string]string{"WIB": "WIB", "WITA": "WITA", "(IST)": "IST", "ChST": "ChST", "UTC +2": "UTC +2", "UTC+5.5": "UTC+5.5", "[+02]": "+02"} {
+		add(zone, "10:00", "'"+name+"' behind the time", "--zone")
+	}
+	const three = `{"time":"2026-03-01T03:00:05+00:00"}`
+	trials["corrected"] = trial{"a.log", "2026-03-01 10:00:05 WIB x", flags("--fields", "time", "--zone", "Asia/Jakarta"), 0, three, nil}
+	trials["both in brackets"] = trial{"a.log", "[2026-03-01 10:00:05] [+0700] x", flags("--fields", "time"), 0, three, nil}
+	try(t, trials)
+}
+
+func TestARefusedTimeNamesItsCause(t *testing.T) {
+	trials := map[string]trial{}
+	for value, cause := range map[string]string{
+		"2026-03-01 10:00:00 WIB": "'WIB' behind the times",
+		"2026-03-01 24:00:00":     "line 2 has '2026-03-01 24:00:00', which no calendar or clock shows",
+		"2026-03-01 23:59:60":     "line 2 has '2026-03-01 23:59:60'",
+		"2026-02-30 10:00:00":     "line 2 has '2026-02-30 10:00:00'",
+		"01.13.2026 10:00:00":     "do not tell day, month and year apart",
+	} {
+		trials[value] = trial{"a.csv", "time,n / " + value + ",1", flags("--window", "1m"), 2, "", []string{cause}}
+	}
+	try(t, trials)
+}
