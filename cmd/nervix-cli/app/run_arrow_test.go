@@ -26,7 +26,7 @@ func writeTyped(t *testing.T, name string, columns ...typedColumn) {
 	var fields []arrow.Field
 	var arrays []arrow.Array
 	for _, c := range columns {
-		values, _, err := array.FromJSON(memory.DefaultAllocator, c.of, strings.NewReader(c.values), array.WithUseNumber())
+		values, _, err := array.FromJSON(memory.DefaultAllocator, c.of, strings.NewReader(c.values))
 		require.NoError(t, err)
 		fields, arrays = append(fields, arrow.Field{Name: c.name, Type: c.of, Nullable: true}), append(arrays, values)
 	}
