@@ -126,11 +126,16 @@ func (s *sourceTest) start() (stop func()) {
 	ctx, cancel := context.WithCancel(s.t.Context())
 	ended := make(chan error, 1)
 	go func() { ended <- source.Run(ctx, graph) }()
+	uncounted := func() { require.Zero(s.t, holdings.Watched(), "the memory budget still counts the source") }
 	stop = sync.OnceFunc(func() {
 		cancel()
 		require.NoError(s.t, receive(s.t, "the end of Run", ended))
-		require.Zero(s.t, holdings.Watched(), "the memory budget still counts the source")
+		// A connection that waits for a successor counts until that has taken it over.
+		if backlog := s.config.Backlog; backlog == nil || !backlog.Continued.Load() {
+			uncounted()
+		}
 	})
+	s.t.Cleanup(uncounted)
 	s.t.Cleanup(stop)
 	receive(s.t, "Ready", source.Ready())
 	return stop

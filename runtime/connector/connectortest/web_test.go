@@ -67,10 +67,15 @@ func (fixtures) HTTPSource() SourceFixture {
 func (fixtures) WebsocketsSource() SourceFixture {
 	return func(t *testing.T, _ string) SourcePeer {
 		s := newWebServer(t, (*webServer).push)
+		var client *revision.Client
 		return SourcePeer{
 			Server: s, Send: s.send,
 			Open: func(config connector.SourceConfig, _ uint64) (connector.Source, error) {
-				config.Client, config.Source = s.client("ws", s.nextReader()), &revision.WebsocketsSource{}
+				// Only a successor with the same address takes a connection over.
+				if config.Backlog == nil || !config.Backlog.Continued.Load() {
+					client = s.client("ws", s.nextReader())
+				}
+				config.Client, config.Source = client, &revision.WebsocketsSource{}
 				return web.OpenSocket(t.Context(), config)
 			},
 		}
