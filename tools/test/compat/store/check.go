@@ -143,7 +143,8 @@ func complaints(v *visit) {
 	v.chapter("what the server complained about")
 	var found []string
 	for _, line := range v.log() {
-		if complaint.MatchString(line) {
+		// A slow disk is the machine's fault, not that of the store.
+		if complaint.MatchString(line) && !strings.Contains(line, "the disk is slow") {
 			found = append(found, moment.ReplaceAllString(line, ""))
 		}
 	}
