@@ -128,7 +128,7 @@ func serve(settings *setting.Server, out, log io.Writer) error {
 		return err
 	}
 	if _, set := os.LookupEnv("GOMEMLIMIT"); !set {
-		debug.SetMemoryLimit(node.MemoryLimit() / 10 * collectorTenths)
+		node.Memory().LimitCollector(node.Memory().Limit() / 10 * collectorTenths)
 	}
 	return node.Run(ctx, func(at server.Addresses) { greet(out, settings, at) })
 }

@@ -23,7 +23,8 @@ func (d *domain) reset(s *statement.ResetState) error {
 		return err
 	}
 	if processor, ok := certain[*model.WASMProcessor](d, key); ok {
-		return target.ResetScope(d.graph, processor, s.Scope)
+		_, err := target.ResetScope(d.graph, processor, s.Scope)
+		return err
 	}
 	return nil
 }

@@ -2,7 +2,6 @@ package inspect
 
 import (
 	"nervix/controlplane/registry/target"
-	"nervix/generated/datatype"
 	"nervix/generated/model"
 	"nervix/generated/statement"
 	"nervix/runtime/branch"
@@ -26,7 +25,7 @@ func (d *description) concrete(relay *model.Relay, bindings []statement.BranchBi
 	var key *branch.Key
 	if d.subject.Snapshot != nil {
 		if registry := d.subject.Snapshot.Branches[relay.Branching.Branch]; registry != nil {
-			key = registry.Find(branch.CanonicalText(names(named.Fields), kinds(named.Fields), named.Values))
+			key = registry.Find(named.Text())
 		}
 	}
 	if key == nil {
@@ -38,20 +37,4 @@ func (d *description) concrete(relay *model.Relay, bindings []statement.BranchBi
 	d.line("capacity", relay.Capacity)
 	d.buffers(relay.Name, key)
 	return d.lines, nil
-}
-
-func names(fields []model.SchemaField) []string {
-	return fieldsOf(fields, func(f model.SchemaField) string { return f.Name })
-}
-
-func kinds(fields []model.SchemaField) []datatype.Kind {
-	return fieldsOf(fields, func(f model.SchemaField) datatype.Kind { return f.Type.Kind })
-}
-
-func fieldsOf[T any](fields []model.SchemaField, get func(model.SchemaField) T) []T {
-	list := make([]T, len(fields))
-	for i := range fields {
-		list[i] = get(fields[i])
-	}
-	return list
 }

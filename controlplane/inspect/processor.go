@@ -58,28 +58,6 @@ func timeout(action model.TimeoutAction) string {
 	return "DROP"
 }
 
-// guest describes a WASM processor. Its state is that of its engine.
-func (d *description) guest(m *model.WASMProcessor) {
-	d.head("wasm processor")
-	d.placement()
-	d.line("from", from(m.Inputs))
-	d.line("mode", attachment(m.Detached))
-	d.line("resource", m.Resource.Resource)
-	d.line("resource version", m.Resource.Version)
-	d.line("file", m.File)
-	d.line("max fuel", m.MaxFuel)
-	d.lines = append(d.lines, "max memory: "+bytes(m.MaxMemory))
-	d.line("filter-where", presence(m.Filter != nil))
-	d.line("flush", "guest-controlled")
-	d.line("branch-local", true)
-	d.durability(true)
-	d.line("outputs", len(m.Routes))
-	for i, route := range m.Routes {
-		d.output(i, route.Relay, presence(len(route.Set) > 0 || route.Where != nil), routeBranch(m.Branching), nil)
-	}
-	d.localMetrics()
-}
-
 // retained writes the rows that the state of a node holds, if there are any. Those that are stranded elsewhere do not count.
 func (d *description) retained() {
 	if here := d.subject.Snapshot; here != nil {

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/contract"
+	"nervix/controlplane/registry/violation"
 	"nervix/generated/model"
 	"nervix/generated/revision"
 )
@@ -49,4 +51,22 @@ func (t *tables) lowers(codec string) bool {
 		_, exists := t.graph.Find(model.Key{Kind: r.Kind, Name: r.Name})
 		return !exists && r.Kind != model.KindResource
 	})
+}
+
+// Step lowers one step of a graph alone. It returns nil for one that breaks a rule or lacks an engine.
+func Step(graph *registry.Graph, key model.Key) *revision.ExecutionRevision {
+	graph = bounded(graph)
+	m, exists := graph.Find(key)
+	if !exists || !key.Kind.IsNode() || len(missingEngines(graph, key)) > 0 {
+		return nil
+	}
+	report := &violation.Report{Key: key}
+	resolved := contract.Resolve(m, graph, report)
+	if resolved == nil || report.Count() > 0 {
+		return nil
+	}
+	t := newTables(graph)
+	alone := &revision.ExecutionRevision{Domain: graph.Domain(), Nodes: []revision.Node{t.node(key, resolved)}}
+	t.into(alone)
+	return alone
 }

@@ -201,6 +201,7 @@ func (p *plan) nodes() ([]revision.Node, error) {
 			return nil, failed(p.schedule.Domain, sectionOf(key.Kind), violation.Owner(key), err)
 		}
 		p.nameAsWritten(key, &node)
+		addResets(&node, entry.Resets)
 		node.Placement = revision.Placement{
 			Primary: entry.Primary, Replicas: entry.Replicas, EveryNode: entry.EveryNode, Listeners: entry.Listeners, Former: entry.Former,
 			Failovers: entry.Failovers, Recoveries: entry.Recoveries,

@@ -1,12 +1,14 @@
 package planner
 
 import (
+	"encoding/binary"
 	"fmt"
 
 	"nervix/controlplane/registry/contract"
 	"nervix/controlplane/registry/typing"
 	"nervix/generated/datatype"
 	"nervix/generated/model"
+	"nervix/generated/record"
 	"nervix/generated/revision"
 )
 
@@ -70,9 +72,26 @@ func (l *operationLowering) VisitWindow(m *contract.Window) {
 	}
 }
 
-// Inferencers and WASM processors have no engine. Missing reports them, and no revision holds them.
+// VisitInference does nothing: inferencers have no engine. Missing reports them, and no revision holds them.
 func (*operationLowering) VisitInference(*contract.Inference) {}
-func (*operationLowering) VisitGuest(*contract.Guest)         {}
+
+func (l *operationLowering) VisitGuest(guest *contract.Guest) {
+	m := guest.Model
+	l.lowered.Operation = &revision.Guest{
+		Content: revision.ResourceVersion{Resource: m.Resource.Resource, Version: m.Resource.Version}, Path: m.File,
+		Fuel: m.MaxFuel, Memory: m.MaxMemory, ResetRejected: m.ResetRejected, GlobalError: errorAction(m.GlobalError),
+	}
+	l.saved = []string{fmt.Sprintf("WASM PROCESSOR %s VERSION %d FILE %q", m.Resource.Resource, m.Resource.Version, m.File)}
+}
+
+// addResets gives a WASM processor those of its schedule. They are part of its plan, which a running task adopts.
+func addResets(node *revision.Node, resets []record.Reset) {
+	for _, reset := range resets {
+		guest := node.Plan.(*revision.Processor).Operation.(*revision.Guest)
+		guest.Resets = append(guest.Resets, revision.Reset{Number: reset.Number, Branch: reset.Branch})
+		node.PlanIdentity = binary.BigEndian.AppendUint64(node.PlanIdentity, reset.Number)
+	}
+}
 
 // correlator plans a pairing as a processor whose inputs are those of both sides.
 func (t *tables) correlator(m *contract.Correlator) *revision.Processor {

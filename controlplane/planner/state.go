@@ -85,19 +85,14 @@ func HasState(graph *registry.Graph, key model.Key) bool { return meaningOf(grap
 
 func meaningOf(graph *registry.Graph, key model.Key) *revision.StateMeaning {
 	graph = bounded(graph)
-	m, exists := graph.Find(key)
+	m, _ := graph.Find(key)
 	if relay, is := m.(*model.Relay); is && relay.Materialized {
 		return newTables(graph).relayState(relay)
 	}
-	if !exists || !key.Kind.IsNode() || len(missingEngines(graph, key)) > 0 {
-		return nil
+	if alone := Step(graph, key); alone != nil {
+		return alone.Nodes[0].State
 	}
-	report := &violation.Report{Key: key}
-	resolved := contract.Resolve(m, graph, report)
-	if resolved == nil || report.Count() > 0 {
-		return nil
-	}
-	return newTables(graph).node(key, resolved).State
+	return nil
 }
 
 // correlatorState names the rows that wait for a partner: those of the right side, then those of the left.

@@ -164,6 +164,7 @@ func Find(schedule *record.DomainSchedule, key model.Key) *record.ScheduledNode 
 // without them it stays behind.
 func (p *placement) keep(entry, old *record.ScheduledNode) {
 	entry.Former, entry.Failovers, entry.Recoveries, entry.Replicas = old.Former, old.Failovers, old.Recoveries, slices.Clone(old.Replicas)
+	entry.Resets = old.Resets
 	if old.EveryNode || p.members.holds(old.Primary, p.next.Status) {
 		entry.Primary = old.Primary
 		return

@@ -8,6 +8,7 @@ import (
 	"io"
 	"log/slog"
 	"os"
+	"path/filepath"
 	"strings"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -29,6 +30,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/execution"
+	"nervix/runtime/guest"
 	"nervix/runtime/replica"
 	"nervix/runtime/store/database"
 	"nervix/runtime/store/nodestate"
@@ -187,8 +189,8 @@ func Open(ctx context.Context, program Config) (_ *Server, err error) {
 	return s, nil
 }
 
-// MemoryLimit returns the bytes that the process may use.
-func (s *Server) MemoryLimit() int64 { return s.budget.Limit() }
+// Memory returns the budget of the process.
+func (s *Server) Memory() *budget.Budget { return s.budget }
 
 // watermarks resolves the memory settings against what the system offers.
 func watermarks(config budget.Config) (budget.Config, error) {
@@ -244,6 +246,9 @@ func (s *Server) assemble(password string) (err error) {
 	c.host.Endpoints = intake.Endpoints{Table: table, Certificates: s.certificates, Senders: c.intake.Senders, Content: content, Logger: s.log}
 	c.host.Connectors, c.host.Store, c.host.Content = s.program.Connectors(table), s.nodes, content
 	c.host.Reporter, c.host.Gather, c.host.Metrics, c.host.Budget = notices, true, s.metrics, s.budget
+	c.host.Guests = guest.NewEngine(guest.Config{
+		Cache: filepath.Join(s.settings.DBPath, "guests"), Memory: cmp.Or(int64(s.settings.GuestMemory), s.budget.Limit()/4), Budget: s.budget,
+	})
 	s.domains = agent.NewDomains(s.state.View, execution.NewHost(c.host), s.metrics, s.log)
 	s.domains.Clients.Connectors = s.program.Checks
 	s.agent = agent.New(agent.Config{
@@ -251,7 +256,7 @@ func (s *Server) assemble(password string) (err error) {
 	})
 
 	c.commands.Node, c.commands.Log, c.commands.State, c.commands.Cluster = s.settings.NodeID, s.consensus, s.state, s.topology.cluster()
-	c.commands.ContentCheck = &contentcheck.Checks{Library: content, Root: content.Root, Folders: c.folders, Memory: s.budget.Limit(), Clients: s.domains.Clients}
+	c.commands.ContentCheck = &contentcheck.Checks{Library: content, Root: content.Root, Folders: c.folders, Memory: s.budget.Limit(), Clients: s.domains.Clients, Guests: c.host.Guests}
 	c.commands.Password, c.commands.Writable, c.commands.Crashes = password, s.directories.Check, s.crashes
 	c.commands.Metrics, c.commands.Logger = s.metrics, s.log
 	s.commands = command.New(c.commands)

@@ -4,7 +4,6 @@ import (
 	"fmt"
 
 	"nervix/controlplane/quiesce"
-	"nervix/controlplane/registry/target"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/controlplane/transaction/topology"
@@ -116,23 +115,6 @@ func (s effectStep) VisitDropResource(m *statement.DropResource) error {
 	s.add(step, record.Outcome{Lines: []string{fmt.Sprintf("dropped resource '%s'", m.Name)}})
 	delete(s.resources, m.Name)
 	return nil
-}
-
-// VisitResetState checks RESET WASM PROCESSOR STATE against the processor; no guest keeps any state yet.
-func (s effectStep) VisitResetState(m *statement.ResetState) error {
-	if m.Domain != "" && m.Domain != s.domain.Name {
-		return &failure.TransactionWrongDomain{Domain: s.domain.Name, Place: failure.AtPath("domain")}
-	}
-	key := model.Key{Kind: model.KindWasmProcessor, Name: m.Processor}
-	found, _ := s.graph.Find(key)
-	processor, ok := found.(*model.WASMProcessor)
-	if !ok {
-		return &failure.UnknownModel{Kind: key.Kind.Text(), Model: key.Name, Domain: s.domain.Name, Place: failure.AtPath("processor")}
-	}
-	if err := target.ResetScope(s.graph, processor, m.Scope); err != nil {
-		return err
-	}
-	return &failure.MachineryMissing{Form: m.Form(), Machinery: "the engine of wasm processors"}
 }
 
 // add appends a step of one statement with its result.

@@ -211,6 +211,9 @@ func (s *simulation) options() registry.Options {
 // all of them (EP-021).
 func (s *simulation) executable(graph *registry.Graph) error {
 	missing := planner.Missing(graph)
+	if !s.in.View.Raised() && slices.ContainsFunc(graph.Keys(), func(key model.Key) bool { return key.Kind == model.KindWasmProcessor }) {
+		missing = append(missing, &failure.ReleasePending{Feature: "a WASM processor that runs"})
+	}
 	if s.in.PlainOnly {
 		missing = append(missing, planner.Unheard(graph)...)
 	}

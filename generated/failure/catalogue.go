@@ -179,6 +179,18 @@ const (
 	CodeDomainNotUp          Code = "domain_not_up"
 	CodeDomainNotStopped     Code = "domain_not_stopped"
 
+	// Area guest.
+	CodeGuestInvalid        Code = "guest_invalid"
+	CodeGuestFuelExhausted  Code = "guest_fuel_exhausted"
+	CodeGuestMemoryExceeded Code = "guest_memory_exceeded"
+	CodeGuestFailed         Code = "guest_failed"
+	CodeGuestOutputInvalid  Code = "guest_output_invalid"
+	CodeGuestStateRejected  Code = "guest_state_rejected"
+	CodeGuestRefusal        Code = "guest_refusal"
+	CodeGuestRetry          Code = "guest_retry"
+	CodeGuestReset          Code = "guest_reset"
+	CodeTooManyResets       Code = "too_many_resets"
+
 	// Area interconnect.
 	CodeInvalidNodeCredentials Code = "invalid_node_credentials"
 	CodeInvalidPeerEndpoint    Code = "invalid_peer_endpoint"
@@ -2192,6 +2204,120 @@ func All() []Description {
 			Name:    "DomainNotStopped",
 			New: func() Failure {
 				return &DomainNotStopped{}
+			},
+		},
+		{
+			Area:    "guest",
+			Class:   ClassValidation,
+			Code:    CodeGuestInvalid,
+			Meaning: "A file cannot be the guest of a WASM processor.",
+			Message: "the module {Module} {Reason}",
+			Name:    "GuestInvalid",
+			New: func() Failure {
+				return &GuestInvalid{}
+			},
+		},
+		{
+			Area:    "guest",
+			Class:   ClassLimit,
+			Code:    CodeGuestFuelExhausted,
+			Hint:    "raise MAX FUEL, or make the batches smaller",
+			Meaning: "One operation of a guest needs more instructions than its processor allows.",
+			Message: "the guest {Module} has used up MAX FUEL {Fuel} in {Export}",
+			Name:    "GuestFuelExhausted",
+			New: func() Failure {
+				return &GuestFuelExhausted{}
+			},
+		},
+		{
+			Area:    "guest",
+			Class:   ClassLimit,
+			Code:    CodeGuestMemoryExceeded,
+			Hint:    "raise MAX MEMORY",
+			Meaning: "An instance of a guest asks for more memory than its processor allows.",
+			Message: "the guest {Module} needs more than MAX MEMORY {Memory}B in {Export}",
+			Name:    "GuestMemoryExceeded",
+			New: func() Failure {
+				return &GuestMemoryExceeded{}
+			},
+		},
+		{
+			Area:    "guest",
+			Class:   ClassExternal,
+			Code:    CodeGuestFailed,
+			Meaning: "A guest has trapped or reported a global error. Its branch goes on from the last save.",
+			Message: "the guest {Module} has failed in {Export}: {Reason}",
+			Name:    "GuestFailed",
+			New: func() Failure {
+				return &GuestFailed{}
+			},
+		},
+		{
+			Area:    "guest",
+			Class:   ClassExternal,
+			Code:    CodeGuestOutputInvalid,
+			Meaning: "A guest has broken a rule of its interface. Nothing of that callback takes effect.",
+			Message: "the output of {Export} of the guest {Module} is not valid: {Reason}",
+			Name:    "GuestOutputInvalid",
+			New: func() Failure {
+				return &GuestOutputInvalid{}
+			},
+		},
+		{
+			Area:    "guest",
+			Class:   ClassState,
+			Code:    CodeGuestStateRejected,
+			Hint:    "use RESET WASM PROCESSOR, or declare ON REJECTED STATE RESET",
+			Meaning: "A guest cannot read its save, or refuses what it holds. The save stays, and the rows of that branch fail.",
+			Message: "the guest {Module} rejects the saved state of a branch in {Export}: {Reason}",
+			Name:    "GuestStateRejected",
+			New: func() Failure {
+				return &GuestStateRejected{}
+			},
+		},
+		{
+			Area:    "guest",
+			Class:   ClassRow,
+			Code:    CodeGuestRefusal,
+			Meaning: "A guest has reported a message error.",
+			Message: "the guest refuses the row: {Reason}",
+			Name:    "GuestRefusal",
+			New: func() Failure {
+				return &GuestRefusal{}
+			},
+		},
+		{
+			Area:    "guest",
+			Class:   ClassExternal,
+			Code:    CodeGuestRetry,
+			Meaning: "A guest has failed a row, so that its source delivers it again.",
+			Message: "the guest has failed the row: {Reason}",
+			Name:    "GuestRetry",
+			New: func() Failure {
+				return &GuestRetry{}
+			},
+		},
+		{
+			Area:    "guest",
+			Class:   ClassCancelled,
+			Code:    CodeGuestReset,
+			Meaning: "A guest held a row when its branch was reset or drained; its source delivers it again.",
+			Message: "the instance of the guest has ended",
+			Name:    "GuestReset",
+			New: func() Failure {
+				return &GuestReset{}
+			},
+		},
+		{
+			Area:    "guest",
+			Class:   ClassLimit,
+			Code:    CodeTooManyResets,
+			Hint:    "start the domain, or reset ALL BRANCHES",
+			Meaning: "A stopped domain keeps a bounded number of resets of single branches.",
+			Message: "{Count} resets of wasm processor '{Processor}' wait for the START of its domain",
+			Name:    "TooManyResets",
+			New: func() Failure {
+				return &TooManyResets{}
 			},
 		},
 		{

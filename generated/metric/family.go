@@ -159,6 +159,20 @@ type Families struct {
 	// RetainedRowsDiscardedTotal: rows that windows, correlators and reorderers retained until a
 	// change, a DROP or the end of their branch discarded them.
 	RetainedRowsDiscardedTotal LossCounter
+	// GuestCallbacksTotal: batches, timers and flushes that the guest of a WASM processor was called
+	// for.
+	GuestCallbacksTotal TargetCounter
+	// GuestSecondsTotal: time in those callbacks, with the starts, loads and saves that they needed.
+	GuestSecondsTotal TargetCounter
+	// GuestFuelTotal: fuel that the guest has used.
+	GuestFuelTotal TargetCounter
+	// GuestStartsTotal: instances of the guest that were started; one that grows with the callbacks
+	// asks for more --guest-memory.
+	GuestStartsTotal TargetCounter
+	// GuestInstances: instances of the guest that are open.
+	GuestInstances TargetGauge
+	// GuestSavesBytes: bytes of the saves of all branches of a WASM processor.
+	GuestSavesBytes TargetGauge
 	// StateSavesTotal: writes of node state to the store of the node, summaries aside.
 	StateSavesTotal DomainOutcomeCounter
 	// StateSavedBytesTotal: bytes of node state that were written, summaries aside.
@@ -283,6 +297,12 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		RowsWaitingForState:                  StateWatched{r.watched("nervix_rows_waiting_for_state", "Rows that REQUIRED WAIT holds in a step until the relay has a row for their branch.", "domain", "target_kind", "target", "relay")},
 		LateRowsTotal:                        TargetCounter{r.counters("nervix_late_rows_total", "Rows older than the start of the window that counted them, and rows that missed one or all of their ALIGNED windows.", "domain", "target_kind", "target")},
 		RetainedRowsDiscardedTotal:           LossCounter{r.counters("nervix_retained_rows_discarded_total", "Rows that windows, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them.", "loss")},
+		GuestCallbacksTotal:                  TargetCounter{r.counters("nervix_guest_callbacks_total", "Batches, timers and flushes that the guest of a WASM processor was called for.", "domain", "target_kind", "target")},
+		GuestSecondsTotal:                    TargetCounter{r.counters("nervix_guest_seconds_total", "Time in those callbacks, with the starts, loads and saves that they needed.", "domain", "target_kind", "target")},
+		GuestFuelTotal:                       TargetCounter{r.counters("nervix_guest_fuel_total", "Fuel that the guest has used.", "domain", "target_kind", "target")},
+		GuestStartsTotal:                     TargetCounter{r.counters("nervix_guest_starts_total", "Instances of the guest that were started; one that grows with the callbacks asks for more --guest-memory.", "domain", "target_kind", "target")},
+		GuestInstances:                       TargetGauge{r.gauges("nervix_guest_instances", "Instances of the guest that are open.", "domain", "target_kind", "target")},
+		GuestSavesBytes:                      TargetGauge{r.gauges("nervix_guest_saves_bytes", "Bytes of the saves of all branches of a WASM processor.", "domain", "target_kind", "target")},
 		StateSavesTotal:                      DomainOutcomeCounter{r.counters("nervix_state_saves_total", "Writes of node state to the store of the node, summaries aside.", "domain", "outcome")},
 		StateSavedBytesTotal:                 DomainCounter{r.counters("nervix_state_saved_bytes_total", "Bytes of node state that were written, summaries aside.", "domain")},
 		StateSaveSeconds:                     DomainHistogram{r.histograms("nervix_state_save_seconds", "Time from the capture of node state until it is durable.", []float64{0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 30.0}, "domain")},

@@ -58,7 +58,7 @@ const (
 	HoldHandoff        = "handoff"
 )
 
-// The values of the label holding: what memory is held for: records on their way in, batches that wait for a consumer, rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their way from and to sessions, or records in the client libraries of sources and sinks.
+// The values of the label holding: what memory is held for: records on their way in, batches that wait for a consumer, rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their way from and to sessions, records in the client libraries of sources and sinks, or the instances of WASM guests.
 const (
 	HoldingIntake   = "intake"
 	HoldingRelays   = "relays"
@@ -66,9 +66,10 @@ const (
 	HoldingState    = "state"
 	HoldingSessions = "sessions"
 	HoldingClients  = "clients"
+	HoldingGuests   = "guests"
 )
 
-// The values of the label loss: why rows were given up: their node ended before they had left it, their branch did, their ingestor had no room for them, another cluster node did not confirm that it took them, their system deleted them before the ingestor had read them, or a NO_ACK emitter had queued them and its broker did not take them.
+// The values of the label loss: why rows were given up: their node ended before they had left it, their branch did, their ingestor had no room for them, another cluster node did not confirm that it took them, their system deleted them before the ingestor had read them, a NO_ACK emitter had queued them and its broker did not take them, or a WASM guest failed while it had them.
 const (
 	LossStopped     = "stopped"
 	LossEvicted     = "evicted"
@@ -76,6 +77,7 @@ const (
 	LossForwarded   = "forwarded"
 	LossMissed      = "missed"
 	LossUndelivered = "undelivered"
+	LossFailed      = "failed"
 )
 
 // The values of the label listener: the listener that a client came to.
@@ -612,8 +614,8 @@ func (f HoldGauge) With(labels HoldLabels) prometheus.Gauge {
 type LossLabels struct {
 	// Loss: why rows were given up: their node ended before they had left it, their branch did, their
 	// ingestor had no room for them, another cluster node did not confirm that it took them, their
-	// system deleted them before the ingestor had read them, or a NO_ACK emitter had queued them and
-	// its broker did not take them.
+	// system deleted them before the ingestor had read them, a NO_ACK emitter had queued them and its
+	// broker did not take them, or a WASM guest failed while it had them.
 	Loss string
 }
 
@@ -880,7 +882,8 @@ func (f QueueWatched) Watch(labels QueueLabels, read func() float64) (stop func(
 type HoldingLabels struct {
 	// Holding: what memory is held for: records on their way in, batches that wait for a consumer,
 	// rows that wait for a flush or a sink, what nodes, relays and branches remember, frames on their
-	// way from and to sessions, or records in the client libraries of sources and sinks.
+	// way from and to sessions, records in the client libraries of sources and sinks, or the
+	// instances of WASM guests.
 	Holding string
 }
 

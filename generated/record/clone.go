@@ -865,6 +865,16 @@ func (v *SourceOrigin) Clone() *SourceOrigin {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Reset) Clone() *Reset {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Branch = slices.Clone(v.Branch)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *ScheduledNode) Clone() *ScheduledNode {
 	if v == nil {
 		return nil
@@ -874,6 +884,10 @@ func (v *ScheduledNode) Clone() *ScheduledNode {
 	c.Replicas = slices.Clone(v.Replicas)
 	c.Former = slices.Clone(v.Former)
 	c.Listeners = slices.Clone(v.Listeners)
+	c.Resets = slices.Clone(v.Resets)
+	for i := range c.Resets {
+		c.Resets[i] = *v.Resets[i].Clone()
+	}
 	return &c
 }
 

@@ -1411,6 +1411,25 @@ func (v *SourceOrigin) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Reset) Encode() ([]byte, error) {
+	return canonical.Encode("Reset", recordwire.NewRootReset, v.ToWire)
+}
+
+// DecodeReset reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeReset(data []byte) (*Reset, error) {
+	v := new(Reset)
+	if err := canonical.Decode("Reset", data, recordwire.ReadRootReset, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Reset) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
 func (v *ScheduledNode) WireSize() canonical.Size {
@@ -1426,6 +1445,9 @@ func (v *ScheduledNode) WireSize() canonical.Size {
 	}
 	if v.Recoveries != 0 {
 		size = canonical.Reach(size, canonical.SizeOf(3, 0))
+	}
+	if len(v.Resets) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 6))
 	}
 	return size
 }

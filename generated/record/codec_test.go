@@ -613,6 +613,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.SourceOrigin).Equal,
 		})
 	})
+	t.Run("Reset", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Reset]{
+			Clone:  (*record.Reset).Clone,
+			Decode: record.DecodeReset,
+			Draw:   recordtest.Reset(),
+			Encode: (*record.Reset).Encode,
+			Equal:  (*record.Reset).Equal,
+		})
+	})
 	t.Run("ScheduledNode", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.ScheduledNode]{
 			Clone:  (*record.ScheduledNode).Clone,

@@ -876,6 +876,16 @@ func (a *SourceOrigin) Equal(b *SourceOrigin) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Reset) Equal(b *Reset) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Number == b.Number &&
+		bytes.Equal(a.Branch, b.Branch) &&
+		a.StartVersion == b.StartVersion
+}
+
+// Equal compares all fields deeply.
 func (a *ScheduledNode) Equal(b *ScheduledNode) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -887,7 +897,10 @@ func (a *ScheduledNode) Equal(b *ScheduledNode) bool {
 		slices.Equal(a.Former, b.Former) &&
 		slices.Equal(a.Listeners, b.Listeners) &&
 		a.Failovers == b.Failovers &&
-		a.Recoveries == b.Recoveries
+		a.Recoveries == b.Recoveries &&
+		slices.EqualFunc(a.Resets, b.Resets, func(x, y Reset) bool {
+			return x.Equal(&y)
+		})
 }
 
 // Equal compares all fields deeply.

@@ -908,7 +908,8 @@ type Cordoning struct {
 	Cordoned bool
 }
 
-// Relocation: The effect of RELOCATE, and of each move of DRAIN NODE, REBALANCE or a shutdown.
+// Relocation: An effect that changes the schedule alone: that of RELOCATE, of each move of DRAIN
+// NODE, REBALANCE or a shutdown, and of a reset.
 type Relocation struct {
 	// Domain: The domain.
 	Domain string
@@ -942,6 +943,16 @@ type SourceOrigin struct {
 	At *int64
 }
 
+// Reset: One RESET WASM PROCESSOR STATE.
+type Reset struct {
+	// Number: Grows with each, also across a DROP of the processor.
+	Number uint64
+	// Branch: SHA-256 of the canonical text of a key; empty for all branches.
+	Branch []byte
+	// StartVersion: That of the execution which carries it out.
+	StartVersion uint64
+}
+
 // ScheduledNode: Where one node of the graph runs.
 type ScheduledNode struct {
 	// Key: The node.
@@ -962,6 +973,9 @@ type ScheduledNode struct {
 	Failovers uint64
 	// Recoveries: Those of the failovers after which it goes on with a copy of its state.
 	Recoveries uint64
+	// Resets: The latest resets of a WASM processor, in order. Whoever owns it carries out those that
+	// its state has not had.
+	Resets []Reset
 }
 
 // DomainSchedule: The committed schedule of a domain: the only durable definition from which

@@ -216,6 +216,9 @@ func (v *ScheduledNode) Unreleased() string {
 	if v.Recoveries != 0 {
 		return "ScheduledNode.Recoveries"
 	}
+	if len(v.Resets) > 0 {
+		return "ScheduledNode.Resets"
+	}
 	return ""
 }
 

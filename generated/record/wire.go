@@ -1352,6 +1352,20 @@ func (v *SourceOrigin) FromWire(w recordwire.SourceOrigin, d *canonical.Decoder)
 }
 
 // ToWire fills the wire form of the record.
+func (v *Reset) ToWire(w recordwire.Reset, e *canonical.Encoder) {
+	w.SetNumber(v.Number)
+	e.Bytes("branch", v.Branch, w.SetBranch)
+	w.SetStartVersion(v.StartVersion)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Reset) FromWire(w recordwire.Reset, d *canonical.Decoder) {
+	v.Number = w.Number()
+	v.Branch = d.Bytes("branch", w.Branch)
+	v.StartVersion = w.StartVersion()
+}
+
+// ToWire fills the wire form of the record.
 func (v *ScheduledNode) ToWire(w recordwire.ScheduledNode, e *canonical.Encoder) {
 	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
 	e.Text("primary", v.Primary, w.SetPrimary)
@@ -1365,6 +1379,7 @@ func (v *ScheduledNode) ToWire(w recordwire.ScheduledNode, e *canonical.Encoder)
 	if v.Recoveries != 0 {
 		w.SetRecoveries(v.Recoveries)
 	}
+	canonical.PutStructs(e, "resets", v.Resets, w.NewResets, (*Reset).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -1377,6 +1392,7 @@ func (v *ScheduledNode) FromWire(w recordwire.ScheduledNode, d *canonical.Decode
 	v.Listeners = canonical.Texts(d, "listeners", w.Listeners)
 	v.Failovers = w.Failovers()
 	v.Recoveries = w.Recoveries()
+	v.Resets = canonical.Structs(d, "resets", w.Resets, (*Reset).FromWire)
 }
 
 // ToWire fills the wire form of the record.

@@ -940,6 +940,30 @@ func (v *Reorderer) Clone() *Reorderer {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Guest) Clone() *Guest {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Content = *v.Content.Clone()
+	c.Resets = slices.Clone(v.Resets)
+	for i := range c.Resets {
+		c.Resets[i] = *v.Resets[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Reset) Clone() *Reset {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Branch = slices.Clone(v.Branch)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Reingest) Clone() *Reingest {
 	if v == nil {
 		return nil
@@ -1341,6 +1365,8 @@ func CloneProcessorOperation(value ProcessorOperation) ProcessorOperation {
 	case *Correlator:
 		return v.Clone()
 	case *Generator:
+		return v.Clone()
+	case *Guest:
 		return v.Clone()
 	}
 	return nil

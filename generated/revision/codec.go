@@ -1731,6 +1731,44 @@ func (v *Reorderer) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Guest) Encode() ([]byte, error) {
+	return canonical.Encode("Guest", revisionwire.NewRootGuest, v.ToWire)
+}
+
+// DecodeGuest reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeGuest(data []byte) (*Guest, error) {
+	v := new(Guest)
+	if err := canonical.Decode("Guest", data, revisionwire.ReadRootGuest, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Guest) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Reset) Encode() ([]byte, error) {
+	return canonical.Encode("Reset", revisionwire.NewRootReset, v.ToWire)
+}
+
+// DecodeReset reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeReset(data []byte) (*Reset, error) {
+	v := new(Reset)
+	if err := canonical.Decode("Reset", data, revisionwire.ReadRootReset, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Reset) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Reingest) Encode() ([]byte, error) {
 	return canonical.Encode("Reingest", revisionwire.NewRootReingest, v.ToWire)
 }

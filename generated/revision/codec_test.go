@@ -748,6 +748,24 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.Reorderer).Equal,
 		})
 	})
+	t.Run("Guest", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Guest]{
+			Clone:  (*revision.Guest).Clone,
+			Decode: revision.DecodeGuest,
+			Draw:   revisiontest.Guest(),
+			Encode: (*revision.Guest).Encode,
+			Equal:  (*revision.Guest).Equal,
+		})
+	})
+	t.Run("Reset", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Reset]{
+			Clone:  (*revision.Reset).Clone,
+			Decode: revision.DecodeReset,
+			Draw:   revisiontest.Reset(),
+			Encode: (*revision.Reset).Encode,
+			Equal:  (*revision.Reset).Equal,
+		})
+	})
 	t.Run("Reingest", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Reingest]{
 			Clone:  (*revision.Reingest).Clone,

@@ -351,10 +351,12 @@ const (
 	NodeKindEmitter
 	// Hash map; it is no part of the graph, and every node holds it.
 	NodeKindLookup
+	// A guest module run over rows.
+	NodeKindWasmProcessor
 )
 
 // nodeKindTotal is the number of values of NodeKind.
-const nodeKindTotal = 11
+const nodeKindTotal = 12
 
 var nodeKindNames = [nodeKindTotal]string{
 	"RELAY",
@@ -368,6 +370,7 @@ var nodeKindNames = [nodeKindTotal]string{
 	"WINDOW_PROCESSOR",
 	"EMITTER",
 	"LOOKUP",
+	"WASM_PROCESSOR",
 }
 var nodeKindTexts = [nodeKindTotal]string{
 	"RELAY",
@@ -381,6 +384,7 @@ var nodeKindTexts = [nodeKindTotal]string{
 	"WINDOW_PROCESSOR",
 	"EMITTER",
 	"LOOKUP",
+	"WASM_PROCESSOR",
 }
 
 // Valid tells whether v is a declared value.

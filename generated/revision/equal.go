@@ -883,6 +883,31 @@ func (a *Reorderer) Equal(b *Reorderer) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Guest) Equal(b *Guest) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Content.Equal(&b.Content) &&
+		a.Path == b.Path &&
+		a.Fuel == b.Fuel &&
+		a.Memory == b.Memory &&
+		a.ResetRejected == b.ResetRejected &&
+		a.GlobalError == b.GlobalError &&
+		slices.EqualFunc(a.Resets, b.Resets, func(x, y Reset) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *Reset) Equal(b *Reset) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Number == b.Number &&
+		bytes.Equal(a.Branch, b.Branch)
+}
+
+// Equal compares all fields deeply.
 func (a *Reingest) Equal(b *Reingest) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1307,6 +1332,9 @@ func EqualProcessorOperation(a, b ProcessorOperation) bool {
 		return same && x.Equal(y)
 	case *Generator:
 		y, same := b.(*Generator)
+		return same && x.Equal(y)
+	case *Guest:
+		y, same := b.(*Guest)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

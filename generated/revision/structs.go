@@ -844,6 +844,34 @@ type Reorderer struct {
 	MaxTime int64
 }
 
+// Guest: Processor plan of a WASM processor. Its routes read what the guest has made as
+// GENERATED.
+type Guest struct {
+	// Content: What holds the module.
+	Content ResourceVersion
+	// Path: File inside the resource.
+	Path string
+	// Fuel: Instructions of one operation.
+	Fuel uint64
+	// Memory: Bytes of the linear memory of one instance.
+	Memory uint64
+	// ResetRejected: Whether a branch begins anew when the guest rejects its save.
+	ResetRejected bool
+	// GlobalError: Failures of the guest.
+	GlobalError ErrorAction
+	// Resets: The latest ones that users have asked for, in order.
+	Resets []Reset
+}
+
+// Reset: One RESET WASM PROCESSOR STATE. A state remembers the number of the last one that it has
+// had.
+type Reset struct {
+	// Number: Grows with each.
+	Number uint64
+	// Branch: SHA-256 of the canonical text of a key; empty for all branches.
+	Branch []byte
+}
+
 // Reingest: Processor plan of a reingestor, whose routes choose the branch of their rows.
 type Reingest struct{}
 

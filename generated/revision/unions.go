@@ -252,6 +252,7 @@ func (*Reorderer) isProcessorOperation()       {}
 func (*Reingest) isProcessorOperation()        {}
 func (*Correlator) isProcessorOperation()      {}
 func (*Generator) isProcessorOperation()       {}
+func (*Guest) isProcessorOperation()           {}
 
 // ProcessorOperationVisitor has one method per variant, so that a new variant fails to compile
 // until every visitor deals with it.
@@ -263,6 +264,7 @@ type ProcessorOperationVisitor[R any] interface {
 	VisitReingest(*Reingest) R
 	VisitCorrelator(*Correlator) R
 	VisitGenerator(*Generator) R
+	VisitGuest(*Guest) R
 }
 
 // VisitProcessorOperation calls the method of the value's variant; value must not be nil.
@@ -282,6 +284,8 @@ func VisitProcessorOperation[R any](value ProcessorOperation, visitor ProcessorO
 		return visitor.VisitCorrelator(v)
 	case *Generator:
 		return visitor.VisitGenerator(v)
+	case *Guest:
+		return visitor.VisitGuest(v)
 	}
 	panic("revision: nil ProcessorOperation")
 }

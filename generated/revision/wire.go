@@ -1309,6 +1309,40 @@ func (v *Reorderer) FromWire(w revisionwire.Reorderer, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *Guest) ToWire(w revisionwire.Guest, e *canonical.Encoder) {
+	canonical.PutStruct(e, "content", w.NewContent, v.Content.ToWire)
+	e.Text("path", v.Path, w.SetPath)
+	w.SetFuel(v.Fuel)
+	w.SetMemory(v.Memory)
+	w.SetResetRejected(v.ResetRejected)
+	canonical.PutEnum(e, "global_error", v.GlobalError, w.SetGlobalError)
+	canonical.PutStructs(e, "resets", v.Resets, w.NewResets, (*Reset).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Guest) FromWire(w revisionwire.Guest, d *canonical.Decoder) {
+	canonical.Struct(d, "content", w.Content, v.Content.FromWire)
+	v.Path = d.Text("path", w.Path)
+	v.Fuel = w.Fuel()
+	v.Memory = w.Memory()
+	v.ResetRejected = w.ResetRejected()
+	v.GlobalError = canonical.Enum[ErrorAction](d, "global_error", w.GlobalError())
+	v.Resets = canonical.Structs(d, "resets", w.Resets, (*Reset).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Reset) ToWire(w revisionwire.Reset, e *canonical.Encoder) {
+	w.SetNumber(v.Number)
+	e.Bytes("branch", v.Branch, w.SetBranch)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Reset) FromWire(w revisionwire.Reset, d *canonical.Decoder) {
+	v.Number = w.Number()
+	v.Branch = d.Bytes("branch", w.Branch)
+}
+
+// ToWire fills the wire form of the record.
 func (*Reingest) ToWire(w revisionwire.Reingest, e *canonical.Encoder) {}
 
 // FromWire reads the wire form of the record.
@@ -2003,6 +2037,8 @@ func ProcessorOperationToWire(value ProcessorOperation, w revisionwire.Processor
 		canonical.PutVariant(e, w.NewCorrelator, v.ToWire)
 	case *Generator:
 		canonical.PutVariant(e, w.NewGenerator, v.ToWire)
+	case *Guest:
+		canonical.PutVariant(e, w.NewGuest, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2038,6 +2074,10 @@ func ProcessorOperationFromWire(w revisionwire.ProcessorOperation, d *canonical.
 	case revisionwire.ProcessorOperation_Which_generator:
 		v := new(Generator)
 		canonical.Variant(d, w.Generator, v.FromWire)
+		return v
+	case revisionwire.ProcessorOperation_Which_guest:
+		v := new(Guest)
+		canonical.Variant(d, w.Guest, v.FromWire)
 		return v
 	}
 	d.Missing()

@@ -219,6 +219,9 @@ type Server struct {
 	// seven eighths of the high watermark. Flag --memory-low-watermark, environment
 	// NERVIX_MEMORY_LOW_WATERMARK, default 0B.
 	MemoryLowWatermark Bytes
+	// GuestMemory: memory of all instances of WASM guests, above which idle ones are closed. 0B takes
+	// a quarter of --memory-limit. Flag --guest-memory, environment NERVIX_GUEST_MEMORY, default 0B.
+	GuestMemory Bytes
 	// BranchScanInterval: longest time between two scans for expired branches. Flag
 	// --branch-scan-interval, environment NERVIX_BRANCH_SCAN_INTERVAL, default 30s, at least 10ms, at
 	// most 1h.
@@ -301,6 +304,7 @@ func NewServer() *Server {
 		FoundCluster:                  false,
 		GRPCAllowPlaintext:            false,
 		GRPCListen:                    "127.0.0.1:47391",
+		GuestMemory:                   0,
 		HTTPIdleTimeout:               2 * time.Minute,
 		HTTPListen:                    "127.0.0.1:8080",
 		HTTPMaxBodySize:               8 * MiB,
@@ -406,6 +410,7 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.VarP(&s.MemoryLimit, "memory-limit", "", "Memory that the process may use; the garbage collector works harder near it, unless GOMEMLIMIT is set. 0B takes three quarters of what the control group or the system offers. Environment: NERVIX_MEMORY_LIMIT")
 	flags.VarP(&s.MemoryHighWatermark, "memory-high-watermark", "", "Every ingestor and generator pauses when the memory in use reaches this. 0B takes four fifths of the limit. Environment: NERVIX_MEMORY_HIGH_WATERMARK")
 	flags.VarP(&s.MemoryLowWatermark, "memory-low-watermark", "", "Paused ingestors resume when the memory in use has fallen to this. 0B takes seven eighths of the high watermark. Environment: NERVIX_MEMORY_LOW_WATERMARK")
+	flags.VarP(&s.GuestMemory, "guest-memory", "", "Memory of all instances of WASM guests, above which idle ones are closed. 0B takes a quarter of --memory-limit. Environment: NERVIX_GUEST_MEMORY")
 	flags.DurationVarP(&s.BranchScanInterval, "branch-scan-interval", "", s.BranchScanInterval, "Longest time between two scans for expired branches. Environment: NERVIX_BRANCH_SCAN_INTERVAL")
 	flags.BoolVarP(&s.DeriveQuiesce, "derive-quiesce", "", s.DeriveQuiesce, "Accepts ingestors without ON QUIESCE and supplies SUSPEND where the source offers it, else BUFFER MAX SIZE 16MiB ON OVERFLOW DROP OLDEST, and REJECT RETRY AFTER 1s for endpoints. Environment: NERVIX_DERIVE_QUIESCE")
 	flags.DurationVarP(&s.TransactionIdleTimeout, "transaction-idle-timeout", "", s.TransactionIdleTimeout, "Inactivity after which an OPEN transaction becomes EXPIRED. Environment: NERVIX_TRANSACTION_IDLE_TIMEOUT")
@@ -1010,6 +1015,13 @@ func ServerSettings() []Description {
 			Default:     "0B",
 			Environment: "NERVIX_MEMORY_LOW_WATERMARK",
 			Flag:        "memory-low-watermark",
+			Group:       "Memory",
+			Type:        "bytes",
+		},
+		{
+			Default:     "0B",
+			Environment: "NERVIX_GUEST_MEMORY",
+			Flag:        "guest-memory",
 			Group:       "Memory",
 			Type:        "bytes",
 		},

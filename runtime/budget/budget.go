@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"log/slog"
+	"runtime/debug"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -39,9 +40,10 @@ const (
 // Budget is the memory budget of a process. It is safe for concurrent use; a nil Budget counts and
 // pauses nothing.
 type Budget struct {
-	config   Config
-	reserved atomic.Int64
-	byKind   map[string]*atomic.Int64 // fixed at the start
+	collector atomic.Int64 // see LimitCollector; 0 leaves it alone
+	config    Config
+	reserved  atomic.Int64
+	byKind    map[string]*atomic.Int64 // fixed at the start
 	// crossed is filled when the accounts reach the high watermark.
 	crossed chan struct{}
 
@@ -91,6 +93,12 @@ func New(config Config) *Budget {
 // Limit is the memory that the process may use, in bytes.
 func (b *Budget) Limit() int64 { return b.config.Limit }
 
+// LimitCollector makes the collector of the process work harder near a limit, which the memory of guests lowers.
+func (b *Budget) LimitCollector(limit int64) {
+	b.collector.Store(limit)
+	debug.SetMemoryLimit(limit)
+}
+
 // Reserved is the sum of the accounts in bytes; 0 for a nil Budget.
 func (b *Budget) Reserved() int64 {
 	if b == nil {
@@ -139,4 +147,4 @@ func (b *Budget) largest() []string {
 }
 
 // kinds are the purposes for which memory is held.
-var kinds = [...]string{metric.HoldingIntake, metric.HoldingRelays, metric.HoldingRoutes, metric.HoldingState, metric.HoldingSessions, metric.HoldingClients}
+var kinds = [...]string{metric.HoldingIntake, metric.HoldingRelays, metric.HoldingRoutes, metric.HoldingState, metric.HoldingSessions, metric.HoldingClients, metric.HoldingGuests}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"log/slog"
 	"math/rand/v2"
+	"runtime/debug"
 	"slices"
 	"time"
 
@@ -90,7 +91,12 @@ func (b *Budget) Heed() {
 }
 
 // used is what counts against the watermarks.
-func (b *Budget) used(fresh bool) int64 { return max(b.reserved.Load(), b.config.Heap(fresh)) }
+func (b *Budget) used(fresh bool) int64 {
+	return max(b.reserved.Load(), b.config.Heap(fresh)+b.guests())
+}
+
+// guests is the memory that lies outside the heap.
+func (b *Budget) guests() int64 { return b.byKind[metric.HoldingGuests].Load() }
 
 // lying is what does not become less while intakes are paused: client libraries keep what they have
 // fetched until somebody takes it.
@@ -100,6 +106,11 @@ func (b *Budget) lying() int64 { return b.byKind[metric.HoldingClients].Load() }
 // collector would not notice by itself what became free.
 func (b *Budget) check() {
 	b.sample()
+	if limit := b.collector.Load(); limit > 0 {
+		if lowered := max(limit-b.guests(), limit/4); lowered != debug.SetMemoryLimit(-1) {
+			debug.SetMemoryLimit(lowered)
+		}
+	}
 	used := b.used(b.Pressed())
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -17,6 +17,7 @@ import (
 	"nervix/runtime/execution/holdings"
 	"nervix/runtime/execution/subscriptions"
 	"nervix/runtime/forward"
+	"nervix/runtime/guest"
 	"nervix/runtime/node"
 	"nervix/runtime/pause"
 	"nervix/runtime/relay"
@@ -89,6 +90,9 @@ func (s *Snapshot) Ingestor(name string) *node.Ingestor {
 // Offline builds a revision outside of any host. Nothing of it runs: the caller steps its tasks.
 func Offline(ctx context.Context, desired *revision.ExecutionRevision, config Config) (*Domain, error) {
 	config.Peers, config.replayed = noPeers(config.Node), true
+	if config.Guests == nil {
+		config.Guests = guest.NewEngine(guest.Config{})
+	}
 	d, err := build(ctx, &config, desired, config.holdings(desired.Domain), subscriptions.NewList(config.Metrics))
 	if err == nil {
 		d.Snapshot().link()
@@ -134,7 +138,7 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 	env := &node.Environment{
 		Shared: d.layout.shared, Host: d.config.Node, Revision: desired, Clock: d.clock, Wall: d.config.Wall, Alarm: d.config.alarm, Reporter: d.config.Reporter,
 		Tracker: d.tracker, Metrics: d.config.Metrics, Budget: d.config.Budget, Connectors: d.config.Connectors,
-		Content: d.config.Content, Secrets: d.config.Secrets, Saves: d.config.Store != nil, Evicted: d.Evicted,
+		Content: d.config.Content, Secrets: d.config.Secrets, Guests: d.config.Guests, Saves: d.config.Store != nil, Evicted: d.Evicted,
 		Flow: summaries.Flow, Replayed: d.config.replayed, Ownership: d.config.Ownership, Stale: d.config.Stale,
 		Offsets: d.held.Offsets(desired, d.layout.runs), Backlogs: d.held.Backlogs(desired, d.layout.runs), Sessions: d.held.Sessions(desired),
 	}

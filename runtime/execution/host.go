@@ -19,6 +19,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/execution/holdings"
 	"nervix/runtime/execution/subscriptions"
+	"nervix/runtime/guest"
 	"nervix/runtime/node"
 	"nervix/runtime/pause"
 	"nervix/runtime/replica"
@@ -44,8 +45,10 @@ type Config struct {
 	Connectors connector.Registry
 	Endpoints  Endpoints
 	// Content holds the resources that revisions bind.
-	Content  content.Library
-	Secrets  content.Secrets
+	Content content.Library
+	Secrets content.Secrets
+	// Guests runs WASM processors. Default: an engine of the host's own.
+	Guests   *guest.Engine
 	Reporter report.Reporter
 	Metrics  *metric.Families
 	// Gather reports equal failures of a step once, with their count; see report.Tally.
@@ -123,6 +126,9 @@ func NewHost(config Config) *Host {
 	}
 	if config.SaveInterval <= 0 {
 		config.SaveInterval = time.Second
+	}
+	if config.Guests == nil {
+		config.Guests = guest.NewEngine(guest.Config{Budget: config.Budget})
 	}
 	if config.Peers == nil {
 		config.Peers = noPeers(config.Node)
@@ -251,6 +257,7 @@ func (h *Host) prepare(ctx context.Context, barrier pause.Barrier, s *slot, desi
 		return Outcome{}, (&failure.CertificateInstallation{Node: h.config.Node, Domain: desired.Domain}).WithCause(err)
 	}
 	defer s.held.Announce(presented, newLayout(h.config.Peers, presented).runs)()
+	h.compileGuests(presented)
 	outcome, err := h.apply(ctx, barrier, s, desired, delta)
 	if err == nil {
 		install()

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"time"
 
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
@@ -20,7 +21,7 @@ func (d *Domain) dynamic(ctx context.Context, desired *revision.ExecutionRevisio
 	if err != nil {
 		return err
 	}
-	if err := d.adoptNodes(env, nodes); err != nil {
+	if err := d.adoptNodes(ctx, env, nodes); err != nil {
 		return err
 	}
 	d.complete(ctx, env)
@@ -55,7 +56,7 @@ func (d *Domain) change(ctx context.Context, barrier pause.Barrier, desired *rev
 }
 
 // adoptNodes applies hot changes in place; some may be applied when it fails.
-func (d *Domain) adoptNodes(env *node.Environment, nodes []revision.Identity) error {
+func (d *Domain) adoptNodes(ctx context.Context, env *node.Environment, nodes []revision.Identity) error {
 	for i := range env.Revision.Nodes {
 		planned := &env.Revision.Nodes[i]
 		if planned.Identity.Kind == revision.NodeKindRelay || !slices.Contains(nodes, planned.Identity) {
@@ -64,7 +65,7 @@ func (d *Domain) adoptNodes(env *node.Environment, nodes []revision.Identity) er
 		if !d.layout.runs(planned.Identity) || d.onlyPlacementDiffers(planned) {
 			continue
 		}
-		applied, err := d.adoptNode(env, planned)
+		applied, err := d.adoptNode(ctx, env, planned)
 		if !applied || err != nil {
 			return errors.Join(errNotDynamic, err)
 		}
@@ -94,8 +95,11 @@ func (d *Domain) complete(ctx context.Context, env *node.Environment) {
 	}
 }
 
+// resetWait bounds how long a reset waits for the rows that are queued at its processor. Those that are left count for the new state.
+const resetWait = 5 * time.Second
+
 // adoptNode prepares a step from its new plan and gives the running one what is hot-applicable.
-func (d *Domain) adoptNode(env *node.Environment, planned *revision.Node) (bool, error) {
+func (d *Domain) adoptNode(ctx context.Context, env *node.Environment, planned *revision.Node) (bool, error) {
 	running, exists := d.steps[planned.Identity]
 	if !exists {
 		return false, nil
@@ -106,6 +110,9 @@ func (d *Domain) adoptNode(env *node.Environment, planned *revision.Node) (bool,
 		if err != nil {
 			return false, err
 		}
+		queued, cancel := context.WithTimeout(ctx, resetWait)
+		defer cancel()
+		running.task.PrecedeResets(queued, next)
 		return running.task.Adopt(next), nil
 	case *revision.Emitter:
 		running.emitter.AdoptFlush(plan)
@@ -152,7 +159,7 @@ func (d *Domain) swap(ctx context.Context, barrier pause.Barrier, desired *revis
 		return err
 	}
 	if len(change.Dynamic) > 0 {
-		err = d.adoptNodes(env, change.Dynamic)
+		err = d.adoptNodes(ctx, env, change.Dynamic)
 	}
 	if err == nil {
 		err = d.retire(ctx, leaving, made, force)

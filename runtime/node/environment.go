@@ -15,6 +15,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
 	"nervix/runtime/forward"
+	"nervix/runtime/guest"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
 	"nervix/runtime/store/content"
@@ -50,6 +51,7 @@ type Environment struct {
 	// Content holds the resources that the revision binds.
 	Content content.Library
 	Secrets content.Secrets
+	Guests  *guest.Engine
 	// Flow gives what sums up the records that a node sends to a relay or receives from it; the relay is
 	// metric.None for the edge of an external system. Nil sums them up for the edge alone.
 	Flow func(node revision.Identity, relay string, sent bool) *summary.Flow

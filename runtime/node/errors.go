@@ -63,6 +63,22 @@ func (e *errorRoute) destination() *relay.Relay {
 	return e.send.target
 }
 
+// readsInput reports whether the error records need the input of a row.
+func (e *errorRoute) readsInput() bool {
+	return e.send != nil && e.send.construct.Reads(revision.ColumnSourceInput)
+}
+
+// lacksInput names the rows if they were made without one input row; it is empty otherwise.
+func (r *rows) lacksInput() string {
+	switch {
+	case r.frame.Aggregate != nil:
+		return "a finished window"
+	case r.frame.Generated != nil && r.frame.Input == nil:
+		return "a row without a source token"
+	}
+	return ""
+}
+
 // handle settles the rows that failed in a program.
 func (e *errorRoute) handle(ctx context.Context, r *rows, result *program.Result) {
 	if len(result.Errors) == 0 {
@@ -136,9 +152,9 @@ func unlessFinal(cause error) error {
 // route builds error records. A record that cannot be built is logged; it never enters the same
 // policy again.
 func (e *errorRoute) route(ctx context.Context, r *rows, failed []failedRow, partial []arrow.Array) {
-	if r.frame.Aggregate != nil && e.send.construct.Reads(revision.ColumnSourceInput) {
+	if lacking := r.lacksInput(); lacking != "" && e.readsInput() {
 		for i := range failed {
-			e.log(&failed[i], reference(), failed[i].detail()+"; its error record reads input, which a finished window does not have")
+			e.log(&failed[i], reference(), failed[i].detail()+"; its error record reads input, which "+lacking+" does not have")
 		}
 		return
 	}

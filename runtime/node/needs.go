@@ -29,6 +29,7 @@ func (needsOf) VisitReingest(*revision.Reingest) Needs         { return 0 }
 func (needsOf) VisitGenerator(*revision.Generator) Needs       { return 0 }
 func (needsOf) VisitReorderer(*revision.Reorderer) Needs       { return needsPositions }
 func (needsOf) VisitCorrelator(*revision.Correlator) Needs     { return needsPositions }
+func (needsOf) VisitGuest(*revision.Guest) Needs               { return needsPositions }
 
 func (needsOf) VisitWindowProcessor(plan *revision.WindowProcessor) Needs {
 	needs := needsPositions

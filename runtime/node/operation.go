@@ -82,8 +82,8 @@ type stateful interface {
 
 // A kind that lacks a method of its role would silently have no timers or no state.
 var (
-	_ = []timed{(*generator)(nil), (*windowProcessor)(nil), (*correlator)(nil)}
-	_ = []stateful{(*deduplicator)(nil), (*reorderer)(nil), (*windowProcessor)(nil), (*correlator)(nil)}
+	_ = []timed{(*generator)(nil), (*windowProcessor)(nil), (*correlator)(nil), (*guestProcessor)(nil)}
+	_ = []stateful{(*deduplicator)(nil), (*reorderer)(nil), (*windowProcessor)(nil), (*correlator)(nil), (*guestProcessor)(nil)}
 )
 
 // noRows is part of a stateful processor whose state holds no rows.

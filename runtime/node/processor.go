@@ -83,9 +83,16 @@ func (b *processorBuilder) routes(schemas program.Schemas, flushes clock.Clock) 
 // derivedRoutes adds routes that run over rows which the transform makes. It returns the branch schema if they
 // read the key, and nil otherwise. The input rows need no key columns for them.
 func (b *processorBuilder) derivedRoutes(schemas program.Schemas) *revision.Schema {
+	return b.derivedRoutesOf(func(*revision.Route) program.Schemas { return schemas })
+}
+
+// derivedRoutesOf is derivedRoutes for a transform that makes other rows for each route.
+func (b *processorBuilder) derivedRoutesOf(schemas func(*revision.Route) program.Schemas) *revision.Schema {
 	inputReadsKey := b.readsKey
 	b.readsKey = false
-	b.routes(schemas, b.env.Clock)
+	for i := range b.plan.Routes {
+		b.output(&b.plan.Routes[i], schemas(&b.plan.Routes[i]), b.env.Clock)
+	}
 	keySchema := b.keyIf(b.readsKey)
 	b.readsKey, b.work.derivesKey = inputReadsKey, keySchema != nil
 	return keySchema
@@ -107,7 +114,8 @@ func (p *processor) consume(ctx context.Context, input int, b *batch.Batch, stat
 		return
 	}
 	p.task.changeState(ctx, func() {
-		if !p.task.isAsked(needsPositions) || r.acks.Unawaited(b.Rows) == b.Rows {
+		// Only the callback of a guest tells which rows its state takes over.
+		if _, decides := p.transform.(*guestProcessor); decides || !p.task.isAsked(needsPositions) || r.acks.Unawaited(b.Rows) == b.Rows {
 			p.run(ctx, input, r)
 			return
 		}

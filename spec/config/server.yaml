@@ -74,6 +74,7 @@ settings:
   - {flag: memory-limit, type: bytes, group: Memory, default: 0B, doc: "Memory that the process may use; the garbage collector works harder near it, unless GOMEMLIMIT is set. 0B takes three quarters of what the control group or the system offers."}
   - {flag: memory-high-watermark, type: bytes, group: Memory, default: 0B, doc: "Every ingestor and generator pauses when the memory in use reaches this. 0B takes four fifths of the limit."}
   - {flag: memory-low-watermark, type: bytes, group: Memory, default: 0B, doc: "Paused ingestors resume when the memory in use has fallen to this. 0B takes seven eighths of the high watermark."}
+  - {flag: guest-memory, type: bytes, group: Memory, default: 0B, doc: "Memory of all instances of WASM guests, above which idle ones are closed. 0B takes a quarter of --memory-limit."}
   - {flag: branch-scan-interval, type: duration, group: Branches, default: 30s, minimum: 10ms, maximum: 1h, doc: "Longest time between two scans for expired branches."}
   - {flag: derive-quiesce, type: bool, group: Language, default: "false", doc: "Accepts ingestors without ON QUIESCE and supplies SUSPEND where the source offers it, else BUFFER MAX SIZE 16MiB ON OVERFLOW DROP OLDEST, and REJECT RETRY AFTER 1s for endpoints."}
   - {flag: transaction-idle-timeout, type: duration, group: Transactions, default: 30m, minimum: 1m, doc: "Inactivity after which an OPEN transaction becomes EXPIRED.", basis: [CP-183]}

@@ -3,7 +3,7 @@ groups:
   - title: Begin here
     pages: [installing, ideas, server, files, testing, changing, troubleshooting]
   - title: The steps of a graph
-    pages: [ingestor, relay, junction, deduplicator, reorderer, reingestor, window, correlator, generator, emitter]
+    pages: [ingestor, relay, junction, deduplicator, reorderer, reingestor, window, correlator, generator, wasm, emitter]
   - title: What steps use
     pages: [expressions, functions, branches, codecs, hash-maps]
   - title: What a graph promises
@@ -17,4 +17,4 @@ groups:
   - title: Operating
     pages: [operating, store, connections, access, cluster, machines, upgrading, benchmarks]
   - title: For developers
-    pages: [architecture, development]
+    pages: [guest-interface, architecture, development]

@@ -21,6 +21,12 @@ families:
   - {name: rows_waiting_for_state, type: watched, label_set: State, doc: "Rows that REQUIRED WAIT holds in a step until the relay has a row for their branch"}
   - {name: late_rows_total, type: counter, label_set: Target, doc: "Rows older than the start of the window that counted them, and rows that missed one or all of their ALIGNED windows"}
   - {name: retained_rows_discarded_total, type: counter, label_set: Loss, doc: "Rows that windows, correlators and reorderers retained until a change, a DROP or the end of their branch discarded them"}
+  - {name: guest_callbacks_total, type: counter, label_set: Target, doc: "Batches, timers and flushes that the guest of a WASM processor was called for"}
+  - {name: guest_seconds_total, type: counter, label_set: Target, doc: "Time in those callbacks, with the starts, loads and saves that they needed"}
+  - {name: guest_fuel_total, type: counter, label_set: Target, doc: "Fuel that the guest has used"}
+  - {name: guest_starts_total, type: counter, label_set: Target, doc: "Instances of the guest that were started; one that grows with the callbacks asks for more --guest-memory"}
+  - {name: guest_instances, type: gauge, label_set: Target, doc: "Instances of the guest that are open"}
+  - {name: guest_saves_bytes, type: gauge, label_set: Target, doc: "Bytes of the saves of all branches of a WASM processor"}
   - {name: state_saves_total, type: counter, label_set: DomainOutcome, doc: "Writes of node state to the store of the node, summaries aside"}
   - {name: state_saved_bytes_total, type: counter, label_set: Domain, doc: "Bytes of node state that were written, summaries aside"}
   - {name: state_save_seconds, type: histogram, label_set: Domain, buckets: [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 30], doc: "Time from the capture of node state until it is durable"}

@@ -15,6 +15,7 @@ enums:
       - {name: WINDOW_PROCESSOR, doc: Aggregation over windows.}
       - {name: EMITTER, doc: Sink.}
       - {name: LOOKUP, doc: "Hash map; it is no part of the graph, and every node holds it."}
+      - {name: WASM_PROCESSOR, doc: A guest module run over rows.}
   - name: BuildMode
     doc: Whether a revision executes (EP-059).
     values: [{name: PASSIVE, doc: Definitions stay inspectable; nothing runs.}, {name: RUNNING, doc: Sources and tasks run.}]
@@ -299,6 +300,21 @@ structs:
   - name: Reorderer
     doc: Processor plan of a reorderer.
     fields: [{name: By, type: Values, doc: Ordering tuple.}, {name: ByTypes, type: "[]datatype.Type", doc: Types of the tuple.}, {name: MaxTime, type: i64, doc: Nanoseconds of domain time that a row waits at most.}]
+  - name: Guest
+    doc: Processor plan of a WASM processor. Its routes read what the guest has made as GENERATED.
+    fields:
+      - {name: Content, type: ResourceVersion, doc: What holds the module.}
+      - {name: Path, type: string, doc: File inside the resource.}
+      - {name: Fuel, type: u64, doc: Instructions of one operation.}
+      - {name: Memory, type: u64, doc: Bytes of the linear memory of one instance.}
+      - {name: ResetRejected, type: bool, doc: Whether a branch begins anew when the guest rejects its save.}
+      - {name: GlobalError, type: ErrorAction, doc: Failures of the guest.}
+      - {name: Resets, type: "[]Reset", doc: "The latest ones that users have asked for, in order."}
+  - name: Reset
+    doc: One RESET WASM PROCESSOR STATE. A state remembers the number of the last one that it has had.
+    fields:
+      - {name: Number, type: u64, doc: Grows with each.}
+      - {name: Branch, type: bytes, doc: SHA-256 of the canonical text of a key; empty for all branches.}
   - name: Reingest
     doc: Processor plan of a reingestor, whose routes choose the branch of their rows.
     fields: []
@@ -425,6 +441,6 @@ structs:
 unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire]}
   - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource]}
-  - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator]}
+  - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest]}
   - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink]}
   - {name: Plan, doc: The typed plan of a node., variants: [RelayNode, Ingestor, Processor, Emitter]}

@@ -22,6 +22,12 @@ structs:
     fields:
       - {name: Version, type: u64, doc: Start version of the START AT that set it.}
       - {name: At, type: "?i64", doc: "UTC nanoseconds; absent for what arrives from that START on."}
+  - name: Reset
+    doc: One RESET WASM PROCESSOR STATE.
+    fields:
+      - {name: Number, type: u64, doc: "Grows with each, also across a DROP of the processor."}
+      - {name: Branch, type: bytes, doc: SHA-256 of the canonical text of a key; empty for all branches.}
+      - {name: StartVersion, type: u64, doc: That of the execution which carries it out.}
   - name: ScheduledNode
     doc: Where one node of the graph runs.
     fields:
@@ -33,6 +39,7 @@ structs:
       - {name: Listeners, type: "[]string", doc: "The cluster nodes that run it when every live node does; empty while only one is live."}
       - {name: Failovers, type: u64, doc: "How often it has lost its owner. A move that counts here waits for no pause."}
       - {name: Recoveries, type: u64, doc: Those of the failovers after which it goes on with a copy of its state.}
+      - {name: Resets, type: "[]Reset", doc: "The latest resets of a WASM processor, in order. Whoever owns it carries out those that its state has not had."}
   - name: DomainSchedule
     doc: |
       The committed schedule of a domain: the only durable definition from which execution

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -18,6 +19,7 @@ import (
 	"nervix/controlplane/check"
 	"nervix/generated/failure"
 	"nervix/grammar/quantity"
+	"nervix/runtime/guest"
 )
 
 const aboutReplay = `Run runs a graph on files, in this process. It connects to no server and no broker.
@@ -160,6 +162,11 @@ func (a *application) graph(file string, options check.Options) (*replay.Graph, 
 	if graph == nil {
 		return nil, a.mistakes(file, text, findings)
 	}
+	config := guest.Config{Output: a.Err}
+	if caches, err := os.UserCacheDir(); err == nil {
+		config.Cache = filepath.Join(caches, "nervix", "guests")
+	}
+	graph.Guests = guest.NewEngine(config)
 	return graph, nil
 }
 

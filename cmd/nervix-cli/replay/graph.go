@@ -17,6 +17,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/generated/statement"
 	"nervix/runtime/execution/offline"
+	"nervix/runtime/guest"
 )
 
 // Graph is the domain that a script leaves selected.
@@ -26,6 +27,8 @@ type Graph struct {
 	content   uploads
 	// created holds the statement and the place of each model, by its kind and name.
 	created map[string]check.Finding
+	// Guests runs the WASM processors; it may be nil.
+	Guests *guest.Engine
 	// Starts tells that the script leaves the domain started.
 	Starts bool
 	// amend changes a revision in what NSPL cannot say; it may be nil.
@@ -103,7 +106,7 @@ func (g *Graph) build(ctx context.Context, whole bool) error {
 	if err != nil {
 		return err
 	}
-	replay, err := offline.NewReplay(ctx, planned, offline.Config{Content: g.content})
+	replay, err := offline.NewReplay(ctx, planned, offline.Config{Content: g.content, Guests: g.Guests})
 	if err == nil {
 		replay.Close()
 	}

@@ -13,6 +13,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/generated/statement"
 	"nervix/grammar"
+	"nervix/runtime/guest"
 	"nervix/runtime/store/content"
 )
 
@@ -20,6 +21,7 @@ import (
 type Plan struct {
 	Revision *revision.ExecutionRevision
 	Content  content.Library
+	Guests   *guest.Engine
 	graph    *Graph
 	entries  map[string][]Entry
 	// declared is the revision without the ingestors that feed relays.
@@ -62,7 +64,7 @@ func usage(format string, arguments ...any) error {
 
 // Plan prepares the graph for inputs.
 func (g *Graph) Plan(selection Selection) (*Plan, error) {
-	p := &Plan{Content: g.content, graph: g, entries: map[string][]Entry{}}
+	p := &Plan{Content: g.content, Guests: g.Guests, graph: g, entries: map[string][]Entry{}}
 	whole, err := g.revise(g.models)
 	if err != nil {
 		return nil, err

@@ -52,6 +52,11 @@ func (r *resolver) construct(path string, m *model.Construction, s *site) Constr
 			}
 		}
 	}
+	for i := range uint32(len(s.output.Fields)) {
+		if s.filled && !output.Initialized(i) {
+			built.Steps = append(built.Steps, Step{Output: i, Value: typing.GeneratedColumn(s.output, i), Target: "output." + s.output.Fields[i].Name})
+		}
+	}
 	r.finalize(path, s, output)
 	around.finished = s.output
 	built.Where = r.predicate(path+".where", s.where, &around, m.Where)

@@ -6,9 +6,11 @@ import (
 
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/typing"
+	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"
+	"nervix/runtime/branch"
 )
 
 // Branch is a concrete branch: the fields of its key in order, and their values in the form of
@@ -16,6 +18,15 @@ import (
 type Branch struct {
 	Fields []model.SchemaField
 	Values []any
+}
+
+// Text returns the canonical text of the key.
+func (b *Branch) Text() string {
+	names, kinds := make([]string, len(b.Fields)), make([]datatype.Kind, len(b.Fields))
+	for i := range b.Fields {
+		names[i], kinds[i] = b.Fields[i].Name, b.Fields[i].Type.Kind
+	}
+	return branch.CanonicalText(names, kinds, b.Values)
 }
 
 // RelayBranch reads the concrete branch that DESCRIBE RELAY names. It fails with
@@ -36,16 +47,16 @@ func RelayBranch(graph *registry.Graph, relay *model.Relay, bindings []statement
 }
 
 // ResetScope checks that a reset selects what the processor has: its one instance, or branches by
-// exactly the fields of their key (CP-272). It fails with failure.WrongResetScope or
+// exactly the fields of their key (CP-272). It returns the one branch, or nil for all. It fails with failure.WrongResetScope or
 // failure.WrongResetKey.
-func ResetScope(graph *registry.Graph, processor *model.WASMProcessor, scope statement.ResetScope) error {
+func ResetScope(graph *registry.Graph, processor *model.WASMProcessor, scope statement.ResetScope) (*Branch, error) {
 	branch := processor.Branching.Branch
 	branching := "UNBRANCHED"
 	if branch != "" {
 		branching = "BRANCHED BY " + branch
 	}
-	wrong := func(text string) error {
-		return &failure.WrongResetScope{Scope: text, Processor: processor.Name, Branching: branching, Place: failure.AtPath("scope")}
+	wrong := func(text string) (*Branch, error) {
+		return nil, &failure.WrongResetScope{Scope: text, Processor: processor.Name, Branching: branching, Place: failure.AtPath("scope")}
 	}
 	switch scope := scope.(type) {
 	case *statement.ResetUnbranched:
@@ -60,11 +71,13 @@ func ResetScope(graph *registry.Graph, processor *model.WASMProcessor, scope sta
 		if branch == "" {
 			return wrong("one branch")
 		}
-		if _, path, reason := bind(graph, branch, "scope.values", scope.Values); reason != "" {
-			return &failure.WrongResetKey{Processor: processor.Name, Reason: reason, Place: failure.AtPath(path)}
+		named, path, reason := bind(graph, branch, "scope.values", scope.Values)
+		if reason != "" {
+			return nil, &failure.WrongResetKey{Processor: processor.Name, Reason: reason, Place: failure.AtPath(path)}
 		}
+		return named, nil
 	}
-	return nil
+	return nil, nil
 }
 
 // bind returns every key field of a branch its value; otherwise the place and the reason why the

@@ -56,7 +56,8 @@ func judge(t *testing.T, graph *registry.Graph, s statement.Statement) error {
 		_, err := target.RelayBranch(graph, find(model.KindRelay, s.Key.Name).(*model.Relay), s.Bindings)
 		return err
 	case *statement.ResetState:
-		return target.ResetScope(graph, find(model.KindWasmProcessor, s.Processor).(*model.WASMProcessor), s.Scope)
+		_, err := target.ResetScope(graph, find(model.KindWasmProcessor, s.Processor).(*model.WASMProcessor), s.Scope)
+		return err
 	case *statement.Lookup:
 		_, err := target.Lookup(graph, find(model.KindHashMap, s.HashMap).(*model.HashMap), s)
 		return err

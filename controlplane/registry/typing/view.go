@@ -142,6 +142,11 @@ func (w *working) suggest(name string) string {
 // Generated returns what a node generated, except for fields of the output that have a value by now.
 func Generated(output *Output, made *Shape) View { return &generated{output, made} }
 
+// GeneratedColumn reads one field of what a node generated.
+func GeneratedColumn(made *Shape, index uint32) *Column {
+	return column(made, revision.ColumnSourceGenerated, index, "generated")
+}
+
 type generated struct {
 	output *Output
 	made   *Shape
@@ -155,7 +160,7 @@ func (g *generated) read(name string) (*Column, reading) {
 	index, known := g.made.Find(name)
 	switch {
 	case known:
-		return column(g.made, revision.ColumnSourceGenerated, index, "generated"), found
+		return GeneratedColumn(g.made, index), found
 	case declared:
 		return nil, uninitialized
 	}

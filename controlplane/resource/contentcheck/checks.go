@@ -16,6 +16,7 @@ import (
 	"nervix/generated/model"
 	"nervix/generated/revision"
 	"nervix/runtime/codec/protobuf"
+	"nervix/runtime/guest"
 	"nervix/runtime/lookup"
 	"nervix/runtime/net/certificate"
 	"nervix/runtime/store/content"
@@ -41,6 +42,8 @@ type Checks struct {
 	// Memory is the memory limit of the node; 0 when it is not known.
 	Memory  int64
 	Clients clientcheck.Checker
+	// Guests compiles the modules of WASM processors; nil takes them unread.
+	Guests *guest.Engine
 
 	mu sync.Mutex
 	// passed are identities of definitions whose content is good. Content never changes, and the
@@ -79,6 +82,11 @@ func (c *Checks) Check(base, graph *registry.Graph, m model.Model, report *viola
 		stored, _ := base.Find(m.ModelKey())
 		if before, is := stored.(*model.SignalingProtocol); m.Protobuf != nil && !(is && before.Protobuf.Equal(m.Protobuf)) {
 			c.frames(graph, m, report)
+		}
+	case *model.WASMProcessor:
+		// Releases 1 and 2 stored any file. Such a processor must not keep its domain from being changed.
+		if !planner.Step(base, m.ModelKey()).Equal(planner.Step(graph, m.ModelKey())) {
+			c.guest(graph, m, report)
 		}
 	case *model.Vhost:
 		if m.TLS != nil {
@@ -121,6 +129,31 @@ func (c *Checks) hashMap(graph *registry.Graph, m *model.HashMap, report *violat
 	}
 	if err != nil {
 		report.Add("path", placed(report.Key, err))
+		return
+	}
+	c.remember(identity)
+}
+
+// guest compiles the module of a WASM processor, and starts it once.
+func (c *Checks) guest(graph *registry.Graph, m *model.WASMProcessor, report *violation.Report) {
+	alone := planner.Step(graph, m.ModelKey())
+	if alone == nil || c.Guests == nil {
+		return
+	}
+	identity, err := alone.Digest()
+	identity = c.withContent(identity, graph.Domain(), m)
+	if err == nil && c.known(identity) {
+		return
+	}
+	var program *guest.Program
+	if err == nil {
+		program, err = c.Guests.Load(c.Library, alone, alone.Nodes[0].Plan.(*revision.Processor))
+	}
+	if err == nil {
+		err = program.Try()
+	}
+	if err != nil {
+		report.Add("file", placed(report.Key, err))
 		return
 	}
 	c.remember(identity)

@@ -1367,6 +1367,22 @@ func DrawSourceOrigin(t *rapid.T, depth int) *record.SourceOrigin {
 	}
 }
 
+// Reset draws values of any shape.
+func Reset() *rapid.Generator[*record.Reset] {
+	return rapid.Custom(func(t *rapid.T) *record.Reset {
+		return DrawReset(t, canonicaltest.Depth)
+	})
+}
+
+// DrawReset draws a value that nests freely for depth levels.
+func DrawReset(t *rapid.T, _ int) *record.Reset {
+	return &record.Reset{
+		Number:       rapid.Uint64().Draw(t, "Number"),
+		Branch:       rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Branch"),
+		StartVersion: rapid.Uint64().Draw(t, "StartVersion"),
+	}
+}
+
 // ScheduledNode draws values of any shape.
 func ScheduledNode() *rapid.Generator[*record.ScheduledNode] {
 	return rapid.Custom(func(t *rapid.T) *record.ScheduledNode {
@@ -1391,6 +1407,9 @@ func DrawScheduledNode(t *rapid.T, depth int) *record.ScheduledNode {
 		}),
 		Failovers:  rapid.Uint64().Draw(t, "Failovers"),
 		Recoveries: rapid.Uint64().Draw(t, "Recoveries"),
+		Resets: canonicaltest.List(t, "Resets", 0, max(0, min(3, depth)), func() record.Reset {
+			return *DrawReset(t, depth-1)
+		}),
 	}
 }
 

@@ -955,7 +955,8 @@ struct Cordoning {
 }
 
 struct Relocation {
-  # The effect of RELOCATE, and of each move of DRAIN NODE, REBALANCE or a shutdown.
+  # An effect that changes the schedule alone: that of RELOCATE, of each move of DRAIN NODE,
+  # REBALANCE or a shutdown, and of a reset.
   domain @0 :Text;
   # The domain.
   base @1 :UInt64;
@@ -989,6 +990,16 @@ struct SourceOrigin {
   # UTC nanoseconds; absent for what arrives from that START on.
 }
 
+struct Reset {
+  # One RESET WASM PROCESSOR STATE.
+  number @0 :UInt64;
+  # Grows with each, also across a DROP of the processor.
+  branch @1 :Data;
+  # SHA-256 of the canonical text of a key; empty for all branches.
+  startVersion @2 :UInt64;
+  # That of the execution which carries it out.
+}
+
 struct ScheduledNode {
   # Where one node of the graph runs.
   key @0 :Model.Key;
@@ -1008,6 +1019,9 @@ struct ScheduledNode {
   # How often it has lost its owner. A move that counts here waits for no pause.
   recoveries @7 :UInt64;
   # Those of the failovers after which it goes on with a copy of its state.
+  resets @8 :List(Reset);
+  # The latest resets of a WASM processor, in order. Whoever owns it carries out those that its
+  # state has not had.
 }
 
 struct DomainSchedule {

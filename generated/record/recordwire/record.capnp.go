@@ -8815,18 +8815,98 @@ func NewSourceOrigin_List(s *capnp.Segment, sz int32) (SourceOrigin_List, error)
 	return capnp.StructList[SourceOrigin](l), err
 }
 
+type Reset capnp.Struct
+
+// Reset_TypeID is the unique identifier for the type Reset.
+const Reset_TypeID = 0x8ba700608aaafda1
+
+func NewReset(s *capnp.Segment) (Reset, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return Reset(st), err
+}
+
+func NewRootReset(s *capnp.Segment) (Reset, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return Reset(st), err
+}
+
+func ReadRootReset(msg *capnp.Message) (Reset, error) {
+	root, err := msg.Root()
+	return Reset(root.Struct()), err
+}
+
+func (s Reset) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Reset) DecodeFromPtr(p capnp.Ptr) Reset {
+	return Reset(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Reset) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Reset) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Reset) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Reset) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Reset) Number() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Reset) SetNumber(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Reset) Branch() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return []byte(p.Data()), err
+}
+
+func (s Reset) HasBranch() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Reset) SetBranch(v []byte) error {
+	return capnp.Struct(s).SetData(0, v)
+}
+
+func (s Reset) StartVersion() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Reset) SetStartVersion(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// Reset_List is a list of Reset.
+type Reset_List = capnp.StructList[Reset]
+
+// NewReset creates a new list of Reset.
+func NewReset_List(s *capnp.Segment, sz int32) (Reset_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[Reset](l), err
+}
+
 type ScheduledNode capnp.Struct
 
 // ScheduledNode_TypeID is the unique identifier for the type ScheduledNode.
 const ScheduledNode_TypeID = 0x876ed40918639401
 
 func NewScheduledNode(s *capnp.Segment) (ScheduledNode, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 5})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 6})
 	return ScheduledNode(st), err
 }
 
 func NewRootScheduledNode(s *capnp.Segment) (ScheduledNode, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 5})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 6})
 	return ScheduledNode(st), err
 }
 
@@ -8992,12 +9072,36 @@ func (s ScheduledNode) SetRecoveries(v uint64) {
 	capnp.Struct(s).SetUint64(16, v)
 }
 
+func (s ScheduledNode) Resets() (Reset_List, error) {
+	p, err := capnp.Struct(s).Ptr(5)
+	return Reset_List(p.List()), err
+}
+
+func (s ScheduledNode) HasResets() bool {
+	return capnp.Struct(s).HasPtr(5)
+}
+
+func (s ScheduledNode) SetResets(v Reset_List) error {
+	return capnp.Struct(s).SetPtr(5, v.ToPtr())
+}
+
+// NewResets sets the resets field to a newly
+// allocated Reset_List, preferring placement in s's segment.
+func (s ScheduledNode) NewResets(n int32) (Reset_List, error) {
+	l, err := NewReset_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Reset_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(5, l.ToPtr())
+	return l, err
+}
+
 // ScheduledNode_List is a list of ScheduledNode.
 type ScheduledNode_List = capnp.StructList[ScheduledNode]
 
 // NewScheduledNode creates a new list of ScheduledNode.
 func NewScheduledNode_List(s *capnp.Segment, sz int32) (ScheduledNode_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 5}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 6}, sz)
 	return capnp.StructList[ScheduledNode](l), err
 }
 

@@ -1012,7 +1012,7 @@ func Identity() *rapid.Generator[*revision.Identity] {
 // DrawIdentity draws a value that nests freely for depth levels.
 func DrawIdentity(t *rapid.T, _ int) *revision.Identity {
 	return &revision.Identity{
-		Kind: revision.NodeKind(rapid.Uint8Range(0, 10).Draw(t, "Kind")),
+		Kind: revision.NodeKind(rapid.Uint8Range(0, 11).Draw(t, "Kind")),
 		Name: canonicaltest.Text().Draw(t, "Name"),
 	}
 }
@@ -1450,6 +1450,43 @@ func DrawReorderer(t *rapid.T, depth int) *revision.Reorderer {
 			return *datatypetest.DrawType(t, depth-1)
 		}),
 		MaxTime: rapid.Int64().Draw(t, "MaxTime"),
+	}
+}
+
+// Guest draws values of any shape.
+func Guest() *rapid.Generator[*revision.Guest] {
+	return rapid.Custom(func(t *rapid.T) *revision.Guest {
+		return DrawGuest(t, canonicaltest.Depth)
+	})
+}
+
+// DrawGuest draws a value that nests freely for depth levels.
+func DrawGuest(t *rapid.T, depth int) *revision.Guest {
+	return &revision.Guest{
+		Content:       *DrawResourceVersion(t, depth-1),
+		Path:          canonicaltest.Text().Draw(t, "Path"),
+		Fuel:          rapid.Uint64().Draw(t, "Fuel"),
+		Memory:        rapid.Uint64().Draw(t, "Memory"),
+		ResetRejected: rapid.Bool().Draw(t, "ResetRejected"),
+		GlobalError:   revision.ErrorAction(rapid.Uint8Range(0, 2).Draw(t, "GlobalError")),
+		Resets: canonicaltest.List(t, "Resets", 0, max(0, min(3, depth)), func() revision.Reset {
+			return *DrawReset(t, depth-1)
+		}),
+	}
+}
+
+// Reset draws values of any shape.
+func Reset() *rapid.Generator[*revision.Reset] {
+	return rapid.Custom(func(t *rapid.T) *revision.Reset {
+		return DrawReset(t, canonicaltest.Depth)
+	})
+}
+
+// DrawReset draws a value that nests freely for depth levels.
+func DrawReset(t *rapid.T, _ int) *revision.Reset {
+	return &revision.Reset{
+		Number: rapid.Uint64().Draw(t, "Number"),
+		Branch: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Branch"),
 	}
 }
 
@@ -2011,7 +2048,7 @@ func ProcessorOperation() *rapid.Generator[revision.ProcessorOperation] {
 
 // DrawProcessorOperation draws a value that nests freely for depth levels.
 func DrawProcessorOperation(t *rapid.T, depth int) revision.ProcessorOperation {
-	variants := 7
+	variants := 8
 	if depth <= 0 {
 		variants = 3
 	}
@@ -2028,6 +2065,8 @@ func DrawProcessorOperation(t *rapid.T, depth int) revision.ProcessorOperation {
 		return DrawWindowProcessor(t, depth-1)
 	case 5:
 		return DrawReorderer(t, depth-1)
+	case 6:
+		return DrawGuest(t, depth-1)
 	default:
 		return DrawCorrelator(t, depth-1)
 	}

@@ -117,6 +117,8 @@ enum NodeKind {
   # Sink.
   lookup @10;
   # Hash map; it is no part of the graph, and every node holds it.
+  wasmProcessor @11;
+  # A guest module run over rows.
 }
 
 enum BuildMode {
@@ -1141,6 +1143,32 @@ struct Reorderer {
   # Nanoseconds of domain time that a row waits at most.
 }
 
+struct Guest {
+  # Processor plan of a WASM processor. Its routes read what the guest has made as GENERATED.
+  content @0 :ResourceVersion;
+  # What holds the module.
+  path @1 :Text;
+  # File inside the resource.
+  fuel @2 :UInt64;
+  # Instructions of one operation.
+  memory @3 :UInt64;
+  # Bytes of the linear memory of one instance.
+  resetRejected @4 :Bool;
+  # Whether a branch begins anew when the guest rejects its save.
+  globalError @5 :ErrorAction;
+  # Failures of the guest.
+  resets @6 :List(Reset);
+  # The latest ones that users have asked for, in order.
+}
+
+struct Reset {
+  # One RESET WASM PROCESSOR STATE. A state remembers the number of the last one that it has had.
+  number @0 :UInt64;
+  # Grows with each.
+  branch @1 :Data;
+  # SHA-256 of the canonical text of a key; empty for all branches.
+}
+
 struct Reingest {
   # Processor plan of a reingestor, whose routes choose the branch of their rows.
 }
@@ -1495,6 +1523,7 @@ struct ProcessorOperation {
     reingest @5 :Reingest;
     correlator @6 :Correlator;
     generator @7 :Generator;
+    guest @8 :Guest;
   }
 }
 

@@ -333,6 +333,7 @@ const (
 	NodeKind_windowProcessor NodeKind = 8
 	NodeKind_emitter         NodeKind = 9
 	NodeKind_lookup          NodeKind = 10
+	NodeKind_wasmProcessor   NodeKind = 11
 )
 
 // String returns the enum's constant name.
@@ -360,6 +361,8 @@ func (c NodeKind) String() string {
 		return "emitter"
 	case NodeKind_lookup:
 		return "lookup"
+	case NodeKind_wasmProcessor:
+		return "wasmProcessor"
 
 	default:
 		return ""
@@ -392,6 +395,8 @@ func NodeKindFromString(c string) NodeKind {
 		return NodeKind_emitter
 	case "lookup":
 		return NodeKind_lookup
+	case "wasmProcessor":
+		return NodeKind_wasmProcessor
 
 	default:
 		return 0
@@ -9166,6 +9171,227 @@ func NewReorderer_List(s *capnp.Segment, sz int32) (Reorderer_List, error) {
 	return capnp.StructList[Reorderer](l), err
 }
 
+type Guest capnp.Struct
+
+// Guest_TypeID is the unique identifier for the type Guest.
+const Guest_TypeID = 0x95bdc24071910431
+
+func NewGuest(s *capnp.Segment) (Guest, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3})
+	return Guest(st), err
+}
+
+func NewRootGuest(s *capnp.Segment) (Guest, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3})
+	return Guest(st), err
+}
+
+func ReadRootGuest(msg *capnp.Message) (Guest, error) {
+	root, err := msg.Root()
+	return Guest(root.Struct()), err
+}
+
+func (s Guest) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Guest) DecodeFromPtr(p capnp.Ptr) Guest {
+	return Guest(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Guest) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Guest) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Guest) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Guest) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Guest) Content() (ResourceVersion, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return ResourceVersion(p.Struct()), err
+}
+
+func (s Guest) HasContent() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Guest) SetContent(v ResourceVersion) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewContent sets the content field to a newly
+// allocated ResourceVersion struct, preferring placement in s's segment.
+func (s Guest) NewContent() (ResourceVersion, error) {
+	ss, err := NewResourceVersion(capnp.Struct(s).Segment())
+	if err != nil {
+		return ResourceVersion{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Guest) Path() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Guest) HasPath() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Guest) PathBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Guest) SetPath(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s Guest) Fuel() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Guest) SetFuel(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Guest) Memory() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Guest) SetMemory(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s Guest) ResetRejected() bool {
+	return capnp.Struct(s).Bit(128)
+}
+
+func (s Guest) SetResetRejected(v bool) {
+	capnp.Struct(s).SetBit(128, v)
+}
+
+func (s Guest) GlobalError() ErrorAction {
+	return ErrorAction(capnp.Struct(s).Uint16(18))
+}
+
+func (s Guest) SetGlobalError(v ErrorAction) {
+	capnp.Struct(s).SetUint16(18, uint16(v))
+}
+
+func (s Guest) Resets() (Reset_List, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Reset_List(p.List()), err
+}
+
+func (s Guest) HasResets() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Guest) SetResets(v Reset_List) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewResets sets the resets field to a newly
+// allocated Reset_List, preferring placement in s's segment.
+func (s Guest) NewResets(n int32) (Reset_List, error) {
+	l, err := NewReset_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Reset_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+
+// Guest_List is a list of Guest.
+type Guest_List = capnp.StructList[Guest]
+
+// NewGuest creates a new list of Guest.
+func NewGuest_List(s *capnp.Segment, sz int32) (Guest_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3}, sz)
+	return capnp.StructList[Guest](l), err
+}
+
+type Reset capnp.Struct
+
+// Reset_TypeID is the unique identifier for the type Reset.
+const Reset_TypeID = 0xb4b0e94821f0259a
+
+func NewReset(s *capnp.Segment) (Reset, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return Reset(st), err
+}
+
+func NewRootReset(s *capnp.Segment) (Reset, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return Reset(st), err
+}
+
+func ReadRootReset(msg *capnp.Message) (Reset, error) {
+	root, err := msg.Root()
+	return Reset(root.Struct()), err
+}
+
+func (s Reset) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Reset) DecodeFromPtr(p capnp.Ptr) Reset {
+	return Reset(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Reset) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Reset) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Reset) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Reset) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Reset) Number() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Reset) SetNumber(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Reset) Branch() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return []byte(p.Data()), err
+}
+
+func (s Reset) HasBranch() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Reset) SetBranch(v []byte) error {
+	return capnp.Struct(s).SetData(0, v)
+}
+
+// Reset_List is a list of Reset.
+type Reset_List = capnp.StructList[Reset]
+
+// NewReset creates a new list of Reset.
+func NewReset_List(s *capnp.Segment, sz int32) (Reset_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[Reset](l), err
+}
+
 type Reingest capnp.Struct
 
 // Reingest_TypeID is the unique identifier for the type Reingest.
@@ -13256,10 +13482,11 @@ const (
 	ProcessorOperation_Which_reingest        ProcessorOperation_Which = 5
 	ProcessorOperation_Which_correlator      ProcessorOperation_Which = 6
 	ProcessorOperation_Which_generator       ProcessorOperation_Which = 7
+	ProcessorOperation_Which_guest           ProcessorOperation_Which = 8
 )
 
 func (w ProcessorOperation_Which) String() string {
-	const s = "nonejunctiondeduplicatorwindowProcessorreordererreingestcorrelatorgenerator"
+	const s = "nonejunctiondeduplicatorwindowProcessorreordererreingestcorrelatorgeneratorguest"
 	switch w {
 	case ProcessorOperation_Which_none:
 		return s[0:4]
@@ -13277,6 +13504,8 @@ func (w ProcessorOperation_Which) String() string {
 		return s[56:66]
 	case ProcessorOperation_Which_generator:
 		return s[66:75]
+	case ProcessorOperation_Which_guest:
+		return s[75:80]
 
 	}
 	return "ProcessorOperation_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -13550,6 +13779,38 @@ func (s ProcessorOperation) NewGenerator() (Generator, error) {
 	ss, err := NewGenerator(capnp.Struct(s).Segment())
 	if err != nil {
 		return Generator{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ProcessorOperation) Guest() (Guest, error) {
+	if capnp.Struct(s).Uint16(0) != 8 {
+		panic("Which() != guest")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return Guest(p.Struct()), err
+}
+
+func (s ProcessorOperation) HasGuest() bool {
+	if capnp.Struct(s).Uint16(0) != 8 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ProcessorOperation) SetGuest(v Guest) error {
+	capnp.Struct(s).SetUint16(0, 8)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewGuest sets the guest field to a newly
+// allocated Guest struct, preferring placement in s's segment.
+func (s ProcessorOperation) NewGuest() (Guest, error) {
+	capnp.Struct(s).SetUint16(0, 8)
+	ss, err := NewGuest(capnp.Struct(s).Segment())
+	if err != nil {
+		return Guest{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -1,6 +1,7 @@
 package arrowipc
 
 import (
+	"bytes"
 	"encoding/binary"
 	"errors"
 
@@ -33,6 +34,9 @@ func Decode(data []byte) (arrow.RecordBatch, error) { return decode(data, false)
 // begin at a multiple of eight bytes in its allocation.
 func Adopt(data []byte) (arrow.RecordBatch, error) { return decode(data, true) }
 
+// endMarker may follow the batch.
+var endMarker = []byte{0xff, 0xff, 0xff, 0xff, 0, 0, 0, 0}
+
 // alignment is that of the widest value, and the room that a record has behind its last buffer.
 const alignment = 8
 
@@ -52,6 +56,9 @@ func decode(data []byte, adopt bool) (arrow.RecordBatch, error) {
 	header, body, rest, err = message(rest, headerRecordBatch)
 	if err != nil {
 		return nil, err
+	}
+	if len(rest) > 0 && !bytes.Equal(rest, endMarker) {
+		return nil, malformed("more than one batch")
 	}
 	if start := len(data) - len(rest) - len(body); !adopt || start%alignment != 0 || len(rest) < alignment {
 		// The copy is aligned, whatever place the stream had in its frame.

@@ -18,6 +18,7 @@ import (
 	"nervix/runtime/codec/document"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution"
+	"nervix/runtime/guest"
 	"nervix/runtime/node"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
@@ -27,6 +28,8 @@ import (
 // Config is what a replay runs with. All functions are called on the goroutine of its owner.
 type Config struct {
 	Content content.Library
+	// Guests runs WASM processors; it may be nil.
+	Guests *guest.Engine
 	// Report gets the failures of rows and steps.
 	Report func(report.Event)
 	// Relays get the batches of relays, and Emitters the messages of emitters, by name. An error ends the replay.
@@ -84,7 +87,7 @@ func NewReplay(ctx context.Context, desired *revision.ExecutionRevision, config 
 		local.Clients[i].Name = desired.Clients[i].Name
 	}
 	r.domain, err = execution.Offline(ctx, &local, execution.Config{
-		Connectors: r.connectors(&local), Content: config.Content, Reporter: replayReporter{r}, Metrics: families,
+		Connectors: r.connectors(&local), Content: config.Content, Guests: config.Guests, Reporter: replayReporter{r}, Metrics: families,
 		DrainTimeout: time.Hour, Wall: r.clock.Wall(),
 	})
 	if err != nil {

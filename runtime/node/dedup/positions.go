@@ -63,6 +63,31 @@ func (p *Positions) Add(at ack.Position) bool {
 	if at.Log == nil {
 		return true
 	}
+	t, bit := p.locate(at)
+	if t == nil {
+		return false // another consumer has brought it through since
+	}
+	before := *t.word
+	*t.word, t.changed = before|bit, true
+	return *t.word != before
+}
+
+// Remove takes an Add back.
+func (p *Positions) Remove(at ack.Position) {
+	if at.Log == nil {
+		return
+	}
+	// An empty word must not stay: saved, it would empty its track.
+	if t, bit := p.locate(at); t != nil {
+		if *t.word &^= bit; *t.word == 0 {
+			delete(t.words, t.id)
+			t.word = nil
+		}
+	}
+}
+
+// locate returns the track of a position with its word chosen, and its bit; nil for a position below the floor.
+func (p *Positions) locate(at ack.Position) (*track, uint64) {
 	t := p.last
 	if t == nil || t.source != at.Log || t.path != at.Path || t.items != (at.Item != 0) {
 		t = p.track(trackID{at.Log.ID, at.Path, at.Item != 0})
@@ -70,7 +95,7 @@ func (p *Positions) Add(at ack.Position) bool {
 		t.prune()
 	}
 	if at.Offset < t.floor {
-		return false // another consumer has brought it through since
+		return nil, 0
 	}
 	id, bit := wordID{index: at.Offset >> 6}, uint64(at.Offset)&63
 	if t.items {
@@ -83,9 +108,7 @@ func (p *Positions) Add(at ack.Position) bool {
 			t.words[id] = t.word
 		}
 	}
-	before := *t.word
-	*t.word, t.changed = before|1<<bit, true
-	return *t.word != before
+	return t, 1 << bit
 }
 
 // prune forgets what the source has committed. A source that was rewound means its records to count again.

@@ -31,6 +31,7 @@ import (
 	"nervix/runtime/connector/postgres"
 	"nervix/runtime/connector/web"
 	"nervix/runtime/execution"
+	"nervix/runtime/guest"
 	"nervix/runtime/pause"
 	"nervix/runtime/report"
 )
@@ -91,7 +92,7 @@ func (o *options) run(ctx context.Context) error {
 	table := intake.NewTable(0)
 	host := execution.NewHost(execution.Config{
 		Node: "bench", Endpoints: endpoints{table}, Reporter: log{}, Metrics: families, DrainTimeout: drainTimeout,
-		Connectors: o.connectors(table),
+		Connectors: o.connectors(table), Content: guestFolder{}, Guests: guest.NewEngine(guest.Config{Cache: os.Getenv("GUEST")}),
 	})
 	defer o.allocated.print() // when nothing is admitted any more
 	defer host.Close(context.Background())
@@ -151,7 +152,7 @@ func plan(path string) (*revision.ExecutionRevision, error) {
 			statements = append(statements, create)
 		}
 	}
-	candidate, err := graph.Apply(statements, registry.Options{})
+	candidate, err := graph.Apply(statements, registry.Options{Resources: registry.Resources{"code": 1}})
 	if err != nil {
 		return nil, err
 	}
@@ -162,6 +163,13 @@ func plan(path string) (*revision.ExecutionRevision, error) {
 		return nil, err
 	}
 	return planner.Plan(schedule, 1, nil)
+}
+
+// guestFolder gives every resource the folder of the variable GUEST.
+type guestFolder struct{}
+
+func (guestFolder) Directory(string, revision.ResourceVersion) (string, error) {
+	return os.Getenv("GUEST"), nil
 }
 
 // endpoints publishes the endpoints of a domain with a single ingestor per endpoint.

@@ -53,6 +53,9 @@ func (b *bench) measure(r *row, withPeer bool) {
 		fmt.Fprintf(os.Stderr, "%-10s is left out: Mosquitto is not installed\n", r.name)
 		return
 	}
+	if r.guest {
+		b.buildGuest(r)
+	}
 	d := b.dataset(b.records(r), r.repeats)
 	defer d.close()
 	for range b.runs {
@@ -95,7 +98,7 @@ func (b *bench) set(d *dataset) *setting {
 	s.environment = []string{
 		"IN=" + d.path, "OUT=" + s.out, "HTTP_ADDR=" + intakeAddress, "NATS_URL=nats://" + natsAddress, "KAFKA_ADDR=" + kafkaAddress,
 		"TOPIC_IN=" + s.topicIn, "TOPIC_OUT=" + s.topicOut, "GROUP=group." + id,
-		"POSTGRES_URL=" + postgresURL, "MQTT_URL=" + mqttURL, "RECEIVER_URL=http://" + receiverAddress,
+		"GUEST=" + b.guestFolder(), "POSTGRES_URL=" + postgresURL, "MQTT_URL=" + mqttURL, "RECEIVER_URL=http://" + receiverAddress,
 	}
 	return s
 }

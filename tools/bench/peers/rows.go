@@ -5,6 +5,7 @@ type row struct {
 	name, work string
 	in, out    way
 	repeats    bool // the input repeats one record in ten
+	guest      bool // the graph has a WASM processor; no peer is compared
 	records    int
 	perPost    int // records in one HTTP body
 	expect     func(*facts) int
@@ -67,6 +68,14 @@ var rows = []row{
 	{
 		name: "postgres", work: "as w1b-lines, answered when the rows are committed", in: byHTTP, out: byPostgres, perPost: 100,
 		records: 2_000_000, expect: kept, graph: "postgres.nspl", peer: "postgres.yaml", recorded: recorded{peer: "Benthos 4.60"}, target: 3,
+	},
+	{
+		name: "guest", work: "as w1a, in a guest in Go", in: byFile, out: byFile, guest: true,
+		records: 5_000_000, expect: kept, graph: "guest.nspl",
+	},
+	{
+		name: "guest-branches", work: "the same in 10,000 branches with state, one row a callback", in: byFile, out: byFile, guest: true,
+		records: 200_000, expect: kept, graph: "guest-branches.nspl",
 	},
 }
 

@@ -47,7 +47,7 @@ func (b *bench) table() string {
 	for i := range rows {
 		r := &rows[i]
 		cpu, measured := b.median(r, "nervix", cpuOf)
-		if !measured {
+		if !measured || r.guest {
 			continue
 		}
 		rss, _ := b.median(r, "nervix", rssOf)
@@ -77,7 +77,7 @@ func (b *bench) table() string {
 		noise = max(noise, b.results[i].noise)
 	}
 	fmt.Fprintf(&text, ". Others used at most %.0f %% of the machine during a run.\n", noise)
-	return text.String()
+	return text.String() + b.guestTable()
 }
 
 // speed tells how much longer than recorded Benthos takes on this machine: the least of its rows, to

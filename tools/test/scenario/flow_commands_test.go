@@ -53,6 +53,7 @@ import (
 //	                                   and those it was told to have lost make N (for eventually)
 //	turned-away SECONDS HOST URL BODY  assert 503 with that Retry-After
 //	grpc ADDRESS FILE                  send bytes as a frame of a session; it must be refused
+//	guest DIRECTORY                    write the WASM guest of the tests there; see writeGuest
 //	lines FILE N TEXT                  write N lines; # in TEXT becomes the number of the line from 1
 
 // brokers are the external systems of all scripts, by brokerName.

@@ -115,6 +115,11 @@ func setUp(env *testscript.Env) error {
 	}
 	env.Values[stageKey{}] = s
 	env.Setenv("NERVIX_COLOR", "never")
+	small, err := filepath.Abs(filepath.Join(repository, "runtime/guest/testdata/wayward.wasm"))
+	if err != nil {
+		return err
+	}
+	env.Setenv("SMALL_GUEST", small)
 	env.Setenv("PATH", binaries+string(filepath.ListSeparator)+env.Getenv("PATH"))
 	t := env.T()
 	if *clusterSize > 1 {

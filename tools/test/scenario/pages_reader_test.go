@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -55,6 +56,7 @@ func newReader(t *testing.T) *reader {
 		defaults: strings.NewReplacer(p.session, "127.0.0.1:47391", p.intake, "127.0.0.1:8080",
 			p.secure, "127.0.0.1:8443", p.observability, "127.0.0.1:47392"),
 	}
+	r.environment = append(r.environment, goSettings(t)...)
 	r.save(".curlrc", fmt.Sprintf("connect-to = \"::%s\"\n", p.intake))
 	// A reader has a clone, and a certificate of their own.
 	for _, name := range []string{"access.log", "errors.nspl", "orders.nspl", "orders_test.yaml"} {
@@ -67,6 +69,16 @@ func newReader(t *testing.T) *reader {
 	require.NoError(t, bundle.Write(filepath.Join(folder, "certs")))
 	return r
 }
+
+// goSettings lets a page that builds a guest use the toolchain and the caches of the tests, although its HOME is new.
+func goSettings(t *testing.T) []string {
+	values, err := goValues()
+	require.NoError(t, err)
+	root, cache, _ := strings.Cut(strings.TrimSpace(string(values)), "\n")
+	return []string{"GOROOT=" + root, "GOCACHE=" + cache, "GOTOOLCHAIN=local", "GOFLAGS=-trimpath -buildvcs=false", "GO_TELEMETRY_CHILD=2"}
+}
+
+var goValues = sync.OnceValues(exec.Command("go", "env", "GOROOT", "GOCACHE").Output)
 
 func (r *reader) save(name, text string) {
 	path := filepath.Join(r.folder, name)

@@ -1,0 +1,41 @@
+package app
+
+import (
+	"github.com/spf13/cobra"
+
+	"nervix/cmd/nervix-cli/scaffold"
+)
+
+const aboutNewGuest = `Guest writes a Go project for a WASM processor: an example, the SDK, a graph and its test.
+
+The project builds with Go 1.24 or later, and fetches nothing.`
+
+func (a *application) newCommand() *cobra.Command {
+	command := &cobra.Command{
+		Use: "new", Short: "Begin code of your own", Args: cobra.NoArgs, Example: "  nervix-cli new guest totals",
+		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
+	}
+	command.AddCommand(a.newGuestCommand())
+	return command
+}
+
+func (a *application) newGuestCommand() *cobra.Command {
+	var update bool
+	command := &cobra.Command{
+		Use: "guest DIR", Short: "Write the Go project of a WASM guest", Long: aboutNewGuest, Args: operands(1, 1),
+		Example: "  nervix-cli new guest totals\n  nervix-cli new guest --update totals",
+		RunE: func(_ *cobra.Command, given []string) error {
+			write := scaffold.NewGuest
+			if update {
+				write = scaffold.UpdateGuest
+			}
+			if err := write(given[0]); err != nil {
+				return err
+			}
+			a.printer.Remark("Next, in " + word(given[0]) + ":\n  " + scaffold.Build + "\n  nervix-cli test .")
+			return nil
+		},
+	}
+	command.Flags().BoolVar(&update, "update", false, "Replaces the folder guest/ of a project by the SDK of this release.")
+	return command
+}

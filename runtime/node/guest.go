@@ -1,0 +1,376 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"sync/atomic"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"nervix/generated/failure"
+	"nervix/generated/metric"
+	"nervix/generated/revision"
+	"nervix/runtime/ack"
+	"nervix/runtime/batch"
+	"nervix/runtime/branch"
+	"nervix/runtime/clock"
+	"nervix/runtime/columnar"
+	"nervix/runtime/guest"
+	"nervix/runtime/node/wasm"
+	"nervix/runtime/program"
+)
+
+// guestProcessor gives the rows of each branch to a guest, and its output to the routes.
+//
+// Nothing of a callback takes effect before all of its output is valid and its save is taken. Any failure closes the
+// instance, fails the rows that it held, and leaves the branch with its last save.
+type guestProcessor struct {
+	noHooks
+	task    *Task
+	plan    *revision.Guest // as it was built, without later resets
+	program *guest.Program
+	rules   wasm.Rules
+	// keySchema is the branch schema when some route reads the key; nil otherwise.
+	keySchema *revision.Schema
+	set       *wasm.Set
+	resets    []revision.Reset
+	// emitted waits for the routes, so that they run once for the rows of many branches.
+	emitted [][]*batch.Batch
+	turn    guest.Turn
+	// patience is how long an operation may take while the domain stops.
+	patience time.Duration
+	measures guestMeasures
+}
+
+// guestMeasures are safe for concurrent use.
+type guestMeasures struct {
+	callbacks, seconds, fuel, starts prometheus.Counter
+	instancesShown, savesShown       prometheus.Gauge
+	instances, mostFuel, stale       atomic.Int64
+	set                              atomic.Pointer[wasm.Set]
+}
+
+const (
+	// messageBytes bounds an input of several rows, and sidecarBytes is what a row has in it beside its values.
+	messageBytes, sidecarBytes = 1 << 20, 40
+	// longestHold is how long a guest without a timer may keep a source waiting.
+	longestHold = int64(time.Second)
+	// shortestRepetition keeps a timer that sets the next one from stopping the clock of a replay.
+	shortestRepetition = int64(time.Millisecond)
+	// A stop cannot tell a slow guest from one that spins. It waits for the first for a second, and hardly for another.
+	firstPatience, laterPatience = time.Second, 20 * time.Millisecond
+)
+
+func (b *processorBuilder) VisitGuest(plan *revision.Guest) transform {
+	g := &guestProcessor{
+		task: b.task, plan: plan, set: wasm.NewSet(), resets: plan.Resets, rules: wasm.Rules{Input: b.input.Fields},
+		emitted: make([][]*batch.Batch, len(b.plan.Routes)), patience: firstPatience,
+	}
+	b.task.needs = needsOf{}.VisitGuest(plan)
+	schemas := b.inputSide()
+	g.keySchema = b.derivedRoutesOf(func(route *revision.Route) program.Schemas {
+		schemas.Generated = nullableSchema(b.env.Schema(b.env.Revision.Relays[route.Relay].Schema))
+		return schemas
+	})
+	var err error
+	if g.program, err = b.env.Guests.Load(b.env.Content, b.env.Revision, b.plan); err != nil && b.err == nil {
+		b.err = buildFailure(stepResource, b.planned.Identity, err)
+	}
+	if b.err != nil {
+		return g
+	}
+	if b.env.Replayed {
+		g.program.Replay()
+	}
+	for i, out := range b.task.outputs {
+		fields := b.env.Schema(b.env.Revision.Relays[b.plan.Routes[i].Relay].Schema).Fields
+		g.rules.Routes = append(g.rules.Routes, wasm.Route{Relay: out.target.Name, Fields: fields, Schema: out.target.Schema, ReadsInput: out.failed.readsInput()})
+	}
+	m, families := &g.measures, b.env.Metrics
+	labels := metric.TargetLabels{Domain: b.env.Revision.Domain, TargetKind: b.planned.Identity.Kind.String(), Target: b.planned.Identity.Name}
+	m.callbacks, m.seconds = families.GuestCallbacksTotal.With(labels), families.GuestSecondsTotal.With(labels)
+	m.fuel, m.starts = families.GuestFuelTotal.With(labels), families.GuestStartsTotal.With(labels)
+	m.instancesShown, m.savesShown = families.GuestInstances.With(labels), families.GuestSavesBytes.With(labels)
+	return g
+}
+
+func (sideRelays) VisitGuest(*revision.Guest) []uint32 { return nil }
+
+func (g *guestProcessor) sameAs(next transform) bool {
+	other, same := next.(*guestProcessor)
+	if !same {
+		return false
+	}
+	before, after := *g.plan, *other.plan
+	before.Resets, after.Resets = nil, nil
+	return before.Equal(&after)
+}
+
+func (g *guestProcessor) adopt(next transform) {
+	other := next.(*guestProcessor)
+	g.keySchema, g.rules.Routes, g.resets = other.keySchema, other.rules.Routes, other.resets
+}
+
+func (g *guestProcessor) start() {
+	g.set.SavesTimers = g.program.Reusable
+	g.measures.set.Store(g.set)
+	g.measures.savesShown.Set(float64(g.set.SaveBytes()))
+}
+
+func (g *guestProcessor) process(ctx context.Context, r *rows) {
+	g.applyResets(ctx)
+	waiting := r.frame.Selection
+	if waiting == nil {
+		waiting = make([]int32, r.frame.Rows)
+		for row := range waiting {
+			waiting[row] = int32(row)
+		}
+	}
+	// A repetition comes after its first copy: only that callback tells whether the state has taken the record over.
+	for len(waiting) > 0 {
+		var fresh []int32
+		if fresh, waiting = g.sift(r, waiting); len(fresh) == 0 {
+			g.awaitWrite(r.acks.Copy(waiting), len(waiting))
+			break
+		}
+		r.frame.Selection = fresh
+		for _, selected := range byBranch(r) {
+			g.feed(ctx, r, selected)
+		}
+	}
+	g.finish(ctx)
+}
+
+// sift tells the rows that the state has not seen from those that it has. It notes the positions of the first, and settles
+// rows that must not reach the guest.
+func (g *guestProcessor) sift(r *rows, selected []int32) (fresh, repeated []int32) {
+	if r.acks.Unobserved() {
+		return selected, nil
+	}
+	c := g.task.writeAhead
+	c.seen.BeginBatch()
+	fresh = make([]int32, 0, len(selected))
+	for _, row := range selected {
+		switch share := r.acks.Row(int(row)); {
+		case !share.Awaited():
+			fresh = append(fresh, row)
+		case dismiss(share):
+		case c.failed != nil:
+			share.Resolve(c.failed)
+		case c.seen.Add(share.Position()):
+			fresh = append(fresh, row)
+		default:
+			repeated = append(repeated, row)
+		}
+	}
+	return fresh, repeated
+}
+
+// awaitWrite lets shares succeed with the next write.
+func (g *guestProcessor) awaitWrite(shares ack.Set, rows int) {
+	if c := g.task.writeAhead; rows > 0 {
+		c.waiting = append(c.waiting, shares)
+		c.want()
+	}
+}
+
+// feed gives rows of one branch to its guest, in messages of a bounded size.
+func (g *guestProcessor) feed(ctx context.Context, r *rows, selected []int32) {
+	if len(selected) == 0 {
+		return
+	}
+	input := &batch.Batch{Columns: r.frame.Input, Rows: len(selected), Low: r.low, High: r.high, Marks: r.marks, Acks: r.acks.Copy(selected)}
+	if len(selected) < r.frame.Rows {
+		input.Columns, input.Marks = columnar.TakeAll(r.frame.Input, selected), batch.TakeMarks(r.marks, selected)
+		input.Low, input.High = batch.TakeTimes(r.low, r.high, selected)
+	}
+	if parts := (int(columnar.Bytes(input.Columns)) + sidecarBytes*len(selected)) / messageBytes; parts > 0 && len(selected) > 1 {
+		for size := max(1, len(selected)/(parts+1)); len(selected) > 0; selected = selected[min(size, len(selected)):] {
+			g.feed(ctx, r, selected[:min(size, len(selected))])
+		}
+		return
+	}
+	b := g.set.Branch(r.keys.Key(int(selected[0])))
+	g.callback(ctx, b, r.frame.Now, input, func(i *guest.Instance, in *wasm.Input) ([][]byte, error) {
+		return i.Process(&g.turn, in.Columns, in.Rows, in.First)
+	})
+}
+
+// callback runs one with all that belongs to it. Input is nil unless it is for rows.
+func (g *guestProcessor) callback(ctx context.Context, b *wasm.Branch, now int64, input *batch.Batch, call func(*guest.Instance, *wasm.Input) ([][]byte, error)) {
+	began := time.Now()
+	g.turn = guest.Turn{Now: now, Pending: len(b.Timers), LastHandle: b.LastHandle, Timers: g.turn.Timers[:0], Halted: func(since time.Time) bool {
+		return ctx.Err() != nil || Mode(g.task.mode.Load())&Stopping == Stopping && time.Since(since) > g.patience
+	}}
+	err := g.borrow(ctx, b)
+	var in *wasm.Input
+	if input != nil {
+		in = b.Tokens.Add(input)
+		g.set.Fed(b)
+	}
+	var messages [][]byte
+	var decision *wasm.Decision
+	var save []byte
+	if err == nil {
+		messages, err = call(b.Instance, in)
+	}
+	if err == nil && !g.turn.Reset {
+		if decision, err = g.rules.Decide(messages, b.Instance.Identifier(), &b.Tokens, now); err != nil {
+			err = b.Instance.Invalid(err.Error())
+		} else {
+			save, err = b.Instance.Save(&g.turn)
+		}
+	}
+	if in != nil && decision == nil || err != nil {
+		g.forgetPositions(in, func(wasm.Fate) bool { return true })
+	}
+	switch {
+	case err != nil:
+		g.fail(b, err)
+	case g.turn.Reset:
+		g.reset(b, wasm.ByGuest)
+	default:
+		g.commit(ctx, b, in, decision, save)
+	}
+	g.set.Update(b)
+	m := &g.measures
+	m.callbacks.Inc()
+	m.seconds.Add(time.Since(began).Seconds())
+	m.fuel.Add(float64(g.turn.Fuel))
+	m.mostFuel.Store(max(m.mostFuel.Load(), g.turn.MostFuel))
+}
+
+// borrow gives a branch an instance that has its save.
+func (g *guestProcessor) borrow(ctx context.Context, b *wasm.Branch) (err error) {
+	if ctx.Err() != nil {
+		return ack.ErrStopped
+	}
+	if b.Instance != nil {
+		return nil
+	}
+	if idle := g.set.Idlest(); idle != nil && g.program.Reusable {
+		b.Instance, idle.Instance = idle.Instance, nil
+		g.set.Update(idle)
+		err = b.Instance.Switch(&g.turn, b.Key.String())
+	} else {
+		for ; idle != nil && g.program.Crowded(); idle = g.set.Idlest() {
+			g.close(idle)
+		}
+		if b.Instance, err = g.program.Start(&g.turn, b.Key.String()); err == nil {
+			g.measures.starts.Inc()
+			g.measures.instancesShown.Set(float64(g.measures.instances.Add(1)))
+		}
+	}
+	if err != nil || len(b.Save) == 0 {
+		return err
+	}
+	b.Tokens.Loaded()
+	if err = b.Instance.Load(&g.turn, b.Save); errors.Is(err, failure.CodeGuestStateRejected) && g.plan.ResetRejected {
+		g.tellReset(err)
+		g.reset(b, wasm.ByRejection)
+		g.turn.Pending, g.turn.Timers = 0, nil
+		return g.borrow(ctx, b)
+	}
+	return err
+}
+
+// close ends the instance of a branch that holds no rows, with the timers that only it knows.
+func (g *guestProcessor) close(b *wasm.Branch) {
+	if b.Instance != nil {
+		b.Instance.Close()
+		g.measures.instancesShown.Set(float64(g.measures.instances.Add(-1)))
+	}
+	if b.Instance = nil; !g.program.Reusable {
+		b.Timers = nil
+	}
+	g.set.Update(b)
+}
+
+func (g *guestProcessor) deadline() (int64, bool) {
+	at, pending := g.set.Next()
+	if g.resetDue() || !pending && g.runsOut() && g.set.Unflushed() != nil {
+		return g.task.clock.Now(), true
+	}
+	return at, pending
+}
+
+// runsOut reports whether the input of a replay has ended. The timers that are set then still fire, but no later ones.
+func (g *guestProcessor) runsOut() bool { return g.task.env.Replayed && g.task.in(Suspended) }
+
+func (g *guestProcessor) tick(ctx context.Context, now int64) (more bool) {
+	g.applyResets(ctx)
+	for b := g.set.Due(now); b != nil && ctx.Err() == nil; b = g.set.Due(now) {
+		if len(b.Timers) == 0 {
+			g.flushBranch(ctx, b, now)
+			continue
+		}
+		timer := g.set.TakeTimer(b)
+		g.set.Fed(b)
+		g.callback(ctx, b, now, nil, func(i *guest.Instance, _ *wasm.Input) ([][]byte, error) {
+			return i.Timeout(&g.turn, timer.Handle)
+		})
+	}
+	if _, pending := g.set.Next(); !pending && g.runsOut() {
+		g.flushAll(ctx)
+	}
+	g.finish(ctx)
+	return false
+}
+
+// addTimers keeps those of a callback.
+func (g *guestProcessor) addTimers(b *wasm.Branch, forRows bool) {
+	if !forRows && g.runsOut() {
+		return
+	}
+	for i := 0; i < len(g.turn.Timers) && !forRows; i++ {
+		g.turn.Timers[i].Due = max(g.turn.Timers[i].Due, clock.Add(g.turn.Now, shortestRepetition))
+	}
+	g.set.AddTimers(b, g.turn.Timers)
+}
+
+func (g *guestProcessor) flushBranch(ctx context.Context, b *wasm.Branch, now int64) {
+	// A guest without an instance and a save has nothing.
+	if g.set.Flushed(b) && (b.Instance != nil || len(b.Save) > 0) {
+		g.callback(ctx, b, now, nil, func(i *guest.Instance, _ *wasm.Input) ([][]byte, error) { return i.Flush(&g.turn) })
+	}
+	b.FlushAt = nil
+	g.set.Update(b)
+}
+
+func (g *guestProcessor) flushAll(ctx context.Context) {
+	for b := g.set.Unflushed(); b != nil && ctx.Err() == nil; b = g.set.Unflushed() {
+		g.flushBranch(ctx, b, g.task.clock.Now())
+	}
+}
+
+// flush asks the guests for what they hold back. Rows that they keep all the same must not hold up a drain, so their
+// sources are told to deliver them again.
+func (g *guestProcessor) flush(ctx context.Context) {
+	g.task.changeState(ctx, func() {
+		g.applyResets(ctx)
+		g.flushAll(ctx)
+		for b := range g.set.Holding {
+			if g.task.in(Draining|Unblocking|Retaining) && b.Tokens.Awaited() {
+				g.end(b, errInstanceEnded)
+			}
+		}
+		g.finish(ctx)
+	})
+}
+
+func (g *guestProcessor) drop(keys []*branch.Key) {
+	for _, key := range keys {
+		if b := g.set.Find(key); b != nil {
+			g.end(b, ack.ErrEvicted)
+			g.set.Remove(b)
+		}
+	}
+	g.measures.savesShown.Set(float64(g.set.SaveBytes()))
+}
+
+func (g *guestProcessor) stop(err error) {
+	for _, b := range g.set.All() {
+		g.end(b, err)
+	}
+}

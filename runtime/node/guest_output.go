@@ -1,0 +1,266 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"nervix/generated/failure"
+	"nervix/generated/metric"
+	"nervix/generated/revision"
+	"nervix/runtime/ack"
+	"nervix/runtime/batch"
+	"nervix/runtime/branch"
+	"nervix/runtime/clock"
+	"nervix/runtime/node/wasm"
+	"nervix/runtime/report"
+)
+
+// commit lets a callback take effect. In is nil unless it was for rows.
+//
+// A guest without state whose rows each stand for one input row is like a junction: they take its share along. Otherwise
+// the write-ahead state takes over the rows that were decided, and each counts once. A row that the guest holds stays
+// with its source.
+func (g *guestProcessor) commit(ctx context.Context, b *wasm.Branch, in *wasm.Input, d *wasm.Decision, save []byte) {
+	t := g.task
+	stateless := len(save) == 0 && len(b.Save) == 0
+	passes := stateless && d.Single && !t.persisting
+	if !passes && slices.ContainsFunc(d.Touched, func(in *wasm.Input) bool { return in.Acks.Unawaited(in.Rows) < in.Rows }) {
+		if !t.persisting {
+			g.runRoutes(ctx) // rows that carry shares must not be stored
+			t.mustPersist()
+		}
+		g.set.Acknowledged = g.set.Acknowledged || !stateless
+	}
+	g.forgetPositions(in, func(fate wasm.Fate) bool { return passes || fate == wasm.Live || fate == wasm.Failed })
+	g.set.SetSave(b, save)
+	g.addTimers(b, in != nil)
+	g.measures.stale.Add(int64(d.Stale))
+
+	keys := batch.Keys{}
+	if b.Key != nil {
+		keys.Table = []*branch.Key{b.Key}
+	}
+	for _, out := range d.Outputs {
+		if out.Keys, out.Columns = keys, append(out.Columns, out.Inputs...); passes {
+			out.Acks, out.Marks = inherit(out.Sources)
+		}
+		if waiting := g.emitted[out.Route]; len(waiting) > 0 && len(waiting[0].Columns) != len(out.Columns) {
+			g.runRoutes(ctx)
+		}
+		g.emitted[out.Route] = append(g.emitted[out.Route], out.Batch)
+	}
+	for _, refusal := range d.Refusals {
+		g.refuse(ctx, refusal, keys, passes)
+	}
+	for _, failed := range d.Failures {
+		g.retry(failed)
+	}
+	for _, touched := range d.Touched {
+		g.settle(touched, in, passes)
+	}
+	b.Tokens.End(d.Touched)
+	if in != nil && !in.Whole() && b.Tokens.Awaited() || in != nil && b.FlushAt != nil {
+		b.FlushAt = new(clock.Add(g.turn.Now, longestHold))
+	}
+}
+
+// inherit returns new shares and the marks of input rows.
+func inherit(sources []wasm.Rows) (shares ack.Set, marks []int64) {
+	sets, counts := make([]ack.Set, len(sources)), make([]int, len(sources))
+	for i, run := range sources {
+		sets[i], counts[i] = run.Input.Acks.Copy(run.Rows), len(run.Rows)
+		sets[i].Fork(1)
+	}
+	if len(sources) == 1 {
+		return sets[0], batch.TakeMarks(sources[0].Input.Marks, sources[0].Rows)
+	}
+	return ack.Concat(sets, counts), nil
+}
+
+// forgetPositions takes those of some rows of the last input back, which may be nil: they must count when they come again.
+func (g *guestProcessor) forgetPositions(in *wasm.Input, chosen func(wasm.Fate) bool) {
+	if in == nil || in.Acks.Unobserved() {
+		return
+	}
+	for row, fate := range in.Fates {
+		if share := in.Acks.Row(row); chosen(fate) && share.Awaited() {
+			g.task.writeAhead.seen.Remove(share.Position())
+		}
+	}
+}
+
+// settle ends the shares of the decided rows of an input. Latest is the one whose positions are noted already.
+func (g *guestProcessor) settle(in, latest *wasm.Input, passes bool) {
+	succeed := passes || in.Acks.Unawaited(in.Rows) == in.Rows
+	switch {
+	case in.Whole() && succeed:
+		in.Acks.Resolve(nil)
+		return
+	case in.Whole() && in == latest:
+		g.awaitWrite(in.Acks, in.Rows)
+		return
+	}
+	var taken []ack.Share
+	for row, fate := range in.Decided {
+		if fate == wasm.Failed {
+			continue
+		}
+		share := in.Acks.Remove(row)
+		if succeed {
+			share.Resolve(nil)
+			continue
+		}
+		if taken = append(taken, share); in != latest && share.Awaited() {
+			g.task.writeAhead.seen.Add(share.Position())
+		}
+	}
+	g.awaitWrite(ack.Shares(taken), len(taken))
+}
+
+// refuse gives message errors to the policy of their route.
+func (g *guestProcessor) refuse(ctx context.Context, v wasm.Verdict, keys batch.Keys, passes bool) {
+	cause := &failure.GuestRefusal{Reason: g.program.Text(v.Reason)}
+	failed := make([]failedRow, len(v.Rows.Rows))
+	for i, row := range v.Rows.Rows {
+		if failed[i] = (failedRow{row: row, code: "external", operation: "wasm", index: -1, cause: cause}); passes {
+			failed[i].share = v.Input.Acks.Row(int(row))
+			failed[i].share.Fork(1)
+		}
+	}
+	r := &rows{low: v.Input.Low, high: v.Input.High, keys: keys}
+	r.frame.Rows, r.frame.Input = v.Input.Rows, v.Input.Columns
+	if err := g.bind(r); err != nil {
+		g.task.internal(err, len(failed))
+		for i := range failed {
+			failed[i].share.Resolve(err)
+		}
+		return
+	}
+	g.task.outputs[v.Route].failed.apply(ctx, r, failed, nil)
+}
+
+// retry fails rows for which the guest has asked that.
+func (g *guestProcessor) retry(v wasm.Verdict) {
+	cause, lost := &failure.GuestRetry{Reason: g.program.Text(v.Reason)}, 0
+	for _, row := range v.Rows.Rows {
+		share := v.Input.Acks.Remove(int(row))
+		if !share.Awaited() {
+			lost++
+		}
+		share.Resolve(cause)
+	}
+	g.tell(report.Warning, cause, len(v.Rows.Rows), lost)
+}
+
+// tell reports rows that have failed, and counts those that no source delivers again.
+func (g *guestProcessor) tell(severity report.Severity, err error, rows, lost int) {
+	event := report.Event{Kind: report.GeneralError, Code: report.CodeOf(err), Message: textOf(err), Rows: rows}
+	if lost > 0 {
+		report.CountLost(g.task.env.Metrics, metric.LossFailed, lost)
+		event.Message += fmt.Sprintf("; %d row(s) that no source delivers again are lost", lost)
+	}
+	g.task.report(severity, event)
+}
+
+var errInstanceEnded error = &failure.GuestReset{}
+
+// abandon closes the instance of a branch, and settles the rows that it held. It returns how many those were, and how many
+// of them no source awaited.
+func (g *guestProcessor) abandon(b *wasm.Branch, outcome error) (rows, unawaited int) {
+	for share := range b.Tokens.Shares {
+		if rows++; !share.Awaited() {
+			unawaited++
+		}
+		share.Resolve(outcome)
+	}
+	b.Tokens.Clear()
+	g.close(b)
+	return rows, unawaited
+}
+
+// end is abandon for a guest that has done nothing wrong.
+func (g *guestProcessor) end(b *wasm.Branch, err error) {
+	rows, lost := g.abandon(b, err)
+	switch {
+	case errors.Is(err, ack.ErrEvicted):
+		g.task.evicted += rows
+	case errors.Is(err, failure.CodeGuestReset):
+		if lost > 0 {
+			g.tell(report.Warning, err, rows, lost)
+		}
+		return
+	}
+	g.task.lose(lost, err)
+}
+
+// fail applies ON GLOBAL ERROR. Under LOG the rows come again, since most of them are not at fault.
+func (g *guestProcessor) fail(b *wasm.Branch, err error) {
+	if errors.Is(err, failure.CodeExecutionStopped) {
+		g.patience = laterPatience
+		g.end(b, err)
+		return
+	}
+	if g.task.generalErrors.Add(1); g.plan.GlobalError == revision.ErrorActionIgnore {
+		g.abandon(b, nil)
+		return
+	}
+	rows, lost := g.abandon(b, err)
+	g.tell(report.Failure, err, rows, lost)
+}
+
+// finish ends a change of the state.
+func (g *guestProcessor) finish(ctx context.Context) {
+	g.runRoutes(ctx)
+	g.rules.Forget()
+	g.measures.savesShown.Set(float64(g.set.SaveBytes()))
+}
+
+// runRoutes runs each route over what waits for it. The columns of the input follow those of the guest, where its error
+// records read them.
+func (g *guestProcessor) runRoutes(ctx context.Context) {
+	for route, parts := range g.emitted {
+		if len(parts) == 0 {
+			continue
+		}
+		out, count := g.task.outputs[route], 0
+		for _, part := range parts {
+			count += part.Rows
+		}
+		merged, err := batch.Merge(parts, mergedRows)
+		if err != nil {
+			g.task.internal(err, count)
+		}
+		for _, b := range merged {
+			width := out.target.Schema.NumFields()
+			r := &rows{low: b.Low, high: b.High, marks: b.Marks, keys: b.Keys, acks: b.Acks}
+			if r.frame.Rows, r.frame.Generated = b.Rows, b.Columns[:width]; len(b.Columns) > width {
+				r.frame.Input = b.Columns[width:]
+			}
+			if err := g.bind(r); err != nil {
+				g.task.failAll(r, err)
+				continue
+			}
+			out.run(ctx, r)
+		}
+		clear(parts)
+		g.emitted[route] = parts[:0]
+	}
+}
+
+// bind gives rows the time, their key and the present materialized states.
+func (g *guestProcessor) bind(r *rows) error {
+	if r.frame.Now = g.turn.Now; g.keySchema != nil {
+		r.frame.Branch = branchColumns(g.keySchema, r.keys, r.frame.Rows)
+	}
+	states := g.task.states
+	if states == nil {
+		return nil
+	}
+	bound, err := states.read(r.keys)
+	if err == nil {
+		r.frame.State, err = states.state(bound, r.keys, nil)
+	}
+	return err
+}
