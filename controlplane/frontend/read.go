@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"nervix/controlplane/access"
 	"nervix/controlplane/inspect"
@@ -180,7 +181,17 @@ func (i immediate) VisitDescribeDomain(*statement.DescribeDomain) answer {
 }
 
 func (i immediate) VisitDescribeModel(s *statement.DescribeModel) answer {
-	return i.atOwner(s.Key, s)
+	described := i.atOwner(s.Key, s)
+	if described.err != nil || s.Key.Kind != model.KindWasmProcessor {
+		return described
+	}
+	// Clients get the typed state of a WASM processor beside its text (CC-109).
+	typed := described
+	if s.Format != statement.FormatJson {
+		typed = i.atOwner(s.Key, &statement.DescribeModel{Key: s.Key, Format: statement.FormatJson})
+	}
+	described.result.Document, described.err = strings.Join(typed.result.Lines, ""), typed.err
+	return described
 }
 
 func (i immediate) VisitDescribeResource(s *statement.DescribeResource) answer {

@@ -79,6 +79,9 @@ func (d *description) document() []string {
 		name, value, _ := strings.Cut(strings.TrimSpace(line), ":")
 		fields[i] = quoted(name) + ":" + quoted(strings.TrimSpace(value))
 	}
+	if d.state != nil {
+		fields = append(fields, `"state":`+string(d.state))
+	}
 	return []string{"{" + strings.Join(fields, ",") + "}"}
 }
 

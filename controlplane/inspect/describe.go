@@ -83,6 +83,8 @@ type description struct {
 	subject *Subject
 	key     model.Key
 	lines   []string
+	// state is the JSON of what a running WASM processor shows.
+	state []byte
 }
 
 func (d *description) line(name string, value any) {

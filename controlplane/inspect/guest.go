@@ -1,11 +1,14 @@
 package inspect
 
 import (
+	"encoding/hex"
+	"encoding/json"
 	"fmt"
 	"time"
 
 	"nervix/controlplane/planner"
 	"nervix/generated/model"
+	"nervix/runtime/node"
 	"nervix/runtime/node/wasm"
 )
 
@@ -34,32 +37,72 @@ func (d *description) guest(m *model.WASMProcessor) {
 	d.localMetrics()
 }
 
-// guestState writes what the owner of a running processor knows. That has no save and no key.
+// guestState is the typed form of what the owner of a running processor knows. That has no save and no key.
+type guestState struct {
+	Identifier string        `json:"identifier,omitempty"`
+	Reusable   bool          `json:"reusable"`
+	Instances  int64         `json:"instances"`
+	MostFuel   int64         `json:"most_fuel"`
+	StaleRows  int64         `json:"stale_rows"`
+	LastReset  *lastReset    `json:"last_reset,omitempty"`
+	Branches   int           `json:"branches"`
+	Largest    []branchState `json:"largest"`
+}
+
+type lastReset struct {
+	At string `json:"at"`
+	By string `json:"by"`
+}
+
+type branchState struct {
+	Branch     string `json:"branch,omitempty"`
+	Generation uint64 `json:"generation"`
+	Bytes      int    `json:"bytes"`
+}
+
+func guestStateOf(shown *node.GuestInspection) *guestState {
+	state := &guestState{
+		Identifier: shown.Identifier, Reusable: shown.Reusable, Instances: shown.Instances, MostFuel: shown.MostFuel, StaleRows: shown.Stale,
+		Branches: shown.Branches, Largest: make([]branchState, len(shown.Largest)),
+	}
+	if last := shown.LastReset; last.At != 0 {
+		state.LastReset = &lastReset{time.Unix(0, last.At).UTC().Format(time.RFC3339), resetCauses[last.Cause]}
+	}
+	for i, b := range shown.Largest {
+		if state.Largest[i] = (branchState{Generation: b.Generation, Bytes: b.Bytes}); b.Digest != [16]byte{} {
+			state.Largest[i].Branch = hex.EncodeToString(b.Digest[:8])
+		}
+	}
+	return state
+}
+
 func (d *description) guestState() {
 	if d.subject.Snapshot == nil {
 		return
 	}
-	state := d.subject.Snapshot.InspectGuest(planner.Identity(d.key))
-	if state == nil {
+	shown := d.subject.Snapshot.InspectGuest(planner.Identity(d.key))
+	if shown == nil {
 		return
 	}
+	state := guestStateOf(shown)
+	d.state, _ = json.Marshal(state) // it has only texts and integers
 	if state.Identifier != "" {
 		d.line("ABI serialization", "FlatBuffers "+state.Identifier)
 	}
 	d.line("reusable", state.Reusable)
 	d.line("instances", state.Instances)
 	d.line("most fuel", state.MostFuel)
-	if state.Stale > 0 {
-		d.line("stale rows", state.Stale)
+	if state.StaleRows > 0 {
+		d.line("stale rows", state.StaleRows)
 	}
-	if last := state.LastReset; last.At != 0 {
-		d.line("last reset", time.Unix(0, last.At).UTC().Format(time.RFC3339)+" by "+resetCauses[last.Cause])
+	if last := state.LastReset; last != nil {
+		d.line("last reset", last.At+" by "+last.By)
 	}
 	d.line("branches", state.Branches)
 	for i, b := range state.Largest {
 		text := fmt.Sprintf("generation=%d bytes=%d", b.Generation, b.Bytes)
-		if b.Digest != [16]byte{} {
-			text = fmt.Sprintf("branch=%x %s", b.Digest[:8], text)
+		if b.Branch != "" {
+			text = "branch=" + b.Branch + " " + text
 		}
 		d.line(fmt.Sprintf("state %d", i), text)
 	}

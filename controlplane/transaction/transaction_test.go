@@ -28,7 +28,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // view returns a state with the domain d that statements lead to, an empty domain e and the paced
 // domain p. Every resource of the statements has two versions.
-func view(t testing.TB, base string) *state.View {
+func view(t testing.TB, base string, first ...record.Command) *state.View {
 	machine, err := state.Open(vfs.NewMem(), "state")
 	require.NoError(t, err)
 	defer func() { require.NoError(t, machine.Close()) }()
@@ -44,6 +44,9 @@ func view(t testing.TB, base string) *state.View {
 		require.NoError(t, results[0].(state.Answer).Refusal)
 	}
 	apply(&record.Configure{Settings: record.Settings{RetryValidity: 900_000, HistoryCapacity: 100}})
+	for _, command := range first {
+		apply(command)
+	}
 	effect := func(e record.Effect) {
 		reference := fmt.Sprintf("01a3185c-5000-7000-8000-%012d", index)
 		apply(&record.Admit{Execution: record.Execution{Reference: reference, Owner: "u", Statement: &statement.StartDomain{}}})

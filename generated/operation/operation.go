@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "b43d8ab2c31f7299b80432015a7f4c9a3e1102039dba6b755bfcc12d733354b3"
+const Fingerprint = "8c76a5d9e18b9576a373d6637194779b7404651ef60c59cc40ecf9c381268c39"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"

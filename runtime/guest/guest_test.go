@@ -8,7 +8,6 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
@@ -48,7 +47,7 @@ func started(t *testing.T, fuel uint64, fields ...revision.Field) (*Instance, *T
 	e := NewEngine(Config{})
 	p, err := load(t, e, wayward(t), fuel, 2<<20, fields...)
 	require.NoError(t, err)
-	turn := &Turn{Now: 100, Halted: func(time.Time) bool { return false }}
+	turn := &Turn{Now: 100, Halted: func(int64) bool { return false }}
 	i, err := p.Start(turn, "")
 	require.NoError(t, err)
 	require.Equal(t, wire.Later, i.Identifier())
@@ -116,7 +115,7 @@ func TestSpinningGuestHoldsUpNoCollectionAndCanBeHalted(t *testing.T) {
 		i, turn := started(t, 1<<62)
 		var halted atomic.Bool
 		spinning, ended := make(chan struct{}, 1), make(chan error)
-		turn.Halted = func(time.Time) bool {
+		turn.Halted = func(int64) bool {
 			select {
 			case spinning <- struct{}{}:
 			default:

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"strings"
-	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/tetratelabs/wazero"
@@ -20,8 +19,8 @@ import (
 type Turn struct {
 	// Now is the domain time.
 	Now int64
-	// Halted is asked about every 100 µs whether an operation that began at a time must end.
-	Halted func(began time.Time) bool
+	// Halted is asked about every 100 µs whether an operation that has used so much fuel must end.
+	Halted func(used int64) bool
 	// Pending counts the timers that the branch has. LastHandle is that of its latest, and Timers are the new ones.
 	Pending    int
 	LastHandle int64
@@ -55,7 +54,6 @@ type Instance struct {
 	// The rest is about the operation that runs. left is the fuel that the guest has not been handed, and unchecked what
 	// the host has spent for it since the last look at Halted.
 	turn                *Turn
-	began               time.Time
 	export              string
 	left, unchecked     int64
 	inCallback, refused bool
@@ -195,7 +193,7 @@ func (i *Instance) Identifier() wire.Identifier { return i.identifier }
 
 // begin starts an operation, which has one MAX FUEL.
 func (i *Instance) begin(turn *Turn, export string) {
-	i.turn, i.began, i.export, i.left, i.errorOutput = turn, time.Now(), export, i.program.fuel, i.errorOutput[:0]
+	i.turn, i.export, i.left, i.errorOutput = turn, export, i.program.fuel, i.errorOutput[:0]
 	if i.fuel != nil {
 		i.fuel.Set(i.hand())
 	}
@@ -242,7 +240,7 @@ func (i *Instance) spend(fuel int64) {
 }
 
 func (i *Instance) look() {
-	if i.unchecked = 0; i.refused || i.turn.Halted(i.began) {
+	if i.unchecked = 0; i.refused || i.turn.Halted(i.program.fuel-i.left) {
 		i.abort(&failure.ExecutionStopped{})
 	}
 }

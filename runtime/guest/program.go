@@ -132,7 +132,7 @@ func (p *Program) Try() error {
 	masked := p.Masked
 	p.Masked = false // the guest has seen no row
 	defer func() { p.Masked = masked }()
-	turn := &Turn{Now: time.Now().UnixNano(), Halted: func(time.Time) bool { return ctx.Err() != nil }}
+	turn := &Turn{Now: time.Now().UnixNano(), Halted: func(int64) bool { return ctx.Err() != nil }}
 	i, err := p.Start(turn, p.sampleKey)
 	if err == nil {
 		_, err = i.Save(turn)

@@ -38,8 +38,8 @@ type guestProcessor struct {
 	// emitted waits for the routes, so that they run once for the rows of many branches.
 	emitted [][]*batch.Batch
 	turn    guest.Turn
-	// patience is how long an operation may take while the domain stops.
-	patience time.Duration
+	// patience is the fuel that any operation may use while the domain stops, and proven the most that one has ended with.
+	patience, proven int64
 	measures guestMeasures
 }
 
@@ -58,8 +58,9 @@ const (
 	longestHold = int64(time.Second)
 	// shortestRepetition keeps a timer that sets the next one from stopping the clock of a replay.
 	shortestRepetition = int64(time.Millisecond)
-	// A stop cannot tell a slow guest from one that spins. It waits for the first for a second, and hardly for another.
-	firstPatience, laterPatience = time.Second, 20 * time.Millisecond
+	// A stop tells a slow guest from one that spins by its earlier operations: it allows several times the fuel of the
+	// largest, and at least that of some 30 ms. Once a guest has spun, only the first holds.
+	firstPatience, provenFactor = 100_000_000, 4
 )
 
 func (b *processorBuilder) VisitGuest(plan *revision.Guest) transform {
@@ -200,8 +201,8 @@ func (g *guestProcessor) feed(ctx context.Context, r *rows, selected []int32) {
 // callback runs one with all that belongs to it. Input is nil unless it is for rows.
 func (g *guestProcessor) callback(ctx context.Context, b *wasm.Branch, now int64, input *batch.Batch, call func(*guest.Instance, *wasm.Input) ([][]byte, error)) {
 	began := time.Now()
-	g.turn = guest.Turn{Now: now, Pending: len(b.Timers), LastHandle: b.LastHandle, Timers: g.turn.Timers[:0], Halted: func(since time.Time) bool {
-		return ctx.Err() != nil || Mode(g.task.mode.Load())&Stopping == Stopping && time.Since(since) > g.patience
+	g.turn = guest.Turn{Now: now, Pending: len(b.Timers), LastHandle: b.LastHandle, Timers: g.turn.Timers[:0], Halted: func(used int64) bool {
+		return ctx.Err() != nil || g.task.in(Ending) && used > max(g.patience, provenFactor*g.proven)
 	}}
 	err := g.borrow(ctx, b)
 	var in *wasm.Input
@@ -233,7 +234,9 @@ func (g *guestProcessor) callback(ctx context.Context, b *wasm.Branch, now int64
 	default:
 		g.commit(ctx, b, in, decision, save)
 	}
-	g.set.Update(b)
+	if g.set.Update(b); err == nil {
+		g.proven = max(g.proven, g.turn.MostFuel)
+	}
 	m := &g.measures
 	m.callbacks.Inc()
 	m.seconds.Add(time.Since(began).Seconds())

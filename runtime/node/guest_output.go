@@ -198,7 +198,7 @@ func (g *guestProcessor) end(b *wasm.Branch, err error) {
 // fail applies ON GLOBAL ERROR. Under LOG the rows come again, since most of them are not at fault.
 func (g *guestProcessor) fail(b *wasm.Branch, err error) {
 	if errors.Is(err, failure.CodeExecutionStopped) {
-		g.patience = laterPatience
+		g.patience = 0
 		g.end(b, err)
 		return
 	}

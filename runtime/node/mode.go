@@ -17,11 +17,13 @@ const (
 	Retaining
 	// Draining fails the rows that would wait for materialized state. With Retaining, those stay that no source awaits.
 	Draining
+	// Ending cuts the operation of a guest short that takes far more fuel than its earlier ones.
+	Ending
 
 	// Paused is a task that does nothing of its own accord.
 	Paused = Suspended | Frozen | Retaining
 	// Stopping is a task whose domain has begun to end.
-	Stopping = Suspended | Unblocking
+	Stopping = Suspended | Unblocking | Ending
 )
 
 // SetMode adds a mode to those of the task, or takes it away. It does not wait for the task.

@@ -23,7 +23,7 @@ type reading struct {
 func (r *reading) declare(flags *pflag.FlagSet) {
 	flags.StringVar(&r.timeFormat, "time-format", "", "Spelling of times, such as '%d/%m/%Y %H:%M', or the unit of numbers since 1970: s, ms, us or ns.")
 	flags.StringVar(&r.zone, "zone", "", "Time zone of the times without an offset, and of functions in flags, such as Europe/Berlin. Default: UTC.")
-	flags.IntVar(&r.year, "year", 0, "Year in which a log begins whose dates have none. Default: the latest that is not ahead.")
+	flags.IntVar(&r.year, "year", 0, "Year of dates that have none; in a log, that of the first line. Default: the latest that is not ahead.")
 	flags.BoolVar(&r.header, "header", false, "Takes the first row of a table for the names of its columns.")
 	flags.BoolVar(&r.noHeader, "no-header", false, "Takes the first row of a table for a record. The columns are column_1 and so on, or the fields of a graph.")
 	flags.IntVar(&r.skip, "skip", 0, "Lines before the header or the first record. Default: titles and comments are found.")

@@ -57,3 +57,18 @@ func TestARefusedTimeNamesItsCause(t *testing.T) {
 	}
 	try(t, trials)
 }
+
+func TestPatternWithoutAYear(t *testing.T) {
+	syslog := func(more ...string) []string {
+		return append(flags("--time-format", "%b %e %H:%M:%S", "--fields", "time"), more...)
+	}
+	try(t, map[string]trial{
+		"a log over New Year": {
+			"a.log", "Dec 31 23:59:00 h x / Jan  1 00:01:00 h y / Feb 29 10:00:00 h z", syslog("--year", "2023", "--zone", "Europe/Berlin"), 0,
+			`{"time":"2023-12-31T22:59:00+00:00"} / {"time":"2023-12-31T23:01:00+00:00"} / {"time":"2024-02-29T09:00:00+00:00"}`, nil,
+		},
+		"a table":        {"a.csv", "id,time / 1,Mar  1 10:00:05", syslog("--year", "2025", "--type", "time=DATETIME"), 0, `{"time":"2025-03-01T10:00:05+00:00"}`, nil},
+		"a guessed log":  {"a.log", "Mar  1 10:00:05 h x", syslog("--where", "time < '2020-01-01'"), 0, "", []string{"--year"}},
+		"a guessed cell": {"a.csv", "id,time / 1,Mar  1 10:00:05", syslog("--type", "time=DATETIME", "--where", "time < '2020-01-01'"), 0, "", []string{"--year"}},
+	})
+}

@@ -45,7 +45,7 @@ func hasNoWords(rows []row, column int) (typed bool) {
 }
 
 // provesHeader reports whether a row of texts is a header beyond doubt: no cell is also a value of its column, and one
-// is a name that could not be such a value, or all are spelled unlike their values.
+// is a name that could not be such a value, or all of several are spelled unlike their values.
 func (r *row) provesHeader(below []row) (proven bool) {
 	below = slices.DeleteFunc(slices.Clone(below), func(other row) bool { return slices.Equal(other.cells, r.cells) }) // files were joined
 	names, unlike := 0, 0
@@ -65,7 +65,7 @@ func (r *row) provesHeader(below []row) (proven bool) {
 		}
 		names++
 	}
-	return proven || unlike > 0 && unlike == names
+	return proven || unlike > 1 && unlike == names
 }
 
 // hasLengthOfAll reports whether a cell is as long as each value of a column that all rows have, as codes are.

@@ -29,6 +29,8 @@ type plainLines struct {
 	time   []byte
 	// year and month are those of the last date that has no year.
 	year, month int
+	// undated is the text of the instant that was found last, if the pattern has no year.
+	undated []byte
 }
 
 // linesTable looks at the first lines for the place of their instants.
@@ -93,6 +95,9 @@ type finding struct {
 	before []byte
 }
 
+// leapYear has every date.
+const leapYear = 2024
+
 const (
 	// instantWithin bounds the place at which the instant of a line begins, and longestInstant its size.
 	instantWithin  = 100
@@ -126,7 +131,11 @@ func (p *plainLines) read(text []byte) (stamp, bool) {
 		if end < len(text) && text[end]-'0' <= 9 {
 			continue
 		}
-		if at, is := times.patterned(text[:end]); is {
+		if at, is := times.patternedIn(text[:end], leapYear); is {
+			if !times.Pattern.HasYear() {
+				at, _ = times.Pattern.ParseIn(text[:end], instant.Zone{}, leapYear)
+				p.undated = text[:end]
+			}
 			t := time.Unix(0, at).UTC()
 			return stamp{
 				year: t.Year(), month: int(t.Month()), day: t.Day(),
@@ -147,10 +156,14 @@ func (p *plainLines) date(found *finding) {
 	if p.inner && p.time == nil && !bytes.HasSuffix(keyed, []byte("time=")) && !bytes.HasSuffix(keyed, []byte("ts=")) {
 		p.in.notice("the time of a line is the first instant in it; --time-format names the spelling of another")
 	}
-	if found.year == 0 {
+	if found.year == 0 || p.undated != nil {
 		p.giveYear(&found.stamp)
 	}
-	if at, is := times.of(&found.stamp); is {
+	at, is := times.of(&found.stamp)
+	if p.undated != nil {
+		at, is = times.patternedIn(p.undated, found.year)
+	}
+	if is {
 		p.time = instant.Append(p.time[:0], at)
 	} else {
 		p.time = append(p.time[:0], noNumber...)
@@ -165,7 +178,7 @@ func (p *plainLines) giveYear(t *stamp) {
 	switch {
 	case p.year == 0:
 		tomorrow := time.Now().AddDate(0, 0, 1)
-		for t.year = tomorrow.Year(); t.year > tomorrow.Year()-8; t.year-- {
+		for t.year = tomorrow.Year(); t.year > tomorrow.Year()-leapYearsApart; t.year-- {
 			if local, exists := t.local(); exists && local <= tomorrow.Unix() {
 				break
 			}

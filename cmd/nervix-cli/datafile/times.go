@@ -17,7 +17,7 @@ type Times struct {
 	Pattern *instant.Pattern
 	// Unit is that of numbers; 0 goes by their size.
 	Unit instant.Unit
-	// Year is that of the first line of a log whose dates have none; 0 takes the latest that is not ahead.
+	// Year is that of dates which have none, in a log that of the first line; 0 takes the latest that is not ahead.
 	Year int
 
 	// doubt gets what a reading leaves open; it may be nil.
@@ -64,11 +64,28 @@ func (t *Times) tellUnclear(written *stamp) bool {
 	return unclear
 }
 
-// patterned reads an instant by the pattern.
+// patterned reads an instant by the pattern. Without a year in either, it takes the latest in which the text is not ahead.
 func (t *Times) patterned(text []byte) (int64, bool) {
-	at, outcome := t.Pattern.Parse(text, t.zone())
+	if t.Year != 0 || t.Pattern.HasYear() {
+		return t.patternedIn(text, t.Year)
+	}
+	tomorrow := time.Now().AddDate(0, 0, 1)
+	for year := tomorrow.Year(); year > tomorrow.Year()-leapYearsApart; year-- {
+		if at, is := t.patternedIn(text, year); is && at <= tomorrow.UnixNano() {
+			t.tell("its times have no year, and each gets the latest in which it is not ahead; --year names one for all")
+			return at, true
+		}
+	}
+	return 0, false
+}
+
+// leapYearsApart is the longest distance between two of them.
+const leapYearsApart = 8
+
+func (t *Times) patternedIn(text []byte, year int) (int64, bool) {
+	at, outcome := t.Pattern.ParseIn(text, t.zone(), year)
 	if outcome == instant.Parsed && t.Zone.repeats(at) {
-		if inUTC, _ := t.Pattern.Parse(text, instant.Zone{}); inUTC != at { // the text has no offset
+		if inUTC, _ := t.Pattern.ParseIn(text, instant.Zone{}, year); inUTC != at { // the text has no offset
 			t.tell(repeatedHour)
 		}
 	}
@@ -154,7 +171,7 @@ func (t *Times) parse(field string, text []byte) (int64, bool) {
 
 // onDay returns the instant of a date and a time of day that are written apart. digits are those of digitClock.
 func (t *Times) onDay(date, clock []byte, digits int) (int64, bool) {
-	day, dated := (&Times{Pattern: t.Pattern, Unit: t.Unit}).parse("", date)
+	day, dated := (&Times{Pattern: t.Pattern, Unit: t.Unit, Year: t.Year, doubt: t.doubt}).parse("", date)
 	written, timed := wholeClock(clock)
 	if !timed && digits > 0 {
 		written, timed = digitClock(clock, digits)

@@ -1,7 +1,7 @@
 // Package scaffold writes the project of a WASM guest in Go.
 //
-// The folder project is the example, and guest the SDK. Both compile within this module, so the gate checks them. A
-// project gets copies, because the module nervix cannot be fetched by its name.
+// The folder project is the example, and guest the SDK. A project gets copies, because the module nervix cannot be
+// fetched by its name. The example has a build constraint here, so that it is not built among the programs of Nervix.
 package scaffold
 
 import (
@@ -24,7 +24,7 @@ var sources embed.FS
 // Build is the command that builds a project in its folder.
 const Build = "GOOS=wasip1 GOARCH=wasm go build -buildmode=c-shared -o module/guest.wasm ."
 
-const sdk = "guest"
+const sdk, example = "guest", "project"
 
 var (
 	unfit      = regexp.MustCompile(`[^a-z0-9]+`)
@@ -47,7 +47,7 @@ func NewGuest(folder string) error {
 	return errors.Join(
 		write(filepath.Join(folder, "go.mod"), []byte("module "+module+"\n\ngo 1.24\n")),
 		write(filepath.Join(folder, ".gitignore"), []byte("/module/\n")),
-		copyFolder(sources, "project", folder, module), writeSDK(folder, module),
+		copyFolder(sources, example, folder, module), writeSDK(folder, module),
 	)
 }
 
@@ -77,6 +77,9 @@ func copyFolder(from fs.FS, name, to, module string) error {
 		content, err := fs.ReadFile(from, path)
 		if err != nil {
 			return err
+		}
+		if name == example {
+			content = bytes.TrimPrefix(content, []byte("//go:build wasip1\n\n"))
 		}
 		content = bytes.ReplaceAll(content, []byte(`"nervix/runtime/guest/wire"`), []byte(`"`+module+`/guest/wire"`))
 		content = bytes.ReplaceAll(content, []byte(`"nervix/cmd/nervix-cli/scaffold/guest"`), []byte(`"`+module+`/guest"`))

@@ -60,6 +60,9 @@ func CompileReading(text string) (*Pattern, error) {
 	return p, err
 }
 
+// HasYear reports whether its texts tell their year.
+func (p *Pattern) HasYear() bool { return p.has(func(verb byte) bool { return verb == 'Y' || verb == 'y' }) }
+
 func (p *Pattern) has(wanted func(verb byte) bool) bool {
 	for _, part := range p.parts {
 		if wanted(part.verb) {

@@ -31,8 +31,11 @@ type reading struct {
 }
 
 // Parse reads a text. The zone counts when the text has no offset.
-func (p *Pattern) Parse(text []byte, zone Zone) (int64, Outcome) {
-	r := reading{rest: bytes.TrimSpace(text), year: 1900, month: 1, day: 1, yearDay: -1, half: -1}
+func (p *Pattern) Parse(text []byte, zone Zone) (int64, Outcome) { return p.ParseIn(text, zone, 1900) }
+
+// ParseIn is Parse with the year of a text that has none.
+func (p *Pattern) ParseIn(text []byte, zone Zone, year int) (int64, Outcome) {
+	r := reading{rest: bytes.TrimSpace(text), year: year, month: 1, day: 1, yearDay: -1, half: -1}
 	for _, part := range p.parts {
 		if !r.read(part) {
 			return 0, Unmatched

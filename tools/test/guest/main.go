@@ -39,6 +39,10 @@ func (s *state) Process(in *guest.Batch, out *guest.Output) error {
 			if n.At(row)%2 == 0 {
 				s.emit(out, own)
 			}
+		case "second":
+			if s.Sum++; s.Sum%2 == 0 {
+				s.emit(out, own)
+			}
 		case "twice":
 			s.emit(out, own)
 			s.emit(out, own)

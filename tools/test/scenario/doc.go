@@ -6,6 +6,8 @@
 // The files cluster*_test.go run several nodes through startCluster and package localcluster. -cluster-kills lengthens
 // their crash test. -timed-commands and -timed-failovers turn their measurements on, and -stop-bound 2s holds stops to their bar.
 //
+// guest_test.go runs WASM processors on three nodes. -guest-kills lengthens its crash test.
+//
 // web_test.go runs HTTP emitters and WebSocket endpoints. -web-kills lengthens its crash test.
 //
 // The files pages*_test.go run the blocks of the README and of the manual; spec/manual/development.md has their rules.
@@ -45,6 +47,7 @@
 //	                             -sorted is for rows of several paths, -distinct for rows that repeat
 //	                             by time, -except for bulk; -mask hides times and ids, -optional drops
 //	                             lines that a race may or may not produce
+//	guest DIRECTORY              write the modules of tools/test/guest there: guest.wasm, plain.wasm and second.wasm
 //	gone FILE                    assert that the file does not exist
 //	eventually [TIMEOUT] [!] COMMAND…
 //	                             repeat any of these commands until it passes (default 10s)

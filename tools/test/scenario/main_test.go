@@ -45,15 +45,15 @@ func run(m *testing.M) int {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
-	if binaries = *given; binaries != "" || testing.Short() {
-		return m.Run()
-	}
 	directory, err := os.MkdirTemp("", "nervix-scenario")
 	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
 	defer os.RemoveAll(directory)
+	if compiledGuests, binaries = directory, *given; binaries != "" || testing.Short() {
+		return m.Run()
+	}
 	for _, name := range programs {
 		path, err := launch.Program(name, directory)
 		if err != nil {

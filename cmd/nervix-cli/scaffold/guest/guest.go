@@ -39,7 +39,8 @@ type Flusher interface {
 	Flush(out *Output) error
 }
 
-// Saver is a processor that chooses the form of its state. Without it, the exported fields are saved as JSON.
+// Saver is a processor that chooses the form of its state. Without it, the exported fields are saved as JSON, and any
+// other field must have the tag `json:"-"`, which says that it may be lost at any time.
 // An empty save is no state. An error of Load rejects the save.
 type Saver interface {
 	Save() ([]byte, error)
@@ -60,13 +61,14 @@ func Register[P Processor](begin func(Branch) P) {
 	if kind.Kind() == reflect.Pointer {
 		kind = kind.Elem()
 	}
-	current.stateless = kind.Kind() == reflect.Struct && !slices.ContainsFunc(reflect.VisibleFields(kind), reflect.StructField.IsExported)
+	current.stateless = kind.Kind() == reflect.Struct && !slices.ContainsFunc(reflect.VisibleFields(kind), isSaved)
 }
 
 // instance is all that the exports share.
 type instance struct {
 	begin     func(Branch) Processor
 	stateless bool
+	checked   reflect.Type // of the last processor
 
 	init      wire.Init
 	processor Processor
@@ -110,6 +112,12 @@ func (i *instance) initialise(message []byte) int32 {
 	}
 	i.output.begin(&i.init)
 	i.processor = i.begin(Branch{i.init.Domain, i.init.Key})
+	if kind := reflect.TypeOf(i.processor); kind != i.checked {
+		if err := checkSaved(i.processor); err != nil {
+			return i.fail(codeErrorState, err)
+		}
+		i.checked = kind
+	}
 	return 0
 }
 

@@ -1,3 +1,5 @@
+//go:build wasip1
+
 // This guest adds a running total to the orders of each tenant.
 package main
 
