@@ -137,11 +137,19 @@ func (b *builder) hashMap(tree nspl.ICreateHashMapContext) model.Model {
 }
 
 func (b *builder) udf(tree nspl.ICreateUdfContext) model.Model {
-	b.markToken("code", tree.QUOTED())
 	result := &model.UDF{
 		Name: b.ownName("name", "a UDF", tree.FreshName()), Returns: b.valueType("returns", tree.NervixType()),
 		ReturnsOptional: b.flag("returns_optional", tree.OPTIONAL()), Volatile: b.flag("volatile", tree.VOLATILE()),
-		Code: b.unquoted(tree.QUOTED().GetSymbol()),
+	}
+	if code := tree.QUOTED(); code != nil {
+		b.markToken("code", code)
+		result.Code = b.unquoted(code.GetSymbol())
+		b.spans.code = code.GetSymbol().GetStart() + (len(b.tokenText(code.GetSymbol()))-len(result.Code))/2
+	} else {
+		result.Body = b.expr("body", tree.Expr(), 0)
+	}
+	if tree.ROTO_0_13() != nil {
+		result.Language = model.ScriptLanguageRoto013
 	}
 	if len(result.Code) > longestCode {
 		b.fault(&failure.InvalidClause{

@@ -37,6 +37,10 @@ func express(m model.Model) model.Model {
 		m.Step = m.Width
 	case *model.Emitter:
 		expressSink(m)
+	case *model.UDF:
+		if m.Body != nil {
+			m.Code, m.Language = "", 0
+		}
 	}
 	return m
 }

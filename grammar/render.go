@@ -227,8 +227,11 @@ func (renderer) VisitUDF(m *model.UDF) string {
 	arguments := each(m.Arguments, ", ", func(a model.UDFArgument) string {
 		return a.Name + " " + RenderType(a.Type) + when(a.Optional, " OPTIONAL")
 	})
-	return "CREATE UDF " + m.Name + "\n  WITH ROTO_0_11\n  ARGS (" + arguments + ")\n  RETURNS " + RenderType(m.Returns) +
-		when(m.ReturnsOptional, " OPTIONAL") + when(m.Volatile, "\n  VOLATILE") + "\n  CODE " + dollar("roto", m.Code)
+	signature := "\n  ARGS (" + arguments + ")\n  RETURNS " + RenderType(m.Returns) + when(m.ReturnsOptional, " OPTIONAL") + when(m.Volatile, "\n  VOLATILE")
+	if m.Body != nil {
+		return "CREATE UDF " + m.Name + signature + "\n  AS " + RenderExpr(m.Body)
+	}
+	return "CREATE UDF " + m.Name + "\n  WITH " + m.Language.String() + signature + "\n  CODE " + dollar("roto", m.Code)
 }
 
 // when returns a text under a condition.

@@ -2,6 +2,7 @@ package grammar
 
 import (
 	"errors"
+	"fmt"
 	"strings"
 	"sync"
 
@@ -21,6 +22,7 @@ type Span struct{ Start, End int }
 type Spans struct {
 	whole  Span
 	weight int // bytes of the paths
+	code   int // where the code of a function begins
 	marks  []mark
 	nodes  []node
 	sorted sync.Once
@@ -55,8 +57,11 @@ func (s *Spans) index() {
 }
 
 // Locate returns the span of a path, or of the nearest enclosing value that has one; the statement
-// itself at last.
+// itself at last. The path code[3:5] names those bytes of the code of a function.
 func (s *Spans) Locate(path string) (start, end int) {
+	if _, err := fmt.Sscanf(path, "code[%d:%d]", &start, &end); err == nil && s.code > 0 {
+		return s.code + start, s.code + max(end, start+1)
+	}
 	s.index()
 	for path != "" {
 		if span, ok := s.paths[path]; ok {

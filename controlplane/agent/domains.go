@@ -12,6 +12,7 @@ import (
 	"nervix/controlplane/registry/bounds"
 	"nervix/controlplane/registry/clientcheck"
 	"nervix/controlplane/scheduler"
+	"nervix/controlplane/registry/script"
 	"nervix/controlplane/state"
 	"nervix/generated/metric"
 	"nervix/generated/model"
@@ -154,6 +155,9 @@ func (ds *Domains) Prepare(ctx context.Context, barrier pause.Barrier, view *sta
 	}
 	ds.warnOfBounds(committed.Schedule)
 	ds.warnOfClients(d, committed)
+	if d.schedule == nil {
+		ds.warnOfFunctions(committed.Schedule)
+	}
 	d.schedule, d.revision = committed.Schedule, desired
 	ds.observe(name, desired)
 	return outcome.Rebuilt, nil
@@ -220,6 +224,17 @@ func (ds *Domains) warnOfClients(d *applied, committed *state.Domain) {
 		}
 	}
 	d.warned = warned
+}
+
+// warnOfFunctions tells of stored code that no step can call.
+func (ds *Domains) warnOfFunctions(schedule *record.DomainSchedule) {
+	for _, m := range schedule.Models {
+		if function, is := m.(*model.UDF); is && function.Body == nil {
+			if _, mistakes := script.Compile(function); mistakes != nil {
+				ds.log.Warn("a stored function cannot be called", "domain", schedule.Domain, "cause", script.Unusable(function, mistakes[0]).Error())
+			}
+		}
+	}
 }
 
 // plan derives the desired revision and the instructions that lead to it.

@@ -15,7 +15,7 @@ import (
 // Scripts and what is wrong with them. The argument "derive" sets the option, "syntax" stops after
 // the text, "catalogue" runs a script first for the scripts that follow in the file.
 func TestScripts(t *testing.T) {
-	for _, path := range []string{"domains", "order", "cascades", "options", "targets", "definitions"} {
+	for _, path := range []string{"domains", "order", "cascades", "options", "targets", "definitions", "functions"} {
 		catalogue := check.New(check.Options{})
 		datadriven.RunTest(t, "testdata/"+path, func(t *testing.T, d *datadriven.TestData) string {
 			if d.Cmd == "catalogue" {
@@ -28,6 +28,13 @@ func TestScripts(t *testing.T) {
 			return describe(d.Input, catalogue.Clone().Script(d.Input, unwatched))
 		})
 	}
+}
+
+func TestWarningOfAResultThatDependsOnItsBatch(t *testing.T) {
+	const text = `CREATE UDF f WITH ROTO_0_11 ARGS (a I64) RETURNS I64 CODE 'fn f(a: I64Column) -> I64Column { match a.min() { Some(n) => a.sub_s(n), None => a } }';`
+	checker := check.New(check.Options{})
+	require.Empty(t, checker.Script(text, unwatched))
+	require.Contains(t, describe(text, checker.Warnings()), `1 "min" depends_on_batch`)
 }
 
 // describe returns a line per mistake: the statement, the text at fault, the code, the message.

@@ -126,7 +126,16 @@ func (r *Checker) subscribe(s *statement.CreateSubscription) error {
 	}
 	r.subscriptions[s.Name] = true
 	key := model.Key{Kind: model.KindRelay, Name: s.Relay}
-	if d.lenient || d.unresolved[key] || d.tainted()[key] {
+	tainted := d.tainted()
+	doubtful := d.lenient || d.unresolved[key] || tainted[key]
+	model.WalkExpression("", s.Where, func(_ string, e model.Expression) bool {
+		if call, is := e.(*model.UDFCall); is {
+			called := model.Key{Kind: model.KindUdf, Name: call.Function}
+			doubtful = doubtful || d.doubts(called) || tainted[called]
+		}
+		return true
+	})
+	if doubtful {
 		return nil
 	}
 	if _, err := contract.Subscription(d.graph, d.name, s.Relay, s.Where); err != nil {

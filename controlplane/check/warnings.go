@@ -7,6 +7,7 @@ import (
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/clientcheck"
 	"nervix/controlplane/registry/contract"
+	"nervix/controlplane/registry/script"
 	"nervix/controlplane/registry/typing"
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"
@@ -27,7 +28,7 @@ type suspect struct {
 // watch notes a statement for warn.
 func (r *Checker) watch(at *entry) {
 	if create, is := at.statement.(*statement.CreateModel); is {
-		if kind := create.Model.ModelKey().Kind; kind == model.KindClient || kind == model.KindWindowProcessor {
+		if kind := create.Model.ModelKey().Kind; kind == model.KindClient || kind == model.KindWindowProcessor || kind == model.KindUdf {
 			r.suspects = append(r.suspects, suspect{*at, r.selected, create.Model})
 		}
 	}
@@ -53,6 +54,9 @@ func ModelWarnings(graph *registry.Graph, m model.Model) error {
 	}
 	if window, is := m.(*model.WindowProcessor); is {
 		all = append(all, emptyAggregates(graph, window)...)
+	}
+	if function, is := m.(*model.UDF); is && function.Body == nil {
+		all = append(all, script.Warnings(function)...)
 	}
 	return errors.Join(all...)
 }

@@ -65,6 +65,39 @@ CREATE WINDOW PROCESSOR old FROM r WIDTH 2 MESSAGES STEP 2 MESSAGES UNBRANCHED T
 	}
 }
 
+// The last release stores a call of a function, and does not run it.
+func TestFunctionsRunAfterTheRaise(t *testing.T) {
+	n, upgrade := startUpgrading(t)
+	n.must("s", "", "CREATE DOMAIN d;")
+	for _, text := range split(t, `
+CREATE SCHEMA s (a I64); CREATE RELAY r SCHEMA s UNBRANCHED; CREATE RELAY q SCHEMA s UNBRANCHED;
+CREATE UDF half WITH ROTO_0_11 ARGS (v I64) RETURNS I64 CODE 'fn half(v: i64) -> i64 { v / 2 }'; START;`) {
+		n.must("s", "d", text)
+	}
+	const calling = "CREATE JUNCTION j FROM r UNBRANCHED TO q SET a = udf::half(a) FLUSH IMMEDIATE ON MESSAGE ERROR LOG;"
+	refuses := func(text string) {
+		n.must("t", "d", "BEGIN;")
+		for _, session := range []string{"s", "t"} {
+			_, err := n.run(session, "d", text)
+			require.ErrorIs(t, err, failure.CodeReleasePending, session+": "+text)
+		}
+		n.must("t", "d", "REVERT;")
+	}
+	refuses(calling)
+	n.must("s", "d", "STOP;")
+	n.must("s", "d", calling)
+	newer := []string{
+		"CREATE UDF same ARGS (v I64) RETURNS I64 AS v;", "CREATE UDF f WITH ROTO_0_13 ARGS (v I64) RETURNS I64 CODE 'fn f(v: i64) -> i64 { v }';", "START;",
+	}
+	for _, text := range newer {
+		refuses(text)
+	}
+	upgrade()
+	for _, text := range newer {
+		n.must("s", "d", text)
+	}
+}
+
 func TestNothingIsHandedOverBeforeTheRaise(t *testing.T) {
 	n, upgrade := startUpgrading(t)
 	n.must("s", "", "CREATE DOMAIN d;")

@@ -33,9 +33,13 @@ func (d *description) hashMap(m *model.HashMap) {
 }
 
 func (d *description) function(m *model.UDF) {
-	digest := sha256.Sum256([]byte(m.Code))
+	language, code := m.Language.String(), m.Code
+	if m.Body != nil {
+		language, code = "NSPL", grammar.RenderExpr(m.Body)
+	}
+	digest := sha256.Sum256([]byte(code))
 	d.line("name", m.Name)
-	d.line("language", "ROTO_0_11")
+	d.line("language", language)
 	d.line("signature", signature(m))
 	d.line("volatile", m.Volatile)
 	d.line("code_hash", hex.EncodeToString(digest[:]))

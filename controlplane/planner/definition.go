@@ -57,7 +57,7 @@ func (t *tables) lowers(codec string) bool {
 func Step(graph *registry.Graph, key model.Key) *revision.ExecutionRevision {
 	graph = bounded(graph)
 	m, exists := graph.Find(key)
-	if !exists || !key.Kind.IsNode() || len(missingEngines(graph, key)) > 0 {
+	if !exists || !key.Kind.IsNode() || len(lacks(graph, key)) > 0 {
 		return nil
 	}
 	report := &violation.Report{Key: key}

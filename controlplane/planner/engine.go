@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/contract"
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/connector"
 	"nervix/generated/failure"
@@ -12,14 +13,12 @@ import (
 )
 
 // Missing lists what the nodes of a graph need and the runtime does not have, one
-// failure.EngineMissing for every node and engine, in the order of the nodes. Such models are
-// accepted, stored and shown, but a domain that runs must not hold them.
+// failure.EngineMissing for every node and engine, in the order of the nodes, and a violation for every call of a
+// function that cannot run. Such models are stored and shown, but a domain that runs must not hold them.
 func Missing(graph *registry.Graph) []error {
 	var missing []error
 	for _, key := range graph.Keys() {
-		for _, engine := range missingEngines(graph, key) {
-			missing = append(missing, &failure.EngineMissing{Node: violation.Owner(key), Engine: engine})
-		}
+		missing = append(missing, lacks(graph, key)...)
 	}
 	return missing
 }
@@ -53,8 +52,8 @@ func secure(graph *registry.Graph, source model.Source) bool {
 	return is && vhost.TLS != nil
 }
 
-// missingEngines names the engines that one node lacks; none for models that only configure.
-func missingEngines(graph *registry.Graph, key model.Key) []string {
+// lacks is Missing for one node; nothing for models that only configure.
+func lacks(graph *registry.Graph, key model.Key) (missing []error) {
 	if !registry.IsNode(key.Kind) {
 		return nil
 	}
@@ -63,7 +62,13 @@ func missingEngines(graph *registry.Graph, key model.Key) []string {
 	n.kind(key.Kind)
 	n.parts(m)
 	n.calls(m)
-	return n.engines
+	for _, engine := range n.engines {
+		missing = append(missing, &failure.EngineMissing{Node: violation.Owner(key), Engine: engine})
+	}
+	for _, fault := range contract.Calls(graph, m) {
+		missing = append(missing, &violation.Violation{Key: key, Failure: fault})
+	}
+	return missing
 }
 
 // need collects the missing engines of one node without repetition.
@@ -102,11 +107,8 @@ func (n *need) calls(m model.Model) {
 // expression looks for functions in one expression.
 func (n *need) expression(e model.Expression, window bool) {
 	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
-		switch part := part.(type) {
-		case *model.Call:
-			n.call(part, window)
-		case *model.UDFCall:
-			n.add("user-defined functions")
+		if call, is := part.(*model.Call); is {
+			n.call(call, window)
 		}
 		return true
 	})

@@ -15,10 +15,9 @@ import (
 
 // unexecutable has nodes without engine among others that have one.
 const unexecutable = small + `
-CREATE UDF half WITH ROTO_0_11 ARGS (v I64) RETURNS I64 CODE 'fn half(v: i64) -> i64 { v / 2 }';
 CREATE RELAY kept SCHEMA s UNBRANCHED WITH MATERIALIZED STATE LAST BY TIMESTAMP;
 CREATE REORDERER o FROM r COLLECT FOR 1s BY a MAX TIME 1s UNBRANCHED USING MATERIALIZED STATE kept REQUIRED SKIP TO q INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG;
-CREATE JUNCTION p FROM r COLLECT FOR 1s UNBRANCHED USING MATERIALIZED STATE kept REQUIRED SKIP TO q INHERIT b SET a = udf::half(a) FLUSH IMMEDIATE ON MESSAGE ERROR LOG;`
+CREATE INGESTOR p FROM CLIENT SCHEMA s MODE ACK PARALLEL MAX 64 ACK TIMEOUT 10s RETRY POLICY BACKOFF 100ms MAX 1s ON QUIESCE SUSPEND TO r INHERIT ALL UNBRANCHED FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;`
 
 // A domain with nodes that nothing executes is planned passively without them; it runs not at all, and
 // every missing engine is named (EP-021).
@@ -31,7 +30,7 @@ func TestMissingEngines(t *testing.T) {
 		missing[found.Node] = append(missing[found.Node], found.Engine)
 	}
 	require.Equal(t, map[string][]string{
-		"junction 'p'": {"user-defined functions"},
+		"ingestor 'p'": {"the CLIENT source"},
 	}, missing)
 
 	passive, err := planner.Plan(schedule(t, graph, record.DomainStatusStopped), 7, nil)

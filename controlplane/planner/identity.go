@@ -1,6 +1,8 @@
 package planner
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"strconv"
 	"strings"
 
@@ -18,7 +20,7 @@ func (p *program) identity(e typing.Expression) (key string, shareable bool) {
 	if !shareable {
 		return "", false
 	}
-	return structure(e), true
+	return p.inlining.scope + structure(e), true
 }
 
 // structure returns a text that is equal exactly for structurally equal expressions. Saved state is named by
@@ -48,6 +50,9 @@ func write(text *strings.Builder, e typing.Expression) {
 		head = "cast " + typing.TypeText(e.Facts().Type)
 	case *typing.Call:
 		head = "call " + e.Function.Name
+	case *typing.UDFCall:
+		digest := sha256.Sum256([]byte(definition(e.Function)))
+		head = "udf " + e.Function.Name + " " + hex.EncodeToString(digest[:16])
 	case *typing.Lookup:
 		head = "lookup " + strconv.Quote(e.Map.Name) + " " + strconv.FormatUint(uint64(e.Field), 10)
 	case *typing.Aggregate:

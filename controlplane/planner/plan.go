@@ -127,7 +127,7 @@ func (p *plan) resolve() error {
 	p.contracts = map[model.Key]contract.Contract{}
 	for _, key := range p.graph.Keys() {
 		graph := p.graph
-		if graph != p.stored && len(missingEngines(graph, key)) > 0 {
+		if graph != p.stored && len(lacks(graph, key)) > 0 {
 			graph = p.stored // it does not run, and its tensors fit the arrays as they were written
 		}
 		m, _ := graph.Find(key)
@@ -193,7 +193,7 @@ func (p *plan) nodes() ([]revision.Node, error) {
 		if !placed || (entry.Primary == "") != entry.EveryNode {
 			return nil, p.unplaced(key)
 		}
-		if len(missingEngines(p.graph, key)) > 0 {
+		if len(lacks(p.graph, key)) > 0 {
 			continue
 		}
 		node, err := p.node(key)

@@ -17,6 +17,9 @@ type program struct {
 	tables *tables
 	// accumulators gives the column of an aggregate; nil outside of window processors.
 	accumulators *accumulators
+	inlining     inlining
+	// calls counts the inlined ones.
+	calls int
 }
 
 // block lowers an expression to a block of its own. A block is one region of common
@@ -93,6 +96,14 @@ func (r *region) lower(e typing.Expression) uint32 {
 	if operand := identical(e); operand != nil {
 		return r.lower(operand)
 	}
+	switch e := e.(type) {
+	case *typing.UDFCall:
+		return r.call(e)
+	case *typing.Column:
+		if r.inlining.arguments != nil {
+			return r.inlining.arguments[e.Index]
+		}
+	}
 	key, shareable := r.identity(e)
 	if shareable {
 		for scope := r; scope != nil; scope = scope.outer {
@@ -106,6 +117,8 @@ func (r *region) lower(e typing.Expression) uint32 {
 	register := r.assign(known.Type, known.Nullable, step)
 	if shareable {
 		r.known[key] = register
+	} else if mayFail(e) {
+		r.instructions[len(r.instructions)-1].Function = r.inlining.name
 	}
 	return register
 }
@@ -265,11 +278,16 @@ func mayFail(e typing.Expression) bool {
 		return identical(e) == nil && fold(e) == nil
 	case *typing.Call:
 		return e.Function.MayError
+	case *typing.UDFCall:
+		return true
 	}
 	return false
 }
 
 func isVolatile(e typing.Expression) bool {
+	if call, ok := e.(*typing.UDFCall); ok {
+		return call.Function.Volatile
+	}
 	call, ok := e.(*typing.Call)
 	return ok && call.Function.Volatility == function.Volatile
 }

@@ -15,6 +15,7 @@ import (
 type tables struct {
 	graph   *registry.Graph
 	indexes map[model.Key]uint32
+	scripts map[string]*revision.Script
 
 	schemas   []revision.Schema
 	branches  []revision.Branch
@@ -28,7 +29,7 @@ type tables struct {
 }
 
 func newTables(graph *registry.Graph) *tables {
-	return &tables{graph: graph, indexes: map[model.Key]uint32{}}
+	return &tables{graph: graph, indexes: map[model.Key]uint32{}, scripts: map[string]*revision.Script{}}
 }
 
 // find returns a model whose presence was checked before.

@@ -99,6 +99,9 @@ func (b *batch) judge(key model.Key, m model.Model) {
 		report.Add("source", &failure.MissingTimestamp{Domain: b.base.domain, Ingestor: ingestor.Name})
 	}
 	contract.Resolve(m, b.graph, report)
+	if report.Count() == 0 {
+		b.functions(report, m)
+	}
 	if b.options.ContentCheck != nil && report.Count() == 0 {
 		b.options.ContentCheck.Check(b.base, b.graph, m, report)
 	}

@@ -46,7 +46,7 @@ func TestAnyBatchIsJudged(t *testing.T) {
 }
 
 // Models refer to one another by kind in one direction only, so that a graph of definitions has no
-// cycles, whatever it holds.
+// cycles, whatever it holds. Only functions call their own kind, and a circle of them is refused.
 func TestKindsReferInOneDirection(t *testing.T) {
 	refers := map[model.Kind]map[model.Kind]bool{}
 	rapid.Check(t, func(t *rapid.T) {
@@ -58,6 +58,7 @@ func TestKindsReferInOneDirection(t *testing.T) {
 			refers[m.ModelKind()][reference.Kind] = true
 		}
 	})
+	delete(refers[model.KindUdf], model.KindUdf)
 	var reaches func(from, to model.Kind, depth int) bool
 	reaches = func(from, to model.Kind, depth int) bool {
 		for next := range refers[from] {

@@ -214,6 +214,9 @@ func (s *simulation) executable(graph *registry.Graph) error {
 	if !s.in.View.Raised() && slices.ContainsFunc(graph.Keys(), func(key model.Key) bool { return key.Kind == model.KindWasmProcessor }) {
 		missing = append(missing, &failure.ReleasePending{Feature: "a WASM processor that runs"})
 	}
+	if !s.in.View.Raised() && slices.ContainsFunc(graph.Models(), callsFunction) {
+		missing = append(missing, &failure.ReleasePending{Feature: "a step that runs and calls a UDF"})
+	}
 	if s.in.PlainOnly {
 		missing = append(missing, planner.Unheard(graph)...)
 	}

@@ -37,6 +37,11 @@ func (s *simulation) released(m model.Model) error {
 	return nil
 }
 
+// callsFunction reports whether a model calls a UDF, which the last release stores and does not run.
+func callsFunction(m model.Model) bool {
+	return slices.ContainsFunc(model.References(m), func(r model.Reference) bool { return r.Kind == model.KindUdf })
+}
+
 // unreleased names what a model, which may be nil, uses of those additions.
 func unreleased(m model.Model) map[string]bool {
 	features := map[string]bool{}

@@ -2,6 +2,7 @@ package function
 
 import (
 	_ "embed"
+	"errors"
 	"path/filepath"
 
 	"github.com/dave/jennifer/jen"
@@ -21,8 +22,8 @@ const (
 	model     = "nervix/generated/model"
 )
 
-// Generate rewrites generated/function, generated/clause and generated/reference/functions.md
-// below the root.
+// Generate rewrites generated/function, generated/clause, generated/method and their pages of
+// generated/reference below the root.
 func Generate(root string) error {
 	catalogue, err := load(root)
 	if err != nil {
@@ -52,7 +53,7 @@ func Generate(root string) error {
 	if err := pages.Add("functions.md", page(catalogue)); err != nil {
 		return err
 	}
-	return pages.Write()
+	return errors.Join(pages.Write(), writeMethods(root, catalogue.receivers))
 }
 
 // table emits the ids, the contexts, the name tables and the catalogue.

@@ -10,7 +10,7 @@ import (
 	"nervix/gen/spec"
 )
 
-// File is one file of spec/function: contexts, or a group of functions.
+// File is one file of spec/function: contexts, a group of functions, or the methods of Roto.
 type File struct {
 	Group     string     `yaml:"group"`
 	Doc       string     `yaml:"doc"`
@@ -18,6 +18,7 @@ type File struct {
 	Contexts  []Context  `yaml:"contexts"`
 	Sets      []Set      `yaml:"sets"`
 	Functions []Function `yaml:"functions"`
+	Receivers []Receiver `yaml:"receivers"`
 }
 
 // Reading is what a scope may read.
@@ -83,6 +84,8 @@ type catalogue struct {
 	contexts []Context
 	sets     []Set
 	groups   []group
+	// receivers hold the methods of Roto.
+	receivers []Receiver
 }
 
 type group struct {
@@ -119,6 +122,7 @@ func load(root string) (*catalogue, error) {
 	}
 	for _, file := range files {
 		check.group(file)
+		check.receivers(file)
 	}
 	return check.result, errors.Join(check.faults...)
 }

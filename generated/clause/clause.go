@@ -466,9 +466,15 @@ var (
 		Context: function.ContextInvoke,
 		Text:    "INVOKE",
 	}
+	// FunctionBody: the expression of a UDF; its arguments are the row.
+	FunctionBody = &Clause{
+		Context:  function.ContextFunctionBody,
+		Text:     "the body of a function",
+		readings: map[model.Scope]Reading{model.ScopeBare: Input},
+	}
 )
 
 // All lists the clauses in the order of the reference page.
 func All() []*Clause {
-	return []*Clause{IngestorFilter, IngestorSet, IngestorWhere, IngestorBranch, SourcePredicate, Filter, DeduplicateKey, OrderKey, RouteSet, RouteWhere, ReingestorBranch, GeneratorSet, GeneratorWhere, AggregateArgument, WindowSet, WindowWhere, TensorInput, GeneratedSet, GeneratedWhere, LeftPredicate, RightPredicate, Correlation, CorrelatorSet, CorrelatorWhere, EmitterPredicate, EmitterSet, EmitterWhere, HeaderArgument, RequestPart, Values, DirectWhere, GroupKey, Subscription, ErrorSet, GeneralErrorSet, StateDefault, Invoke}
+	return []*Clause{IngestorFilter, IngestorSet, IngestorWhere, IngestorBranch, SourcePredicate, Filter, DeduplicateKey, OrderKey, RouteSet, RouteWhere, ReingestorBranch, GeneratorSet, GeneratorWhere, AggregateArgument, WindowSet, WindowWhere, TensorInput, GeneratedSet, GeneratedWhere, LeftPredicate, RightPredicate, Correlation, CorrelatorSet, CorrelatorWhere, EmitterPredicate, EmitterSet, EmitterWhere, HeaderArgument, RequestPart, Values, DirectWhere, GroupKey, Subscription, ErrorSet, GeneralErrorSet, StateDefault, Invoke, FunctionBody}
 }

@@ -179,6 +179,17 @@ const (
 	CodeDomainNotUp          Code = "domain_not_up"
 	CodeDomainNotStopped     Code = "domain_not_stopped"
 
+	// Area function.
+	CodeFaultyScript      Code = "faulty_script"
+	CodeNeedsVolatile     Code = "needs_volatile"
+	CodeScriptTestFailed  Code = "script_test_failed"
+	CodeFunctionUnusable  Code = "function_unusable"
+	CodeRecursiveFunction Code = "recursive_function"
+	CodeCallsTooLarge     Code = "calls_too_large"
+	CodeDependsOnBatch    Code = "depends_on_batch"
+	CodeScriptTrap        Code = "script_trap"
+	CodeScriptFailed      Code = "script_failed"
+
 	// Area guest.
 	CodeGuestInvalid        Code = "guest_invalid"
 	CodeGuestFuelExhausted  Code = "guest_fuel_exhausted"
@@ -2204,6 +2215,114 @@ func All() []Description {
 			Name:    "DomainNotStopped",
 			New: func() Failure {
 				return &DomainNotStopped{}
+			},
+		},
+		{
+			Area:    "function",
+			Class:   ClassValidation,
+			Code:    CodeFaultyScript,
+			Hint:    "{Advice}",
+			Local:   true,
+			Meaning: "The code of a function has a mistake, or uses what is outside of the subset of Roto.",
+			Message: "the Roto code does not compile: {Reason}",
+			Name:    "FaultyScript",
+			New: func() Failure {
+				return &FaultyScript{}
+			},
+		},
+		{
+			Area:    "function",
+			Class:   ClassValidation,
+			Code:    CodeNeedsVolatile,
+			Hint:    "write VOLATILE behind the type of RETURNS",
+			Local:   true,
+			Meaning: "A function that is not VOLATILE reads the clock or makes random values.",
+			Message: "{Function}() requires VOLATILE",
+			Name:    "NeedsVolatile",
+			New: func() Failure {
+				return &NeedsVolatile{}
+			},
+		},
+		{
+			Area:    "function",
+			Class:   ClassValidation,
+			Code:    CodeScriptTestFailed,
+			Local:   true,
+			Meaning: "A test in the code of a function does not accept.",
+			Message: "Roto test block failed: '{Test}' {Outcome}",
+			Name:    "ScriptTestFailed",
+			New: func() Failure {
+				return &ScriptTestFailed{}
+			},
+		},
+		{
+			Area:    "function",
+			Class:   ClassValidation,
+			Code:    CodeFunctionUnusable,
+			Hint:    "mend it with CREATE OR REPLACE UDF",
+			Meaning: "A function is called whose code an earlier release has stored unchecked.",
+			Message: "the stored code of udf '{Function}' cannot run: line {Line}: {Reason}",
+			Name:    "FunctionUnusable",
+			New: func() Failure {
+				return &FunctionUnusable{}
+			},
+		},
+		{
+			Area:    "function",
+			Class:   ClassValidation,
+			Code:    CodeRecursiveFunction,
+			Meaning: "An expression function reaches itself, directly or through others.",
+			Message: "udf '{Function}' calls itself",
+			Name:    "RecursiveFunction",
+			New: func() Failure {
+				return &RecursiveFunction{}
+			},
+		},
+		{
+			Area:    "function",
+			Class:   ClassValidation,
+			Code:    CodeCallsTooLarge,
+			Hint:    "compute a repeated value once, or spread the work over several steps",
+			Meaning: "Every call counts with its whole function, and those of one definition are bounded together.",
+			Message: "the calls of functions add more than {Limit} operations",
+			Name:    "CallsTooLarge",
+			New: func() Failure {
+				return &CallsTooLarge{}
+			},
+		},
+		{
+			Area:    "function",
+			Class:   ClassValidation,
+			Code:    CodeDependsOnBatch,
+			Hint:    "batches differ from run to run; use a window for a result over several rows",
+			Meaning: "A warning: a function looks at all rows that happen to be computed together.",
+			Message: "{Method}() makes the result of a row depend on the other rows of its batch",
+			Name:    "DependsOnBatch",
+			New: func() Failure {
+				return &DependsOnBatch{}
+			},
+		},
+		{
+			Area:    "function",
+			Class:   ClassRow,
+			Code:    CodeScriptTrap,
+			Meaning: "A Roto function over values divides by zero or exceeds a limit for one row.",
+			Message: "UDF '{Function}' has failed in line {Line}: {Reason}",
+			Name:    "ScriptTrap",
+			New: func() Failure {
+				return &ScriptTrap{}
+			},
+		},
+		{
+			Area:    "function",
+			Class:   ClassState,
+			Code:    CodeScriptFailed,
+			Hint:    "mend it with CREATE OR REPLACE UDF; a source with an ACK mode delivers the rows again",
+			Meaning: "A Roto function over columns divides by zero, exceeds a limit or returns a column that does not fit.",
+			Message: "UDF '{Function}' has failed its batch in line {Line}: {Reason}",
+			Name:    "ScriptFailed",
+			New: func() Failure {
+				return &ScriptFailed{}
 			},
 		},
 		{

@@ -281,6 +281,8 @@ const (
 	ContextStateDefault
 	// ContextInvoke: a complete INVOKE call.
 	ContextInvoke
+	// ContextFunctionBody: the expression of a UDF; its arguments are the row.
+	ContextFunctionBody
 )
 
 // functions is the catalogue, indexed by id.
@@ -441,7 +443,7 @@ var functions = []Function{
 		Volatility: Stable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "collections",
 		ID:       ListCount,
 		MayError: true,
@@ -461,7 +463,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "collections",
 		ID:       ListSum,
 		MayError: true,
@@ -482,7 +484,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "collections",
 		ID:       ListFirst,
 		MayError: true,
@@ -503,7 +505,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "collections",
 		ID:       ListLast,
 		MayError: true,
@@ -524,7 +526,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "collections",
 		ID:       ListNth,
 		MayError: true,
@@ -545,7 +547,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextFunctionBody,
 		Group:    "context_and_identity",
 		ID:       Now,
 		Name:     "now",
@@ -560,7 +562,7 @@ var functions = []Function{
 		Volatility: Stable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextFunctionBody,
 		Group:    "context_and_identity",
 		ID:       UUIDV4,
 		Name:     "uuid_v4",
@@ -575,7 +577,7 @@ var functions = []Function{
 		Volatility: Volatile,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextFunctionBody,
 		Group:    "context_and_identity",
 		ID:       UUIDV7,
 		Name:     "uuid_v7",
@@ -590,7 +592,7 @@ var functions = []Function{
 		Volatility: Volatile,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "context_and_identity",
 		ID:       LeakSensitive,
 		Name:     "leak_sensitive",
@@ -685,7 +687,7 @@ var functions = []Function{
 		Volatility: Stable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "null_handling",
 		ID:       Coalesce,
 		Name:     "coalesce",
@@ -705,7 +707,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "null_handling",
 		ID:       IsNull,
 		Name:     "is_null",
@@ -721,7 +723,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "null_handling",
 		ID:       NullIf,
 		Name:     "nullif",
@@ -743,7 +745,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Abs,
 		MayError: true,
@@ -764,7 +766,7 @@ var functions = []Function{
 	},
 	{
 		Aliases:  []string{"ceiling"},
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Ceil,
 		MayError: true,
@@ -784,7 +786,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Floor,
 		MayError: true,
@@ -804,7 +806,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Round,
 		MayError: true,
@@ -824,7 +826,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Acos,
 		MayError: true,
@@ -841,7 +843,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Asin,
 		MayError: true,
@@ -858,7 +860,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Atan,
 		MayError: true,
@@ -875,7 +877,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Cos,
 		MayError: true,
@@ -892,7 +894,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Tan,
 		MayError: true,
@@ -909,7 +911,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Exp,
 		MayError: true,
@@ -926,7 +928,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Ln,
 		MayError: true,
@@ -943,7 +945,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Sqrt,
 		MayError: true,
@@ -960,7 +962,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Log,
 		MayError: true,
@@ -983,7 +985,7 @@ var functions = []Function{
 	},
 	{
 		Aliases:  []string{"power"},
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Pow,
 		MayError: true,
@@ -1000,7 +1002,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "regular_expressions",
 		ID:       RegexpLike,
 		MayError: true,
@@ -1017,7 +1019,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "regular_expressions",
 		ID:       RegexpReplace,
 		MayError: true,
@@ -1034,7 +1036,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "regular_expressions",
 		ID:       RegexpSubstr,
 		MayError: true,
@@ -1051,7 +1053,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       Lower,
 		Name:     "lower",
@@ -1067,7 +1069,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       Upper,
 		Name:     "upper",
@@ -1084,7 +1086,7 @@ var functions = []Function{
 	},
 	{
 		Aliases:  []string{"btrim"},
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       Trim,
 		Name:     "trim",
@@ -1100,7 +1102,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       LTrim,
 		Name:     "ltrim",
@@ -1116,7 +1118,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       RTrim,
 		Name:     "rtrim",
@@ -1133,7 +1135,7 @@ var functions = []Function{
 	},
 	{
 		Aliases:  []string{"char_length"},
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       Length,
 		Name:     "length",
@@ -1149,7 +1151,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       BitLength,
 		Name:     "bit_length",
@@ -1165,7 +1167,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       ASCII,
 		Name:     "ascii",
@@ -1181,7 +1183,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       InitCap,
 		Name:     "initcap",
@@ -1197,7 +1199,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       Left,
 		Name:     "left",
@@ -1213,7 +1215,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       Right,
 		Name:     "right",
@@ -1230,7 +1232,7 @@ var functions = []Function{
 	},
 	{
 		Aliases:  []string{"substring"},
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       Substr,
 		Name:     "substr",
@@ -1247,7 +1249,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       Concat,
 		Name:     "concat",
@@ -1264,7 +1266,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       Repeat,
 		MayError: true,
@@ -1281,7 +1283,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       Replace,
 		MayError: true,
@@ -1298,7 +1300,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       Reverse,
 		Name:     "reverse",
@@ -1314,7 +1316,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       LPad,
 		MayError: true,
@@ -1331,7 +1333,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       RPad,
 		MayError: true,
@@ -1348,7 +1350,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       SplitPart,
 		Name:     "split_part",
@@ -1364,7 +1366,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       StrPos,
 		Name:     "strpos",
@@ -1380,7 +1382,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       Translate,
 		Name:     "translate",
@@ -1396,7 +1398,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       ToHex,
 		Name:     "to_hex",
@@ -1412,7 +1414,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       URLEncode,
 		Name:     "url_encode",
@@ -1428,7 +1430,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       MD5,
 		Name:     "md5",
@@ -1444,7 +1446,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       Contains,
 		Name:     "contains",
@@ -1460,7 +1462,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       StartsWith,
 		Name:     "starts_with",
@@ -1476,7 +1478,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "strings",
 		ID:       EndsWith,
 		Name:     "ends_with",
@@ -1493,7 +1495,7 @@ var functions = []Function{
 	},
 	{
 		Aliases:  []string{"strptime"},
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "time",
 		ID:       ParseTime,
 		MayError: true,
@@ -1518,7 +1520,7 @@ var functions = []Function{
 	},
 	{
 		Aliases:  []string{"try_strptime"},
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "time",
 		ID:       TryParseTime,
 		Name:     "try_parse_time",
@@ -1542,7 +1544,7 @@ var functions = []Function{
 	},
 	{
 		Aliases:  []string{"strftime"},
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "time",
 		ID:       FormatTime,
 		Name:     "format_time",
@@ -1565,7 +1567,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "time",
 		ID:       TimeFloor,
 		MayError: true,
@@ -1589,7 +1591,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "time",
 		ID:       TimeAdd,
 		MayError: true,
@@ -1610,7 +1612,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "time",
 		ID:       TimeSub,
 		MayError: true,
@@ -1631,7 +1633,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "time",
 		ID:       TimeDiff,
 		MayError: true,
@@ -1651,7 +1653,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "time",
 		ID:       ToEpoch,
 		Name:     "to_epoch",
@@ -1667,7 +1669,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "time",
 		ID:       ToEpochMs,
 		Name:     "to_epoch_ms",
@@ -1683,7 +1685,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "time",
 		ID:       FromEpoch,
 		MayError: true,
@@ -1700,7 +1702,7 @@ var functions = []Function{
 		Volatility: Immutable,
 	},
 	{
-		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault,
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "time",
 		ID:       FromEpochMs,
 		MayError: true,

@@ -390,6 +390,7 @@ func (v *UDF) Clone() *UDF {
 		c.Arguments[i] = *v.Arguments[i].Clone()
 	}
 	c.Returns = *v.Returns.Clone()
+	c.Body = CloneExpression(v.Body)
 	return &c
 }
 

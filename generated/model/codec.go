@@ -667,9 +667,22 @@ func (v *HashMap) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *UDF) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 4)
+	if v.Language != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	if v.Body != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *UDF) Encode() ([]byte, error) {
-	return canonical.Encode("UDF", modelwire.NewRootUDF, v.ToWire)
+	return canonical.Encode("UDF", canonical.Root[modelwire.UDF](v.WireSize()), v.ToWire)
 }
 
 // DecodeUDF reads canonical bytes and refuses any others with a *canonical.Error.

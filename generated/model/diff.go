@@ -551,6 +551,20 @@ func (a *UDF) diff(b *UDF, path string, changes []Change) []Change {
 			Path:   path + "code",
 		})
 	}
+	if a.Language != b.Language {
+		changes = append(changes, Change{
+			Aspect: "definition",
+			Level:  LevelDomainPause,
+			Path:   path + "language",
+		})
+	}
+	if !EqualExpression(a.Body, b.Body) {
+		changes = append(changes, Change{
+			Aspect: "definition",
+			Level:  LevelDomainPause,
+			Path:   path + "body",
+		})
+	}
 	return changes
 }
 

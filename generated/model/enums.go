@@ -63,6 +63,60 @@ func ParseLevel(name string) (Level, bool) {
 	return 0, false
 }
 
+// ScriptLanguage: The tag of the code of a function. Both mean the same subset of Roto.
+type ScriptLanguage uint8
+
+// Values of ScriptLanguage.
+const (
+	// Roto 0.11.
+	ScriptLanguageRoto011 ScriptLanguage = iota
+	// Roto 0.13.
+	ScriptLanguageRoto013
+)
+
+// scriptLanguageTotal is the number of values of ScriptLanguage.
+const scriptLanguageTotal = 2
+
+var scriptLanguageNames = [scriptLanguageTotal]string{
+	"ROTO_0_11",
+	"ROTO_0_13",
+}
+var scriptLanguageTexts = [scriptLanguageTotal]string{
+	"ROTO_0_11",
+	"ROTO_0_13",
+}
+
+// Valid tells whether v is a declared value.
+func (v ScriptLanguage) Valid() bool {
+	return int(v) < scriptLanguageTotal
+}
+
+// String gives the name in the spec.
+func (v ScriptLanguage) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("ScriptLanguage(%d)", uint8(v))
+	}
+	return scriptLanguageNames[v]
+}
+
+// Text gives the form that people read.
+func (v ScriptLanguage) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("ScriptLanguage(%d)", uint8(v))
+	}
+	return scriptLanguageTexts[v]
+}
+
+// ParseScriptLanguage finds a value by the name in the spec.
+func ParseScriptLanguage(name string) (ScriptLanguage, bool) {
+	for i, candidate := range scriptLanguageNames {
+		if candidate == name {
+			return ScriptLanguage(i), true
+		}
+	}
+	return 0, false
+}
+
 // Scope: Where a field reference reads from.
 type Scope uint8
 

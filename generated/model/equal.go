@@ -376,7 +376,9 @@ func (a *UDF) Equal(b *UDF) bool {
 		a.Returns.Equal(&b.Returns) &&
 		a.ReturnsOptional == b.ReturnsOptional &&
 		a.Volatile == b.Volatile &&
-		a.Code == b.Code
+		a.Code == b.Code &&
+		a.Language == b.Language &&
+		EqualExpression(a.Body, b.Body)
 }
 
 // Equal compares all fields deeply.

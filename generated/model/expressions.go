@@ -22,6 +22,12 @@ func WalkExpression(path string, e Expression, visit func(path string, e Express
 	})
 }
 
+func (v *UDF) expressions(path string, visit func(path string, e Expression)) {
+	if v.Body != nil {
+		visit(path+"body", v.Body)
+	}
+}
+
 func (v *Unary) expressions(path string, visit func(path string, e Expression)) {
 	if v.Operand != nil {
 		visit(path+"operand", v.Operand)
@@ -481,6 +487,8 @@ func expressionsStatePolicy(value StatePolicy, path string, visit func(path stri
 
 func expressionsModel(value Model, path string, visit func(path string, e Expression)) {
 	switch v := value.(type) {
+	case *UDF:
+		v.expressions(path, visit)
 	case *Ingestor:
 		v.expressions(path, visit)
 	case *Reingestor:

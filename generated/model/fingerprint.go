@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "d0af1bcb7cb493e467de634323615d731d84ce73f98dd8740b8166d0d1d01e88"
+const Fingerprint = "f68d04a6e8b4c5681c9d04633e3fd7fa576d0ab3d9fa56cf1d3b5e88305a646d"

@@ -180,6 +180,10 @@ func (v *HashMap) references(path string, visit func(Reference)) {
 	}
 }
 
+func (v *UDF) references(path string, visit func(Reference)) {
+	referencesExpression(v.Body, path+"body.", visit)
+}
+
 func (v *Unary) references(path string, visit func(Reference)) {
 	referencesExpression(v.Operand, path+"operand.", visit)
 }
@@ -1051,6 +1055,8 @@ func referencesModel(value Model, path string, visit func(Reference)) {
 	case *Relay:
 		v.references(path, visit)
 	case *HashMap:
+		v.references(path, visit)
+	case *UDF:
 		v.references(path, visit)
 	case *Ingestor:
 		v.references(path, visit)

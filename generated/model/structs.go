@@ -598,8 +598,12 @@ type UDF struct {
 	ReturnsOptional bool
 	// Volatile: Whether equal arguments may give different results.
 	Volatile bool
-	// Code: Roto source of at most 65536 bytes.
+	// Code: Roto source of at most 65536 bytes; empty with a Body.
 	Code string
+	// Language: The tag of the Code.
+	Language ScriptLanguage
+	// Body: The value of an expression function; a bare name is an argument.
+	Body Expression
 }
 
 // ModelKind gives the kind of this Model.

@@ -541,6 +541,12 @@ func (v *UDF) ToWire(w modelwire.UDF, e *canonical.Encoder) {
 	w.SetReturnsOptional(v.ReturnsOptional)
 	w.SetVolatile(v.Volatile)
 	e.Text("code", v.Code, w.SetCode)
+	if v.Language != 0 {
+		canonical.PutEnum(e, "language", v.Language, w.SetLanguage)
+	}
+	if v.Body != nil {
+		canonical.PutUnion(e, "body", v.Body, w.NewBody, ExpressionToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -551,6 +557,10 @@ func (v *UDF) FromWire(w modelwire.UDF, d *canonical.Decoder) {
 	v.ReturnsOptional = w.ReturnsOptional()
 	v.Volatile = w.Volatile()
 	v.Code = d.Text("code", w.Code)
+	v.Language = canonical.Enum[ScriptLanguage](d, "language", w.Language())
+	if w.HasBody() {
+		v.Body = canonical.Union(d, "body", w.Body, ExpressionFromWire)
+	}
 }
 
 // ToWire fills the wire form of the record.
@@ -2700,7 +2710,7 @@ func ModelToWire(value Model, w modelwire.Model, e *canonical.Encoder) {
 	case *HashMap:
 		canonical.PutVariant(e, w.NewHashMap, v.ToWire)
 	case *UDF:
-		canonical.PutVariant(e, w.NewUdf, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetUdf), v.ToWire)
 	case *Ingestor:
 		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetIngestor), v.ToWire)
 	case *Reingestor:

@@ -64,7 +64,7 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','",
+		"", "", "", "", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','",
 		"';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='",
 		"'<='", "'+'", "'*'", "'/'", "'%'",
 	}
@@ -117,11 +117,11 @@ func nspllexerLexerInit() {
 		"TEXT", "TRANSACTION", "TRANSACTIONS", "WITHOUT", "ALIGNED", "LATENESS",
 		"KEEP", "TOMBSTONE", "UNNEST", "EPOCH", "EPOCH_MS", "ADMIN", "CERTIFICATE",
 		"CHANGE", "EXPIRES", "GRANT", "GRANTS", "READ", "REVOKE", "TOKEN", "TOKENS",
-		"USERS", "MODELS", "REBALANCE", "CASE", "WHEN", "THEN", "ELSE", "END",
-		"INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8",
-		"UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64", "FLOAT32",
-		"FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE",
-		"COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
+		"USERS", "MODELS", "REBALANCE", "ROTO_0_13", "CASE", "WHEN", "THEN",
+		"ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE",
+		"UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64",
+		"FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED",
+		"SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
 		"LEFT_PARENTHESIS", "RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK",
 		"COLON", "DOT", "MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
 		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "UNKNOWN",
@@ -135,7 +135,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 401, 182, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 402, 182, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -153,10 +153,10 @@ func nspllexerLexerInit() {
 		15, 1, 16, 1, 16, 1, 17, 1, 17, 1, 18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20,
 		1, 20, 1, 21, 1, 21, 1, 22, 1, 22, 1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1,
 		24, 1, 25, 1, 25, 1, 26, 1, 26, 1, 27, 1, 27, 1, 28, 1, 28, 0, 0, 29, 1,
-		373, 3, 374, 5, 375, 7, 376, 9, 377, 11, 378, 13, 379, 15, 380, 17, 381,
-		19, 382, 21, 383, 23, 384, 25, 385, 27, 386, 29, 387, 31, 388, 33, 389,
-		35, 390, 37, 391, 39, 392, 41, 393, 43, 394, 45, 395, 47, 396, 49, 397,
-		51, 398, 53, 399, 55, 400, 57, 401, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97,
+		374, 3, 375, 5, 376, 7, 377, 9, 378, 11, 379, 13, 380, 15, 381, 17, 382,
+		19, 383, 21, 384, 23, 385, 25, 386, 27, 387, 29, 388, 31, 389, 33, 390,
+		35, 391, 37, 392, 39, 393, 41, 394, 43, 395, 45, 396, 47, 397, 49, 398,
+		51, 399, 53, 400, 55, 401, 57, 402, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97,
 		122, 4, 0, 48, 57, 65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57,
 		2, 0, 10, 10, 39, 39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133,
 		133, 160, 160, 5760, 5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287,
@@ -609,55 +609,56 @@ const (
 	NsplLexerUSERS             = 350
 	NsplLexerMODELS            = 351
 	NsplLexerREBALANCE         = 352
-	NsplLexerCASE              = 353
-	NsplLexerWHEN              = 354
-	NsplLexerTHEN              = 355
-	NsplLexerELSE              = 356
-	NsplLexerEND               = 357
-	NsplLexerINPUT             = 358
-	NsplLexerMETADATA          = 359
-	NsplLexerPARTIAL_OUTPUT    = 360
-	NsplLexerRELAY_STATE       = 361
-	NsplLexerUINT8             = 362
-	NsplLexerINT8              = 363
-	NsplLexerUINT16            = 364
-	NsplLexerINT16             = 365
-	NsplLexerUINT32            = 366
-	NsplLexerINT32             = 367
-	NsplLexerUINT64            = 368
-	NsplLexerINT64             = 369
-	NsplLexerFLOAT32           = 370
-	NsplLexerFLOAT64           = 371
-	NsplLexerUTF8              = 372
-	NsplLexerWORD              = 373
-	NsplLexerNUMERAL           = 374
-	NsplLexerQUOTED            = 375
-	NsplLexerDOLLAR_QUOTED     = 376
-	NsplLexerSPACE             = 377
-	NsplLexerCOMMENT           = 378
-	NsplLexerLEFT_BRACE        = 379
-	NsplLexerRIGHT_BRACE       = 380
-	NsplLexerLEFT_BRACKET      = 381
-	NsplLexerRIGHT_BRACKET     = 382
-	NsplLexerLEFT_PARENTHESIS  = 383
-	NsplLexerRIGHT_PARENTHESIS = 384
-	NsplLexerCOMMA             = 385
-	NsplLexerSEMICOLON         = 386
-	NsplLexerSCOPE_MARK        = 387
-	NsplLexerCOLON             = 388
-	NsplLexerDOT               = 389
-	NsplLexerMINUS             = 390
-	NsplLexerEQUAL             = 391
-	NsplLexerNOT_EQUAL         = 392
-	NsplLexerGREATER           = 393
-	NsplLexerLESS              = 394
-	NsplLexerGREATER_OR_EQUAL  = 395
-	NsplLexerLESS_OR_EQUAL     = 396
-	NsplLexerPLUS              = 397
-	NsplLexerSTAR              = 398
-	NsplLexerSLASH             = 399
-	NsplLexerPERCENT           = 400
-	NsplLexerUNKNOWN           = 401
+	NsplLexerROTO_0_13         = 353
+	NsplLexerCASE              = 354
+	NsplLexerWHEN              = 355
+	NsplLexerTHEN              = 356
+	NsplLexerELSE              = 357
+	NsplLexerEND               = 358
+	NsplLexerINPUT             = 359
+	NsplLexerMETADATA          = 360
+	NsplLexerPARTIAL_OUTPUT    = 361
+	NsplLexerRELAY_STATE       = 362
+	NsplLexerUINT8             = 363
+	NsplLexerINT8              = 364
+	NsplLexerUINT16            = 365
+	NsplLexerINT16             = 366
+	NsplLexerUINT32            = 367
+	NsplLexerINT32             = 368
+	NsplLexerUINT64            = 369
+	NsplLexerINT64             = 370
+	NsplLexerFLOAT32           = 371
+	NsplLexerFLOAT64           = 372
+	NsplLexerUTF8              = 373
+	NsplLexerWORD              = 374
+	NsplLexerNUMERAL           = 375
+	NsplLexerQUOTED            = 376
+	NsplLexerDOLLAR_QUOTED     = 377
+	NsplLexerSPACE             = 378
+	NsplLexerCOMMENT           = 379
+	NsplLexerLEFT_BRACE        = 380
+	NsplLexerRIGHT_BRACE       = 381
+	NsplLexerLEFT_BRACKET      = 382
+	NsplLexerRIGHT_BRACKET     = 383
+	NsplLexerLEFT_PARENTHESIS  = 384
+	NsplLexerRIGHT_PARENTHESIS = 385
+	NsplLexerCOMMA             = 386
+	NsplLexerSEMICOLON         = 387
+	NsplLexerSCOPE_MARK        = 388
+	NsplLexerCOLON             = 389
+	NsplLexerDOT               = 390
+	NsplLexerMINUS             = 391
+	NsplLexerEQUAL             = 392
+	NsplLexerNOT_EQUAL         = 393
+	NsplLexerGREATER           = 394
+	NsplLexerLESS              = 395
+	NsplLexerGREATER_OR_EQUAL  = 396
+	NsplLexerLESS_OR_EQUAL     = 397
+	NsplLexerPLUS              = 398
+	NsplLexerSTAR              = 399
+	NsplLexerSLASH             = 400
+	NsplLexerPERCENT           = 401
+	NsplLexerUNKNOWN           = 402
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

@@ -380,10 +380,10 @@ var sets = [...][][2]int{
 	{{237, 237}},                         // 17
 	{{11, 11}},                           // 18
 	{{164, 164}},                         // 19
-	{{375, 375}},                         // 20
+	{{376, 376}},                         // 20
 	{{249, 249}},                         // 21
 	{{199, 199}},                         // 22
-	{{374, 374}},                         // 23
+	{{375, 375}},                         // 23
 	{{241, 241}},                         // 24
 	{{272, 272}},                         // 25
 	{{178, 178}},                         // 26
@@ -400,14 +400,14 @@ var sets = [...][][2]int{
 	{{301, 301}},                         // 37
 	{{94, 94}},                           // 38
 	{{221, 221}},                         // 39
-	{{383, 383}},                         // 40
-	{{385, 385}},                         // 41
-	{{384, 384}},                         // 42
+	{{384, 384}},                         // 40
+	{{386, 386}},                         // 41
+	{{385, 385}},                         // 42
 	{{172, 172}},                         // 43
 	{{223, 223}},                         // 44
 	{{9, 9}},                             // 45
-	{{394, 394}},                         // 46
-	{{393, 393}},                         // 47
+	{{395, 395}},                         // 46
+	{{394, 394}},                         // 47
 	{{275, 275}},                         // 48
 	{{19, 19}, {51, 51}, {82, 83}, {105, 108}, {243, 243}, {260, 263}}, // 49
 	{{3, 3}},                 // 50
@@ -511,10 +511,10 @@ var sets = [...][][2]int{
 	{{52, 52}},                         // 148
 	{{143, 143}},                       // 149
 	{{264, 264}},                       // 150
-	{{216, 216}},                       // 151
-	{{8, 8}},                           // 152
-	{{212, 212}},                       // 153
-	{{278, 278}},                       // 154
+	{{8, 8}},                           // 151
+	{{212, 212}},                       // 152
+	{{278, 278}},                       // 153
+	{{216, 216}, {353, 353}},           // 154
 	{{35, 35}},                         // 155
 	{{245, 245}},                       // 156
 	{{18, 18}, {66, 66}},               // 157
@@ -542,7 +542,7 @@ var sets = [...][][2]int{
 	{{319, 319}},                       // 179
 	{{292, 292}},                       // 180
 	{{282, 282}},                       // 181
-	{{391, 391}},                       // 182
+	{{392, 392}},                       // 182
 	{{330, 330}},                       // 183
 	{{309, 309}},                       // 184
 	{{130, 130}, {329, 329}},           // 185
@@ -573,39 +573,39 @@ var sets = [...][][2]int{
 	{{324, 324}},                       // 210
 	{{326, 326}},                       // 211
 	{{306, 306}},                       // 212
-	{{162, 162}, {390, 390}},           // 213
-	{{398, 400}},                       // 214
-	{{390, 390}, {397, 397}},           // 215
-	{{391, 396}},                       // 216
+	{{162, 162}, {391, 391}},           // 213
+	{{399, 401}},                       // 214
+	{{391, 391}, {398, 398}},           // 215
+	{{392, 397}},                       // 216
 	{{7, 7}},                           // 217
 	{{173, 173}},                       // 218
-	{{85, 85}, {166, 166}, {257, 257}, {374, 375}}, // 219
-	{{387, 387}}, // 220
-	{{398, 398}}, // 221
-	{{381, 381}}, // 222
-	{{382, 382}}, // 223
+	{{85, 85}, {166, 166}, {257, 257}, {375, 376}}, // 219
+	{{388, 388}}, // 220
+	{{399, 399}}, // 221
+	{{382, 382}}, // 222
+	{{383, 383}}, // 223
 	{{111, 111}}, // 224
-	{{355, 355}}, // 225
-	{{356, 356}}, // 226
-	{{357, 357}}, // 227
-	{{353, 353}}, // 228
-	{{354, 354}}, // 229
-	{{389, 389}}, // 230
-	{{361, 361}}, // 231
-	{{21, 21}, {77, 77}, {138, 138}, {151, 151}, {174, 174}, {215, 215}, {358, 360}}, // 232
-	{{19, 20}, {51, 51}, {82, 83}, {105, 108}, {243, 243}, {260, 263}, {362, 372}},   // 233
+	{{356, 356}}, // 225
+	{{357, 357}}, // 226
+	{{358, 358}}, // 227
+	{{354, 354}}, // 228
+	{{355, 355}}, // 229
+	{{390, 390}}, // 230
+	{{362, 362}}, // 231
+	{{21, 21}, {77, 77}, {138, 138}, {151, 151}, {174, 174}, {215, 215}, {359, 361}}, // 232
+	{{19, 20}, {51, 51}, {82, 83}, {105, 108}, {243, 243}, {260, 263}, {363, 373}},   // 233
 	{{162, 162}},                         // 234
 	{{81, 81}},                           // 235
 	{{207, 207}},                         // 236
 	{{12, 12}, {59, 59}},                 // 237
-	{{153, 153}, {373, 373}},             // 238
-	{{373, 373}},                         // 239
-	{{85, 85}, {257, 257}, {374, 375}},   // 240
+	{{153, 153}, {374, 374}},             // 238
+	{{374, 374}},                         // 239
+	{{85, 85}, {257, 257}, {375, 376}},   // 240
 	{{136, 136}},                         // 241
-	{{390, 390}},                         // 242
+	{{391, 391}},                         // 242
 	{{41, 41}},                           // 243
-	{{379, 379}},                         // 244
-	{{380, 380}},                         // 245
+	{{380, 380}},                         // 244
+	{{381, 381}},                         // 245
 	{{37, 37}},                           // 246
 	{{232, 232}},                         // 247
 	{{89, 89}},                           // 248
@@ -707,10 +707,10 @@ var sets = [...][][2]int{
 	{{163, 163}, {269, 269}},             // 344
 	{{303, 303}},                         // 345
 	{{300, 300}},                         // 346
-	{{374, 375}, {379, 401}},             // 347
-	{{21, 21}, {151, 151}, {374, 375}, {379, 401}}, // 348
-	{{5, 5}, {7, 7}, {10, 10}, {80, 80}, {85, 85}, {111, 111}, {117, 117}, {127, 127}, {137, 137}, {162, 162}, {166, 166}, {173, 173}, {223, 223}, {228, 228}, {257, 257}, {264, 264}, {282, 282}, {353, 357}, {374, 375}, {379, 401}}, // 349
-	{{164, 164}, {374, 375}, {379, 401}}, // 350
+	{{375, 376}, {380, 402}},             // 347
+	{{21, 21}, {151, 151}, {375, 376}, {380, 402}}, // 348
+	{{5, 5}, {7, 7}, {10, 10}, {80, 80}, {85, 85}, {111, 111}, {117, 117}, {127, 127}, {137, 137}, {162, 162}, {166, 166}, {173, 173}, {223, 223}, {228, 228}, {257, 257}, {264, 264}, {282, 282}, {354, 358}, {375, 376}, {380, 402}}, // 349
+	{{164, 164}, {375, 376}, {380, 402}}, // 350
 }
 
 // states is the rule network; the comments name each state's rule.
@@ -901,523 +901,523 @@ var states = [...]State{
 	{Rule: 91, Stop: true},                                           // 183 createHashMap
 	{Rule: 92, Edges: []Edge{{Kind: Step, Target: 1637}}},            // 184 lookup
 	{Rule: 92, Stop: true},                                           // 185 lookup
-	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1642}}},            // 186 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1692}}},            // 186 createUdf
 	{Rule: 93, Stop: true},                                           // 187 createUdf
-	{Rule: 94, Edges: []Edge{{Kind: Step, Target: 1668}}},            // 188 udfArgument
+	{Rule: 94, Edges: []Edge{{Kind: Step, Target: 1694}}},            // 188 udfArgument
 	{Rule: 94, Stop: true},                                           // 189 udfArgument
-	{Rule: 95, Edges: []Edge{{Kind: Step, Target: 1673}}},            // 190 createSubscription
+	{Rule: 95, Edges: []Edge{{Kind: Step, Target: 1699}}},            // 190 createSubscription
 	{Rule: 95, Stop: true},                                           // 191 createSubscription
-	{Rule: 96, Edges: []Edge{{Kind: Step, Target: 1686}}},            // 192 sampleRate
+	{Rule: 96, Edges: []Edge{{Kind: Step, Target: 1712}}},            // 192 sampleRate
 	{Rule: 96, Stop: true},                                           // 193 sampleRate
-	{Rule: 97, Edges: []Edge{{Kind: Step, Target: 1691}}},            // 194 deleteSubscription
+	{Rule: 97, Edges: []Edge{{Kind: Step, Target: 1717}}},            // 194 deleteSubscription
 	{Rule: 97, Stop: true},                                           // 195 deleteSubscription
-	{Rule: 98, Edges: []Edge{{Kind: Step, Target: 1695}}},            // 196 dropStatement
+	{Rule: 98, Edges: []Edge{{Kind: Step, Target: 1721}}},            // 196 dropStatement
 	{Rule: 98, Stop: true},                                           // 197 dropStatement
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1845}}},            // 198 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1871}}},            // 198 droppedModel
 	{Rule: 99, Stop: true},                                           // 199 droppedModel
-	{Rule: 100, Edges: []Edge{{Kind: Step, Target: 1847}}},           // 200 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Step, Target: 1873}}},           // 200 showStatement
 	{Rule: 100, Stop: true},                                          // 201 showStatement
-	{Rule: 101, Edges: []Edge{{Kind: Step, Target: 1867}}},           // 202 showCreateDomain
+	{Rule: 101, Edges: []Edge{{Kind: Step, Target: 1893}}},           // 202 showCreateDomain
 	{Rule: 101, Stop: true},                                          // 203 showCreateDomain
-	{Rule: 102, Edges: []Edge{{Kind: Step, Target: 1935}}},           // 204 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Step, Target: 1961}}},           // 204 modelRef
 	{Rule: 102, Stop: true},                                          // 205 modelRef
-	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1937}}},           // 206 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1963}}},           // 206 describeStatement
 	{Rule: 103, Stop: true},                                          // 207 describeStatement
-	{Rule: 104, Edges: []Edge{{Kind: Step, Target: 1997}}},           // 208 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Step, Target: 2023}}},           // 208 describedModel
 	{Rule: 104, Stop: true},                                          // 209 describedModel
-	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 1999}}},           // 210 branchBindings
+	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2025}}},           // 210 branchBindings
 	{Rule: 105, Stop: true},                                          // 211 branchBindings
-	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 2013}}},           // 212 branchBinding
+	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 2039}}},           // 212 branchBinding
 	{Rule: 106, Stop: true},                                          // 213 branchBinding
-	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2017}}},           // 214 describeTransaction
+	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2043}}},           // 214 describeTransaction
 	{Rule: 107, Stop: true},                                          // 215 describeTransaction
-	{Rule: 108, Edges: []Edge{{Kind: Step, Target: 2028}}},           // 216 formatSelector
+	{Rule: 108, Edges: []Edge{{Kind: Step, Target: 2054}}},           // 216 formatSelector
 	{Rule: 108, Stop: true},                                          // 217 formatSelector
-	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2031}}},           // 218 cordonNode
+	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2057}}},           // 218 cordonNode
 	{Rule: 109, Stop: true},                                          // 219 cordonNode
-	{Rule: 110, Edges: []Edge{{Kind: Step, Target: 2035}}},           // 220 uncordonNode
+	{Rule: 110, Edges: []Edge{{Kind: Step, Target: 2061}}},           // 220 uncordonNode
 	{Rule: 110, Stop: true},                                          // 221 uncordonNode
-	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2039}}},           // 222 drainNode
+	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2065}}},           // 222 drainNode
 	{Rule: 111, Stop: true},                                          // 223 drainNode
-	{Rule: 112, Edges: []Edge{{Kind: Step, Target: 2043}}},           // 224 dropNode
+	{Rule: 112, Edges: []Edge{{Kind: Step, Target: 2069}}},           // 224 dropNode
 	{Rule: 112, Stop: true},                                          // 225 dropNode
-	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2049}}},           // 226 rebalance
+	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2075}}},           // 226 rebalance
 	{Rule: 113, Stop: true},                                          // 227 rebalance
-	{Rule: 114, Edges: []Edge{{Kind: Step, Target: 2054}}},           // 228 relocate
+	{Rule: 114, Edges: []Edge{{Kind: Step, Target: 2080}}},           // 228 relocate
 	{Rule: 114, Stop: true},                                          // 229 relocate
-	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2063}}},           // 230 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2089}}},           // 230 relocation
 	{Rule: 115, Stop: true},                                          // 231 relocation
-	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 2081}}},           // 232 members
+	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 2107}}},           // 232 members
 	{Rule: 116, Stop: true},                                          // 233 members
-	{Rule: 117, Edges: []Edge{{Kind: Step, Target: 2089}}},           // 234 preferences
+	{Rule: 117, Edges: []Edge{{Kind: Step, Target: 2115}}},           // 234 preferences
 	{Rule: 117, Stop: true},                                          // 235 preferences
-	{Rule: 118, Edges: []Edge{{Kind: Step, Target: 2121}}},           // 236 member
+	{Rule: 118, Edges: []Edge{{Kind: Step, Target: 2147}}},           // 236 member
 	{Rule: 118, Stop: true},                                          // 237 member
-	{Rule: 119, Edges: []Edge{{Kind: Step, Target: 2123}}},           // 238 useDomain
+	{Rule: 119, Edges: []Edge{{Kind: Step, Target: 2149}}},           // 238 useDomain
 	{Rule: 119, Stop: true},                                          // 239 useDomain
-	{Rule: 120, Edges: []Edge{{Kind: Step, Target: 2126}}},           // 240 listDomains
+	{Rule: 120, Edges: []Edge{{Kind: Step, Target: 2152}}},           // 240 listDomains
 	{Rule: 120, Stop: true},                                          // 241 listDomains
-	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2129}}},           // 242 begin
+	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2155}}},           // 242 begin
 	{Rule: 121, Stop: true},                                          // 243 begin
-	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 2131}}},           // 244 commit
+	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 2157}}},           // 244 commit
 	{Rule: 122, Stop: true},                                          // 245 commit
-	{Rule: 123, Edges: []Edge{{Kind: Step, Target: 2133}}},           // 246 revert
+	{Rule: 123, Edges: []Edge{{Kind: Step, Target: 2159}}},           // 246 revert
 	{Rule: 123, Stop: true},                                          // 247 revert
-	{Rule: 124, Edges: []Edge{{Kind: Step, Target: 2135}}},           // 248 attachTransaction
+	{Rule: 124, Edges: []Edge{{Kind: Step, Target: 2161}}},           // 248 attachTransaction
 	{Rule: 124, Stop: true},                                          // 249 attachTransaction
-	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2139}}},           // 250 backup
+	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2165}}},           // 250 backup
 	{Rule: 125, Stop: true},                                          // 251 backup
-	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2189}}},           // 252 restore
+	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2215}}},           // 252 restore
 	{Rule: 126, Stop: true},                                          // 253 restore
-	{Rule: 127, Edges: []Edge{{Kind: Step, Target: 2193}}},           // 254 restoreOptions
+	{Rule: 127, Edges: []Edge{{Kind: Step, Target: 2219}}},           // 254 restoreOptions
 	{Rule: 127, Stop: true},                                          // 255 restoreOptions
-	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2206}}},           // 256 expr
+	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2232}}},           // 256 expr
 	{Rule: 128, Stop: true},                                          // 257 expr
-	{Rule: 129, Edges: []Edge{{Kind: Step, Target: 2242}}},           // 258 primary
+	{Rule: 129, Edges: []Edge{{Kind: Step, Target: 2268}}},           // 258 primary
 	{Rule: 129, Stop: true},                                          // 259 primary
-	{Rule: 130, Edges: []Edge{{Kind: Step, Target: 2244}}},           // 260 literal
+	{Rule: 130, Edges: []Edge{{Kind: Step, Target: 2270}}},           // 260 literal
 	{Rule: 130, Stop: true},                                          // 261 literal
-	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2246}}},           // 262 udfCall
+	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2272}}},           // 262 udfCall
 	{Rule: 131, Stop: true},                                          // 263 udfCall
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2253}}},           // 264 call
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2279}}},           // 264 call
 	{Rule: 132, Stop: true},                                          // 265 call
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2261}}},           // 266 functionName
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2287}}},           // 266 functionName
 	{Rule: 133, Stop: true},                                          // 267 functionName
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2274}}},           // 268 arguments
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2300}}},           // 268 arguments
 	{Rule: 134, Stop: true},                                          // 269 arguments
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2276}}},           // 270 array
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2302}}},           // 270 array
 	{Rule: 135, Stop: true},                                          // 271 array
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2290}}},           // 272 ifExpr
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2316}}},           // 272 ifExpr
 	{Rule: 136, Stop: true},                                          // 273 ifExpr
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2298}}},           // 274 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2324}}},           // 274 caseExpr
 	{Rule: 137, Stop: true},                                          // 275 caseExpr
-	{Rule: 138, Edges: []Edge{{Kind: Step, Target: 2313}}},           // 276 caseOperand
+	{Rule: 138, Edges: []Edge{{Kind: Step, Target: 2339}}},           // 276 caseOperand
 	{Rule: 138, Stop: true},                                          // 277 caseOperand
-	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 2315}}},           // 278 whenArm
+	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 2341}}},           // 278 whenArm
 	{Rule: 139, Stop: true},                                          // 279 whenArm
-	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2326}}},           // 280 fieldRef
+	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2352}}},           // 280 fieldRef
 	{Rule: 140, Stop: true},                                          // 281 fieldRef
-	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2328}}},           // 282 stateRef
+	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2354}}},           // 282 stateRef
 	{Rule: 141, Stop: true},                                          // 283 stateRef
-	{Rule: 142, Edges: []Edge{{Kind: Step, Target: 2334}}},           // 284 fieldName
+	{Rule: 142, Edges: []Edge{{Kind: Step, Target: 2360}}},           // 284 fieldName
 	{Rule: 142, Stop: true},                                          // 285 fieldName
-	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2336}}},           // 286 scope
+	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2362}}},           // 286 scope
 	{Rule: 143, Stop: true},                                          // 287 scope
-	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2338}}},           // 288 castType
+	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2364}}},           // 288 castType
 	{Rule: 144, Stop: true},                                          // 289 castType
-	{Rule: 145, Edges: []Edge{{Kind: Step, Target: 2340}}},           // 290 ifNotExists
+	{Rule: 145, Edges: []Edge{{Kind: Step, Target: 2366}}},           // 290 ifNotExists
 	{Rule: 145, Stop: true},                                          // 291 ifNotExists
-	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2344}}},           // 292 ifExists
+	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2370}}},           // 292 ifExists
 	{Rule: 146, Stop: true},                                          // 293 ifExists
-	{Rule: 147, Edges: []Edge{{Kind: Step, Target: 2347}}},           // 294 orReplace
+	{Rule: 147, Edges: []Edge{{Kind: Step, Target: 2373}}},           // 294 orReplace
 	{Rule: 147, Stop: true},                                          // 295 orReplace
-	{Rule: 148, Edges: []Edge{{Kind: Step, Target: 2350}}},           // 296 attachment
+	{Rule: 148, Edges: []Edge{{Kind: Step, Target: 2376}}},           // 296 attachment
 	{Rule: 148, Stop: true},                                          // 297 attachment
-	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 2352}}},           // 298 count
+	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 2378}}},           // 298 count
 	{Rule: 149, Stop: true},                                          // 299 count
-	{Rule: 150, Edges: []Edge{{Kind: Step, Target: 2354}}},           // 300 unsigned
+	{Rule: 150, Edges: []Edge{{Kind: Step, Target: 2380}}},           // 300 unsigned
 	{Rule: 150, Stop: true},                                          // 301 unsigned
-	{Rule: 151, Edges: []Edge{{Kind: Step, Target: 2356}}},           // 302 duration
+	{Rule: 151, Edges: []Edge{{Kind: Step, Target: 2382}}},           // 302 duration
 	{Rule: 151, Stop: true},                                          // 303 duration
-	{Rule: 152, Edges: []Edge{{Kind: Step, Target: 2359}}},           // 304 durationUnit
+	{Rule: 152, Edges: []Edge{{Kind: Step, Target: 2385}}},           // 304 durationUnit
 	{Rule: 152, Stop: true},                                          // 305 durationUnit
-	{Rule: 153, Edges: []Edge{{Kind: Step, Target: 2361}}},           // 306 byteSize
+	{Rule: 153, Edges: []Edge{{Kind: Step, Target: 2387}}},           // 306 byteSize
 	{Rule: 153, Stop: true},                                          // 307 byteSize
-	{Rule: 154, Edges: []Edge{{Kind: Step, Target: 2364}}},           // 308 byteUnit
+	{Rule: 154, Edges: []Edge{{Kind: Step, Target: 2390}}},           // 308 byteUnit
 	{Rule: 154, Stop: true},                                          // 309 byteUnit
-	{Rule: 155, Edges: []Edge{{Kind: Step, Target: 2368}}},           // 310 externalName
+	{Rule: 155, Edges: []Edge{{Kind: Step, Target: 2394}}},           // 310 externalName
 	{Rule: 155, Stop: true},                                          // 311 externalName
-	{Rule: 156, Edges: []Edge{{Kind: Step, Target: 2370}}},           // 312 literalValue
+	{Rule: 156, Edges: []Edge{{Kind: Step, Target: 2396}}},           // 312 literalValue
 	{Rule: 156, Stop: true},                                          // 313 literalValue
-	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 2372}}},           // 314 resourceBinding
+	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 2398}}},           // 314 resourceBinding
 	{Rule: 157, Stop: true},                                          // 315 resourceBinding
-	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2377}}},           // 316 versionSelector
+	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2403}}},           // 316 versionSelector
 	{Rule: 158, Stop: true},                                          // 317 versionSelector
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2391}}},           // 318 hostName
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2417}}},           // 318 hostName
 	{Rule: 159, Stop: true},                                          // 319 hostName
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2393}}},           // 320 hostLabel
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2419}}},           // 320 hostLabel
 	{Rule: 160, Stop: true},                                          // 321 hostLabel
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2410}}},           // 322 hostAtom
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2436}}},           // 322 hostAtom
 	{Rule: 161, Stop: true},                                          // 323 hostAtom
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2412}}},           // 324 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2438}}},           // 324 configBlock
 	{Rule: 162, Stop: true},                                          // 325 configBlock
-	{Rule: 163, Edges: []Edge{{Kind: Step, Target: 2429}}},           // 326 configEntry
+	{Rule: 163, Edges: []Edge{{Kind: Step, Target: 2455}}},           // 326 configEntry
 	{Rule: 163, Stop: true},                                          // 327 configEntry
-	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2436}}},           // 328 configValue
+	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2462}}},           // 328 configValue
 	{Rule: 164, Stop: true},                                          // 329 configValue
-	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2438}}},           // 330 inputs
+	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2464}}},           // 330 inputs
 	{Rule: 165, Stop: true},                                          // 331 inputs
-	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 2449}}},           // 332 input
+	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 2475}}},           // 332 input
 	{Rule: 166, Stop: true},                                          // 333 input
-	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 2453}}},           // 334 collect
+	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 2479}}},           // 334 collect
 	{Rule: 167, Stop: true},                                          // 335 collect
-	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2462}}},           // 336 filter
+	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2488}}},           // 336 filter
 	{Rule: 168, Stop: true},                                          // 337 filter
-	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2465}}},           // 338 whereClause
+	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2491}}},           // 338 whereClause
 	{Rule: 169, Stop: true},                                          // 339 whereClause
-	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2472}}},           // 340 branching
+	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2498}}},           // 340 branching
 	{Rule: 170, Stop: true},                                          // 341 branching
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2474}}},           // 342 stateDependency
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2500}}},           // 342 stateDependency
 	{Rule: 171, Stop: true},                                          // 343 stateDependency
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2497}}},           // 344 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2523}}},           // 344 statePolicy
 	{Rule: 172, Stop: true},                                          // 345 statePolicy
-	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2501}}},           // 346 defaultSet
+	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2527}}},           // 346 defaultSet
 	{Rule: 173, Stop: true},                                          // 347 defaultSet
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2507}}},           // 348 construction
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2533}}},           // 348 construction
 	{Rule: 174, Stop: true},                                          // 349 construction
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2518}}},           // 350 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2544}}},           // 350 inherit
 	{Rule: 175, Stop: true},                                          // 351 inherit
-	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2541}}},           // 352 inheritItem
+	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2567}}},           // 352 inheritItem
 	{Rule: 176, Stop: true},                                          // 353 inheritItem
-	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 2546}}},           // 354 setClause
+	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 2572}}},           // 354 setClause
 	{Rule: 177, Stop: true},                                          // 355 setClause
-	{Rule: 178, Edges: []Edge{{Kind: Step, Target: 2555}}},           // 356 assignment
+	{Rule: 178, Edges: []Edge{{Kind: Step, Target: 2581}}},           // 356 assignment
 	{Rule: 178, Stop: true},                                          // 357 assignment
-	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2563}}},           // 358 setTarget
+	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2589}}},           // 358 setTarget
 	{Rule: 179, Stop: true},                                          // 359 setTarget
-	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 2565}}},           // 360 invokeClause
+	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 2591}}},           // 360 invokeClause
 	{Rule: 180, Stop: true},                                          // 361 invokeClause
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2574}}},           // 362 invocation
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2600}}},           // 362 invocation
 	{Rule: 181, Stop: true},                                          // 363 invocation
-	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 2579}}},           // 364 flush
+	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 2605}}},           // 364 flush
 	{Rule: 182, Stop: true},                                          // 365 flush
-	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2590}}},           // 366 retry
+	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2616}}},           // 366 retry
 	{Rule: 183, Stop: true},                                          // 367 retry
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2597}}},           // 368 ackTimeout
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2623}}},           // 368 ackTimeout
 	{Rule: 184, Stop: true},                                          // 369 ackTimeout
-	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2605}}},           // 370 ackWindow
+	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2631}}},           // 370 ackWindow
 	{Rule: 185, Stop: true},                                          // 371 ackWindow
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2607}}},           // 372 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2633}}},           // 372 messageError
 	{Rule: 186, Stop: true},                                          // 373 messageError
-	{Rule: 187, Edges: []Edge{{Kind: Step, Target: 2626}}},           // 374 errorSet
+	{Rule: 187, Edges: []Edge{{Kind: Step, Target: 2652}}},           // 374 errorSet
 	{Rule: 187, Stop: true},                                          // 375 errorSet
-	{Rule: 188, Edges: []Edge{{Kind: Step, Target: 2630}}},           // 376 generalError
+	{Rule: 188, Edges: []Edge{{Kind: Step, Target: 2656}}},           // 376 generalError
 	{Rule: 188, Stop: true},                                          // 377 generalError
-	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 2635}}},           // 378 route
+	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 2661}}},           // 378 route
 	{Rule: 189, Stop: true},                                          // 379 route
-	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2641}}},           // 380 entryRoute
+	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2667}}},           // 380 entryRoute
 	{Rule: 190, Stop: true},                                          // 381 entryRoute
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2663}}},           // 382 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2689}}},           // 382 entryBranch
 	{Rule: 191, Stop: true},                                          // 383 entryBranch
-	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 2669}}},           // 384 branchSet
+	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 2695}}},           // 384 branchSet
 	{Rule: 192, Stop: true},                                          // 385 branchSet
-	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 2674}}},           // 386 setRoute
+	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 2700}}},           // 386 setRoute
 	{Rule: 193, Stop: true},                                          // 387 setRoute
-	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2683}}},           // 388 windowRoute
+	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2709}}},           // 388 windowRoute
 	{Rule: 194, Stop: true},                                          // 389 windowRoute
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2691}}},           // 390 wasmRoute
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2717}}},           // 390 wasmRoute
 	{Rule: 195, Stop: true},                                          // 391 wasmRoute
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2701}}},           // 392 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2727}}},           // 392 createReingestor
 	{Rule: 196, Stop: true},                                          // 393 createReingestor
-	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2719}}},           // 394 alterReingestor
+	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2745}}},           // 394 alterReingestor
 	{Rule: 197, Stop: true},                                          // 395 alterReingestor
-	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 2733}}},           // 396 reingestorOperation
+	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 2759}}},           // 396 reingestorOperation
 	{Rule: 198, Stop: true},                                          // 397 reingestorOperation
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2763}}},           // 398 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2789}}},           // 398 nodeOperation
 	{Rule: 199, Stop: true},                                          // 399 nodeOperation
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2789}}},           // 400 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2815}}},           // 400 inputOperation
 	{Rule: 200, Stop: true},                                          // 401 inputOperation
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2791}}},           // 402 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2817}}},           // 402 createJunction
 	{Rule: 201, Stop: true},                                          // 403 createJunction
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2813}}},           // 404 unnest
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2839}}},           // 404 unnest
 	{Rule: 202, Stop: true},                                          // 405 unnest
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2822}}},           // 406 unnestedList
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2848}}},           // 406 unnestedList
 	{Rule: 203, Stop: true},                                          // 407 unnestedList
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2827}}},           // 408 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2853}}},           // 408 createDeduplicator
 	{Rule: 204, Stop: true},                                          // 409 createDeduplicator
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2848}}},           // 410 deduplicateOn
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2874}}},           // 410 deduplicateOn
 	{Rule: 205, Stop: true},                                          // 411 deduplicateOn
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2858}}},           // 412 maxTime
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2884}}},           // 412 maxTime
 	{Rule: 206, Stop: true},                                          // 413 maxTime
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2862}}},           // 414 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2888}}},           // 414 createReorderer
 	{Rule: 207, Stop: true},                                          // 415 createReorderer
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2883}}},           // 416 orderBy
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2909}}},           // 416 orderBy
 	{Rule: 208, Stop: true},                                          // 417 orderBy
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2898}}},           // 418 processorOperation
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2924}}},           // 418 processorOperation
 	{Rule: 209, Stop: true},                                          // 419 processorOperation
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2900}}},           // 420 alterJunction
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2926}}},           // 420 alterJunction
 	{Rule: 210, Stop: true},                                          // 421 alterJunction
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 2910}}},           // 422 alterDeduplicator
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 2936}}},           // 422 alterDeduplicator
 	{Rule: 211, Stop: true},                                          // 423 alterDeduplicator
-	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 2925}}},           // 424 deduplicatorOperation
+	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 2951}}},           // 424 deduplicatorOperation
 	{Rule: 212, Stop: true},                                          // 425 deduplicatorOperation
-	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 2927}}},           // 426 alterReorderer
+	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 2953}}},           // 426 alterReorderer
 	{Rule: 213, Stop: true},                                          // 427 alterReorderer
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2942}}},           // 428 reordererOperation
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2968}}},           // 428 reordererOperation
 	{Rule: 214, Stop: true},                                          // 429 reordererOperation
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2944}}},           // 430 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2970}}},           // 430 createWindow
 	{Rule: 215, Stop: true},                                          // 431 createWindow
-	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 2965}}},           // 432 windowExtent
+	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 2991}}},           // 432 windowExtent
 	{Rule: 216, Stop: true},                                          // 433 windowExtent
-	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 2972}}},           // 434 windowAlignment
+	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 2998}}},           // 434 windowAlignment
 	{Rule: 217, Stop: true},                                          // 435 windowAlignment
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 2979}}},           // 436 windowOffset
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3005}}},           // 436 windowOffset
 	{Rule: 218, Stop: true},                                          // 437 windowOffset
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 2982}}},           // 438 windowLateness
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 3008}}},           // 438 windowLateness
 	{Rule: 219, Stop: true},                                          // 439 windowLateness
-	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 2993}}},           // 440 windowBounds
+	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 3019}}},           // 440 windowBounds
 	{Rule: 220, Stop: true},                                          // 441 windowBounds
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 2995}}},           // 442 messageBound
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3021}}},           // 442 messageBound
 	{Rule: 221, Stop: true},                                          // 443 messageBound
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 2998}}},           // 444 durationBound
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3024}}},           // 444 durationBound
 	{Rule: 222, Stop: true},                                          // 445 durationBound
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3001}}},           // 446 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3027}}},           // 446 createCorrelator
 	{Rule: 223, Stop: true},                                          // 447 createCorrelator
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3036}}},           // 448 timeoutAction
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3062}}},           // 448 timeoutAction
 	{Rule: 224, Stop: true},                                          // 449 timeoutAction
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3038}}},           // 450 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3064}}},           // 450 createInferencer
 	{Rule: 225, Stop: true},                                          // 451 createInferencer
-	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3090}}},           // 452 tensorInput
+	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3116}}},           // 452 tensorInput
 	{Rule: 226, Stop: true},                                          // 453 tensorInput
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3094}}},           // 454 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3120}}},           // 454 tensorDeclaration
 	{Rule: 227, Stop: true},                                          // 455 tensorDeclaration
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3116}}},           // 456 tensorDimension
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3142}}},           // 456 tensorDimension
 	{Rule: 228, Stop: true},                                          // 457 tensorDimension
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3118}}},           // 458 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3144}}},           // 458 createWasm
 	{Rule: 229, Stop: true},                                          // 459 createWasm
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3159}}},           // 460 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3185}}},           // 460 resetWasm
 	{Rule: 230, Stop: true},                                          // 461 resetWasm
-	{Rule: 231, Edges: []Edge{{Kind: Step, Target: 3188}}},           // 462 branchValue
+	{Rule: 231, Edges: []Edge{{Kind: Step, Target: 3214}}},           // 462 branchValue
 	{Rule: 231, Stop: true},                                          // 463 branchValue
-	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 3195}}},           // 464 signedLiteral
+	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 3221}}},           // 464 signedLiteral
 	{Rule: 232, Stop: true},                                          // 465 signedLiteral
-	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 3197}}},           // 466 number
+	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 3223}}},           // 466 number
 	{Rule: 233, Stop: true},                                          // 467 number
-	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3199}}},           // 468 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3225}}},           // 468 createGenerator
 	{Rule: 234, Stop: true},                                          // 469 createGenerator
-	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3213}}},           // 470 alterGenerator
+	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3239}}},           // 470 alterGenerator
 	{Rule: 235, Stop: true},                                          // 471 alterGenerator
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3239}}},           // 472 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3265}}},           // 472 generatorOperation
 	{Rule: 236, Stop: true},                                          // 473 generatorOperation
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3242}}},           // 474 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3268}}},           // 474 createIngestor
 	{Rule: 237, Stop: true},                                          // 475 createIngestor
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3261}}},           // 476 ingestError
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3287}}},           // 476 ingestError
 	{Rule: 238, Stop: true},                                          // 477 ingestError
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3269}}},           // 478 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3295}}},           // 478 generalRoute
 	{Rule: 239, Stop: true},                                          // 479 generalRoute
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3295}}},           // 480 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3321}}},           // 480 ingestOrigin
 	{Rule: 240, Stop: true},                                          // 481 ingestOrigin
-	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 3297}}},           // 482 timestamp
+	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 3323}}},           // 482 timestamp
 	{Rule: 241, Stop: true},                                          // 483 timestamp
-	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3316}}},           // 484 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3342}}},           // 484 ingestSource
 	{Rule: 242, Stop: true},                                          // 485 ingestSource
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3318}}},           // 486 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3344}}},           // 486 kafkaSource
 	{Rule: 243, Stop: true},                                          // 487 kafkaSource
-	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 3334}}},           // 488 tombstoneRule
+	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 3360}}},           // 488 tombstoneRule
 	{Rule: 244, Stop: true},                                          // 489 tombstoneRule
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3342}}},           // 490 kafkaOffset
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3368}}},           // 490 kafkaOffset
 	{Rule: 245, Stop: true},                                          // 491 kafkaOffset
-	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 3344}}},           // 492 natsSource
+	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 3370}}},           // 492 natsSource
 	{Rule: 246, Stop: true},                                          // 493 natsSource
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3355}}},           // 494 endpointSource
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3381}}},           // 494 endpointSource
 	{Rule: 247, Stop: true},                                          // 495 endpointSource
-	{Rule: 248, Edges: []Edge{{Kind: Step, Target: 3367}}},           // 496 httpSource
+	{Rule: 248, Edges: []Edge{{Kind: Step, Target: 3393}}},           // 496 httpSource
 	{Rule: 248, Stop: true},                                          // 497 httpSource
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3372}}},           // 498 prometheusSource
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3398}}},           // 498 prometheusSource
 	{Rule: 249, Stop: true},                                          // 499 prometheusSource
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3379}}},           // 500 pulsarSource
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3405}}},           // 500 pulsarSource
 	{Rule: 250, Stop: true},                                          // 501 pulsarSource
-	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 3391}}},           // 502 rabbitmqSource
+	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 3417}}},           // 502 rabbitmqSource
 	{Rule: 251, Stop: true},                                          // 503 rabbitmqSource
-	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 3401}}},           // 504 sqsSource
+	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 3427}}},           // 504 sqsSource
 	{Rule: 252, Stop: true},                                          // 505 sqsSource
-	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3411}}},           // 506 redisSource
+	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3437}}},           // 506 redisSource
 	{Rule: 253, Stop: true},                                          // 507 redisSource
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3419}}},           // 508 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3445}}},           // 508 mqttSource
 	{Rule: 254, Stop: true},                                          // 509 mqttSource
-	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 3437}}},           // 510 zeromqSource
+	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 3463}}},           // 510 zeromqSource
 	{Rule: 255, Stop: true},                                          // 511 zeromqSource
-	{Rule: 256, Edges: []Edge{{Kind: Step, Target: 3442}}},           // 512 websocketsSource
+	{Rule: 256, Edges: []Edge{{Kind: Step, Target: 3468}}},           // 512 websocketsSource
 	{Rule: 256, Stop: true},                                          // 513 websocketsSource
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3447}}},           // 514 syslogSource
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3473}}},           // 514 syslogSource
 	{Rule: 257, Stop: true},                                          // 515 syslogSource
-	{Rule: 258, Edges: []Edge{{Kind: Step, Target: 3452}}},           // 516 clientSource
+	{Rule: 258, Edges: []Edge{{Kind: Step, Target: 3478}}},           // 516 clientSource
 	{Rule: 258, Stop: true},                                          // 517 clientSource
-	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3461}}},           // 518 instances
+	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3487}}},           // 518 instances
 	{Rule: 259, Stop: true},                                          // 519 instances
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3467}}},           // 520 logMode
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3493}}},           // 520 logMode
 	{Rule: 260, Stop: true},                                          // 521 logMode
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3471}}},           // 522 mqttMode
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3497}}},           // 522 mqttMode
 	{Rule: 261, Stop: true},                                          // 523 mqttMode
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3473}}},           // 524 ackParallel
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3499}}},           // 524 ackParallel
 	{Rule: 262, Stop: true},                                          // 525 ackParallel
-	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 3483}}},           // 526 ackSequential
+	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 3509}}},           // 526 ackSequential
 	{Rule: 263, Stop: true},                                          // 527 ackSequential
-	{Rule: 264, Edges: []Edge{{Kind: Step, Target: 3488}}},           // 528 noAckParallel
+	{Rule: 264, Edges: []Edge{{Kind: Step, Target: 3514}}},           // 528 noAckParallel
 	{Rule: 264, Stop: true},                                          // 529 noAckParallel
-	{Rule: 265, Edges: []Edge{{Kind: Step, Target: 3491}}},           // 530 noAckSequential
+	{Rule: 265, Edges: []Edge{{Kind: Step, Target: 3517}}},           // 530 noAckSequential
 	{Rule: 265, Stop: true},                                          // 531 noAckSequential
-	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 3494}}},           // 532 quiesce
+	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 3520}}},           // 532 quiesce
 	{Rule: 266, Stop: true},                                          // 533 quiesce
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3514}}},           // 534 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3540}}},           // 534 quiesceMode
 	{Rule: 267, Stop: true},                                          // 535 quiesceMode
-	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3535}}},           // 536 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3561}}},           // 536 ingestorEntity
 	{Rule: 268, Stop: true},                                          // 537 ingestorEntity
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3538}}},           // 538 alterIngestor
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3564}}},           // 538 alterIngestor
 	{Rule: 269, Stop: true},                                          // 539 alterIngestor
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3588}}},           // 540 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3614}}},           // 540 ingestorOperation
 	{Rule: 270, Stop: true},                                          // 541 ingestorOperation
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3590}}},           // 542 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3616}}},           // 542 createEmitter
 	{Rule: 271, Stop: true},                                          // 543 createEmitter
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3634}}},           // 544 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3660}}},           // 544 emitTarget
 	{Rule: 272, Stop: true},                                          // 545 emitTarget
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3646}}},           // 546 codecSink
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3672}}},           // 546 codecSink
 	{Rule: 273, Stop: true},                                          // 547 codecSink
-	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3648}}},           // 548 kafkaSink
+	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3674}}},           // 548 kafkaSink
 	{Rule: 274, Stop: true},                                          // 549 kafkaSink
-	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 3655}}},           // 550 natsSink
+	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 3681}}},           // 550 natsSink
 	{Rule: 275, Stop: true},                                          // 551 natsSink
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3662}}},           // 552 pulsarSink
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3688}}},           // 552 pulsarSink
 	{Rule: 276, Stop: true},                                          // 553 pulsarSink
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3669}}},           // 554 rabbitmqSink
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3695}}},           // 554 rabbitmqSink
 	{Rule: 277, Stop: true},                                          // 555 rabbitmqSink
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3676}}},           // 556 redisSink
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3702}}},           // 556 redisSink
 	{Rule: 278, Stop: true},                                          // 557 redisSink
-	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3684}}},           // 558 mqttSink
+	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3710}}},           // 558 mqttSink
 	{Rule: 279, Stop: true},                                          // 559 mqttSink
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3691}}},           // 560 zeromqSink
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3717}}},           // 560 zeromqSink
 	{Rule: 280, Stop: true},                                          // 561 zeromqSink
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3696}}},           // 562 sqsSink
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3722}}},           // 562 sqsSink
 	{Rule: 281, Stop: true},                                          // 563 sqsSink
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3706}}},           // 564 fifoGroup
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3732}}},           // 564 fifoGroup
 	{Rule: 282, Stop: true},                                          // 565 fifoGroup
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3713}}},           // 566 sqsSinkMode
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3739}}},           // 566 sqsSinkMode
 	{Rule: 283, Stop: true},                                          // 567 sqsSinkMode
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3729}}},           // 568 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3755}}},           // 568 sqsQueue
 	{Rule: 284, Stop: true},                                          // 569 sqsQueue
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3731}}},           // 570 sentrySink
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3757}}},           // 570 sentrySink
 	{Rule: 285, Stop: true},                                          // 571 sentrySink
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 3736}}},           // 572 syslogSink
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 3762}}},           // 572 syslogSink
 	{Rule: 286, Stop: true},                                          // 573 syslogSink
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 3741}}},           // 574 noAckMode
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 3767}}},           // 574 noAckMode
 	{Rule: 287, Stop: true},                                          // 575 noAckMode
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3744}}},           // 576 ackMode
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3770}}},           // 576 ackMode
 	{Rule: 288, Stop: true},                                          // 577 ackMode
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3751}}},           // 578 brokerMode
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3777}}},           // 578 brokerMode
 	{Rule: 289, Stop: true},                                          // 579 brokerMode
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3753}}},           // 580 mqttSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3779}}},           // 580 mqttSinkMode
 	{Rule: 290, Stop: true},                                          // 581 mqttSinkMode
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3762}}},           // 582 natsSinkMode
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3788}}},           // 582 natsSinkMode
 	{Rule: 291, Stop: true},                                          // 583 natsSinkMode
-	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 3769}}},           // 584 rowSink
+	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 3795}}},           // 584 rowSink
 	{Rule: 292, Stop: true},                                          // 585 rowSink
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3771}}},           // 586 clickhouseSink
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3797}}},           // 586 clickhouseSink
 	{Rule: 293, Stop: true},                                          // 587 clickhouseSink
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3780}}},           // 588 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3806}}},           // 588 postgresSink
 	{Rule: 294, Stop: true},                                          // 589 postgresSink
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3797}}},           // 590 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3823}}},           // 590 mysqlSink
 	{Rule: 295, Stop: true},                                          // 591 mysqlSink
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 3811}}},           // 592 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 3837}}},           // 592 mongodbSink
 	{Rule: 296, Stop: true},                                          // 593 mongodbSink
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 3827}}},           // 594 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 3853}}},           // 594 icebergSink
 	{Rule: 297, Stop: true},                                          // 595 icebergSink
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3840}}},           // 596 conflictAction
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 3866}}},           // 596 conflictAction
 	{Rule: 298, Stop: true},                                          // 597 conflictAction
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3843}}},           // 598 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3869}}},           // 598 valuesMap
 	{Rule: 299, Stop: true},                                          // 599 valuesMap
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3858}}},           // 600 valueItem
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 3884}}},           // 600 valueItem
 	{Rule: 300, Stop: true},                                          // 601 valueItem
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3862}}},           // 602 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3888}}},           // 602 conflictTarget
 	{Rule: 301, Stop: true},                                          // 603 conflictTarget
-	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 3876}}},           // 604 maxBatch
+	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 3902}}},           // 604 maxBatch
 	{Rule: 302, Stop: true},                                          // 605 maxBatch
-	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 3881}}},           // 606 commitPolicy
+	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 3907}}},           // 606 commitPolicy
 	{Rule: 303, Stop: true},                                          // 607 commitPolicy
-	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 3888}}},           // 608 httpSink
+	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 3914}}},           // 608 httpSink
 	{Rule: 304, Stop: true},                                          // 609 httpSink
-	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 3897}}},           // 610 requestMode
+	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 3923}}},           // 610 requestMode
 	{Rule: 305, Stop: true},                                          // 611 requestMode
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 3900}}},           // 612 clientSink
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 3926}}},           // 612 clientSink
 	{Rule: 306, Stop: true},                                          // 613 clientSink
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3906}}},           // 614 clientBatch
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 3932}}},           // 614 clientBatch
 	{Rule: 307, Stop: true},                                          // 615 clientBatch
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3914}}},           // 616 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3940}}},           // 616 alterEmitter
 	{Rule: 308, Stop: true},                                          // 617 alterEmitter
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3955}}},           // 618 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3981}}},           // 618 emitterOperation
 	{Rule: 309, Stop: true},                                          // 619 emitterOperation
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 3963}}},           // 620 anySinkMode
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 3989}}},           // 620 anySinkMode
 	{Rule: 310, Stop: true},                                          // 621 anySinkMode
-	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 3965}}},           // 622 word
+	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 3991}}},           // 622 word
 	{Rule: 311, Stop: true},                                          // 623 word
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 3967}}},           // 624 name
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 3993}}},           // 624 name
 	{Rule: 312, Stop: true},                                          // 625 name
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 3969}}},           // 626 relayName
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 3995}}},           // 626 relayName
 	{Rule: 313, Stop: true},                                          // 627 relayName
-	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 3971}}},           // 628 ident
+	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 3997}}},           // 628 ident
 	{Rule: 314, Stop: true},                                          // 629 ident
-	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 3973}}},           // 630 instantWord
+	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 3999}}},           // 630 instantWord
 	{Rule: 315, Stop: true},                                          // 631 instantWord
-	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 3975}}},           // 632 freshName
+	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 4001}}},           // 632 freshName
 	{Rule: 316, Stop: true},                                          // 633 freshName
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 3977}}},           // 634 freshRelay
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4003}}},           // 634 freshRelay
 	{Rule: 317, Stop: true},                                          // 635 freshRelay
-	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 3979}}},           // 636 freshField
+	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 4005}}},           // 636 freshField
 	{Rule: 318, Stop: true},                                          // 637 freshField
-	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 3981}}},           // 638 field
+	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 4007}}},           // 638 field
 	{Rule: 319, Stop: true},                                          // 639 field
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 3983}}},           // 640 schemaRef
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4009}}},           // 640 schemaRef
 	{Rule: 320, Stop: true},                                          // 641 schemaRef
-	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 3985}}},           // 642 jsonWireSchemaRef
+	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 4011}}},           // 642 jsonWireSchemaRef
 	{Rule: 321, Stop: true},                                          // 643 jsonWireSchemaRef
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 3987}}},           // 644 cborWireSchemaRef
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 4013}}},           // 644 cborWireSchemaRef
 	{Rule: 322, Stop: true},                                          // 645 cborWireSchemaRef
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 3989}}},           // 646 avroWireSchemaRef
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4015}}},           // 646 avroWireSchemaRef
 	{Rule: 323, Stop: true},                                          // 647 avroWireSchemaRef
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 3991}}},           // 648 codecRef
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4017}}},           // 648 codecRef
 	{Rule: 324, Stop: true},                                          // 649 codecRef
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 3993}}},           // 650 resourceRef
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4019}}},           // 650 resourceRef
 	{Rule: 325, Stop: true},                                          // 651 resourceRef
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 3995}}},           // 652 clientRef
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4021}}},           // 652 clientRef
 	{Rule: 326, Stop: true},                                          // 653 clientRef
-	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 3997}}},           // 654 vhostRef
+	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 4023}}},           // 654 vhostRef
 	{Rule: 327, Stop: true},                                          // 655 vhostRef
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 3999}}},           // 656 endpointRef
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4025}}},           // 656 endpointRef
 	{Rule: 328, Stop: true},                                          // 657 endpointRef
-	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 4001}}},           // 658 signalingRef
+	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 4027}}},           // 658 signalingRef
 	{Rule: 329, Stop: true},                                          // 659 signalingRef
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4003}}},           // 660 branchRef
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4029}}},           // 660 branchRef
 	{Rule: 330, Stop: true},                                          // 661 branchRef
-	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 4005}}},           // 662 relayRef
+	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 4031}}},           // 662 relayRef
 	{Rule: 331, Stop: true},                                          // 663 relayRef
-	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 4007}}},           // 664 ingestorRef
+	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 4033}}},           // 664 ingestorRef
 	{Rule: 332, Stop: true},                                          // 665 ingestorRef
-	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4009}}},           // 666 reingestorRef
+	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4035}}},           // 666 reingestorRef
 	{Rule: 333, Stop: true},                                          // 667 reingestorRef
-	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 4011}}},           // 668 junctionRef
+	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 4037}}},           // 668 junctionRef
 	{Rule: 334, Stop: true},                                          // 669 junctionRef
-	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4013}}},           // 670 deduplicatorRef
+	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4039}}},           // 670 deduplicatorRef
 	{Rule: 335, Stop: true},                                          // 671 deduplicatorRef
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4015}}},           // 672 reordererRef
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4041}}},           // 672 reordererRef
 	{Rule: 336, Stop: true},                                          // 673 reordererRef
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4017}}},           // 674 windowRef
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4043}}},           // 674 windowRef
 	{Rule: 337, Stop: true},                                          // 675 windowRef
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4019}}},           // 676 correlatorRef
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4045}}},           // 676 correlatorRef
 	{Rule: 338, Stop: true},                                          // 677 correlatorRef
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4021}}},           // 678 inferencerRef
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4047}}},           // 678 inferencerRef
 	{Rule: 339, Stop: true},                                          // 679 inferencerRef
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4023}}},           // 680 wasmRef
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4049}}},           // 680 wasmRef
 	{Rule: 340, Stop: true},                                          // 681 wasmRef
-	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 4025}}},           // 682 generatorRef
+	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 4051}}},           // 682 generatorRef
 	{Rule: 341, Stop: true},                                          // 683 generatorRef
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4027}}},           // 684 emitterRef
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4053}}},           // 684 emitterRef
 	{Rule: 342, Stop: true},                                          // 685 emitterRef
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4029}}},           // 686 placementRef
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4055}}},           // 686 placementRef
 	{Rule: 343, Stop: true},                                          // 687 placementRef
-	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 4031}}},           // 688 hashMapRef
+	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 4057}}},           // 688 hashMapRef
 	{Rule: 344, Stop: true},                                          // 689 hashMapRef
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4033}}},           // 690 udfRef
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4059}}},           // 690 udfRef
 	{Rule: 345, Stop: true},                                          // 691 udfRef
-	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 4035}}},           // 692 nodeMember
+	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 4061}}},           // 692 nodeMember
 	{Rule: 346, Stop: true},                                          // 693 nodeMember
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4037}}},           // 694 domainRef
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4063}}},           // 694 domainRef
 	{Rule: 347, Stop: true},                                          // 695 domainRef
-	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 4039}}},           // 696 userRef
+	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 4065}}},           // 696 userRef
 	{Rule: 348, Stop: true},                                          // 697 userRef
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4041}}},           // 698 tokenRef
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4067}}},           // 698 tokenRef
 	{Rule: 349, Stop: true},                                          // 699 tokenRef
-	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 4043}}},           // 700 subscriptionRef
+	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 4069}}},           // 700 subscriptionRef
 	{Rule: 350, Stop: true},                                          // 701 subscriptionRef
-	{Rule: 351, Edges: []Edge{{Kind: Step, Target: 4045}}},           // 702 nodeRef
+	{Rule: 351, Edges: []Edge{{Kind: Step, Target: 4071}}},           // 702 nodeRef
 	{Rule: 351, Stop: true},                                          // 703 nodeRef
 	{Rule: 0, Edges: []Edge{{Kind: Call, Target: 705, Callee: 2}}},   // 704 statementText
 	{Rule: 0, Edges: []Edge{{Kind: Accept, Target: 706, Set: 0}}},    // 705 statementText
@@ -2359,2408 +2359,2434 @@ var states = [...]State{
 	{Rule: 92, Edges: []Edge{{Kind: Step, Target: 185}}},                              // 1641 lookup
 	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1643, Set: 150}}},                 // 1642 createUdf
 	{Rule: 93, Edges: []Edge{{Kind: Call, Target: 1644, Callee: 316}}},                // 1643 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1645, Set: 6}}},                   // 1644 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1646, Set: 151}}},                 // 1645 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1647, Set: 152}}},                 // 1646 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1648, Set: 40}}},                  // 1647 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Call, Target: 1653, Callee: 94}}},                 // 1648 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1650, Set: 41}}},                  // 1649 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Call, Target: 1652, Callee: 94}}},                 // 1650 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1649}}},                             // 1651 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1655}}},                             // 1652 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1651}, {Kind: Step, Target: 1654}}}, // 1653 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1656}}},                             // 1654 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1653}}},                             // 1655 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1657, Set: 42}}},                  // 1656 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1658, Set: 153}}},                 // 1657 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Call, Target: 1660, Callee: 31}}},                 // 1658 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1661, Set: 43}}},                  // 1659 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1659}, {Kind: Step, Target: 1661}}}, // 1660 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1663}}},                             // 1661 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1664, Set: 154}}},                 // 1662 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1662}, {Kind: Step, Target: 1664}}}, // 1663 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1665}}},                             // 1664 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1666, Set: 155}}},                 // 1665 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1667, Set: 20}}},                  // 1666 createUdf
-	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 187}}},                              // 1667 createUdf
-	{Rule: 94, Edges: []Edge{{Kind: Call, Target: 1669, Callee: 316}}},                // 1668 udfArgument
-	{Rule: 94, Edges: []Edge{{Kind: Call, Target: 1671, Callee: 31}}},                 // 1669 udfArgument
-	{Rule: 94, Edges: []Edge{{Kind: Accept, Target: 1672, Set: 43}}},                  // 1670 udfArgument
-	{Rule: 94, Edges: []Edge{{Kind: Step, Target: 1670}, {Kind: Step, Target: 1672}}}, // 1671 udfArgument
-	{Rule: 94, Edges: []Edge{{Kind: Step, Target: 189}}},                              // 1672 udfArgument
-	{Rule: 95, Edges: []Edge{{Kind: Accept, Target: 1674, Set: 156}}},                 // 1673 createSubscription
-	{Rule: 95, Edges: []Edge{{Kind: Call, Target: 1675, Callee: 316}}},                // 1674 createSubscription
-	{Rule: 95, Edges: []Edge{{Kind: Accept, Target: 1676, Set: 28}}},                  // 1675 createSubscription
-	{Rule: 95, Edges: []Edge{{Kind: Call, Target: 1678, Callee: 331}}},                // 1676 createSubscription
-	{Rule: 95, Edges: []Edge{{Kind: Accept, Target: 1679, Set: 157}}},                 // 1677 createSubscription
-	{Rule: 95, Edges: []Edge{{Kind: Step, Target: 1677}, {Kind: Step, Target: 1679}}}, // 1678 createSubscription
-	{Rule: 95, Edges: []Edge{{Kind: Step, Target: 1681}}},                             // 1679 createSubscription
-	{Rule: 95, Edges: []Edge{{Kind: Call, Target: 1682, Callee: 96}}},                 // 1680 createSubscription
-	{Rule: 95, Edges: []Edge{{Kind: Step, Target: 1680}, {Kind: Step, Target: 1682}}}, // 1681 createSubscription
-	{Rule: 95, Edges: []Edge{{Kind: Step, Target: 1684}}},                             // 1682 createSubscription
-	{Rule: 95, Edges: []Edge{{Kind: Call, Target: 1685, Callee: 169}}},                // 1683 createSubscription
-	{Rule: 95, Edges: []Edge{{Kind: Step, Target: 1683}, {Kind: Step, Target: 1685}}}, // 1684 createSubscription
-	{Rule: 95, Edges: []Edge{{Kind: Step, Target: 191}}},                              // 1685 createSubscription
-	{Rule: 96, Edges: []Edge{{Kind: Accept, Target: 1687, Set: 158}}},                 // 1686 sampleRate
-	{Rule: 96, Edges: []Edge{{Kind: Accept, Target: 1688, Set: 159}}},                 // 1687 sampleRate
-	{Rule: 96, Edges: []Edge{{Kind: Accept, Target: 1689, Set: 22}}},                  // 1688 sampleRate
-	{Rule: 96, Edges: []Edge{{Kind: Accept, Target: 1690, Set: 23}}},                  // 1689 sampleRate
-	{Rule: 96, Edges: []Edge{{Kind: Step, Target: 193}}},                              // 1690 sampleRate
-	{Rule: 97, Edges: []Edge{{Kind: Accept, Target: 1692, Set: 160}}},                 // 1691 deleteSubscription
-	{Rule: 97, Edges: []Edge{{Kind: Accept, Target: 1693, Set: 156}}},                 // 1692 deleteSubscription
-	{Rule: 97, Edges: []Edge{{Kind: Call, Target: 1694, Callee: 350}}},                // 1693 deleteSubscription
-	{Rule: 97, Edges: []Edge{{Kind: Step, Target: 195}}},                              // 1694 deleteSubscription
-	{Rule: 98, Edges: []Edge{{Kind: Accept, Target: 1697, Set: 52}}},                  // 1695 dropStatement
-	{Rule: 98, Edges: []Edge{{Kind: Call, Target: 1698, Callee: 146}}},                // 1696 dropStatement
-	{Rule: 98, Edges: []Edge{{Kind: Step, Target: 1696}, {Kind: Step, Target: 1698}}}, // 1697 dropStatement
-	{Rule: 98, Edges: []Edge{{Kind: Step, Target: 1705}}},                             // 1698 dropStatement
-	{Rule: 98, Edges: []Edge{{Kind: Call, Target: 1706, Callee: 112}}},                // 1699 dropStatement
-	{Rule: 98, Edges: []Edge{{Kind: Call, Target: 1706, Callee: 99}}},                 // 1700 dropStatement
-	{Rule: 98, Edges: []Edge{{Kind: Call, Target: 1706, Callee: 20}}},                 // 1701 dropStatement
-	{Rule: 98, Edges: []Edge{{Kind: Call, Target: 1706, Callee: 26}}},                 // 1702 dropStatement
-	{Rule: 98, Edges: []Edge{{Kind: Call, Target: 1706, Callee: 19}}},                 // 1703 dropStatement
-	{Rule: 98, Edges: []Edge{{Kind: Call, Target: 1706, Callee: 61}}},                 // 1704 dropStatement
-	{Rule: 98, Edges: []Edge{{Kind: Step, Target: 1699}, {Kind: Step, Target: 1700}, {Kind: Step, Target: 1701}, {Kind: Step, Target: 1702}, {Kind: Step, Target: 1703}, {Kind: Step, Target: 1704}}}, // 1705 dropStatement
-	{Rule: 98, Edges: []Edge{{Kind: Step, Target: 197}}},                              // 1706 dropStatement
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1709, Set: 39}}},                  // 1707 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1710, Callee: 146}}},                // 1708 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1708}, {Kind: Step, Target: 1710}}}, // 1709 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1711}}},                             // 1710 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 320}}},                // 1711 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1713, Set: 57}}},                  // 1712 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1714, Set: 65}}},                  // 1713 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1716, Set: 39}}},                  // 1714 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1717, Callee: 146}}},                // 1715 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1715}, {Kind: Step, Target: 1717}}}, // 1716 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1718}}},                             // 1717 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 321}}},                // 1718 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1720, Set: 57}}},                  // 1719 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1721, Set: 66}}},                  // 1720 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1723, Set: 39}}},                  // 1721 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1724, Callee: 146}}},                // 1722 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1722}, {Kind: Step, Target: 1724}}}, // 1723 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1725}}},                             // 1724 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 322}}},                // 1725 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1727, Set: 57}}},                  // 1726 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1728, Set: 59}}},                  // 1727 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1730, Set: 39}}},                  // 1728 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1731, Callee: 146}}},                // 1729 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1729}, {Kind: Step, Target: 1731}}}, // 1730 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1732}}},                             // 1731 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 323}}},                // 1732 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1735, Set: 67}}},                  // 1733 droppedModel
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1645, Set: 151}}},                 // 1644 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1646, Set: 40}}},                  // 1645 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Call, Target: 1651, Callee: 94}}},                 // 1646 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1648, Set: 41}}},                  // 1647 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Call, Target: 1650, Callee: 94}}},                 // 1648 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1647}}},                             // 1649 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1653}}},                             // 1650 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1649}, {Kind: Step, Target: 1652}}}, // 1651 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1654}}},                             // 1652 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1651}}},                             // 1653 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1655, Set: 42}}},                  // 1654 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1656, Set: 152}}},                 // 1655 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Call, Target: 1658, Callee: 31}}},                 // 1656 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1659, Set: 43}}},                  // 1657 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1657}, {Kind: Step, Target: 1659}}}, // 1658 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1661}}},                             // 1659 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1662, Set: 153}}},                 // 1660 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1660}, {Kind: Step, Target: 1662}}}, // 1661 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1663}}},                             // 1662 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1664, Set: 80}}},                  // 1663 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Call, Target: 1665, Callee: 128}}},                // 1664 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1693}}},                             // 1665 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1667, Set: 150}}},                 // 1666 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Call, Target: 1668, Callee: 316}}},                // 1667 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1669, Set: 6}}},                   // 1668 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1670, Set: 154}}},                 // 1669 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1671, Set: 151}}},                 // 1670 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1672, Set: 40}}},                  // 1671 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Call, Target: 1677, Callee: 94}}},                 // 1672 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1674, Set: 41}}},                  // 1673 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Call, Target: 1676, Callee: 94}}},                 // 1674 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1673}}},                             // 1675 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1679}}},                             // 1676 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1675}, {Kind: Step, Target: 1678}}}, // 1677 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1680}}},                             // 1678 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1677}}},                             // 1679 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1681, Set: 42}}},                  // 1680 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1682, Set: 152}}},                 // 1681 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Call, Target: 1684, Callee: 31}}},                 // 1682 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1685, Set: 43}}},                  // 1683 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1683}, {Kind: Step, Target: 1685}}}, // 1684 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1687}}},                             // 1685 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1688, Set: 153}}},                 // 1686 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1686}, {Kind: Step, Target: 1688}}}, // 1687 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1689}}},                             // 1688 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1690, Set: 155}}},                 // 1689 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Accept, Target: 1691, Set: 20}}},                  // 1690 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1693}}},                             // 1691 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 1642}, {Kind: Step, Target: 1666}}}, // 1692 createUdf
+	{Rule: 93, Edges: []Edge{{Kind: Step, Target: 187}}},                              // 1693 createUdf
+	{Rule: 94, Edges: []Edge{{Kind: Call, Target: 1695, Callee: 316}}},                // 1694 udfArgument
+	{Rule: 94, Edges: []Edge{{Kind: Call, Target: 1697, Callee: 31}}},                 // 1695 udfArgument
+	{Rule: 94, Edges: []Edge{{Kind: Accept, Target: 1698, Set: 43}}},                  // 1696 udfArgument
+	{Rule: 94, Edges: []Edge{{Kind: Step, Target: 1696}, {Kind: Step, Target: 1698}}}, // 1697 udfArgument
+	{Rule: 94, Edges: []Edge{{Kind: Step, Target: 189}}},                              // 1698 udfArgument
+	{Rule: 95, Edges: []Edge{{Kind: Accept, Target: 1700, Set: 156}}},                 // 1699 createSubscription
+	{Rule: 95, Edges: []Edge{{Kind: Call, Target: 1701, Callee: 316}}},                // 1700 createSubscription
+	{Rule: 95, Edges: []Edge{{Kind: Accept, Target: 1702, Set: 28}}},                  // 1701 createSubscription
+	{Rule: 95, Edges: []Edge{{Kind: Call, Target: 1704, Callee: 331}}},                // 1702 createSubscription
+	{Rule: 95, Edges: []Edge{{Kind: Accept, Target: 1705, Set: 157}}},                 // 1703 createSubscription
+	{Rule: 95, Edges: []Edge{{Kind: Step, Target: 1703}, {Kind: Step, Target: 1705}}}, // 1704 createSubscription
+	{Rule: 95, Edges: []Edge{{Kind: Step, Target: 1707}}},                             // 1705 createSubscription
+	{Rule: 95, Edges: []Edge{{Kind: Call, Target: 1708, Callee: 96}}},                 // 1706 createSubscription
+	{Rule: 95, Edges: []Edge{{Kind: Step, Target: 1706}, {Kind: Step, Target: 1708}}}, // 1707 createSubscription
+	{Rule: 95, Edges: []Edge{{Kind: Step, Target: 1710}}},                             // 1708 createSubscription
+	{Rule: 95, Edges: []Edge{{Kind: Call, Target: 1711, Callee: 169}}},                // 1709 createSubscription
+	{Rule: 95, Edges: []Edge{{Kind: Step, Target: 1709}, {Kind: Step, Target: 1711}}}, // 1710 createSubscription
+	{Rule: 95, Edges: []Edge{{Kind: Step, Target: 191}}},                              // 1711 createSubscription
+	{Rule: 96, Edges: []Edge{{Kind: Accept, Target: 1713, Set: 158}}},                 // 1712 sampleRate
+	{Rule: 96, Edges: []Edge{{Kind: Accept, Target: 1714, Set: 159}}},                 // 1713 sampleRate
+	{Rule: 96, Edges: []Edge{{Kind: Accept, Target: 1715, Set: 22}}},                  // 1714 sampleRate
+	{Rule: 96, Edges: []Edge{{Kind: Accept, Target: 1716, Set: 23}}},                  // 1715 sampleRate
+	{Rule: 96, Edges: []Edge{{Kind: Step, Target: 193}}},                              // 1716 sampleRate
+	{Rule: 97, Edges: []Edge{{Kind: Accept, Target: 1718, Set: 160}}},                 // 1717 deleteSubscription
+	{Rule: 97, Edges: []Edge{{Kind: Accept, Target: 1719, Set: 156}}},                 // 1718 deleteSubscription
+	{Rule: 97, Edges: []Edge{{Kind: Call, Target: 1720, Callee: 350}}},                // 1719 deleteSubscription
+	{Rule: 97, Edges: []Edge{{Kind: Step, Target: 195}}},                              // 1720 deleteSubscription
+	{Rule: 98, Edges: []Edge{{Kind: Accept, Target: 1723, Set: 52}}},                  // 1721 dropStatement
+	{Rule: 98, Edges: []Edge{{Kind: Call, Target: 1724, Callee: 146}}},                // 1722 dropStatement
+	{Rule: 98, Edges: []Edge{{Kind: Step, Target: 1722}, {Kind: Step, Target: 1724}}}, // 1723 dropStatement
+	{Rule: 98, Edges: []Edge{{Kind: Step, Target: 1731}}},                             // 1724 dropStatement
+	{Rule: 98, Edges: []Edge{{Kind: Call, Target: 1732, Callee: 112}}},                // 1725 dropStatement
+	{Rule: 98, Edges: []Edge{{Kind: Call, Target: 1732, Callee: 99}}},                 // 1726 dropStatement
+	{Rule: 98, Edges: []Edge{{Kind: Call, Target: 1732, Callee: 20}}},                 // 1727 dropStatement
+	{Rule: 98, Edges: []Edge{{Kind: Call, Target: 1732, Callee: 26}}},                 // 1728 dropStatement
+	{Rule: 98, Edges: []Edge{{Kind: Call, Target: 1732, Callee: 19}}},                 // 1729 dropStatement
+	{Rule: 98, Edges: []Edge{{Kind: Call, Target: 1732, Callee: 61}}},                 // 1730 dropStatement
+	{Rule: 98, Edges: []Edge{{Kind: Step, Target: 1725}, {Kind: Step, Target: 1726}, {Kind: Step, Target: 1727}, {Kind: Step, Target: 1728}, {Kind: Step, Target: 1729}, {Kind: Step, Target: 1730}}}, // 1731 dropStatement
+	{Rule: 98, Edges: []Edge{{Kind: Step, Target: 197}}},                              // 1732 dropStatement
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1735, Set: 39}}},                  // 1733 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1736, Callee: 146}}},                // 1734 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1734}, {Kind: Step, Target: 1736}}}, // 1735 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1737}}},                             // 1736 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 324}}},                // 1737 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1740, Set: 94}}},                  // 1738 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1741, Callee: 146}}},                // 1739 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1739}, {Kind: Step, Target: 1741}}}, // 1740 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1742}}},                             // 1741 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 326}}},                // 1742 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1745, Set: 86}}},                  // 1743 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1746, Callee: 146}}},                // 1744 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1744}, {Kind: Step, Target: 1746}}}, // 1745 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1747}}},                             // 1746 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 327}}},                // 1747 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1750, Set: 96}}},                  // 1748 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1751, Callee: 146}}},                // 1749 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1749}, {Kind: Step, Target: 1751}}}, // 1750 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1752}}},                             // 1751 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 328}}},                // 1752 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1755, Set: 114}}},                 // 1753 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1756, Callee: 146}}},                // 1754 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1754}, {Kind: Step, Target: 1756}}}, // 1755 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1757}}},                             // 1756 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 330}}},                // 1757 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1760, Set: 119}}},                 // 1758 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1761, Callee: 146}}},                // 1759 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1759}, {Kind: Step, Target: 1761}}}, // 1760 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1762}}},                             // 1761 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 331}}},                // 1762 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1765, Callee: 268}}},                // 1763 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1763}, {Kind: Step, Target: 1765}}}, // 1764 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1766}}},                             // 1765 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1768, Set: 161}}},                 // 1766 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1769, Callee: 146}}},                // 1767 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1767}, {Kind: Step, Target: 1769}}}, // 1768 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1770}}},                             // 1769 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 332}}},                // 1770 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1773, Set: 162}}},                 // 1771 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1774, Callee: 146}}},                // 1772 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1772}, {Kind: Step, Target: 1774}}}, // 1773 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1775}}},                             // 1774 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 334}}},                // 1775 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1778, Set: 163}}},                 // 1776 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1779, Callee: 146}}},                // 1777 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1777}, {Kind: Step, Target: 1779}}}, // 1778 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1780}}},                             // 1779 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 335}}},                // 1780 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1782, Set: 164}}},                 // 1781 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1784, Set: 91}}},                  // 1782 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1785, Callee: 146}}},                // 1783 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1783}, {Kind: Step, Target: 1785}}}, // 1784 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1786}}},                             // 1785 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 337}}},                // 1786 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1789, Set: 165}}},                 // 1787 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1790, Callee: 146}}},                // 1788 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1788}, {Kind: Step, Target: 1790}}}, // 1789 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1791}}},                             // 1790 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 342}}},                // 1791 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1793, Set: 87}}},                  // 1792 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1795, Set: 88}}},                  // 1793 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1796, Callee: 146}}},                // 1794 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1794}, {Kind: Step, Target: 1796}}}, // 1795 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1797}}},                             // 1796 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 329}}},                // 1797 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1800, Set: 166}}},                 // 1798 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1801, Callee: 146}}},                // 1799 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1799}, {Kind: Step, Target: 1801}}}, // 1800 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1802}}},                             // 1801 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 333}}},                // 1802 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1805, Set: 167}}},                 // 1803 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1806, Callee: 146}}},                // 1804 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1804}, {Kind: Step, Target: 1806}}}, // 1805 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1807}}},                             // 1806 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 336}}},                // 1807 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1810, Set: 168}}},                 // 1808 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 320}}},                // 1737 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1739, Set: 57}}},                  // 1738 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1740, Set: 65}}},                  // 1739 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1742, Set: 39}}},                  // 1740 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1743, Callee: 146}}},                // 1741 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1741}, {Kind: Step, Target: 1743}}}, // 1742 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1744}}},                             // 1743 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 321}}},                // 1744 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1746, Set: 57}}},                  // 1745 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1747, Set: 66}}},                  // 1746 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1749, Set: 39}}},                  // 1747 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1750, Callee: 146}}},                // 1748 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1748}, {Kind: Step, Target: 1750}}}, // 1749 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1751}}},                             // 1750 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 322}}},                // 1751 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1753, Set: 57}}},                  // 1752 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1754, Set: 59}}},                  // 1753 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1756, Set: 39}}},                  // 1754 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1757, Callee: 146}}},                // 1755 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1755}, {Kind: Step, Target: 1757}}}, // 1756 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1758}}},                             // 1757 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 323}}},                // 1758 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1761, Set: 67}}},                  // 1759 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1762, Callee: 146}}},                // 1760 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1760}, {Kind: Step, Target: 1762}}}, // 1761 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1763}}},                             // 1762 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 324}}},                // 1763 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1766, Set: 94}}},                  // 1764 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1767, Callee: 146}}},                // 1765 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1765}, {Kind: Step, Target: 1767}}}, // 1766 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1768}}},                             // 1767 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 326}}},                // 1768 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1771, Set: 86}}},                  // 1769 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1772, Callee: 146}}},                // 1770 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1770}, {Kind: Step, Target: 1772}}}, // 1771 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1773}}},                             // 1772 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 327}}},                // 1773 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1776, Set: 96}}},                  // 1774 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1777, Callee: 146}}},                // 1775 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1775}, {Kind: Step, Target: 1777}}}, // 1776 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1778}}},                             // 1777 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 328}}},                // 1778 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1781, Set: 114}}},                 // 1779 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1782, Callee: 146}}},                // 1780 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1780}, {Kind: Step, Target: 1782}}}, // 1781 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1783}}},                             // 1782 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 330}}},                // 1783 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1786, Set: 119}}},                 // 1784 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1787, Callee: 146}}},                // 1785 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1785}, {Kind: Step, Target: 1787}}}, // 1786 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1788}}},                             // 1787 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 331}}},                // 1788 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1791, Callee: 268}}},                // 1789 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1789}, {Kind: Step, Target: 1791}}}, // 1790 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1792}}},                             // 1791 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1794, Set: 161}}},                 // 1792 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1795, Callee: 146}}},                // 1793 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1793}, {Kind: Step, Target: 1795}}}, // 1794 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1796}}},                             // 1795 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 332}}},                // 1796 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1799, Set: 162}}},                 // 1797 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1800, Callee: 146}}},                // 1798 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1798}, {Kind: Step, Target: 1800}}}, // 1799 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1801}}},                             // 1800 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 334}}},                // 1801 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1804, Set: 163}}},                 // 1802 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1805, Callee: 146}}},                // 1803 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1803}, {Kind: Step, Target: 1805}}}, // 1804 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1806}}},                             // 1805 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 335}}},                // 1806 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1808, Set: 164}}},                 // 1807 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1810, Set: 91}}},                  // 1808 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1811, Callee: 146}}},                // 1809 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1809}, {Kind: Step, Target: 1811}}}, // 1810 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1812}}},                             // 1811 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 338}}},                // 1812 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1815, Set: 89}}},                  // 1813 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 337}}},                // 1812 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1815, Set: 165}}},                 // 1813 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1816, Callee: 146}}},                // 1814 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1814}, {Kind: Step, Target: 1816}}}, // 1815 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1817}}},                             // 1816 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 339}}},                // 1817 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1819, Set: 90}}},                  // 1818 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1821, Set: 91}}},                  // 1819 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 342}}},                // 1817 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1819, Set: 87}}},                  // 1818 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1821, Set: 88}}},                  // 1819 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1822, Callee: 146}}},                // 1820 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1820}, {Kind: Step, Target: 1822}}}, // 1821 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1823}}},                             // 1822 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 340}}},                // 1823 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1826, Set: 169}}},                 // 1824 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 329}}},                // 1823 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1826, Set: 166}}},                 // 1824 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1827, Callee: 146}}},                // 1825 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1825}, {Kind: Step, Target: 1827}}}, // 1826 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1828}}},                             // 1827 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 341}}},                // 1828 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1831, Set: 9}}},                   // 1829 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 333}}},                // 1828 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1831, Set: 167}}},                 // 1829 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1832, Callee: 146}}},                // 1830 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1830}, {Kind: Step, Target: 1832}}}, // 1831 droppedModel
 	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1833}}},                             // 1832 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 343}}},                // 1833 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1835, Set: 92}}},                  // 1834 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1837, Set: 93}}},                  // 1835 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1838, Callee: 146}}},                // 1836 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1836}, {Kind: Step, Target: 1838}}}, // 1837 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1839}}},                             // 1838 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 344}}},                // 1839 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1842, Set: 150}}},                 // 1840 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1843, Callee: 146}}},                // 1841 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1841}, {Kind: Step, Target: 1843}}}, // 1842 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1844}}},                             // 1843 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1846, Callee: 345}}},                // 1844 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1707}, {Kind: Step, Target: 1712}, {Kind: Step, Target: 1719}, {Kind: Step, Target: 1726}, {Kind: Step, Target: 1733}, {Kind: Step, Target: 1738}, {Kind: Step, Target: 1743}, {Kind: Step, Target: 1748}, {Kind: Step, Target: 1753}, {Kind: Step, Target: 1758}, {Kind: Step, Target: 1764}, {Kind: Step, Target: 1771}, {Kind: Step, Target: 1776}, {Kind: Step, Target: 1781}, {Kind: Step, Target: 1787}, {Kind: Step, Target: 1792}, {Kind: Step, Target: 1798}, {Kind: Step, Target: 1803}, {Kind: Step, Target: 1808}, {Kind: Step, Target: 1813}, {Kind: Step, Target: 1818}, {Kind: Step, Target: 1824}, {Kind: Step, Target: 1829}, {Kind: Step, Target: 1834}, {Kind: Step, Target: 1840}}}, // 1845 droppedModel
-	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 199}}},                // 1846 droppedModel
-	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1865, Set: 170}}},  // 1847 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1849, Set: 1}}},    // 1848 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Call, Target: 1866, Callee: 102}}}, // 1849 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Call, Target: 1866, Callee: 101}}}, // 1850 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1866, Set: 171}}},  // 1851 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1853, Set: 33}}},   // 1852 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1866, Set: 172}}},  // 1853 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1866, Set: 173}}},  // 1854 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1866, Set: 174}}},  // 1855 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1866, Set: 175}}},  // 1856 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1866, Set: 176}}},  // 1857 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1866, Set: 177}}},  // 1858 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Call, Target: 1866, Callee: 24}}},  // 1859 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1861, Set: 119}}},  // 1860 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Call, Target: 1862, Callee: 331}}}, // 1861 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1863, Set: 121}}},  // 1862 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1864, Set: 122}}},  // 1863 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Step, Target: 1866}}},              // 1864 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Step, Target: 1848}, {Kind: Step, Target: 1850}, {Kind: Step, Target: 1851}, {Kind: Step, Target: 1852}, {Kind: Step, Target: 1854}, {Kind: Step, Target: 1855}, {Kind: Step, Target: 1856}, {Kind: Step, Target: 1857}, {Kind: Step, Target: 1858}, {Kind: Step, Target: 1859}, {Kind: Step, Target: 1860}}}, // 1865 showStatement
-	{Rule: 100, Edges: []Edge{{Kind: Step, Target: 201}}},                              // 1866 showStatement
-	{Rule: 101, Edges: []Edge{{Kind: Accept, Target: 1868, Set: 1}}},                   // 1867 showCreateDomain
-	{Rule: 101, Edges: []Edge{{Kind: Accept, Target: 1870, Set: 4}}},                   // 1868 showCreateDomain
-	{Rule: 101, Edges: []Edge{{Kind: Call, Target: 1871, Callee: 347}}},                // 1869 showCreateDomain
-	{Rule: 101, Edges: []Edge{{Kind: Step, Target: 1869}, {Kind: Step, Target: 1871}}}, // 1870 showCreateDomain
-	{Rule: 101, Edges: []Edge{{Kind: Step, Target: 203}}},                              // 1871 showCreateDomain
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1873, Set: 39}}},                  // 1872 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 320}}},                // 1873 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1875, Set: 57}}},                  // 1874 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1876, Set: 65}}},                  // 1875 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1877, Set: 39}}},                  // 1876 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 321}}},                // 1877 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1879, Set: 57}}},                  // 1878 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1880, Set: 66}}},                  // 1879 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1881, Set: 39}}},                  // 1880 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 322}}},                // 1881 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1883, Set: 57}}},                  // 1882 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1884, Set: 59}}},                  // 1883 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1885, Set: 39}}},                  // 1884 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 323}}},                // 1885 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1887, Set: 67}}},                  // 1886 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 324}}},                // 1887 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1889, Set: 94}}},                  // 1888 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 326}}},                // 1889 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1891, Set: 86}}},                  // 1890 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 327}}},                // 1891 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1893, Set: 96}}},                  // 1892 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 328}}},                // 1893 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1895, Set: 114}}},                 // 1894 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 330}}},                // 1895 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1897, Set: 119}}},                 // 1896 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 331}}},                // 1897 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1900, Callee: 268}}},                // 1898 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Step, Target: 1898}, {Kind: Step, Target: 1900}}}, // 1899 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Step, Target: 1901}}},                             // 1900 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1902, Set: 161}}},                 // 1901 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 332}}},                // 1902 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1904, Set: 162}}},                 // 1903 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 334}}},                // 1904 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1906, Set: 163}}},                 // 1905 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 335}}},                // 1906 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1908, Set: 164}}},                 // 1907 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1909, Set: 91}}},                  // 1908 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 337}}},                // 1909 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1911, Set: 165}}},                 // 1910 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 342}}},                // 1911 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1913, Set: 87}}},                  // 1912 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1914, Set: 88}}},                  // 1913 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 329}}},                // 1914 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1916, Set: 166}}},                 // 1915 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 333}}},                // 1916 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1918, Set: 167}}},                 // 1917 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 336}}},                // 1918 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1920, Set: 168}}},                 // 1919 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 338}}},                // 1920 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1922, Set: 89}}},                  // 1921 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 339}}},                // 1922 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1924, Set: 90}}},                  // 1923 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1925, Set: 91}}},                  // 1924 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 340}}},                // 1925 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1927, Set: 169}}},                 // 1926 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 341}}},                // 1927 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1929, Set: 9}}},                   // 1928 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 343}}},                // 1929 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1931, Set: 92}}},                  // 1930 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1932, Set: 93}}},                  // 1931 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 344}}},                // 1932 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1934, Set: 150}}},                 // 1933 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1936, Callee: 345}}},                // 1934 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Step, Target: 1872}, {Kind: Step, Target: 1874}, {Kind: Step, Target: 1878}, {Kind: Step, Target: 1882}, {Kind: Step, Target: 1886}, {Kind: Step, Target: 1888}, {Kind: Step, Target: 1890}, {Kind: Step, Target: 1892}, {Kind: Step, Target: 1894}, {Kind: Step, Target: 1896}, {Kind: Step, Target: 1899}, {Kind: Step, Target: 1903}, {Kind: Step, Target: 1905}, {Kind: Step, Target: 1907}, {Kind: Step, Target: 1910}, {Kind: Step, Target: 1912}, {Kind: Step, Target: 1915}, {Kind: Step, Target: 1917}, {Kind: Step, Target: 1919}, {Kind: Step, Target: 1921}, {Kind: Step, Target: 1923}, {Kind: Step, Target: 1926}, {Kind: Step, Target: 1928}, {Kind: Step, Target: 1930}, {Kind: Step, Target: 1933}}}, // 1935 modelRef
-	{Rule: 102, Edges: []Edge{{Kind: Step, Target: 205}}},                              // 1936 modelRef
-	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1966, Set: 178}}},                 // 1937 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1967, Set: 4}}},                   // 1938 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1940, Set: 119}}},                 // 1939 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1942, Callee: 331}}},                // 1940 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1943, Callee: 105}}},                // 1941 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1941}, {Kind: Step, Target: 1943}}}, // 1942 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1967}}},                             // 1943 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1967, Callee: 104}}},                // 1944 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1946, Set: 90}}},                  // 1945 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1947, Set: 91}}},                  // 1946 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1949, Callee: 340}}},                // 1947 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1950, Callee: 108}}},                // 1948 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1948}, {Kind: Step, Target: 1950}}}, // 1949 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1967}}},                             // 1950 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1952, Set: 82}}},                  // 1951 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1955, Callee: 325}}},                // 1952 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1954, Set: 84}}},                  // 1953 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1956, Callee: 149}}},                // 1954 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1953}, {Kind: Step, Target: 1956}}}, // 1955 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1967}}},                             // 1956 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1967, Callee: 107}}},                // 1957 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1959, Set: 179}}},                 // 1958 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1967, Callee: 115}}},                // 1959 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1967, Callee: 113}}},                // 1960 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1962, Set: 180}}},                 // 1961 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1964, Set: 20}}},                  // 1962 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1965, Callee: 108}}},                // 1963 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1963}, {Kind: Step, Target: 1965}}}, // 1964 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1967}}},                             // 1965 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1938}, {Kind: Step, Target: 1939}, {Kind: Step, Target: 1944}, {Kind: Step, Target: 1945}, {Kind: Step, Target: 1951}, {Kind: Step, Target: 1957}, {Kind: Step, Target: 1958}, {Kind: Step, Target: 1960}, {Kind: Step, Target: 1961}}}, // 1966 describeStatement
-	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 207}}},                              // 1967 describeStatement
-	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 1970, Callee: 268}}},                // 1968 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Step, Target: 1968}, {Kind: Step, Target: 1970}}}, // 1969 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Step, Target: 1971}}},                             // 1970 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1972, Set: 161}}},                 // 1971 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 1998, Callee: 332}}},                // 1972 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1974, Set: 166}}},                 // 1973 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 1998, Callee: 333}}},                // 1974 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1976, Set: 96}}},                  // 1975 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 1998, Callee: 328}}},                // 1976 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1978, Set: 162}}},                 // 1977 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 1998, Callee: 334}}},                // 1978 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1980, Set: 163}}},                 // 1979 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 1998, Callee: 335}}},                // 1980 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1982, Set: 167}}},                 // 1981 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 1998, Callee: 336}}},                // 1982 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1984, Set: 168}}},                 // 1983 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 1998, Callee: 338}}},                // 1984 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1986, Set: 165}}},                 // 1985 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 1998, Callee: 342}}},                // 1986 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1988, Set: 164}}},                 // 1987 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1989, Set: 91}}},                  // 1988 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 1998, Callee: 337}}},                // 1989 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1991, Set: 92}}},                  // 1990 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1992, Set: 93}}},                  // 1991 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 1998, Callee: 344}}},                // 1992 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1994, Set: 9}}},                   // 1993 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 1998, Callee: 343}}},                // 1994 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1996, Set: 150}}},                 // 1995 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 1998, Callee: 345}}},                // 1996 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Step, Target: 1969}, {Kind: Step, Target: 1973}, {Kind: Step, Target: 1975}, {Kind: Step, Target: 1977}, {Kind: Step, Target: 1979}, {Kind: Step, Target: 1981}, {Kind: Step, Target: 1983}, {Kind: Step, Target: 1985}, {Kind: Step, Target: 1987}, {Kind: Step, Target: 1990}, {Kind: Step, Target: 1993}, {Kind: Step, Target: 1995}}}, // 1997 describedModel
-	{Rule: 104, Edges: []Edge{{Kind: Step, Target: 209}}},                              // 1998 describedModel
-	{Rule: 105, Edges: []Edge{{Kind: Accept, Target: 2000, Set: 181}}},                 // 1999 branchBindings
-	{Rule: 105, Edges: []Edge{{Kind: Accept, Target: 2009, Set: 40}}},                  // 2000 branchBindings
-	{Rule: 105, Edges: []Edge{{Kind: Call, Target: 2006, Callee: 106}}},                // 2001 branchBindings
-	{Rule: 105, Edges: []Edge{{Kind: Accept, Target: 2003, Set: 41}}},                  // 2002 branchBindings
-	{Rule: 105, Edges: []Edge{{Kind: Call, Target: 2005, Callee: 106}}},                // 2003 branchBindings
-	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2002}}},                             // 2004 branchBindings
-	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2008}}},                             // 2005 branchBindings
-	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2004}, {Kind: Step, Target: 2007}}}, // 2006 branchBindings
-	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2010}}},                             // 2007 branchBindings
-	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2006}}},                             // 2008 branchBindings
-	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2001}, {Kind: Step, Target: 2010}}}, // 2009 branchBindings
-	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2011}}},                             // 2010 branchBindings
-	{Rule: 105, Edges: []Edge{{Kind: Accept, Target: 2012, Set: 42}}},                  // 2011 branchBindings
-	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 211}}},                              // 2012 branchBindings
-	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 2014, Callee: 319}}},                // 2013 branchBinding
-	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2015, Set: 182}}},                 // 2014 branchBinding
-	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 2016, Callee: 156}}},                // 2015 branchBinding
-	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 213}}},                              // 2016 branchBinding
-	{Rule: 107, Edges: []Edge{{Kind: Accept, Target: 2019, Set: 183}}},                 // 2017 describeTransaction
-	{Rule: 107, Edges: []Edge{{Kind: Accept, Target: 2020, Set: 20}}},                  // 2018 describeTransaction
-	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2018}, {Kind: Step, Target: 2020}}}, // 2019 describeTransaction
-	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2023}}},                             // 2020 describeTransaction
-	{Rule: 107, Edges: []Edge{{Kind: Accept, Target: 2022, Set: 184}}},                 // 2021 describeTransaction
-	{Rule: 107, Edges: []Edge{{Kind: Call, Target: 2024, Callee: 149}}},                // 2022 describeTransaction
-	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2021}, {Kind: Step, Target: 2024}}}, // 2023 describeTransaction
-	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2026}}},                             // 2024 describeTransaction
-	{Rule: 107, Edges: []Edge{{Kind: Call, Target: 2027, Callee: 108}}},                // 2025 describeTransaction
-	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2025}, {Kind: Step, Target: 2027}}}, // 2026 describeTransaction
-	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 215}}},                              // 2027 describeTransaction
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2029, Set: 101}}},                 // 2028 formatSelector
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2030, Set: 185}}},                 // 2029 formatSelector
-	{Rule: 108, Edges: []Edge{{Kind: Step, Target: 217}}},                              // 2030 formatSelector
-	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2032, Set: 186}}},                 // 2031 cordonNode
-	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2033, Set: 187}}},                 // 2032 cordonNode
-	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2034, Callee: 351}}},                // 2033 cordonNode
-	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 219}}},                              // 2034 cordonNode
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2036, Set: 188}}},                 // 2035 uncordonNode
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2037, Set: 187}}},                 // 2036 uncordonNode
-	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2038, Callee: 351}}},                // 2037 uncordonNode
-	{Rule: 110, Edges: []Edge{{Kind: Step, Target: 221}}},                              // 2038 uncordonNode
-	{Rule: 111, Edges: []Edge{{Kind: Accept, Target: 2040, Set: 189}}},                 // 2039 drainNode
-	{Rule: 111, Edges: []Edge{{Kind: Accept, Target: 2041, Set: 187}}},                 // 2040 drainNode
-	{Rule: 111, Edges: []Edge{{Kind: Call, Target: 2042, Callee: 351}}},                // 2041 drainNode
-	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 223}}},                              // 2042 drainNode
-	{Rule: 112, Edges: []Edge{{Kind: Accept, Target: 2045, Set: 187}}},                 // 2043 dropNode
-	{Rule: 112, Edges: []Edge{{Kind: Call, Target: 2046, Callee: 146}}},                // 2044 dropNode
-	{Rule: 112, Edges: []Edge{{Kind: Step, Target: 2044}, {Kind: Step, Target: 2046}}}, // 2045 dropNode
-	{Rule: 112, Edges: []Edge{{Kind: Step, Target: 2047}}},                             // 2046 dropNode
-	{Rule: 112, Edges: []Edge{{Kind: Call, Target: 2048, Callee: 351}}},                // 2047 dropNode
-	{Rule: 112, Edges: []Edge{{Kind: Step, Target: 225}}},                              // 2048 dropNode
-	{Rule: 113, Edges: []Edge{{Kind: Accept, Target: 2052, Set: 190}}},                 // 2049 rebalance
-	{Rule: 113, Edges: []Edge{{Kind: Accept, Target: 2051, Set: 4}}},                   // 2050 rebalance
-	{Rule: 113, Edges: []Edge{{Kind: Call, Target: 2053, Callee: 347}}},                // 2051 rebalance
-	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2050}, {Kind: Step, Target: 2053}}}, // 2052 rebalance
-	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 227}}},                              // 2053 rebalance
-	{Rule: 114, Edges: []Edge{{Kind: Accept, Target: 2055, Set: 191}}},                 // 2054 relocate
-	{Rule: 114, Edges: []Edge{{Kind: Call, Target: 2056, Callee: 115}}},                // 2055 relocate
-	{Rule: 114, Edges: []Edge{{Kind: Step, Target: 229}}},                              // 2056 relocate
-	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2064, Callee: 116}}},                // 2057 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2059, Set: 30}}},                  // 2058 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2060, Callee: 116}}},                // 2059 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2061, Set: 28}}},                  // 2060 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2062, Callee: 116}}},                // 2061 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2064}}},                             // 2062 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2057}, {Kind: Step, Target: 2058}}}, // 2063 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2065}}},                             // 2064 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2066, Set: 192}}},                 // 2065 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2067, Set: 187}}},                 // 2066 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2068, Callee: 351}}},                // 2067 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2078, Callee: 117}}},                // 2068 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2071, Set: 41}}},                  // 2069 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2069}, {Kind: Step, Target: 2071}}}, // 2070 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2072}}},                             // 2071 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2073, Set: 38}}},                  // 2072 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2074, Callee: 118}}},                // 2073 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2075, Callee: 117}}},                // 2074 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2077}}},                             // 2075 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2070}}},                             // 2076 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2080}}},                             // 2077 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2076}, {Kind: Step, Target: 2079}}}, // 2078 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 231}}},                              // 2079 relocation
-	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2078}}},                             // 2080 relocation
-	{Rule: 116, Edges: []Edge{{Kind: Call, Target: 2086, Callee: 118}}},                // 2081 members
-	{Rule: 116, Edges: []Edge{{Kind: Accept, Target: 2083, Set: 41}}},                  // 2082 members
-	{Rule: 116, Edges: []Edge{{Kind: Call, Target: 2085, Callee: 118}}},                // 2083 members
-	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 2082}}},                             // 2084 members
-	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 2088}}},                             // 2085 members
-	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 2084}, {Kind: Step, Target: 2087}}}, // 2086 members
-	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 233}}},                              // 2087 members
-	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 2086}}},                             // 2088 members
-	{Rule: 117, Edges: []Edge{{Kind: Accept, Target: 2090, Set: 193}}},                 // 2089 preferences
-	{Rule: 117, Edges: []Edge{{Kind: Accept, Target: 2091, Set: 194}}},                 // 2090 preferences
-	{Rule: 117, Edges: []Edge{{Kind: Step, Target: 235}}},                              // 2091 preferences
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2093, Set: 161}}},                 // 2092 member
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2122, Callee: 332}}},                // 2093 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2095, Set: 166}}},                 // 2094 member
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2122, Callee: 333}}},                // 2095 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2097, Set: 169}}},                 // 2096 member
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2122, Callee: 341}}},                // 2097 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2099, Set: 162}}},                 // 2098 member
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2122, Callee: 334}}},                // 2099 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2101, Set: 163}}},                 // 2100 member
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2122, Callee: 335}}},                // 2101 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2103, Set: 168}}},                 // 2102 member
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2122, Callee: 338}}},                // 2103 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2105, Set: 167}}},                 // 2104 member
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2122, Callee: 336}}},                // 2105 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2107, Set: 164}}},                 // 2106 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2108, Set: 91}}},                  // 2107 member
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2122, Callee: 337}}},                // 2108 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2110, Set: 89}}},                  // 2109 member
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2122, Callee: 339}}},                // 2110 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2112, Set: 90}}},                  // 2111 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2113, Set: 91}}},                  // 2112 member
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2122, Callee: 340}}},                // 2113 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2115, Set: 165}}},                 // 2114 member
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2122, Callee: 342}}},                // 2115 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2117, Set: 92}}},                  // 2116 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2118, Set: 93}}},                  // 2117 member
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2122, Callee: 344}}},                // 2118 member
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2120, Set: 119}}},                 // 2119 member
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2122, Callee: 331}}},                // 2120 member
-	{Rule: 118, Edges: []Edge{{Kind: Step, Target: 2092}, {Kind: Step, Target: 2094}, {Kind: Step, Target: 2096}, {Kind: Step, Target: 2098}, {Kind: Step, Target: 2100}, {Kind: Step, Target: 2102}, {Kind: Step, Target: 2104}, {Kind: Step, Target: 2106}, {Kind: Step, Target: 2109}, {Kind: Step, Target: 2111}, {Kind: Step, Target: 2114}, {Kind: Step, Target: 2116}, {Kind: Step, Target: 2119}}}, // 2121 member
-	{Rule: 118, Edges: []Edge{{Kind: Step, Target: 237}}},                                                                                      // 2122 member
-	{Rule: 119, Edges: []Edge{{Kind: Accept, Target: 2124, Set: 195}}},                                                                         // 2123 useDomain
-	{Rule: 119, Edges: []Edge{{Kind: Call, Target: 2125, Callee: 347}}},                                                                        // 2124 useDomain
-	{Rule: 119, Edges: []Edge{{Kind: Step, Target: 239}}},                                                                                      // 2125 useDomain
-	{Rule: 120, Edges: []Edge{{Kind: Accept, Target: 2127, Set: 196}}},                                                                         // 2126 listDomains
-	{Rule: 120, Edges: []Edge{{Kind: Accept, Target: 2128, Set: 197}}},                                                                         // 2127 listDomains
-	{Rule: 120, Edges: []Edge{{Kind: Step, Target: 241}}},                                                                                      // 2128 listDomains
-	{Rule: 121, Edges: []Edge{{Kind: Accept, Target: 2130, Set: 198}}},                                                                         // 2129 begin
-	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 243}}},                                                                                      // 2130 begin
-	{Rule: 122, Edges: []Edge{{Kind: Accept, Target: 2132, Set: 199}}},                                                                         // 2131 commit
-	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 245}}},                                                                                      // 2132 commit
-	{Rule: 123, Edges: []Edge{{Kind: Accept, Target: 2134, Set: 200}}},                                                                         // 2133 revert
-	{Rule: 123, Edges: []Edge{{Kind: Step, Target: 247}}},                                                                                      // 2134 revert
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2136, Set: 201}}},                                                                         // 2135 attachTransaction
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2137, Set: 183}}},                                                                         // 2136 attachTransaction
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2138, Set: 20}}},                                                                          // 2137 attachTransaction
-	{Rule: 124, Edges: []Edge{{Kind: Step, Target: 249}}},                                                                                      // 2138 attachTransaction
-	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2145, Set: 180}}},                                                                         // 2139 backup
-	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2146, Set: 33}}},                                                                          // 2140 backup
-	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2143, Set: 4}}},                                                                           // 2141 backup
-	{Rule: 125, Edges: []Edge{{Kind: Call, Target: 2144, Callee: 347}}},                                                                        // 2142 backup
-	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2142}, {Kind: Step, Target: 2144}}},                                                         // 2143 backup
-	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2146}}},                                                                                     // 2144 backup
-	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2140}, {Kind: Step, Target: 2141}}},                                                         // 2145 backup
-	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2147}}},                                                                                     // 2146 backup
-	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2148, Set: 28}}},                                                                          // 2147 backup
-	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2151, Set: 20}}},                                                                          // 2148 backup
-	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2150, Set: 202}}},                                                                         // 2149 backup
-	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2152, Set: 203}}},                                                                         // 2150 backup
-	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2149}, {Kind: Step, Target: 2152}}},                                                         // 2151 backup
-	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2159}}},                                                                                     // 2152 backup
-	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2154, Set: 202}}},                                                                         // 2153 backup
-	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2160, Set: 122}}},                                                                         // 2154 backup
-	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2156, Set: 202}}},                                                                         // 2155 backup
-	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2160, Set: 204}}},                                                                         // 2156 backup
-	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2158, Set: 105}}},                                                                         // 2157 backup
-	{Rule: 125, Edges: []Edge{{Kind: Call, Target: 2160, Callee: 151}}},                                                                        // 2158 backup
-	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2153}, {Kind: Step, Target: 2155}, {Kind: Step, Target: 2157}, {Kind: Step, Target: 2160}}}, // 2159 backup
-	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 251}}},                                                                                      // 2160 backup
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2162, Set: 205}}},                                                                         // 2161 restore
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2163, Set: 33}}},                                                                          // 2162 restore
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2164, Set: 30}}},                                                                          // 2163 restore
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2166, Set: 20}}},                                                                          // 2164 restore
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2167, Set: 206}}},                                                                         // 2165 restore
-	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2165}, {Kind: Step, Target: 2167}}},                                                         // 2166 restore
-	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2172}}},                                                                                     // 2167 restore
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2169, Set: 32}}},                                                                          // 2168 restore
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2170, Set: 207}}},                                                                         // 2169 restore
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2171, Set: 25}}},                                                                          // 2170 restore
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2173, Set: 208}}},                                                                         // 2171 restore
-	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2168}, {Kind: Step, Target: 2173}}},                                                         // 2172 restore
-	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2174}}},                                                                                     // 2173 restore
-	{Rule: 126, Edges: []Edge{{Kind: Call, Target: 2190, Callee: 127}}},                                                                        // 2174 restore
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2176, Set: 205}}},                                                                         // 2175 restore
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2177, Set: 4}}},                                                                           // 2176 restore
-	{Rule: 126, Edges: []Edge{{Kind: Call, Target: 2180, Callee: 316}}},                                                                        // 2177 restore
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2179, Set: 80}}},                                                                          // 2178 restore
-	{Rule: 126, Edges: []Edge{{Kind: Call, Target: 2181, Callee: 316}}},                                                                        // 2179 restore
-	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2178}, {Kind: Step, Target: 2181}}},                                                         // 2180 restore
-	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2182}}},                                                                                     // 2181 restore
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2183, Set: 30}}},                                                                          // 2182 restore
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2185, Set: 20}}},                                                                          // 2183 restore
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2186, Set: 206}}},                                                                         // 2184 restore
-	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2184}, {Kind: Step, Target: 2186}}},                                                         // 2185 restore
-	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2187}}},                                                                                     // 2186 restore
-	{Rule: 126, Edges: []Edge{{Kind: Call, Target: 2188, Callee: 127}}},                                                                        // 2187 restore
-	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2190}}},                                                                                     // 2188 restore
-	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2161}, {Kind: Step, Target: 2175}}},                                                         // 2189 restore
-	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 253}}},                                                                                      // 2190 restore
-	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2192, Set: 209}}},                                                                         // 2191 restoreOptions
-	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2194, Set: 210}}},                                                                         // 2192 restoreOptions
-	{Rule: 127, Edges: []Edge{{Kind: Step, Target: 2191}, {Kind: Step, Target: 2194}}},                                                         // 2193 restoreOptions
-	{Rule: 127, Edges: []Edge{{Kind: Step, Target: 2200}}},                                                                                     // 2194 restoreOptions
-	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2196, Set: 202}}},                                                                         // 2195 restoreOptions
-	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2201, Set: 122}}},                                                                         // 2196 restoreOptions
-	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2198, Set: 202}}},                                                                         // 2197 restoreOptions
-	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2199, Set: 211}}},                                                                         // 2198 restoreOptions
-	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2201, Set: 212}}},                                                                         // 2199 restoreOptions
-	{Rule: 127, Edges: []Edge{{Kind: Step, Target: 2195}, {Kind: Step, Target: 2197}, {Kind: Step, Target: 2201}}},                             // 2200 restoreOptions
-	{Rule: 127, Edges: []Edge{{Kind: Step, Target: 255}}},                                                                                      // 2201 restoreOptions
-	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2203}}},                                                                                     // 2202 expr
-	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2207, Callee: 129}}},                                                                        // 2203 expr
-	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2205, Set: 213}}},                                                                         // 2204 expr
-	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2207, Callee: 128, Tight: true}}},                                                           // 2205 expr
-	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2202}, {Kind: Step, Target: 2204}}},                                                         // 2206 expr
-	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2228}}},                                                                                     // 2207 expr
-	{Rule: 128, Edges: []Edge{{Kind: Loop, Target: 2209}}},                                                                                     // 2208 expr
-	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2210, Set: 214}}},                                                                         // 2209 expr
-	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2227, Callee: 128, Tight: true}}},                                                           // 2210 expr
-	{Rule: 128, Edges: []Edge{{Kind: Loop, Target: 2212}}},                                                                                     // 2211 expr
-	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2213, Set: 215}}},                                                                         // 2212 expr
-	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2227, Callee: 128, Tight: true}}},                                                           // 2213 expr
-	{Rule: 128, Edges: []Edge{{Kind: Loop, Target: 2215}}},                                                                                     // 2214 expr
-	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2216, Set: 216}}},                                                                         // 2215 expr
-	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2227, Callee: 128, Tight: true}}},                                                           // 2216 expr
-	{Rule: 128, Edges: []Edge{{Kind: Loop, Target: 2218}}},                                                                                     // 2217 expr
-	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2219, Set: 217}}},                                                                         // 2218 expr
-	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2227, Callee: 128, Tight: true}}},                                                           // 2219 expr
-	{Rule: 128, Edges: []Edge{{Kind: Loop, Target: 2221}}},                                                                                     // 2220 expr
-	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2222, Set: 218}}},                                                                         // 2221 expr
-	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2227, Callee: 128, Tight: true}}},                                                           // 2222 expr
-	{Rule: 128, Edges: []Edge{{Kind: Loop, Target: 2224}}},                                                                                     // 2223 expr
-	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2225, Set: 80}}},                                                                          // 2224 expr
-	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2227, Callee: 144}}},                                                                        // 2225 expr
-	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2208}, {Kind: Step, Target: 2211}, {Kind: Step, Target: 2214}, {Kind: Step, Target: 2217}, {Kind: Step, Target: 2220}, {Kind: Step, Target: 2223}}}, // 2226 expr
-	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2230}}},                             // 2227 expr
-	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2226}, {Kind: Step, Target: 2229}}}, // 2228 expr
-	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 257}}},                              // 2229 expr
-	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2228}}},                             // 2230 expr
-	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2243, Callee: 130}}},                // 2231 primary
-	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2243, Callee: 131}}},                // 2232 primary
-	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2243, Callee: 132}}},                // 2233 primary
-	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2243, Callee: 135}}},                // 2234 primary
-	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2243, Callee: 136}}},                // 2235 primary
-	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2243, Callee: 137}}},                // 2236 primary
-	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2243, Callee: 140}}},                // 2237 primary
-	{Rule: 129, Edges: []Edge{{Kind: Accept, Target: 2239, Set: 40}}},                  // 2238 primary
-	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2240, Callee: 128}}},                // 2239 primary
-	{Rule: 129, Edges: []Edge{{Kind: Accept, Target: 2241, Set: 42}}},                  // 2240 primary
-	{Rule: 129, Edges: []Edge{{Kind: Step, Target: 2243}}},                             // 2241 primary
-	{Rule: 129, Edges: []Edge{{Kind: Step, Target: 2231}, {Kind: Step, Target: 2232}, {Kind: Step, Target: 2233}, {Kind: Step, Target: 2234}, {Kind: Step, Target: 2235}, {Kind: Step, Target: 2236}, {Kind: Step, Target: 2237}, {Kind: Step, Target: 2238}}}, // 2242 primary
-	{Rule: 129, Edges: []Edge{{Kind: Step, Target: 259}}},                                                          // 2243 primary
-	{Rule: 130, Edges: []Edge{{Kind: Accept, Target: 2245, Set: 219}}},                                             // 2244 literal
-	{Rule: 130, Edges: []Edge{{Kind: Step, Target: 261}}},                                                          // 2245 literal
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2247, Set: 150}}},                                             // 2246 udfCall
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2248, Set: 220}}},                                             // 2247 udfCall
-	{Rule: 131, Edges: []Edge{{Kind: Call, Target: 2249, Callee: 314}}},                                            // 2248 udfCall
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2250, Set: 40}}},                                              // 2249 udfCall
-	{Rule: 131, Edges: []Edge{{Kind: Call, Target: 2251, Callee: 134}}},                                            // 2250 udfCall
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2252, Set: 42}}},                                              // 2251 udfCall
-	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 263}}},                                                          // 2252 udfCall
-	{Rule: 132, Edges: []Edge{{Kind: Call, Target: 2254, Callee: 133}}},                                            // 2253 call
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2257, Set: 40}}},                                              // 2254 call
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2258, Set: 221}}},                                             // 2255 call
-	{Rule: 132, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 134}}},                                            // 2256 call
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2255}, {Kind: Step, Target: 2256}}},                             // 2257 call
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2259}}},                                                         // 2258 call
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2260, Set: 42}}},                                              // 2259 call
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 265}}},                                                          // 2260 call
-	{Rule: 133, Edges: []Edge{{Kind: Call, Target: 2262, Callee: 314}}},                                            // 2261 functionName
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 267}}},                                                          // 2262 functionName
-	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2268, Callee: 128}}},                                            // 2263 arguments
-	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2265, Set: 41}}},                                              // 2264 arguments
-	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2267, Callee: 128}}},                                            // 2265 arguments
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2264}}},                                                         // 2266 arguments
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2270}}},                                                         // 2267 arguments
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2266}, {Kind: Step, Target: 2269}}},                             // 2268 arguments
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2272}}},                                                         // 2269 arguments
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2268}}},                                                         // 2270 arguments
-	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2273, Set: 41}}},                                              // 2271 arguments
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2271}, {Kind: Step, Target: 2273}}},                             // 2272 arguments
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2275}}},                                                         // 2273 arguments
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2263}, {Kind: Step, Target: 2275}}},                             // 2274 arguments
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 269}}},                                                          // 2275 arguments
-	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2277, Set: 222}}},                                             // 2276 array
-	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2282, Callee: 128}}},                                            // 2277 array
-	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2279, Set: 41}}},                                              // 2278 array
-	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2281, Callee: 128}}},                                            // 2279 array
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2278}}},                                                         // 2280 array
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2284}}},                                                         // 2281 array
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2280}, {Kind: Step, Target: 2283}}},                             // 2282 array
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2286}}},                                                         // 2283 array
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2282}}},                                                         // 2284 array
-	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2287, Set: 41}}},                                              // 2285 array
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2285}, {Kind: Step, Target: 2287}}},                             // 2286 array
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2288}}},                                                         // 2287 array
-	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2289, Set: 223}}},                                             // 2288 array
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 271}}},                                                          // 2289 array
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2291, Set: 224}}},                                             // 2290 ifExpr
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2292, Callee: 128}}},                                            // 2291 ifExpr
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2293, Set: 225}}},                                             // 2292 ifExpr
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2294, Callee: 128}}},                                            // 2293 ifExpr
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2295, Set: 226}}},                                             // 2294 ifExpr
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2296, Callee: 128}}},                                            // 2295 ifExpr
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2297, Set: 227}}},                                             // 2296 ifExpr
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 273}}},                                                          // 2297 ifExpr
-	{Rule: 137, Edges: []Edge{{Kind: Accept, Target: 2300, Set: 228}}},                                             // 2298 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2301, Callee: 138}}},                                            // 2299 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2299}, {Kind: Step, Target: 2301}}},                             // 2300 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2303}}},                                                         // 2301 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2304, Callee: 139}}},                                            // 2302 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2302}}},                                                         // 2303 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2305}}},                                                         // 2304 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2303}, {Kind: Step, Target: 2306}}},                             // 2305 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2309}}},                                                         // 2306 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Accept, Target: 2308, Set: 226}}},                                             // 2307 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2310, Callee: 128}}},                                            // 2308 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2307}, {Kind: Step, Target: 2310}}},                             // 2309 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2311}}},                                                         // 2310 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Accept, Target: 2312, Set: 227}}},                                             // 2311 caseExpr
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 275}}},                                                          // 2312 caseExpr
-	{Rule: 138, Edges: []Edge{{Kind: Call, Target: 2314, Callee: 128}}},                                            // 2313 caseOperand
-	{Rule: 138, Edges: []Edge{{Kind: Step, Target: 277}}},                                                          // 2314 caseOperand
-	{Rule: 139, Edges: []Edge{{Kind: Accept, Target: 2316, Set: 229}}},                                             // 2315 whenArm
-	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2317, Callee: 128}}},                                            // 2316 whenArm
-	{Rule: 139, Edges: []Edge{{Kind: Accept, Target: 2318, Set: 225}}},                                             // 2317 whenArm
-	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2319, Callee: 128}}},                                            // 2318 whenArm
-	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 279}}},                                                          // 2319 whenArm
-	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2327, Callee: 142}}},                                            // 2320 fieldRef
-	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2322, Callee: 143}}},                                            // 2321 fieldRef
-	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2323, Set: 230}}},                                             // 2322 fieldRef
-	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2324, Callee: 142}}},                                            // 2323 fieldRef
-	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2327}}},                                                         // 2324 fieldRef
-	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2327, Callee: 141}}},                                            // 2325 fieldRef
-	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2320}, {Kind: Step, Target: 2321}, {Kind: Step, Target: 2325}}}, // 2326 fieldRef
-	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 281}}},                                                          // 2327 fieldRef
-	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2329, Set: 231}}},                                             // 2328 stateRef
-	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2330, Set: 230}}},                                             // 2329 stateRef
-	{Rule: 141, Edges: []Edge{{Kind: Call, Target: 2331, Callee: 314}}},                                            // 2330 stateRef
-	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2332, Set: 230}}},                                             // 2331 stateRef
-	{Rule: 141, Edges: []Edge{{Kind: Call, Target: 2333, Callee: 142}}},                                            // 2332 stateRef
-	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 283}}},                                                          // 2333 stateRef
-	{Rule: 142, Edges: []Edge{{Kind: Call, Target: 2335, Callee: 314}}},                                            // 2334 fieldName
-	{Rule: 142, Edges: []Edge{{Kind: Step, Target: 285}}},                                                          // 2335 fieldName
-	{Rule: 143, Edges: []Edge{{Kind: Accept, Target: 2337, Set: 232}}},                                             // 2336 scope
-	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 287}}},                                                          // 2337 scope
-	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2339, Set: 233}}},                                             // 2338 castType
-	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 289}}},                                                          // 2339 castType
-	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2341, Set: 224}}},                                             // 2340 ifNotExists
-	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2342, Set: 234}}},                                             // 2341 ifNotExists
-	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2343, Set: 235}}},                                             // 2342 ifNotExists
-	{Rule: 145, Edges: []Edge{{Kind: Step, Target: 291}}},                                                          // 2343 ifNotExists
-	{Rule: 146, Edges: []Edge{{Kind: Accept, Target: 2345, Set: 224}}},                                             // 2344 ifExists
-	{Rule: 146, Edges: []Edge{{Kind: Accept, Target: 2346, Set: 235}}},                                             // 2345 ifExists
-	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 293}}},                                                          // 2346 ifExists
-	{Rule: 147, Edges: []Edge{{Kind: Accept, Target: 2348, Set: 218}}},                                             // 2347 orReplace
-	{Rule: 147, Edges: []Edge{{Kind: Accept, Target: 2349, Set: 236}}},                                             // 2348 orReplace
-	{Rule: 147, Edges: []Edge{{Kind: Step, Target: 295}}},                                                          // 2349 orReplace
-	{Rule: 148, Edges: []Edge{{Kind: Accept, Target: 2351, Set: 237}}},                                             // 2350 attachment
-	{Rule: 148, Edges: []Edge{{Kind: Step, Target: 297}}},                                                          // 2351 attachment
-	{Rule: 149, Edges: []Edge{{Kind: Accept, Target: 2353, Set: 23}}},                                              // 2352 count
-	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 299}}},                                                          // 2353 count
-	{Rule: 150, Edges: []Edge{{Kind: Accept, Target: 2355, Set: 23}}},                                              // 2354 unsigned
-	{Rule: 150, Edges: []Edge{{Kind: Step, Target: 301}}},                                                          // 2355 unsigned
-	{Rule: 151, Edges: []Edge{{Kind: Accept, Target: 2357, Set: 23}}},                                              // 2356 duration
-	{Rule: 151, Edges: []Edge{{Kind: Call, Target: 2358, Callee: 152}}},                                            // 2357 duration
-	{Rule: 151, Edges: []Edge{{Kind: Step, Target: 303}}},                                                          // 2358 duration
-	{Rule: 152, Edges: []Edge{{Kind: Accept, Target: 2360, Set: 238}}},                                             // 2359 durationUnit
-	{Rule: 152, Edges: []Edge{{Kind: Step, Target: 305}}},                                                          // 2360 durationUnit
-	{Rule: 153, Edges: []Edge{{Kind: Accept, Target: 2362, Set: 23}}},                                              // 2361 byteSize
-	{Rule: 153, Edges: []Edge{{Kind: Call, Target: 2363, Callee: 154}}},                                            // 2362 byteSize
-	{Rule: 153, Edges: []Edge{{Kind: Step, Target: 307}}},                                                          // 2363 byteSize
-	{Rule: 154, Edges: []Edge{{Kind: Accept, Target: 2365, Set: 239}}},                                             // 2364 byteUnit
-	{Rule: 154, Edges: []Edge{{Kind: Step, Target: 309}}},                                                          // 2365 byteUnit
-	{Rule: 155, Edges: []Edge{{Kind: Call, Target: 2369, Callee: 311}}},                                            // 2366 externalName
-	{Rule: 155, Edges: []Edge{{Kind: Accept, Target: 2369, Set: 20}}},                                              // 2367 externalName
-	{Rule: 155, Edges: []Edge{{Kind: Step, Target: 2366}, {Kind: Step, Target: 2367}}},                             // 2368 externalName
-	{Rule: 155, Edges: []Edge{{Kind: Step, Target: 311}}},                                                          // 2369 externalName
-	{Rule: 156, Edges: []Edge{{Kind: Accept, Target: 2371, Set: 240}}},                                             // 2370 literalValue
-	{Rule: 156, Edges: []Edge{{Kind: Step, Target: 313}}},                                                          // 2371 literalValue
-	{Rule: 157, Edges: []Edge{{Kind: Accept, Target: 2373, Set: 82}}},                                              // 2372 resourceBinding
-	{Rule: 157, Edges: []Edge{{Kind: Call, Target: 2375, Callee: 325}}},                                            // 2373 resourceBinding
-	{Rule: 157, Edges: []Edge{{Kind: Call, Target: 2376, Callee: 158}}},                                            // 2374 resourceBinding
-	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 2374}, {Kind: Step, Target: 2376}}},                             // 2375 resourceBinding
-	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 315}}},                                                          // 2376 resourceBinding
-	{Rule: 158, Edges: []Edge{{Kind: Accept, Target: 2380, Set: 84}}},                                              // 2377 versionSelector
-	{Rule: 158, Edges: []Edge{{Kind: Call, Target: 2381, Callee: 150}}},                                            // 2378 versionSelector
-	{Rule: 158, Edges: []Edge{{Kind: Accept, Target: 2381, Set: 241}}},                                             // 2379 versionSelector
-	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2378}, {Kind: Step, Target: 2379}}},                             // 2380 versionSelector
-	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 317}}},                                                          // 2381 versionSelector
-	{Rule: 159, Edges: []Edge{{Kind: Call, Target: 2387, Callee: 160}}},                                            // 2382 hostName
-	{Rule: 159, Edges: []Edge{{Kind: Accept, Target: 2384, Set: 230}}},                                             // 2383 hostName
-	{Rule: 159, Edges: []Edge{{Kind: Call, Target: 2386, Callee: 160}}},                                            // 2384 hostName
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2383}}},                                                         // 2385 hostName
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2389}}},                                                         // 2386 hostName
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2385}, {Kind: Step, Target: 2388}}},                             // 2387 hostName
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2392}}},                                                         // 2388 hostName
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2387}}},                                                         // 2389 hostName
-	{Rule: 159, Edges: []Edge{{Kind: Accept, Target: 2392, Set: 20}}},                                              // 2390 hostName
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2382}, {Kind: Step, Target: 2390}}},                             // 2391 hostName
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 319}}},                                                          // 2392 hostName
-	{Rule: 160, Edges: []Edge{{Kind: Call, Target: 2398, Callee: 161}}},                                            // 2393 hostLabel
-	{Rule: 160, Edges: []Edge{{Kind: Accept, Target: 2395, Set: 242}}},                                             // 2394 hostLabel
-	{Rule: 160, Edges: []Edge{{Kind: Call, Target: 2397, Callee: 161}}},                                            // 2395 hostLabel
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2394}}},                                                         // 2396 hostLabel
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2400}}},                                                         // 2397 hostLabel
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2396}, {Kind: Step, Target: 2399}}},                             // 2398 hostLabel
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 321}}},                                                          // 2399 hostLabel
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2398}}},                                                         // 2400 hostLabel
-	{Rule: 161, Edges: []Edge{{Kind: Call, Target: 2411, Callee: 311}}},                                            // 2401 hostAtom
-	{Rule: 161, Edges: []Edge{{Kind: Accept, Target: 2404, Set: 23}}},                                              // 2402 hostAtom
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2402}}},                                                         // 2403 hostAtom
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2405}}},                                                         // 2404 hostAtom
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2403}, {Kind: Step, Target: 2406}}},                             // 2405 hostAtom
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2408}}},                                                         // 2406 hostAtom
-	{Rule: 161, Edges: []Edge{{Kind: Call, Target: 2409, Callee: 311}}},                                            // 2407 hostAtom
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2407}, {Kind: Step, Target: 2409}}},                             // 2408 hostAtom
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2411}}},                                                         // 2409 hostAtom
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2401}, {Kind: Step, Target: 2403}}},                             // 2410 hostAtom
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 323}}},                                                          // 2411 hostAtom
-	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2413, Set: 243}}},                                             // 2412 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2425, Set: 244}}},                                             // 2413 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Call, Target: 2419, Callee: 163}}},                                            // 2414 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2416, Set: 41}}},                                              // 2415 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Call, Target: 2418, Callee: 163}}},                                            // 2416 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2415}}},                                                         // 2417 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2421}}},                                                         // 2418 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2417}, {Kind: Step, Target: 2420}}},                             // 2419 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2423}}},                                                         // 2420 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2419}}},                                                         // 2421 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2424, Set: 41}}},                                              // 2422 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2422}, {Kind: Step, Target: 2424}}},                             // 2423 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2426}}},                                                         // 2424 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2414}, {Kind: Step, Target: 2426}}},                             // 2425 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2427}}},                                                         // 2426 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2428, Set: 245}}},                                             // 2427 configBlock
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 325}}},                                                          // 2428 configBlock
-	{Rule: 163, Edges: []Edge{{Kind: Accept, Target: 2430, Set: 20}}},                                              // 2429 configEntry
-	{Rule: 163, Edges: []Edge{{Kind: Accept, Target: 2431, Set: 182}}},                                             // 2430 configEntry
-	{Rule: 163, Edges: []Edge{{Kind: Call, Target: 2432, Callee: 164}}},                                            // 2431 configEntry
-	{Rule: 163, Edges: []Edge{{Kind: Step, Target: 327}}},                                                          // 2432 configEntry
-	{Rule: 164, Edges: []Edge{{Kind: Accept, Target: 2437, Set: 20}}},                                              // 2433 configValue
-	{Rule: 164, Edges: []Edge{{Kind: Accept, Target: 2437, Set: 23}}},                                              // 2434 configValue
-	{Rule: 164, Edges: []Edge{{Kind: Call, Target: 2437, Callee: 311}}},                                            // 2435 configValue
-	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2433}, {Kind: Step, Target: 2434}, {Kind: Step, Target: 2435}}}, // 2436 configValue
-	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 329}}},                                                          // 2437 configValue
-	{Rule: 165, Edges: []Edge{{Kind: Call, Target: 2443, Callee: 166}}},                                            // 2438 inputs
-	{Rule: 165, Edges: []Edge{{Kind: Accept, Target: 2440, Set: 41}}},                                              // 2439 inputs
-	{Rule: 165, Edges: []Edge{{Kind: Call, Target: 2442, Callee: 166}}},                                            // 2440 inputs
-	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2439}}},                                                         // 2441 inputs
-	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2445}}},                                                         // 2442 inputs
-	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2441}, {Kind: Step, Target: 2444}}},                             // 2443 inputs
-	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2447}}},                                                         // 2444 inputs
-	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2443}}},                                                         // 2445 inputs
-	{Rule: 165, Edges: []Edge{{Kind: Call, Target: 2448, Callee: 167}}},                                            // 2446 inputs
-	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2446}, {Kind: Step, Target: 2448}}},                             // 2447 inputs
-	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 331}}},                                                          // 2448 inputs
-	{Rule: 166, Edges: []Edge{{Kind: Call, Target: 2451, Callee: 331}}},                                            // 2449 input
-	{Rule: 166, Edges: []Edge{{Kind: Call, Target: 2452, Callee: 169}}},                                            // 2450 input
-	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 2450}, {Kind: Step, Target: 2452}}},                             // 2451 input
-	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 333}}},                                                          // 2452 input
-	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2454, Set: 246}}},                                             // 2453 collect
-	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2455, Set: 38}}},                                              // 2454 collect
-	{Rule: 167, Edges: []Edge{{Kind: Call, Target: 2460, Callee: 151}}},                                            // 2455 collect
-	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2457, Set: 77}}},                                              // 2456 collect
-	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2458, Set: 158}}},                                             // 2457 collect
-	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2459, Set: 247}}},                                             // 2458 collect
-	{Rule: 167, Edges: []Edge{{Kind: Call, Target: 2461, Callee: 153}}},                                            // 2459 collect
-	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 2456}, {Kind: Step, Target: 2461}}},                             // 2460 collect
-	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 335}}},                                                          // 2461 collect
-	{Rule: 168, Edges: []Edge{{Kind: Accept, Target: 2463, Set: 248}}},                                             // 2462 filter
-	{Rule: 168, Edges: []Edge{{Kind: Call, Target: 2464, Callee: 169}}},                                            // 2463 filter
-	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 337}}},                                                          // 2464 filter
-	{Rule: 169, Edges: []Edge{{Kind: Accept, Target: 2466, Set: 181}}},                                             // 2465 whereClause
-	{Rule: 169, Edges: []Edge{{Kind: Call, Target: 2467, Callee: 128}}},                                            // 2466 whereClause
-	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 339}}},                                                          // 2467 whereClause
-	{Rule: 170, Edges: []Edge{{Kind: Accept, Target: 2469, Set: 249}}},                                             // 2468 branching
-	{Rule: 170, Edges: []Edge{{Kind: Accept, Target: 2470, Set: 124}}},                                             // 2469 branching
-	{Rule: 170, Edges: []Edge{{Kind: Call, Target: 2473, Callee: 330}}},                                            // 2470 branching
-	{Rule: 170, Edges: []Edge{{Kind: Accept, Target: 2473, Set: 250}}},                                             // 2471 branching
-	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2468}, {Kind: Step, Target: 2471}}},                             // 2472 branching
-	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 341}}},                                                          // 2473 branching
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2475, Set: 70}}},                                              // 2474 stateDependency
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2476, Set: 121}}},                                             // 2475 stateDependency
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2477, Set: 122}}},                                             // 2476 stateDependency
-	{Rule: 171, Edges: []Edge{{Kind: Call, Target: 2478, Callee: 331}}},                                            // 2477 stateDependency
-	{Rule: 171, Edges: []Edge{{Kind: Call, Target: 2479, Callee: 172}}},                                            // 2478 stateDependency
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 343}}},                                                          // 2479 stateDependency
-	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2481, Set: 251}}},                                             // 2480 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2498, Set: 252}}},                                             // 2481 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2483, Set: 253}}},                                             // 2482 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2484, Set: 244}}},                                             // 2483 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Call, Target: 2489, Callee: 173}}},                                            // 2484 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2486, Set: 41}}},                                              // 2485 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Call, Target: 2488, Callee: 173}}},                                            // 2486 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2485}}},                                                         // 2487 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2491}}},                                                         // 2488 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2487}, {Kind: Step, Target: 2490}}},                             // 2489 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2493}}},                                                         // 2490 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2489}}},                                                         // 2491 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2494, Set: 41}}},                                              // 2492 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2492}, {Kind: Step, Target: 2494}}},                             // 2493 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2495}}},                                                         // 2494 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2496, Set: 245}}},                                             // 2495 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2498}}},                                                         // 2496 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2480}, {Kind: Step, Target: 2482}}},                             // 2497 statePolicy
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 345}}},                                                          // 2498 statePolicy
-	{Rule: 173, Edges: []Edge{{Kind: Call, Target: 2502, Callee: 314}}},                                            // 2499 defaultSet
-	{Rule: 173, Edges: []Edge{{Kind: Accept, Target: 2502, Set: 20}}},                                              // 2500 defaultSet
-	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2499}, {Kind: Step, Target: 2500}}},                             // 2501 defaultSet
-	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2503}}},                                                         // 2502 defaultSet
-	{Rule: 173, Edges: []Edge{{Kind: Accept, Target: 2504, Set: 182}}},                                             // 2503 defaultSet
-	{Rule: 173, Edges: []Edge{{Kind: Call, Target: 2505, Callee: 128}}},                                            // 2504 defaultSet
-	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 347}}},                                                          // 2505 defaultSet
-	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2508, Callee: 175}}},                                            // 2506 construction
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2506}, {Kind: Step, Target: 2508}}},                             // 2507 construction
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2510}}},                                                         // 2508 construction
-	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2511, Callee: 177}}},                                            // 2509 construction
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2509}, {Kind: Step, Target: 2511}}},                             // 2510 construction
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2513}}},                                                         // 2511 construction
-	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2514, Callee: 169}}},                                            // 2512 construction
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2512}, {Kind: Step, Target: 2514}}},                             // 2513 construction
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2516}}},                                                         // 2514 construction
-	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2517, Callee: 180}}},                                            // 2515 construction
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2515}, {Kind: Step, Target: 2517}}},                             // 2516 construction
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 349}}},                                                          // 2517 construction
-	{Rule: 175, Edges: []Edge{{Kind: Accept, Target: 2539, Set: 254}}},                                             // 2518 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Accept, Target: 2529, Set: 255}}},                                             // 2519 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Accept, Target: 2521, Set: 256}}},                                             // 2520 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Call, Target: 2526, Callee: 314}}},                                            // 2521 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Accept, Target: 2523, Set: 41}}},                                              // 2522 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Call, Target: 2525, Callee: 314}}},                                            // 2523 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2522}}},                                                         // 2524 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2528}}},                                                         // 2525 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2524}, {Kind: Step, Target: 2527}}},                             // 2526 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2530}}},                                                         // 2527 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2526}}},                                                         // 2528 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2520}, {Kind: Step, Target: 2530}}},                             // 2529 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2540}}},                                                         // 2530 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Call, Target: 2536, Callee: 176}}},                                            // 2531 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Accept, Target: 2533, Set: 41}}},                                              // 2532 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Call, Target: 2535, Callee: 176}}},                                            // 2533 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2532}}},                                                         // 2534 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2538}}},                                                         // 2535 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2534}, {Kind: Step, Target: 2537}}},                             // 2536 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2540}}},                                                         // 2537 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2536}}},                                                         // 2538 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2519}, {Kind: Step, Target: 2531}}},                             // 2539 inherit
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 351}}},                                                          // 2540 inherit
-	{Rule: 176, Edges: []Edge{{Kind: Call, Target: 2544, Callee: 314}}},                                            // 2541 inheritItem
-	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2543, Set: 257}}},                                             // 2542 inheritItem
-	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2545, Set: 44}}},                                              // 2543 inheritItem
-	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2542}, {Kind: Step, Target: 2545}}},                             // 2544 inheritItem
-	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 353}}},                                                          // 2545 inheritItem
-	{Rule: 177, Edges: []Edge{{Kind: Accept, Target: 2547, Set: 16}}},                                              // 2546 setClause
-	{Rule: 177, Edges: []Edge{{Kind: Call, Target: 2552, Callee: 178}}},                                            // 2547 setClause
-	{Rule: 177, Edges: []Edge{{Kind: Accept, Target: 2549, Set: 41}}},                                              // 2548 setClause
-	{Rule: 177, Edges: []Edge{{Kind: Call, Target: 2551, Callee: 178}}},                                            // 2549 setClause
-	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 2548}}},                                                         // 2550 setClause
-	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 2554}}},                                                         // 2551 setClause
-	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 2550}, {Kind: Step, Target: 2553}}},                             // 2552 setClause
-	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 355}}},                                                          // 2553 setClause
-	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 2552}}},                                                         // 2554 setClause
-	{Rule: 178, Edges: []Edge{{Kind: Call, Target: 2556, Callee: 179}}},                                            // 2555 assignment
-	{Rule: 178, Edges: []Edge{{Kind: Accept, Target: 2557, Set: 182}}},                                             // 2556 assignment
-	{Rule: 178, Edges: []Edge{{Kind: Call, Target: 2558, Callee: 128}}},                                            // 2557 assignment
-	{Rule: 178, Edges: []Edge{{Kind: Step, Target: 357}}},                                                          // 2558 assignment
-	{Rule: 179, Edges: []Edge{{Kind: Call, Target: 2564, Callee: 314}}},                                            // 2559 setTarget
-	{Rule: 179, Edges: []Edge{{Kind: Accept, Target: 2561, Set: 258}}},                                             // 2560 setTarget
-	{Rule: 179, Edges: []Edge{{Kind: Accept, Target: 2562, Set: 230}}},                                             // 2561 setTarget
-	{Rule: 179, Edges: []Edge{{Kind: Call, Target: 2564, Callee: 314}}},                                            // 2562 setTarget
-	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2559}, {Kind: Step, Target: 2560}}},                             // 2563 setTarget
-	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 359}}},                                                          // 2564 setTarget
-	{Rule: 180, Edges: []Edge{{Kind: Accept, Target: 2566, Set: 259}}},                                             // 2565 invokeClause
-	{Rule: 180, Edges: []Edge{{Kind: Call, Target: 2571, Callee: 181}}},                                            // 2566 invokeClause
-	{Rule: 180, Edges: []Edge{{Kind: Accept, Target: 2568, Set: 41}}},                                              // 2567 invokeClause
-	{Rule: 180, Edges: []Edge{{Kind: Call, Target: 2570, Callee: 181}}},                                            // 2568 invokeClause
-	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 2567}}},                                                         // 2569 invokeClause
-	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 2573}}},                                                         // 2570 invokeClause
-	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 2569}, {Kind: Step, Target: 2572}}},                             // 2571 invokeClause
-	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 361}}},                                                          // 2572 invokeClause
-	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 2571}}},                                                         // 2573 invokeClause
-	{Rule: 181, Edges: []Edge{{Kind: Call, Target: 2575, Callee: 133}}},                                            // 2574 invocation
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2576, Set: 40}}},                                              // 2575 invocation
-	{Rule: 181, Edges: []Edge{{Kind: Call, Target: 2577, Callee: 134}}},                                            // 2576 invocation
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2578, Set: 42}}},                                              // 2577 invocation
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 363}}},                                                          // 2578 invocation
-	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2588, Set: 260}}},                                             // 2579 flush
-	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2581, Set: 261}}},                                             // 2580 flush
-	{Rule: 182, Edges: []Edge{{Kind: Call, Target: 2582, Callee: 151}}},                                            // 2581 flush
-	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2583, Set: 77}}},                                              // 2582 flush
-	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2584, Set: 158}}},                                             // 2583 flush
-	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2585, Set: 247}}},                                             // 2584 flush
-	{Rule: 182, Edges: []Edge{{Kind: Call, Target: 2586, Callee: 153}}},                                            // 2585 flush
-	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 2589}}},                                                         // 2586 flush
-	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2589, Set: 262}}},                                             // 2587 flush
-	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 2580}, {Kind: Step, Target: 2587}}},                             // 2588 flush
-	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 365}}},                                                          // 2589 flush
-	{Rule: 183, Edges: []Edge{{Kind: Accept, Target: 2591, Set: 263}}},                                             // 2590 retry
-	{Rule: 183, Edges: []Edge{{Kind: Accept, Target: 2592, Set: 146}}},                                             // 2591 retry
-	{Rule: 183, Edges: []Edge{{Kind: Accept, Target: 2593, Set: 264}}},                                             // 2592 retry
-	{Rule: 183, Edges: []Edge{{Kind: Call, Target: 2594, Callee: 151}}},                                            // 2593 retry
-	{Rule: 183, Edges: []Edge{{Kind: Accept, Target: 2595, Set: 77}}},                                              // 2594 retry
-	{Rule: 183, Edges: []Edge{{Kind: Call, Target: 2596, Callee: 151}}},                                            // 2595 retry
-	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 367}}},                                                          // 2596 retry
-	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2598, Set: 265}}},                                             // 2597 ackTimeout
-	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2599, Set: 105}}},                                             // 2598 ackTimeout
-	{Rule: 184, Edges: []Edge{{Kind: Call, Target: 2600, Callee: 151}}},                                            // 2599 ackTimeout
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 369}}},                                                          // 2600 ackTimeout
-	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2606, Set: 266}}},                                             // 2601 ackWindow
-	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2603, Set: 267}}},                                             // 2602 ackWindow
-	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2604, Set: 77}}},                                              // 2603 ackWindow
-	{Rule: 185, Edges: []Edge{{Kind: Call, Target: 2606, Callee: 149}}},                                            // 2604 ackWindow
-	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2601}, {Kind: Step, Target: 2602}}},                             // 2605 ackWindow
-	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 371}}},                                                          // 2606 ackWindow
-	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2608, Set: 32}}},                                              // 2607 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2609, Set: 71}}},                                              // 2608 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2624, Set: 268}}},                                             // 2609 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2625, Set: 269}}},                                             // 2610 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2625, Set: 270}}},                                             // 2611 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2613, Set: 110}}},                                             // 2612 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2614, Set: 28}}},                                              // 2613 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Call, Target: 2615, Callee: 331}}},                                            // 2614 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2616, Set: 16}}},                                              // 2615 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Call, Target: 2621, Callee: 187}}},                                            // 2616 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2618, Set: 41}}},                                              // 2617 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Call, Target: 2620, Callee: 187}}},                                            // 2618 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2617}}},                                                         // 2619 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2623}}},                                                         // 2620 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2619}, {Kind: Step, Target: 2622}}},                             // 2621 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2625}}},                                                         // 2622 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2621}}},                                                         // 2623 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2610}, {Kind: Step, Target: 2611}, {Kind: Step, Target: 2612}}}, // 2624 messageError
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 373}}},                                                          // 2625 messageError
-	{Rule: 187, Edges: []Edge{{Kind: Call, Target: 2627, Callee: 314}}},                                            // 2626 errorSet
-	{Rule: 187, Edges: []Edge{{Kind: Accept, Target: 2628, Set: 182}}},                                             // 2627 errorSet
-	{Rule: 187, Edges: []Edge{{Kind: Call, Target: 2629, Callee: 128}}},                                            // 2628 errorSet
-	{Rule: 187, Edges: []Edge{{Kind: Step, Target: 375}}},                                                          // 2629 errorSet
-	{Rule: 188, Edges: []Edge{{Kind: Accept, Target: 2631, Set: 32}}},                                              // 2630 generalError
-	{Rule: 188, Edges: []Edge{{Kind: Accept, Target: 2632, Set: 271}}},                                             // 2631 generalError
-	{Rule: 188, Edges: []Edge{{Kind: Accept, Target: 2633, Set: 268}}},                                             // 2632 generalError
-	{Rule: 188, Edges: []Edge{{Kind: Accept, Target: 2634, Set: 272}}},                                             // 2633 generalError
-	{Rule: 188, Edges: []Edge{{Kind: Step, Target: 377}}},                                                          // 2634 generalError
-	{Rule: 189, Edges: []Edge{{Kind: Accept, Target: 2636, Set: 28}}},                                              // 2635 route
-	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2637, Callee: 331}}},                                            // 2636 route
-	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2638, Callee: 174}}},                                            // 2637 route
-	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2639, Callee: 182}}},                                            // 2638 route
-	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2640, Callee: 186}}},                                            // 2639 route
-	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 379}}},                                                          // 2640 route
-	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2642, Set: 28}}},                                              // 2641 entryRoute
-	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2643, Callee: 331}}},                                            // 2642 entryRoute
-	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2644, Callee: 174}}},                                            // 2643 entryRoute
-	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2645, Callee: 191}}},                                            // 2644 entryRoute
-	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2646, Callee: 182}}},                                            // 2645 entryRoute
-	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2647, Callee: 186}}},                                            // 2646 entryRoute
-	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 381}}},                                                          // 2647 entryRoute
-	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2649, Set: 249}}},                                             // 2648 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2650, Set: 124}}},                                             // 2649 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2660, Callee: 330}}},                                            // 2650 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2652, Set: 16}}},                                              // 2651 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2657, Callee: 192}}},                                            // 2652 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2654, Set: 41}}},                                              // 2653 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2656, Callee: 192}}},                                            // 2654 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2653}}},                                                         // 2655 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2659}}},                                                         // 2656 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2655}, {Kind: Step, Target: 2658}}},                             // 2657 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2661}}},                                                         // 2658 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2657}}},                                                         // 2659 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2651}, {Kind: Step, Target: 2661}}},                             // 2660 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2664}}},                                                         // 2661 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2664, Set: 250}}},                                             // 2662 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2648}, {Kind: Step, Target: 2662}}},                             // 2663 entryBranch
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 383}}},                                                          // 2664 entryBranch
-	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2670, Callee: 314}}},                                            // 2665 branchSet
-	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2667, Set: 114}}},                                             // 2666 branchSet
-	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2668, Set: 230}}},                                             // 2667 branchSet
-	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2670, Callee: 314}}},                                            // 2668 branchSet
-	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 2665}, {Kind: Step, Target: 2666}}},                             // 2669 branchSet
-	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 2671}}},                                                         // 2670 branchSet
-	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2672, Set: 182}}},                                             // 2671 branchSet
-	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2673, Callee: 128}}},                                            // 2672 branchSet
-	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 385}}},                                                          // 2673 branchSet
-	{Rule: 193, Edges: []Edge{{Kind: Accept, Target: 2675, Set: 28}}},                                              // 2674 setRoute
-	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2676, Callee: 331}}},                                            // 2675 setRoute
-	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2678, Callee: 177}}},                                            // 2676 setRoute
-	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2679, Callee: 169}}},                                            // 2677 setRoute
-	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 2677}, {Kind: Step, Target: 2679}}},                             // 2678 setRoute
-	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 2680}}},                                                         // 2679 setRoute
-	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2681, Callee: 182}}},                                            // 2680 setRoute
-	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2682, Callee: 186}}},                                            // 2681 setRoute
-	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 387}}},                                                          // 2682 setRoute
-	{Rule: 194, Edges: []Edge{{Kind: Accept, Target: 2684, Set: 28}}},                                              // 2683 windowRoute
-	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2685, Callee: 331}}},                                            // 2684 windowRoute
-	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2687, Callee: 177}}},                                            // 2685 windowRoute
-	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2688, Callee: 169}}},                                            // 2686 windowRoute
-	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2686}, {Kind: Step, Target: 2688}}},                             // 2687 windowRoute
-	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2689}}},                                                         // 2688 windowRoute
-	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2690, Callee: 186}}},                                            // 2689 windowRoute
-	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 389}}},                                                          // 2690 windowRoute
-	{Rule: 195, Edges: []Edge{{Kind: Accept, Target: 2692, Set: 28}}},                                              // 2691 wasmRoute
-	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2694, Callee: 331}}},                                            // 2692 wasmRoute
-	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2695, Callee: 177}}},                                            // 2693 wasmRoute
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2693}, {Kind: Step, Target: 2695}}},                             // 2694 wasmRoute
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2697}}},                                                         // 2695 wasmRoute
-	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2698, Callee: 169}}},                                            // 2696 wasmRoute
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2696}, {Kind: Step, Target: 2698}}},                             // 2697 wasmRoute
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2699}}},                                                         // 2698 wasmRoute
-	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2700, Callee: 186}}},                                            // 2699 wasmRoute
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 391}}},                                                          // 2700 wasmRoute
-	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2702, Set: 166}}},                                             // 2701 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2703, Callee: 316}}},                                            // 2702 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2704, Set: 30}}},                                              // 2703 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2706, Callee: 165}}},                                            // 2704 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2707, Callee: 168}}},                                            // 2705 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2705}, {Kind: Step, Target: 2707}}},                             // 2706 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2711}}},                                                         // 2707 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2710, Callee: 171}}},                                            // 2708 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2708}}},                                                         // 2709 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2713}}},                                                         // 2710 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2709}, {Kind: Step, Target: 2712}}},                             // 2711 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2715}}},                                                         // 2712 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2711}}},                                                         // 2713 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2716, Callee: 190}}},                                            // 2714 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2714}}},                                                         // 2715 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2717}}},                                                         // 2716 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2715}, {Kind: Step, Target: 2718}}},                             // 2717 createReingestor
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 393}}},                                                          // 2718 createReingestor
-	{Rule: 197, Edges: []Edge{{Kind: Accept, Target: 2720, Set: 166}}},                                             // 2719 alterReingestor
-	{Rule: 197, Edges: []Edge{{Kind: Call, Target: 2721, Callee: 333}}},                                            // 2720 alterReingestor
-	{Rule: 197, Edges: []Edge{{Kind: Call, Target: 2726, Callee: 198}}},                                            // 2721 alterReingestor
-	{Rule: 197, Edges: []Edge{{Kind: Accept, Target: 2723, Set: 41}}},                                              // 2722 alterReingestor
-	{Rule: 197, Edges: []Edge{{Kind: Call, Target: 2725, Callee: 198}}},                                            // 2723 alterReingestor
-	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2722}}},                                                         // 2724 alterReingestor
-	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2728}}},                                                         // 2725 alterReingestor
-	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2724}, {Kind: Step, Target: 2727}}},                             // 2726 alterReingestor
-	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 395}}},                                                          // 2727 alterReingestor
-	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2726}}},                                                         // 2728 alterReingestor
-	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2734, Callee: 199}}},                                            // 2729 reingestorOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2731, Set: 273}}},                                             // 2730 reingestorOperation
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2732, Set: 274}}},                                             // 2731 reingestorOperation
-	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2734, Callee: 190}}},                                            // 2732 reingestorOperation
-	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 2729}, {Kind: Step, Target: 2730}}},                             // 2733 reingestorOperation
-	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 397}}},                                                          // 2734 reingestorOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2764, Callee: 200}}},                                            // 2735 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2737, Set: 16}}},                                              // 2736 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2738, Set: 248}}},                                             // 2737 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2764, Callee: 169}}},                                            // 2738 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2740, Set: 52}}},                                              // 2739 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2741, Set: 248}}},                                             // 2740 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2764, Set: 181}}},                                             // 2741 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2743, Set: 50}}},                                              // 2742 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2744, Set: 121}}},                                             // 2743 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2745, Set: 122}}},                                             // 2744 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2746, Callee: 331}}},                                            // 2745 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2747, Callee: 172}}},                                            // 2746 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2764}}},                                                         // 2747 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2749, Set: 52}}},                                              // 2748 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2750, Set: 121}}},                                             // 2749 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2751, Set: 122}}},                                             // 2750 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2764, Callee: 331}}},                                            // 2751 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2753, Set: 2}}},                                               // 2752 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2754, Set: 121}}},                                             // 2753 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2755, Set: 122}}},                                             // 2754 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2756, Callee: 331}}},                                            // 2755 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2757, Set: 16}}},                                              // 2756 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2758, Callee: 172}}},                                            // 2757 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2764}}},                                                         // 2758 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2760, Set: 52}}},                                              // 2759 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2761, Set: 274}}},                                             // 2760 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2762, Set: 28}}},                                              // 2761 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2764, Callee: 331}}},                                            // 2762 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2735}, {Kind: Step, Target: 2736}, {Kind: Step, Target: 2739}, {Kind: Step, Target: 2742}, {Kind: Step, Target: 2748}, {Kind: Step, Target: 2752}, {Kind: Step, Target: 2759}}}, // 2763 nodeOperation
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 399}}},                              // 2764 nodeOperation
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2766, Set: 50}}},                  // 2765 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2767, Set: 30}}},                  // 2766 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2769, Callee: 331}}},                // 2767 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2770, Callee: 169}}},                // 2768 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2768}, {Kind: Step, Target: 2770}}}, // 2769 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2790}}},                             // 2770 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2772, Set: 52}}},                  // 2771 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2773, Set: 30}}},                  // 2772 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2790, Callee: 331}}},                // 2773 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2775, Set: 2}}},                   // 2774 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2776, Set: 30}}},                  // 2775 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2781, Callee: 331}}},                // 2776 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2778, Set: 16}}},                  // 2777 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2782, Callee: 169}}},                // 2778 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2780, Set: 52}}},                  // 2779 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2782, Set: 181}}},                 // 2780 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2777}, {Kind: Step, Target: 2779}}}, // 2781 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2790}}},                             // 2782 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2784, Set: 16}}},                  // 2783 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2790, Callee: 167}}},                // 2784 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2786, Set: 52}}},                  // 2785 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2790, Set: 246}}},                 // 2786 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2788, Set: 16}}},                  // 2787 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2790, Callee: 148}}},                // 2788 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2765}, {Kind: Step, Target: 2771}, {Kind: Step, Target: 2774}, {Kind: Step, Target: 2783}, {Kind: Step, Target: 2785}, {Kind: Step, Target: 2787}}}, // 2789 inputOperation
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 401}}},                                                          // 2790 inputOperation
-	{Rule: 201, Edges: []Edge{{Kind: Accept, Target: 2792, Set: 162}}},                                             // 2791 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2793, Callee: 316}}},                                            // 2792 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Accept, Target: 2794, Set: 30}}},                                              // 2793 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2796, Callee: 165}}},                                            // 2794 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2797, Callee: 168}}},                                            // 2795 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2795}, {Kind: Step, Target: 2797}}},                             // 2796 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2799}}},                                                         // 2797 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2800, Callee: 202}}},                                            // 2798 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2798}, {Kind: Step, Target: 2800}}},                             // 2799 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2801}}},                                                         // 2800 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2805, Callee: 170}}},                                            // 2801 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2804, Callee: 171}}},                                            // 2802 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2802}}},                                                         // 2803 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2807}}},                                                         // 2804 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2803}, {Kind: Step, Target: 2806}}},                             // 2805 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2809}}},                                                         // 2806 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2805}}},                                                         // 2807 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2810, Callee: 189}}},                                            // 2808 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2808}}},                                                         // 2809 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2811}}},                                                         // 2810 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2809}, {Kind: Step, Target: 2812}}},                             // 2811 createJunction
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 403}}},                                                          // 2812 createJunction
-	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2814, Set: 275}}},                                             // 2813 unnest
-	{Rule: 202, Edges: []Edge{{Kind: Call, Target: 2819, Callee: 203}}},                                            // 2814 unnest
-	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2816, Set: 41}}},                                              // 2815 unnest
-	{Rule: 202, Edges: []Edge{{Kind: Call, Target: 2818, Callee: 203}}},                                            // 2816 unnest
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2815}}},                                                         // 2817 unnest
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2821}}},                                                         // 2818 unnest
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2817}, {Kind: Step, Target: 2820}}},                             // 2819 unnest
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 405}}},                                                          // 2820 unnest
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2819}}},                                                         // 2821 unnest
-	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2825, Callee: 319}}},                                            // 2822 unnestedList
-	{Rule: 203, Edges: []Edge{{Kind: Accept, Target: 2824, Set: 80}}},                                              // 2823 unnestedList
-	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2826, Callee: 318}}},                                            // 2824 unnestedList
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2823}, {Kind: Step, Target: 2826}}},                             // 2825 unnestedList
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 407}}},                                                          // 2826 unnestedList
-	{Rule: 204, Edges: []Edge{{Kind: Accept, Target: 2828, Set: 163}}},                                             // 2827 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2829, Callee: 316}}},                                            // 2828 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Accept, Target: 2830, Set: 30}}},                                              // 2829 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2832, Callee: 165}}},                                            // 2830 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2833, Callee: 168}}},                                            // 2831 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2831}, {Kind: Step, Target: 2833}}},                             // 2832 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2834}}},                                                         // 2833 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2835, Callee: 205}}},                                            // 2834 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2836, Callee: 206}}},                                            // 2835 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2840, Callee: 170}}},                                            // 2836 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2839, Callee: 171}}},                                            // 2837 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2837}}},                                                         // 2838 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2842}}},                                                         // 2839 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2838}, {Kind: Step, Target: 2841}}},                             // 2840 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2844}}},                                                         // 2841 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2840}}},                                                         // 2842 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2845, Callee: 189}}},                                            // 2843 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2843}}},                                                         // 2844 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2846}}},                                                         // 2845 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2844}, {Kind: Step, Target: 2847}}},                             // 2846 createDeduplicator
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 409}}},                                                          // 2847 createDeduplicator
-	{Rule: 205, Edges: []Edge{{Kind: Accept, Target: 2849, Set: 276}}},                                             // 2848 deduplicateOn
-	{Rule: 205, Edges: []Edge{{Kind: Accept, Target: 2850, Set: 32}}},                                              // 2849 deduplicateOn
-	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2855, Callee: 128}}},                                            // 2850 deduplicateOn
-	{Rule: 205, Edges: []Edge{{Kind: Accept, Target: 2852, Set: 41}}},                                              // 2851 deduplicateOn
-	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2854, Callee: 128}}},                                            // 2852 deduplicateOn
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2851}}},                                                         // 2853 deduplicateOn
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2857}}},                                                         // 2854 deduplicateOn
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2853}, {Kind: Step, Target: 2856}}},                             // 2855 deduplicateOn
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 411}}},                                                          // 2856 deduplicateOn
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2855}}},                                                         // 2857 deduplicateOn
-	{Rule: 206, Edges: []Edge{{Kind: Accept, Target: 2859, Set: 77}}},                                              // 2858 maxTime
-	{Rule: 206, Edges: []Edge{{Kind: Accept, Target: 2860, Set: 21}}},                                              // 2859 maxTime
-	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2861, Callee: 151}}},                                            // 2860 maxTime
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 413}}},                                                          // 2861 maxTime
-	{Rule: 207, Edges: []Edge{{Kind: Accept, Target: 2863, Set: 167}}},                                             // 2862 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2864, Callee: 316}}},                                            // 2863 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Accept, Target: 2865, Set: 30}}},                                              // 2864 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2867, Callee: 165}}},                                            // 2865 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2868, Callee: 168}}},                                            // 2866 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2866}, {Kind: Step, Target: 2868}}},                             // 2867 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2869}}},                                                         // 2868 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2870, Callee: 208}}},                                            // 2869 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2871, Callee: 206}}},                                            // 2870 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2875, Callee: 170}}},                                            // 2871 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2874, Callee: 171}}},                                            // 2872 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2872}}},                                                         // 2873 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2877}}},                                                         // 2874 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2873}, {Kind: Step, Target: 2876}}},                             // 2875 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2879}}},                                                         // 2876 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2875}}},                                                         // 2877 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2880, Callee: 189}}},                                            // 2878 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2878}}},                                                         // 2879 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2881}}},                                                         // 2880 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2879}, {Kind: Step, Target: 2882}}},                             // 2881 createReorderer
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 415}}},                                                          // 2882 createReorderer
-	{Rule: 208, Edges: []Edge{{Kind: Accept, Target: 2884, Set: 124}}},                                             // 2883 orderBy
-	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2889, Callee: 128}}},                                            // 2884 orderBy
-	{Rule: 208, Edges: []Edge{{Kind: Accept, Target: 2886, Set: 41}}},                                              // 2885 orderBy
-	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2888, Callee: 128}}},                                            // 2886 orderBy
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2885}}},                                                         // 2887 orderBy
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2891}}},                                                         // 2888 orderBy
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2887}, {Kind: Step, Target: 2890}}},                             // 2889 orderBy
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 417}}},                                                          // 2890 orderBy
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2889}}},                                                         // 2891 orderBy
-	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2899, Callee: 199}}},                                            // 2892 processorOperation
-	{Rule: 209, Edges: []Edge{{Kind: Accept, Target: 2894, Set: 16}}},                                              // 2893 processorOperation
-	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2899, Callee: 170}}},                                            // 2894 processorOperation
-	{Rule: 209, Edges: []Edge{{Kind: Accept, Target: 2896, Set: 273}}},                                             // 2895 processorOperation
-	{Rule: 209, Edges: []Edge{{Kind: Accept, Target: 2897, Set: 274}}},                                             // 2896 processorOperation
-	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2899, Callee: 189}}},                                            // 2897 processorOperation
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2892}, {Kind: Step, Target: 2893}, {Kind: Step, Target: 2895}}}, // 2898 processorOperation
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 419}}},                                                          // 2899 processorOperation
-	{Rule: 210, Edges: []Edge{{Kind: Accept, Target: 2901, Set: 162}}},                                             // 2900 alterJunction
-	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2902, Callee: 334}}},                                            // 2901 alterJunction
-	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2907, Callee: 209}}},                                            // 2902 alterJunction
-	{Rule: 210, Edges: []Edge{{Kind: Accept, Target: 2904, Set: 41}}},                                              // 2903 alterJunction
-	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2906, Callee: 209}}},                                            // 2904 alterJunction
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2903}}},                                                         // 2905 alterJunction
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2909}}},                                                         // 2906 alterJunction
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2905}, {Kind: Step, Target: 2908}}},                             // 2907 alterJunction
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 421}}},                                                          // 2908 alterJunction
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2907}}},                                                         // 2909 alterJunction
-	{Rule: 211, Edges: []Edge{{Kind: Accept, Target: 2911, Set: 163}}},                                             // 2910 alterDeduplicator
-	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 2912, Callee: 335}}},                                            // 2911 alterDeduplicator
-	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 2917, Callee: 212}}},                                            // 2912 alterDeduplicator
-	{Rule: 211, Edges: []Edge{{Kind: Accept, Target: 2914, Set: 41}}},                                              // 2913 alterDeduplicator
-	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 2916, Callee: 212}}},                                            // 2914 alterDeduplicator
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 2913}}},                                                         // 2915 alterDeduplicator
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 2919}}},                                                         // 2916 alterDeduplicator
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 2915}, {Kind: Step, Target: 2918}}},                             // 2917 alterDeduplicator
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 423}}},                                                          // 2918 alterDeduplicator
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 2917}}},                                                         // 2919 alterDeduplicator
-	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 2926, Callee: 209}}},                                            // 2920 deduplicatorOperation
-	{Rule: 212, Edges: []Edge{{Kind: Accept, Target: 2922, Set: 16}}},                                              // 2921 deduplicatorOperation
-	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 2926, Callee: 205}}},                                            // 2922 deduplicatorOperation
-	{Rule: 212, Edges: []Edge{{Kind: Accept, Target: 2924, Set: 16}}},                                              // 2923 deduplicatorOperation
-	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 2926, Callee: 206}}},                                            // 2924 deduplicatorOperation
-	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 2920}, {Kind: Step, Target: 2921}, {Kind: Step, Target: 2923}}}, // 2925 deduplicatorOperation
-	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 425}}},                                                          // 2926 deduplicatorOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 2928, Set: 167}}},                                             // 2927 alterReorderer
-	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 2929, Callee: 336}}},                                            // 2928 alterReorderer
-	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 2934, Callee: 214}}},                                            // 2929 alterReorderer
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 2931, Set: 41}}},                                              // 2930 alterReorderer
-	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 2933, Callee: 214}}},                                            // 2931 alterReorderer
-	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 2930}}},                                                         // 2932 alterReorderer
-	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 2936}}},                                                         // 2933 alterReorderer
-	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 2932}, {Kind: Step, Target: 2935}}},                             // 2934 alterReorderer
-	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 427}}},                                                          // 2935 alterReorderer
-	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 2934}}},                                                         // 2936 alterReorderer
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2943, Callee: 209}}},                                            // 2937 reordererOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 2939, Set: 16}}},                                              // 2938 reordererOperation
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2943, Callee: 208}}},                                            // 2939 reordererOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 2941, Set: 16}}},                                              // 2940 reordererOperation
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2943, Callee: 206}}},                                            // 2941 reordererOperation
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2937}, {Kind: Step, Target: 2938}, {Kind: Step, Target: 2940}}}, // 2942 reordererOperation
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 429}}},                                                          // 2943 reordererOperation
-	{Rule: 215, Edges: []Edge{{Kind: Accept, Target: 2945, Set: 164}}},                                             // 2944 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Accept, Target: 2946, Set: 91}}},                                              // 2945 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2947, Callee: 316}}},                                            // 2946 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Accept, Target: 2948, Set: 30}}},                                              // 2947 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2950, Callee: 165}}},                                            // 2948 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2951, Callee: 168}}},                                            // 2949 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2949}, {Kind: Step, Target: 2951}}},                             // 2950 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2952}}},                                                         // 2951 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2953, Callee: 216}}},                                            // 2952 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2957, Callee: 170}}},                                            // 2953 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2956, Callee: 171}}},                                            // 2954 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2954}}},                                                         // 2955 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2959}}},                                                         // 2956 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2955}, {Kind: Step, Target: 2958}}},                             // 2957 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2961}}},                                                         // 2958 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2957}}},                                                         // 2959 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2962, Callee: 194}}},                                            // 2960 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2960}}},                                                         // 2961 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2963}}},                                                         // 2962 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2961}, {Kind: Step, Target: 2964}}},                             // 2963 createWindow
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 431}}},                                                          // 2964 createWindow
-	{Rule: 216, Edges: []Edge{{Kind: Accept, Target: 2966, Set: 277}}},                                             // 2965 windowExtent
-	{Rule: 216, Edges: []Edge{{Kind: Call, Target: 2967, Callee: 220}}},                                            // 2966 windowExtent
-	{Rule: 216, Edges: []Edge{{Kind: Accept, Target: 2968, Set: 278}}},                                             // 2967 windowExtent
-	{Rule: 216, Edges: []Edge{{Kind: Call, Target: 2970, Callee: 220}}},                                            // 2968 windowExtent
-	{Rule: 216, Edges: []Edge{{Kind: Call, Target: 2971, Callee: 217}}},                                            // 2969 windowExtent
-	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 2969}, {Kind: Step, Target: 2971}}},                             // 2970 windowExtent
-	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 433}}},                                                          // 2971 windowExtent
-	{Rule: 217, Edges: []Edge{{Kind: Accept, Target: 2974, Set: 279}}},                                             // 2972 windowAlignment
-	{Rule: 217, Edges: []Edge{{Kind: Call, Target: 2975, Callee: 218}}},                                            // 2973 windowAlignment
-	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 2973}, {Kind: Step, Target: 2975}}},                             // 2974 windowAlignment
-	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 2977}}},                                                         // 2975 windowAlignment
-	{Rule: 217, Edges: []Edge{{Kind: Call, Target: 2978, Callee: 219}}},                                            // 2976 windowAlignment
-	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 2976}, {Kind: Step, Target: 2978}}},                             // 2977 windowAlignment
-	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 435}}},                                                          // 2978 windowAlignment
-	{Rule: 218, Edges: []Edge{{Kind: Accept, Target: 2980, Set: 280}}},                                             // 2979 windowOffset
-	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 2981, Callee: 151}}},                                            // 2980 windowOffset
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 437}}},                                                          // 2981 windowOffset
-	{Rule: 219, Edges: []Edge{{Kind: Accept, Target: 2983, Set: 281}}},                                             // 2982 windowLateness
-	{Rule: 219, Edges: []Edge{{Kind: Call, Target: 2984, Callee: 151}}},                                            // 2983 windowLateness
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 439}}},                                                          // 2984 windowLateness
-	{Rule: 220, Edges: []Edge{{Kind: Call, Target: 2987, Callee: 221}}},                                            // 2985 windowBounds
-	{Rule: 220, Edges: []Edge{{Kind: Call, Target: 2988, Callee: 222}}},                                            // 2986 windowBounds
-	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 2986}, {Kind: Step, Target: 2988}}},                             // 2987 windowBounds
-	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 2994}}},                                                         // 2988 windowBounds
-	{Rule: 220, Edges: []Edge{{Kind: Call, Target: 2991, Callee: 222}}},                                            // 2989 windowBounds
-	{Rule: 220, Edges: []Edge{{Kind: Call, Target: 2992, Callee: 221}}},                                            // 2990 windowBounds
-	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 2990}, {Kind: Step, Target: 2992}}},                             // 2991 windowBounds
-	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 2994}}},                                                         // 2992 windowBounds
-	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 2985}, {Kind: Step, Target: 2989}}},                             // 2993 windowBounds
-	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 441}}},                                                          // 2994 windowBounds
-	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 2996, Callee: 150}}},                                            // 2995 messageBound
-	{Rule: 221, Edges: []Edge{{Kind: Accept, Target: 2997, Set: 282}}},                                             // 2996 messageBound
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 443}}},                                                          // 2997 messageBound
-	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 2999, Callee: 151}}},                                            // 2998 durationBound
-	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3000, Set: 283}}},                                             // 2999 durationBound
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 445}}},                                                          // 3000 durationBound
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3002, Set: 168}}},                                             // 3001 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3003, Callee: 316}}},                                            // 3002 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3004, Set: 284}}},                                             // 3003 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3005, Set: 30}}},                                              // 3004 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3006, Callee: 165}}},                                            // 3005 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3007, Set: 285}}},                                             // 3006 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3008, Set: 30}}},                                              // 3007 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3009, Callee: 165}}},                                            // 3008 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3010, Set: 286}}},                                             // 3009 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3011, Callee: 169}}},                                            // 3010 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3012, Set: 287}}},                                             // 3011 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3013, Set: 288}}},                                             // 3012 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3014, Callee: 206}}},                                            // 3013 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3015, Set: 32}}},                                              // 3014 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3016, Set: 289}}},                                             // 3015 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3017, Set: 105}}},                                             // 3016 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3018, Callee: 224}}},                                            // 3017 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3019, Set: 41}}},                                              // 3018 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3020, Callee: 224}}},                                            // 3019 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3024, Callee: 170}}},                                            // 3020 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3023, Callee: 171}}},                                            // 3021 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3021}}},                                                         // 3022 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3026}}},                                                         // 3023 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3022}, {Kind: Step, Target: 3025}}},                             // 3024 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3028}}},                                                         // 3025 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3024}}},                                                         // 3026 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3029, Callee: 193}}},                                            // 3027 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3027}}},                                                         // 3028 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3030}}},                                                         // 3029 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3028}, {Kind: Step, Target: 3031}}},                             // 3030 createCorrelator
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 447}}},                                                          // 3031 createCorrelator
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3037, Set: 52}}},                                              // 3032 timeoutAction
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3034, Set: 110}}},                                             // 3033 timeoutAction
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3035, Set: 28}}},                                              // 3034 timeoutAction
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3037, Callee: 331}}},                                            // 3035 timeoutAction
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3032}, {Kind: Step, Target: 3033}}},                             // 3036 timeoutAction
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 449}}},                                                          // 3037 timeoutAction
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3039, Set: 89}}},                                              // 3038 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3040, Callee: 316}}},                                            // 3039 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3041, Set: 30}}},                                              // 3040 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3043, Callee: 165}}},                                            // 3041 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3044, Callee: 168}}},                                            // 3042 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3042}, {Kind: Step, Target: 3044}}},                             // 3043 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3045}}},                                                         // 3044 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3046, Set: 70}}},                                              // 3045 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3047, Callee: 157}}},                                            // 3046 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3048, Set: 290}}},                                             // 3047 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3049, Set: 20}}},                                              // 3048 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3050, Set: 291}}},                                             // 3049 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3051, Set: 244}}},                                             // 3050 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3056, Callee: 226}}},                                            // 3051 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3053, Set: 41}}},                                              // 3052 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3055, Callee: 226}}},                                            // 3053 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3052}}},                                                         // 3054 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3058}}},                                                         // 3055 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3054}, {Kind: Step, Target: 3057}}},                             // 3056 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3060}}},                                                         // 3057 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3056}}},                                                         // 3058 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3061, Set: 41}}},                                              // 3059 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3059}, {Kind: Step, Target: 3061}}},                             // 3060 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3062}}},                                                         // 3061 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3063, Set: 245}}},                                             // 3062 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3064, Set: 292}}},                                             // 3063 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3065, Set: 39}}},                                              // 3064 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3066, Set: 244}}},                                             // 3065 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3071, Callee: 227}}},                                            // 3066 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3068, Set: 41}}},                                              // 3067 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3070, Callee: 227}}},                                            // 3068 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3067}}},                                                         // 3069 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3073}}},                                                         // 3070 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3069}, {Kind: Step, Target: 3072}}},                             // 3071 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3075}}},                                                         // 3072 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3071}}},                                                         // 3073 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3076, Set: 41}}},                                              // 3074 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3074}, {Kind: Step, Target: 3076}}},                             // 3075 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3077}}},                                                         // 3076 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3078, Set: 245}}},                                             // 3077 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3082, Callee: 170}}},                                            // 3078 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3081, Callee: 171}}},                                            // 3079 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3079}}},                                                         // 3080 createInferencer
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 336}}},                // 1833 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1836, Set: 168}}},                 // 1834 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1837, Callee: 146}}},                // 1835 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1835}, {Kind: Step, Target: 1837}}}, // 1836 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1838}}},                             // 1837 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 338}}},                // 1838 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1841, Set: 89}}},                  // 1839 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1842, Callee: 146}}},                // 1840 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1840}, {Kind: Step, Target: 1842}}}, // 1841 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1843}}},                             // 1842 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 339}}},                // 1843 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1845, Set: 90}}},                  // 1844 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1847, Set: 91}}},                  // 1845 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1848, Callee: 146}}},                // 1846 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1846}, {Kind: Step, Target: 1848}}}, // 1847 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1849}}},                             // 1848 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 340}}},                // 1849 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1852, Set: 169}}},                 // 1850 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1853, Callee: 146}}},                // 1851 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1851}, {Kind: Step, Target: 1853}}}, // 1852 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1854}}},                             // 1853 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 341}}},                // 1854 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1857, Set: 9}}},                   // 1855 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1858, Callee: 146}}},                // 1856 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1856}, {Kind: Step, Target: 1858}}}, // 1857 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1859}}},                             // 1858 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 343}}},                // 1859 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1861, Set: 92}}},                  // 1860 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1863, Set: 93}}},                  // 1861 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1864, Callee: 146}}},                // 1862 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1862}, {Kind: Step, Target: 1864}}}, // 1863 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1865}}},                             // 1864 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 344}}},                // 1865 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Accept, Target: 1868, Set: 150}}},                 // 1866 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1869, Callee: 146}}},                // 1867 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1867}, {Kind: Step, Target: 1869}}}, // 1868 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1870}}},                             // 1869 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Call, Target: 1872, Callee: 345}}},                // 1870 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 1733}, {Kind: Step, Target: 1738}, {Kind: Step, Target: 1745}, {Kind: Step, Target: 1752}, {Kind: Step, Target: 1759}, {Kind: Step, Target: 1764}, {Kind: Step, Target: 1769}, {Kind: Step, Target: 1774}, {Kind: Step, Target: 1779}, {Kind: Step, Target: 1784}, {Kind: Step, Target: 1790}, {Kind: Step, Target: 1797}, {Kind: Step, Target: 1802}, {Kind: Step, Target: 1807}, {Kind: Step, Target: 1813}, {Kind: Step, Target: 1818}, {Kind: Step, Target: 1824}, {Kind: Step, Target: 1829}, {Kind: Step, Target: 1834}, {Kind: Step, Target: 1839}, {Kind: Step, Target: 1844}, {Kind: Step, Target: 1850}, {Kind: Step, Target: 1855}, {Kind: Step, Target: 1860}, {Kind: Step, Target: 1866}}}, // 1871 droppedModel
+	{Rule: 99, Edges: []Edge{{Kind: Step, Target: 199}}},                // 1872 droppedModel
+	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1891, Set: 170}}},  // 1873 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1875, Set: 1}}},    // 1874 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Call, Target: 1892, Callee: 102}}}, // 1875 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Call, Target: 1892, Callee: 101}}}, // 1876 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1892, Set: 171}}},  // 1877 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1879, Set: 33}}},   // 1878 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1892, Set: 172}}},  // 1879 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1892, Set: 173}}},  // 1880 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1892, Set: 174}}},  // 1881 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1892, Set: 175}}},  // 1882 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1892, Set: 176}}},  // 1883 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1892, Set: 177}}},  // 1884 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Call, Target: 1892, Callee: 24}}},  // 1885 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1887, Set: 119}}},  // 1886 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Call, Target: 1888, Callee: 331}}}, // 1887 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1889, Set: 121}}},  // 1888 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Accept, Target: 1890, Set: 122}}},  // 1889 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Step, Target: 1892}}},              // 1890 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Step, Target: 1874}, {Kind: Step, Target: 1876}, {Kind: Step, Target: 1877}, {Kind: Step, Target: 1878}, {Kind: Step, Target: 1880}, {Kind: Step, Target: 1881}, {Kind: Step, Target: 1882}, {Kind: Step, Target: 1883}, {Kind: Step, Target: 1884}, {Kind: Step, Target: 1885}, {Kind: Step, Target: 1886}}}, // 1891 showStatement
+	{Rule: 100, Edges: []Edge{{Kind: Step, Target: 201}}},                              // 1892 showStatement
+	{Rule: 101, Edges: []Edge{{Kind: Accept, Target: 1894, Set: 1}}},                   // 1893 showCreateDomain
+	{Rule: 101, Edges: []Edge{{Kind: Accept, Target: 1896, Set: 4}}},                   // 1894 showCreateDomain
+	{Rule: 101, Edges: []Edge{{Kind: Call, Target: 1897, Callee: 347}}},                // 1895 showCreateDomain
+	{Rule: 101, Edges: []Edge{{Kind: Step, Target: 1895}, {Kind: Step, Target: 1897}}}, // 1896 showCreateDomain
+	{Rule: 101, Edges: []Edge{{Kind: Step, Target: 203}}},                              // 1897 showCreateDomain
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1899, Set: 39}}},                  // 1898 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 320}}},                // 1899 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1901, Set: 57}}},                  // 1900 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1902, Set: 65}}},                  // 1901 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1903, Set: 39}}},                  // 1902 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 321}}},                // 1903 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1905, Set: 57}}},                  // 1904 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1906, Set: 66}}},                  // 1905 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1907, Set: 39}}},                  // 1906 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 322}}},                // 1907 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1909, Set: 57}}},                  // 1908 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1910, Set: 59}}},                  // 1909 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1911, Set: 39}}},                  // 1910 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 323}}},                // 1911 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1913, Set: 67}}},                  // 1912 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 324}}},                // 1913 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1915, Set: 94}}},                  // 1914 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 326}}},                // 1915 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1917, Set: 86}}},                  // 1916 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 327}}},                // 1917 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1919, Set: 96}}},                  // 1918 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 328}}},                // 1919 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1921, Set: 114}}},                 // 1920 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 330}}},                // 1921 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1923, Set: 119}}},                 // 1922 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 331}}},                // 1923 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1926, Callee: 268}}},                // 1924 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Step, Target: 1924}, {Kind: Step, Target: 1926}}}, // 1925 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Step, Target: 1927}}},                             // 1926 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1928, Set: 161}}},                 // 1927 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 332}}},                // 1928 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1930, Set: 162}}},                 // 1929 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 334}}},                // 1930 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1932, Set: 163}}},                 // 1931 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 335}}},                // 1932 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1934, Set: 164}}},                 // 1933 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1935, Set: 91}}},                  // 1934 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 337}}},                // 1935 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1937, Set: 165}}},                 // 1936 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 342}}},                // 1937 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1939, Set: 87}}},                  // 1938 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1940, Set: 88}}},                  // 1939 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 329}}},                // 1940 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1942, Set: 166}}},                 // 1941 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 333}}},                // 1942 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1944, Set: 167}}},                 // 1943 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 336}}},                // 1944 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1946, Set: 168}}},                 // 1945 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 338}}},                // 1946 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1948, Set: 89}}},                  // 1947 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 339}}},                // 1948 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1950, Set: 90}}},                  // 1949 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1951, Set: 91}}},                  // 1950 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 340}}},                // 1951 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1953, Set: 169}}},                 // 1952 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 341}}},                // 1953 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1955, Set: 9}}},                   // 1954 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 343}}},                // 1955 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1957, Set: 92}}},                  // 1956 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1958, Set: 93}}},                  // 1957 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 344}}},                // 1958 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Accept, Target: 1960, Set: 150}}},                 // 1959 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Call, Target: 1962, Callee: 345}}},                // 1960 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Step, Target: 1898}, {Kind: Step, Target: 1900}, {Kind: Step, Target: 1904}, {Kind: Step, Target: 1908}, {Kind: Step, Target: 1912}, {Kind: Step, Target: 1914}, {Kind: Step, Target: 1916}, {Kind: Step, Target: 1918}, {Kind: Step, Target: 1920}, {Kind: Step, Target: 1922}, {Kind: Step, Target: 1925}, {Kind: Step, Target: 1929}, {Kind: Step, Target: 1931}, {Kind: Step, Target: 1933}, {Kind: Step, Target: 1936}, {Kind: Step, Target: 1938}, {Kind: Step, Target: 1941}, {Kind: Step, Target: 1943}, {Kind: Step, Target: 1945}, {Kind: Step, Target: 1947}, {Kind: Step, Target: 1949}, {Kind: Step, Target: 1952}, {Kind: Step, Target: 1954}, {Kind: Step, Target: 1956}, {Kind: Step, Target: 1959}}}, // 1961 modelRef
+	{Rule: 102, Edges: []Edge{{Kind: Step, Target: 205}}},                              // 1962 modelRef
+	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1992, Set: 178}}},                 // 1963 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1993, Set: 4}}},                   // 1964 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1966, Set: 119}}},                 // 1965 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1968, Callee: 331}}},                // 1966 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1969, Callee: 105}}},                // 1967 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1967}, {Kind: Step, Target: 1969}}}, // 1968 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1993}}},                             // 1969 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1993, Callee: 104}}},                // 1970 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1972, Set: 90}}},                  // 1971 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1973, Set: 91}}},                  // 1972 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1975, Callee: 340}}},                // 1973 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1976, Callee: 108}}},                // 1974 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1974}, {Kind: Step, Target: 1976}}}, // 1975 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1993}}},                             // 1976 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1978, Set: 82}}},                  // 1977 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1981, Callee: 325}}},                // 1978 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1980, Set: 84}}},                  // 1979 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1982, Callee: 149}}},                // 1980 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1979}, {Kind: Step, Target: 1982}}}, // 1981 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1993}}},                             // 1982 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1993, Callee: 107}}},                // 1983 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1985, Set: 179}}},                 // 1984 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1993, Callee: 115}}},                // 1985 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1993, Callee: 113}}},                // 1986 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1988, Set: 180}}},                 // 1987 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Accept, Target: 1990, Set: 20}}},                  // 1988 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Call, Target: 1991, Callee: 108}}},                // 1989 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1989}, {Kind: Step, Target: 1991}}}, // 1990 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1993}}},                             // 1991 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 1964}, {Kind: Step, Target: 1965}, {Kind: Step, Target: 1970}, {Kind: Step, Target: 1971}, {Kind: Step, Target: 1977}, {Kind: Step, Target: 1983}, {Kind: Step, Target: 1984}, {Kind: Step, Target: 1986}, {Kind: Step, Target: 1987}}}, // 1992 describeStatement
+	{Rule: 103, Edges: []Edge{{Kind: Step, Target: 207}}},                              // 1993 describeStatement
+	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 1996, Callee: 268}}},                // 1994 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Step, Target: 1994}, {Kind: Step, Target: 1996}}}, // 1995 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Step, Target: 1997}}},                             // 1996 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 1998, Set: 161}}},                 // 1997 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 2024, Callee: 332}}},                // 1998 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 2000, Set: 166}}},                 // 1999 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 2024, Callee: 333}}},                // 2000 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 2002, Set: 96}}},                  // 2001 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 2024, Callee: 328}}},                // 2002 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 2004, Set: 162}}},                 // 2003 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 2024, Callee: 334}}},                // 2004 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 2006, Set: 163}}},                 // 2005 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 2024, Callee: 335}}},                // 2006 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 2008, Set: 167}}},                 // 2007 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 2024, Callee: 336}}},                // 2008 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 2010, Set: 168}}},                 // 2009 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 2024, Callee: 338}}},                // 2010 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 2012, Set: 165}}},                 // 2011 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 2024, Callee: 342}}},                // 2012 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 2014, Set: 164}}},                 // 2013 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 2015, Set: 91}}},                  // 2014 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 2024, Callee: 337}}},                // 2015 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 2017, Set: 92}}},                  // 2016 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 2018, Set: 93}}},                  // 2017 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 2024, Callee: 344}}},                // 2018 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 2020, Set: 9}}},                   // 2019 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 2024, Callee: 343}}},                // 2020 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Accept, Target: 2022, Set: 150}}},                 // 2021 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Call, Target: 2024, Callee: 345}}},                // 2022 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Step, Target: 1995}, {Kind: Step, Target: 1999}, {Kind: Step, Target: 2001}, {Kind: Step, Target: 2003}, {Kind: Step, Target: 2005}, {Kind: Step, Target: 2007}, {Kind: Step, Target: 2009}, {Kind: Step, Target: 2011}, {Kind: Step, Target: 2013}, {Kind: Step, Target: 2016}, {Kind: Step, Target: 2019}, {Kind: Step, Target: 2021}}}, // 2023 describedModel
+	{Rule: 104, Edges: []Edge{{Kind: Step, Target: 209}}},                              // 2024 describedModel
+	{Rule: 105, Edges: []Edge{{Kind: Accept, Target: 2026, Set: 181}}},                 // 2025 branchBindings
+	{Rule: 105, Edges: []Edge{{Kind: Accept, Target: 2035, Set: 40}}},                  // 2026 branchBindings
+	{Rule: 105, Edges: []Edge{{Kind: Call, Target: 2032, Callee: 106}}},                // 2027 branchBindings
+	{Rule: 105, Edges: []Edge{{Kind: Accept, Target: 2029, Set: 41}}},                  // 2028 branchBindings
+	{Rule: 105, Edges: []Edge{{Kind: Call, Target: 2031, Callee: 106}}},                // 2029 branchBindings
+	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2028}}},                             // 2030 branchBindings
+	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2034}}},                             // 2031 branchBindings
+	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2030}, {Kind: Step, Target: 2033}}}, // 2032 branchBindings
+	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2036}}},                             // 2033 branchBindings
+	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2032}}},                             // 2034 branchBindings
+	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2027}, {Kind: Step, Target: 2036}}}, // 2035 branchBindings
+	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 2037}}},                             // 2036 branchBindings
+	{Rule: 105, Edges: []Edge{{Kind: Accept, Target: 2038, Set: 42}}},                  // 2037 branchBindings
+	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 211}}},                              // 2038 branchBindings
+	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 2040, Callee: 319}}},                // 2039 branchBinding
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2041, Set: 182}}},                 // 2040 branchBinding
+	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 2042, Callee: 156}}},                // 2041 branchBinding
+	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 213}}},                              // 2042 branchBinding
+	{Rule: 107, Edges: []Edge{{Kind: Accept, Target: 2045, Set: 183}}},                 // 2043 describeTransaction
+	{Rule: 107, Edges: []Edge{{Kind: Accept, Target: 2046, Set: 20}}},                  // 2044 describeTransaction
+	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2044}, {Kind: Step, Target: 2046}}}, // 2045 describeTransaction
+	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2049}}},                             // 2046 describeTransaction
+	{Rule: 107, Edges: []Edge{{Kind: Accept, Target: 2048, Set: 184}}},                 // 2047 describeTransaction
+	{Rule: 107, Edges: []Edge{{Kind: Call, Target: 2050, Callee: 149}}},                // 2048 describeTransaction
+	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2047}, {Kind: Step, Target: 2050}}}, // 2049 describeTransaction
+	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2052}}},                             // 2050 describeTransaction
+	{Rule: 107, Edges: []Edge{{Kind: Call, Target: 2053, Callee: 108}}},                // 2051 describeTransaction
+	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2051}, {Kind: Step, Target: 2053}}}, // 2052 describeTransaction
+	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 215}}},                              // 2053 describeTransaction
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2055, Set: 101}}},                 // 2054 formatSelector
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2056, Set: 185}}},                 // 2055 formatSelector
+	{Rule: 108, Edges: []Edge{{Kind: Step, Target: 217}}},                              // 2056 formatSelector
+	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2058, Set: 186}}},                 // 2057 cordonNode
+	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2059, Set: 187}}},                 // 2058 cordonNode
+	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2060, Callee: 351}}},                // 2059 cordonNode
+	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 219}}},                              // 2060 cordonNode
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2062, Set: 188}}},                 // 2061 uncordonNode
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2063, Set: 187}}},                 // 2062 uncordonNode
+	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2064, Callee: 351}}},                // 2063 uncordonNode
+	{Rule: 110, Edges: []Edge{{Kind: Step, Target: 221}}},                              // 2064 uncordonNode
+	{Rule: 111, Edges: []Edge{{Kind: Accept, Target: 2066, Set: 189}}},                 // 2065 drainNode
+	{Rule: 111, Edges: []Edge{{Kind: Accept, Target: 2067, Set: 187}}},                 // 2066 drainNode
+	{Rule: 111, Edges: []Edge{{Kind: Call, Target: 2068, Callee: 351}}},                // 2067 drainNode
+	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 223}}},                              // 2068 drainNode
+	{Rule: 112, Edges: []Edge{{Kind: Accept, Target: 2071, Set: 187}}},                 // 2069 dropNode
+	{Rule: 112, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 146}}},                // 2070 dropNode
+	{Rule: 112, Edges: []Edge{{Kind: Step, Target: 2070}, {Kind: Step, Target: 2072}}}, // 2071 dropNode
+	{Rule: 112, Edges: []Edge{{Kind: Step, Target: 2073}}},                             // 2072 dropNode
+	{Rule: 112, Edges: []Edge{{Kind: Call, Target: 2074, Callee: 351}}},                // 2073 dropNode
+	{Rule: 112, Edges: []Edge{{Kind: Step, Target: 225}}},                              // 2074 dropNode
+	{Rule: 113, Edges: []Edge{{Kind: Accept, Target: 2078, Set: 190}}},                 // 2075 rebalance
+	{Rule: 113, Edges: []Edge{{Kind: Accept, Target: 2077, Set: 4}}},                   // 2076 rebalance
+	{Rule: 113, Edges: []Edge{{Kind: Call, Target: 2079, Callee: 347}}},                // 2077 rebalance
+	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2076}, {Kind: Step, Target: 2079}}}, // 2078 rebalance
+	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 227}}},                              // 2079 rebalance
+	{Rule: 114, Edges: []Edge{{Kind: Accept, Target: 2081, Set: 191}}},                 // 2080 relocate
+	{Rule: 114, Edges: []Edge{{Kind: Call, Target: 2082, Callee: 115}}},                // 2081 relocate
+	{Rule: 114, Edges: []Edge{{Kind: Step, Target: 229}}},                              // 2082 relocate
+	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2090, Callee: 116}}},                // 2083 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2085, Set: 30}}},                  // 2084 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2086, Callee: 116}}},                // 2085 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2087, Set: 28}}},                  // 2086 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2088, Callee: 116}}},                // 2087 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2090}}},                             // 2088 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2083}, {Kind: Step, Target: 2084}}}, // 2089 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2091}}},                             // 2090 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2092, Set: 192}}},                 // 2091 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2093, Set: 187}}},                 // 2092 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2094, Callee: 351}}},                // 2093 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2104, Callee: 117}}},                // 2094 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2097, Set: 41}}},                  // 2095 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2095}, {Kind: Step, Target: 2097}}}, // 2096 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2098}}},                             // 2097 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2099, Set: 38}}},                  // 2098 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2100, Callee: 118}}},                // 2099 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2101, Callee: 117}}},                // 2100 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2103}}},                             // 2101 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2096}}},                             // 2102 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2106}}},                             // 2103 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2102}, {Kind: Step, Target: 2105}}}, // 2104 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 231}}},                              // 2105 relocation
+	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2104}}},                             // 2106 relocation
+	{Rule: 116, Edges: []Edge{{Kind: Call, Target: 2112, Callee: 118}}},                // 2107 members
+	{Rule: 116, Edges: []Edge{{Kind: Accept, Target: 2109, Set: 41}}},                  // 2108 members
+	{Rule: 116, Edges: []Edge{{Kind: Call, Target: 2111, Callee: 118}}},                // 2109 members
+	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 2108}}},                             // 2110 members
+	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 2114}}},                             // 2111 members
+	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 2110}, {Kind: Step, Target: 2113}}}, // 2112 members
+	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 233}}},                              // 2113 members
+	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 2112}}},                             // 2114 members
+	{Rule: 117, Edges: []Edge{{Kind: Accept, Target: 2116, Set: 193}}},                 // 2115 preferences
+	{Rule: 117, Edges: []Edge{{Kind: Accept, Target: 2117, Set: 194}}},                 // 2116 preferences
+	{Rule: 117, Edges: []Edge{{Kind: Step, Target: 235}}},                              // 2117 preferences
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2119, Set: 161}}},                 // 2118 member
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2148, Callee: 332}}},                // 2119 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2121, Set: 166}}},                 // 2120 member
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2148, Callee: 333}}},                // 2121 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2123, Set: 169}}},                 // 2122 member
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2148, Callee: 341}}},                // 2123 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2125, Set: 162}}},                 // 2124 member
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2148, Callee: 334}}},                // 2125 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2127, Set: 163}}},                 // 2126 member
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2148, Callee: 335}}},                // 2127 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2129, Set: 168}}},                 // 2128 member
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2148, Callee: 338}}},                // 2129 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2131, Set: 167}}},                 // 2130 member
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2148, Callee: 336}}},                // 2131 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2133, Set: 164}}},                 // 2132 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2134, Set: 91}}},                  // 2133 member
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2148, Callee: 337}}},                // 2134 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2136, Set: 89}}},                  // 2135 member
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2148, Callee: 339}}},                // 2136 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2138, Set: 90}}},                  // 2137 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2139, Set: 91}}},                  // 2138 member
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2148, Callee: 340}}},                // 2139 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2141, Set: 165}}},                 // 2140 member
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2148, Callee: 342}}},                // 2141 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2143, Set: 92}}},                  // 2142 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2144, Set: 93}}},                  // 2143 member
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2148, Callee: 344}}},                // 2144 member
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2146, Set: 119}}},                 // 2145 member
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2148, Callee: 331}}},                // 2146 member
+	{Rule: 118, Edges: []Edge{{Kind: Step, Target: 2118}, {Kind: Step, Target: 2120}, {Kind: Step, Target: 2122}, {Kind: Step, Target: 2124}, {Kind: Step, Target: 2126}, {Kind: Step, Target: 2128}, {Kind: Step, Target: 2130}, {Kind: Step, Target: 2132}, {Kind: Step, Target: 2135}, {Kind: Step, Target: 2137}, {Kind: Step, Target: 2140}, {Kind: Step, Target: 2142}, {Kind: Step, Target: 2145}}}, // 2147 member
+	{Rule: 118, Edges: []Edge{{Kind: Step, Target: 237}}},                                                                                      // 2148 member
+	{Rule: 119, Edges: []Edge{{Kind: Accept, Target: 2150, Set: 195}}},                                                                         // 2149 useDomain
+	{Rule: 119, Edges: []Edge{{Kind: Call, Target: 2151, Callee: 347}}},                                                                        // 2150 useDomain
+	{Rule: 119, Edges: []Edge{{Kind: Step, Target: 239}}},                                                                                      // 2151 useDomain
+	{Rule: 120, Edges: []Edge{{Kind: Accept, Target: 2153, Set: 196}}},                                                                         // 2152 listDomains
+	{Rule: 120, Edges: []Edge{{Kind: Accept, Target: 2154, Set: 197}}},                                                                         // 2153 listDomains
+	{Rule: 120, Edges: []Edge{{Kind: Step, Target: 241}}},                                                                                      // 2154 listDomains
+	{Rule: 121, Edges: []Edge{{Kind: Accept, Target: 2156, Set: 198}}},                                                                         // 2155 begin
+	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 243}}},                                                                                      // 2156 begin
+	{Rule: 122, Edges: []Edge{{Kind: Accept, Target: 2158, Set: 199}}},                                                                         // 2157 commit
+	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 245}}},                                                                                      // 2158 commit
+	{Rule: 123, Edges: []Edge{{Kind: Accept, Target: 2160, Set: 200}}},                                                                         // 2159 revert
+	{Rule: 123, Edges: []Edge{{Kind: Step, Target: 247}}},                                                                                      // 2160 revert
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2162, Set: 201}}},                                                                         // 2161 attachTransaction
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2163, Set: 183}}},                                                                         // 2162 attachTransaction
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2164, Set: 20}}},                                                                          // 2163 attachTransaction
+	{Rule: 124, Edges: []Edge{{Kind: Step, Target: 249}}},                                                                                      // 2164 attachTransaction
+	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2171, Set: 180}}},                                                                         // 2165 backup
+	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2172, Set: 33}}},                                                                          // 2166 backup
+	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2169, Set: 4}}},                                                                           // 2167 backup
+	{Rule: 125, Edges: []Edge{{Kind: Call, Target: 2170, Callee: 347}}},                                                                        // 2168 backup
+	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2168}, {Kind: Step, Target: 2170}}},                                                         // 2169 backup
+	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2172}}},                                                                                     // 2170 backup
+	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2166}, {Kind: Step, Target: 2167}}},                                                         // 2171 backup
+	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2173}}},                                                                                     // 2172 backup
+	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2174, Set: 28}}},                                                                          // 2173 backup
+	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2177, Set: 20}}},                                                                          // 2174 backup
+	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2176, Set: 202}}},                                                                         // 2175 backup
+	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2178, Set: 203}}},                                                                         // 2176 backup
+	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2175}, {Kind: Step, Target: 2178}}},                                                         // 2177 backup
+	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2185}}},                                                                                     // 2178 backup
+	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2180, Set: 202}}},                                                                         // 2179 backup
+	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2186, Set: 122}}},                                                                         // 2180 backup
+	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2182, Set: 202}}},                                                                         // 2181 backup
+	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2186, Set: 204}}},                                                                         // 2182 backup
+	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2184, Set: 105}}},                                                                         // 2183 backup
+	{Rule: 125, Edges: []Edge{{Kind: Call, Target: 2186, Callee: 151}}},                                                                        // 2184 backup
+	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2179}, {Kind: Step, Target: 2181}, {Kind: Step, Target: 2183}, {Kind: Step, Target: 2186}}}, // 2185 backup
+	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 251}}},                                                                                      // 2186 backup
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2188, Set: 205}}},                                                                         // 2187 restore
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2189, Set: 33}}},                                                                          // 2188 restore
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2190, Set: 30}}},                                                                          // 2189 restore
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2192, Set: 20}}},                                                                          // 2190 restore
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2193, Set: 206}}},                                                                         // 2191 restore
+	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2191}, {Kind: Step, Target: 2193}}},                                                         // 2192 restore
+	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2198}}},                                                                                     // 2193 restore
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2195, Set: 32}}},                                                                          // 2194 restore
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2196, Set: 207}}},                                                                         // 2195 restore
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2197, Set: 25}}},                                                                          // 2196 restore
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2199, Set: 208}}},                                                                         // 2197 restore
+	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2194}, {Kind: Step, Target: 2199}}},                                                         // 2198 restore
+	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2200}}},                                                                                     // 2199 restore
+	{Rule: 126, Edges: []Edge{{Kind: Call, Target: 2216, Callee: 127}}},                                                                        // 2200 restore
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2202, Set: 205}}},                                                                         // 2201 restore
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2203, Set: 4}}},                                                                           // 2202 restore
+	{Rule: 126, Edges: []Edge{{Kind: Call, Target: 2206, Callee: 316}}},                                                                        // 2203 restore
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2205, Set: 80}}},                                                                          // 2204 restore
+	{Rule: 126, Edges: []Edge{{Kind: Call, Target: 2207, Callee: 316}}},                                                                        // 2205 restore
+	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2204}, {Kind: Step, Target: 2207}}},                                                         // 2206 restore
+	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2208}}},                                                                                     // 2207 restore
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2209, Set: 30}}},                                                                          // 2208 restore
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2211, Set: 20}}},                                                                          // 2209 restore
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2212, Set: 206}}},                                                                         // 2210 restore
+	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2210}, {Kind: Step, Target: 2212}}},                                                         // 2211 restore
+	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2213}}},                                                                                     // 2212 restore
+	{Rule: 126, Edges: []Edge{{Kind: Call, Target: 2214, Callee: 127}}},                                                                        // 2213 restore
+	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2216}}},                                                                                     // 2214 restore
+	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2187}, {Kind: Step, Target: 2201}}},                                                         // 2215 restore
+	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 253}}},                                                                                      // 2216 restore
+	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2218, Set: 209}}},                                                                         // 2217 restoreOptions
+	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2220, Set: 210}}},                                                                         // 2218 restoreOptions
+	{Rule: 127, Edges: []Edge{{Kind: Step, Target: 2217}, {Kind: Step, Target: 2220}}},                                                         // 2219 restoreOptions
+	{Rule: 127, Edges: []Edge{{Kind: Step, Target: 2226}}},                                                                                     // 2220 restoreOptions
+	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2222, Set: 202}}},                                                                         // 2221 restoreOptions
+	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2227, Set: 122}}},                                                                         // 2222 restoreOptions
+	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2224, Set: 202}}},                                                                         // 2223 restoreOptions
+	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2225, Set: 211}}},                                                                         // 2224 restoreOptions
+	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2227, Set: 212}}},                                                                         // 2225 restoreOptions
+	{Rule: 127, Edges: []Edge{{Kind: Step, Target: 2221}, {Kind: Step, Target: 2223}, {Kind: Step, Target: 2227}}},                             // 2226 restoreOptions
+	{Rule: 127, Edges: []Edge{{Kind: Step, Target: 255}}},                                                                                      // 2227 restoreOptions
+	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2229}}},                                                                                     // 2228 expr
+	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2233, Callee: 129}}},                                                                        // 2229 expr
+	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2231, Set: 213}}},                                                                         // 2230 expr
+	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2233, Callee: 128, Tight: true}}},                                                           // 2231 expr
+	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2228}, {Kind: Step, Target: 2230}}},                                                         // 2232 expr
+	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2254}}},                                                                                     // 2233 expr
+	{Rule: 128, Edges: []Edge{{Kind: Loop, Target: 2235}}},                                                                                     // 2234 expr
+	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2236, Set: 214}}},                                                                         // 2235 expr
+	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2253, Callee: 128, Tight: true}}},                                                           // 2236 expr
+	{Rule: 128, Edges: []Edge{{Kind: Loop, Target: 2238}}},                                                                                     // 2237 expr
+	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2239, Set: 215}}},                                                                         // 2238 expr
+	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2253, Callee: 128, Tight: true}}},                                                           // 2239 expr
+	{Rule: 128, Edges: []Edge{{Kind: Loop, Target: 2241}}},                                                                                     // 2240 expr
+	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2242, Set: 216}}},                                                                         // 2241 expr
+	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2253, Callee: 128, Tight: true}}},                                                           // 2242 expr
+	{Rule: 128, Edges: []Edge{{Kind: Loop, Target: 2244}}},                                                                                     // 2243 expr
+	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2245, Set: 217}}},                                                                         // 2244 expr
+	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2253, Callee: 128, Tight: true}}},                                                           // 2245 expr
+	{Rule: 128, Edges: []Edge{{Kind: Loop, Target: 2247}}},                                                                                     // 2246 expr
+	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2248, Set: 218}}},                                                                         // 2247 expr
+	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2253, Callee: 128, Tight: true}}},                                                           // 2248 expr
+	{Rule: 128, Edges: []Edge{{Kind: Loop, Target: 2250}}},                                                                                     // 2249 expr
+	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2251, Set: 80}}},                                                                          // 2250 expr
+	{Rule: 128, Edges: []Edge{{Kind: Call, Target: 2253, Callee: 144}}},                                                                        // 2251 expr
+	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2234}, {Kind: Step, Target: 2237}, {Kind: Step, Target: 2240}, {Kind: Step, Target: 2243}, {Kind: Step, Target: 2246}, {Kind: Step, Target: 2249}}}, // 2252 expr
+	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2256}}},                             // 2253 expr
+	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2252}, {Kind: Step, Target: 2255}}}, // 2254 expr
+	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 257}}},                              // 2255 expr
+	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2254}}},                             // 2256 expr
+	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2269, Callee: 130}}},                // 2257 primary
+	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2269, Callee: 131}}},                // 2258 primary
+	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2269, Callee: 132}}},                // 2259 primary
+	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2269, Callee: 135}}},                // 2260 primary
+	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2269, Callee: 136}}},                // 2261 primary
+	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2269, Callee: 137}}},                // 2262 primary
+	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2269, Callee: 140}}},                // 2263 primary
+	{Rule: 129, Edges: []Edge{{Kind: Accept, Target: 2265, Set: 40}}},                  // 2264 primary
+	{Rule: 129, Edges: []Edge{{Kind: Call, Target: 2266, Callee: 128}}},                // 2265 primary
+	{Rule: 129, Edges: []Edge{{Kind: Accept, Target: 2267, Set: 42}}},                  // 2266 primary
+	{Rule: 129, Edges: []Edge{{Kind: Step, Target: 2269}}},                             // 2267 primary
+	{Rule: 129, Edges: []Edge{{Kind: Step, Target: 2257}, {Kind: Step, Target: 2258}, {Kind: Step, Target: 2259}, {Kind: Step, Target: 2260}, {Kind: Step, Target: 2261}, {Kind: Step, Target: 2262}, {Kind: Step, Target: 2263}, {Kind: Step, Target: 2264}}}, // 2268 primary
+	{Rule: 129, Edges: []Edge{{Kind: Step, Target: 259}}},                                                          // 2269 primary
+	{Rule: 130, Edges: []Edge{{Kind: Accept, Target: 2271, Set: 219}}},                                             // 2270 literal
+	{Rule: 130, Edges: []Edge{{Kind: Step, Target: 261}}},                                                          // 2271 literal
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2273, Set: 150}}},                                             // 2272 udfCall
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2274, Set: 220}}},                                             // 2273 udfCall
+	{Rule: 131, Edges: []Edge{{Kind: Call, Target: 2275, Callee: 314}}},                                            // 2274 udfCall
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2276, Set: 40}}},                                              // 2275 udfCall
+	{Rule: 131, Edges: []Edge{{Kind: Call, Target: 2277, Callee: 134}}},                                            // 2276 udfCall
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2278, Set: 42}}},                                              // 2277 udfCall
+	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 263}}},                                                          // 2278 udfCall
+	{Rule: 132, Edges: []Edge{{Kind: Call, Target: 2280, Callee: 133}}},                                            // 2279 call
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2283, Set: 40}}},                                              // 2280 call
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2284, Set: 221}}},                                             // 2281 call
+	{Rule: 132, Edges: []Edge{{Kind: Call, Target: 2284, Callee: 134}}},                                            // 2282 call
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2281}, {Kind: Step, Target: 2282}}},                             // 2283 call
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2285}}},                                                         // 2284 call
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2286, Set: 42}}},                                              // 2285 call
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 265}}},                                                          // 2286 call
+	{Rule: 133, Edges: []Edge{{Kind: Call, Target: 2288, Callee: 314}}},                                            // 2287 functionName
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 267}}},                                                          // 2288 functionName
+	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2294, Callee: 128}}},                                            // 2289 arguments
+	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2291, Set: 41}}},                                              // 2290 arguments
+	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2293, Callee: 128}}},                                            // 2291 arguments
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2290}}},                                                         // 2292 arguments
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2296}}},                                                         // 2293 arguments
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2292}, {Kind: Step, Target: 2295}}},                             // 2294 arguments
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2298}}},                                                         // 2295 arguments
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2294}}},                                                         // 2296 arguments
+	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2299, Set: 41}}},                                              // 2297 arguments
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2297}, {Kind: Step, Target: 2299}}},                             // 2298 arguments
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2301}}},                                                         // 2299 arguments
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2289}, {Kind: Step, Target: 2301}}},                             // 2300 arguments
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 269}}},                                                          // 2301 arguments
+	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2303, Set: 222}}},                                             // 2302 array
+	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2308, Callee: 128}}},                                            // 2303 array
+	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2305, Set: 41}}},                                              // 2304 array
+	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2307, Callee: 128}}},                                            // 2305 array
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2304}}},                                                         // 2306 array
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2310}}},                                                         // 2307 array
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2306}, {Kind: Step, Target: 2309}}},                             // 2308 array
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2312}}},                                                         // 2309 array
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2308}}},                                                         // 2310 array
+	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2313, Set: 41}}},                                              // 2311 array
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2311}, {Kind: Step, Target: 2313}}},                             // 2312 array
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2314}}},                                                         // 2313 array
+	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2315, Set: 223}}},                                             // 2314 array
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 271}}},                                                          // 2315 array
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2317, Set: 224}}},                                             // 2316 ifExpr
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2318, Callee: 128}}},                                            // 2317 ifExpr
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2319, Set: 225}}},                                             // 2318 ifExpr
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2320, Callee: 128}}},                                            // 2319 ifExpr
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2321, Set: 226}}},                                             // 2320 ifExpr
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2322, Callee: 128}}},                                            // 2321 ifExpr
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2323, Set: 227}}},                                             // 2322 ifExpr
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 273}}},                                                          // 2323 ifExpr
+	{Rule: 137, Edges: []Edge{{Kind: Accept, Target: 2326, Set: 228}}},                                             // 2324 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2327, Callee: 138}}},                                            // 2325 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2325}, {Kind: Step, Target: 2327}}},                             // 2326 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2329}}},                                                         // 2327 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2330, Callee: 139}}},                                            // 2328 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2328}}},                                                         // 2329 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2331}}},                                                         // 2330 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2329}, {Kind: Step, Target: 2332}}},                             // 2331 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2335}}},                                                         // 2332 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Accept, Target: 2334, Set: 226}}},                                             // 2333 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2336, Callee: 128}}},                                            // 2334 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2333}, {Kind: Step, Target: 2336}}},                             // 2335 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2337}}},                                                         // 2336 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Accept, Target: 2338, Set: 227}}},                                             // 2337 caseExpr
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 275}}},                                                          // 2338 caseExpr
+	{Rule: 138, Edges: []Edge{{Kind: Call, Target: 2340, Callee: 128}}},                                            // 2339 caseOperand
+	{Rule: 138, Edges: []Edge{{Kind: Step, Target: 277}}},                                                          // 2340 caseOperand
+	{Rule: 139, Edges: []Edge{{Kind: Accept, Target: 2342, Set: 229}}},                                             // 2341 whenArm
+	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2343, Callee: 128}}},                                            // 2342 whenArm
+	{Rule: 139, Edges: []Edge{{Kind: Accept, Target: 2344, Set: 225}}},                                             // 2343 whenArm
+	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2345, Callee: 128}}},                                            // 2344 whenArm
+	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 279}}},                                                          // 2345 whenArm
+	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2353, Callee: 142}}},                                            // 2346 fieldRef
+	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2348, Callee: 143}}},                                            // 2347 fieldRef
+	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2349, Set: 230}}},                                             // 2348 fieldRef
+	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2350, Callee: 142}}},                                            // 2349 fieldRef
+	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2353}}},                                                         // 2350 fieldRef
+	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2353, Callee: 141}}},                                            // 2351 fieldRef
+	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2346}, {Kind: Step, Target: 2347}, {Kind: Step, Target: 2351}}}, // 2352 fieldRef
+	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 281}}},                                                          // 2353 fieldRef
+	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2355, Set: 231}}},                                             // 2354 stateRef
+	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2356, Set: 230}}},                                             // 2355 stateRef
+	{Rule: 141, Edges: []Edge{{Kind: Call, Target: 2357, Callee: 314}}},                                            // 2356 stateRef
+	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2358, Set: 230}}},                                             // 2357 stateRef
+	{Rule: 141, Edges: []Edge{{Kind: Call, Target: 2359, Callee: 142}}},                                            // 2358 stateRef
+	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 283}}},                                                          // 2359 stateRef
+	{Rule: 142, Edges: []Edge{{Kind: Call, Target: 2361, Callee: 314}}},                                            // 2360 fieldName
+	{Rule: 142, Edges: []Edge{{Kind: Step, Target: 285}}},                                                          // 2361 fieldName
+	{Rule: 143, Edges: []Edge{{Kind: Accept, Target: 2363, Set: 232}}},                                             // 2362 scope
+	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 287}}},                                                          // 2363 scope
+	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2365, Set: 233}}},                                             // 2364 castType
+	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 289}}},                                                          // 2365 castType
+	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2367, Set: 224}}},                                             // 2366 ifNotExists
+	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2368, Set: 234}}},                                             // 2367 ifNotExists
+	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2369, Set: 235}}},                                             // 2368 ifNotExists
+	{Rule: 145, Edges: []Edge{{Kind: Step, Target: 291}}},                                                          // 2369 ifNotExists
+	{Rule: 146, Edges: []Edge{{Kind: Accept, Target: 2371, Set: 224}}},                                             // 2370 ifExists
+	{Rule: 146, Edges: []Edge{{Kind: Accept, Target: 2372, Set: 235}}},                                             // 2371 ifExists
+	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 293}}},                                                          // 2372 ifExists
+	{Rule: 147, Edges: []Edge{{Kind: Accept, Target: 2374, Set: 218}}},                                             // 2373 orReplace
+	{Rule: 147, Edges: []Edge{{Kind: Accept, Target: 2375, Set: 236}}},                                             // 2374 orReplace
+	{Rule: 147, Edges: []Edge{{Kind: Step, Target: 295}}},                                                          // 2375 orReplace
+	{Rule: 148, Edges: []Edge{{Kind: Accept, Target: 2377, Set: 237}}},                                             // 2376 attachment
+	{Rule: 148, Edges: []Edge{{Kind: Step, Target: 297}}},                                                          // 2377 attachment
+	{Rule: 149, Edges: []Edge{{Kind: Accept, Target: 2379, Set: 23}}},                                              // 2378 count
+	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 299}}},                                                          // 2379 count
+	{Rule: 150, Edges: []Edge{{Kind: Accept, Target: 2381, Set: 23}}},                                              // 2380 unsigned
+	{Rule: 150, Edges: []Edge{{Kind: Step, Target: 301}}},                                                          // 2381 unsigned
+	{Rule: 151, Edges: []Edge{{Kind: Accept, Target: 2383, Set: 23}}},                                              // 2382 duration
+	{Rule: 151, Edges: []Edge{{Kind: Call, Target: 2384, Callee: 152}}},                                            // 2383 duration
+	{Rule: 151, Edges: []Edge{{Kind: Step, Target: 303}}},                                                          // 2384 duration
+	{Rule: 152, Edges: []Edge{{Kind: Accept, Target: 2386, Set: 238}}},                                             // 2385 durationUnit
+	{Rule: 152, Edges: []Edge{{Kind: Step, Target: 305}}},                                                          // 2386 durationUnit
+	{Rule: 153, Edges: []Edge{{Kind: Accept, Target: 2388, Set: 23}}},                                              // 2387 byteSize
+	{Rule: 153, Edges: []Edge{{Kind: Call, Target: 2389, Callee: 154}}},                                            // 2388 byteSize
+	{Rule: 153, Edges: []Edge{{Kind: Step, Target: 307}}},                                                          // 2389 byteSize
+	{Rule: 154, Edges: []Edge{{Kind: Accept, Target: 2391, Set: 239}}},                                             // 2390 byteUnit
+	{Rule: 154, Edges: []Edge{{Kind: Step, Target: 309}}},                                                          // 2391 byteUnit
+	{Rule: 155, Edges: []Edge{{Kind: Call, Target: 2395, Callee: 311}}},                                            // 2392 externalName
+	{Rule: 155, Edges: []Edge{{Kind: Accept, Target: 2395, Set: 20}}},                                              // 2393 externalName
+	{Rule: 155, Edges: []Edge{{Kind: Step, Target: 2392}, {Kind: Step, Target: 2393}}},                             // 2394 externalName
+	{Rule: 155, Edges: []Edge{{Kind: Step, Target: 311}}},                                                          // 2395 externalName
+	{Rule: 156, Edges: []Edge{{Kind: Accept, Target: 2397, Set: 240}}},                                             // 2396 literalValue
+	{Rule: 156, Edges: []Edge{{Kind: Step, Target: 313}}},                                                          // 2397 literalValue
+	{Rule: 157, Edges: []Edge{{Kind: Accept, Target: 2399, Set: 82}}},                                              // 2398 resourceBinding
+	{Rule: 157, Edges: []Edge{{Kind: Call, Target: 2401, Callee: 325}}},                                            // 2399 resourceBinding
+	{Rule: 157, Edges: []Edge{{Kind: Call, Target: 2402, Callee: 158}}},                                            // 2400 resourceBinding
+	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 2400}, {Kind: Step, Target: 2402}}},                             // 2401 resourceBinding
+	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 315}}},                                                          // 2402 resourceBinding
+	{Rule: 158, Edges: []Edge{{Kind: Accept, Target: 2406, Set: 84}}},                                              // 2403 versionSelector
+	{Rule: 158, Edges: []Edge{{Kind: Call, Target: 2407, Callee: 150}}},                                            // 2404 versionSelector
+	{Rule: 158, Edges: []Edge{{Kind: Accept, Target: 2407, Set: 241}}},                                             // 2405 versionSelector
+	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2404}, {Kind: Step, Target: 2405}}},                             // 2406 versionSelector
+	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 317}}},                                                          // 2407 versionSelector
+	{Rule: 159, Edges: []Edge{{Kind: Call, Target: 2413, Callee: 160}}},                                            // 2408 hostName
+	{Rule: 159, Edges: []Edge{{Kind: Accept, Target: 2410, Set: 230}}},                                             // 2409 hostName
+	{Rule: 159, Edges: []Edge{{Kind: Call, Target: 2412, Callee: 160}}},                                            // 2410 hostName
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2409}}},                                                         // 2411 hostName
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2415}}},                                                         // 2412 hostName
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2411}, {Kind: Step, Target: 2414}}},                             // 2413 hostName
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2418}}},                                                         // 2414 hostName
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2413}}},                                                         // 2415 hostName
+	{Rule: 159, Edges: []Edge{{Kind: Accept, Target: 2418, Set: 20}}},                                              // 2416 hostName
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2408}, {Kind: Step, Target: 2416}}},                             // 2417 hostName
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 319}}},                                                          // 2418 hostName
+	{Rule: 160, Edges: []Edge{{Kind: Call, Target: 2424, Callee: 161}}},                                            // 2419 hostLabel
+	{Rule: 160, Edges: []Edge{{Kind: Accept, Target: 2421, Set: 242}}},                                             // 2420 hostLabel
+	{Rule: 160, Edges: []Edge{{Kind: Call, Target: 2423, Callee: 161}}},                                            // 2421 hostLabel
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2420}}},                                                         // 2422 hostLabel
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2426}}},                                                         // 2423 hostLabel
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2422}, {Kind: Step, Target: 2425}}},                             // 2424 hostLabel
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 321}}},                                                          // 2425 hostLabel
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2424}}},                                                         // 2426 hostLabel
+	{Rule: 161, Edges: []Edge{{Kind: Call, Target: 2437, Callee: 311}}},                                            // 2427 hostAtom
+	{Rule: 161, Edges: []Edge{{Kind: Accept, Target: 2430, Set: 23}}},                                              // 2428 hostAtom
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2428}}},                                                         // 2429 hostAtom
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2431}}},                                                         // 2430 hostAtom
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2429}, {Kind: Step, Target: 2432}}},                             // 2431 hostAtom
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2434}}},                                                         // 2432 hostAtom
+	{Rule: 161, Edges: []Edge{{Kind: Call, Target: 2435, Callee: 311}}},                                            // 2433 hostAtom
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2433}, {Kind: Step, Target: 2435}}},                             // 2434 hostAtom
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2437}}},                                                         // 2435 hostAtom
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2427}, {Kind: Step, Target: 2429}}},                             // 2436 hostAtom
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 323}}},                                                          // 2437 hostAtom
+	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2439, Set: 243}}},                                             // 2438 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2451, Set: 244}}},                                             // 2439 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Call, Target: 2445, Callee: 163}}},                                            // 2440 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2442, Set: 41}}},                                              // 2441 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Call, Target: 2444, Callee: 163}}},                                            // 2442 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2441}}},                                                         // 2443 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2447}}},                                                         // 2444 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2443}, {Kind: Step, Target: 2446}}},                             // 2445 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2449}}},                                                         // 2446 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2445}}},                                                         // 2447 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2450, Set: 41}}},                                              // 2448 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2448}, {Kind: Step, Target: 2450}}},                             // 2449 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2452}}},                                                         // 2450 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2440}, {Kind: Step, Target: 2452}}},                             // 2451 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2453}}},                                                         // 2452 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2454, Set: 245}}},                                             // 2453 configBlock
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 325}}},                                                          // 2454 configBlock
+	{Rule: 163, Edges: []Edge{{Kind: Accept, Target: 2456, Set: 20}}},                                              // 2455 configEntry
+	{Rule: 163, Edges: []Edge{{Kind: Accept, Target: 2457, Set: 182}}},                                             // 2456 configEntry
+	{Rule: 163, Edges: []Edge{{Kind: Call, Target: 2458, Callee: 164}}},                                            // 2457 configEntry
+	{Rule: 163, Edges: []Edge{{Kind: Step, Target: 327}}},                                                          // 2458 configEntry
+	{Rule: 164, Edges: []Edge{{Kind: Accept, Target: 2463, Set: 20}}},                                              // 2459 configValue
+	{Rule: 164, Edges: []Edge{{Kind: Accept, Target: 2463, Set: 23}}},                                              // 2460 configValue
+	{Rule: 164, Edges: []Edge{{Kind: Call, Target: 2463, Callee: 311}}},                                            // 2461 configValue
+	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2459}, {Kind: Step, Target: 2460}, {Kind: Step, Target: 2461}}}, // 2462 configValue
+	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 329}}},                                                          // 2463 configValue
+	{Rule: 165, Edges: []Edge{{Kind: Call, Target: 2469, Callee: 166}}},                                            // 2464 inputs
+	{Rule: 165, Edges: []Edge{{Kind: Accept, Target: 2466, Set: 41}}},                                              // 2465 inputs
+	{Rule: 165, Edges: []Edge{{Kind: Call, Target: 2468, Callee: 166}}},                                            // 2466 inputs
+	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2465}}},                                                         // 2467 inputs
+	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2471}}},                                                         // 2468 inputs
+	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2467}, {Kind: Step, Target: 2470}}},                             // 2469 inputs
+	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2473}}},                                                         // 2470 inputs
+	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2469}}},                                                         // 2471 inputs
+	{Rule: 165, Edges: []Edge{{Kind: Call, Target: 2474, Callee: 167}}},                                            // 2472 inputs
+	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2472}, {Kind: Step, Target: 2474}}},                             // 2473 inputs
+	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 331}}},                                                          // 2474 inputs
+	{Rule: 166, Edges: []Edge{{Kind: Call, Target: 2477, Callee: 331}}},                                            // 2475 input
+	{Rule: 166, Edges: []Edge{{Kind: Call, Target: 2478, Callee: 169}}},                                            // 2476 input
+	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 2476}, {Kind: Step, Target: 2478}}},                             // 2477 input
+	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 333}}},                                                          // 2478 input
+	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2480, Set: 246}}},                                             // 2479 collect
+	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2481, Set: 38}}},                                              // 2480 collect
+	{Rule: 167, Edges: []Edge{{Kind: Call, Target: 2486, Callee: 151}}},                                            // 2481 collect
+	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2483, Set: 77}}},                                              // 2482 collect
+	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2484, Set: 158}}},                                             // 2483 collect
+	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2485, Set: 247}}},                                             // 2484 collect
+	{Rule: 167, Edges: []Edge{{Kind: Call, Target: 2487, Callee: 153}}},                                            // 2485 collect
+	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 2482}, {Kind: Step, Target: 2487}}},                             // 2486 collect
+	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 335}}},                                                          // 2487 collect
+	{Rule: 168, Edges: []Edge{{Kind: Accept, Target: 2489, Set: 248}}},                                             // 2488 filter
+	{Rule: 168, Edges: []Edge{{Kind: Call, Target: 2490, Callee: 169}}},                                            // 2489 filter
+	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 337}}},                                                          // 2490 filter
+	{Rule: 169, Edges: []Edge{{Kind: Accept, Target: 2492, Set: 181}}},                                             // 2491 whereClause
+	{Rule: 169, Edges: []Edge{{Kind: Call, Target: 2493, Callee: 128}}},                                            // 2492 whereClause
+	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 339}}},                                                          // 2493 whereClause
+	{Rule: 170, Edges: []Edge{{Kind: Accept, Target: 2495, Set: 249}}},                                             // 2494 branching
+	{Rule: 170, Edges: []Edge{{Kind: Accept, Target: 2496, Set: 124}}},                                             // 2495 branching
+	{Rule: 170, Edges: []Edge{{Kind: Call, Target: 2499, Callee: 330}}},                                            // 2496 branching
+	{Rule: 170, Edges: []Edge{{Kind: Accept, Target: 2499, Set: 250}}},                                             // 2497 branching
+	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2494}, {Kind: Step, Target: 2497}}},                             // 2498 branching
+	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 341}}},                                                          // 2499 branching
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2501, Set: 70}}},                                              // 2500 stateDependency
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2502, Set: 121}}},                                             // 2501 stateDependency
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2503, Set: 122}}},                                             // 2502 stateDependency
+	{Rule: 171, Edges: []Edge{{Kind: Call, Target: 2504, Callee: 331}}},                                            // 2503 stateDependency
+	{Rule: 171, Edges: []Edge{{Kind: Call, Target: 2505, Callee: 172}}},                                            // 2504 stateDependency
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 343}}},                                                          // 2505 stateDependency
+	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2507, Set: 251}}},                                             // 2506 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2524, Set: 252}}},                                             // 2507 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2509, Set: 253}}},                                             // 2508 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2510, Set: 244}}},                                             // 2509 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Call, Target: 2515, Callee: 173}}},                                            // 2510 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2512, Set: 41}}},                                              // 2511 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Call, Target: 2514, Callee: 173}}},                                            // 2512 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2511}}},                                                         // 2513 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2517}}},                                                         // 2514 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2513}, {Kind: Step, Target: 2516}}},                             // 2515 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2519}}},                                                         // 2516 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2515}}},                                                         // 2517 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2520, Set: 41}}},                                              // 2518 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2518}, {Kind: Step, Target: 2520}}},                             // 2519 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2521}}},                                                         // 2520 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2522, Set: 245}}},                                             // 2521 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2524}}},                                                         // 2522 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2506}, {Kind: Step, Target: 2508}}},                             // 2523 statePolicy
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 345}}},                                                          // 2524 statePolicy
+	{Rule: 173, Edges: []Edge{{Kind: Call, Target: 2528, Callee: 314}}},                                            // 2525 defaultSet
+	{Rule: 173, Edges: []Edge{{Kind: Accept, Target: 2528, Set: 20}}},                                              // 2526 defaultSet
+	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2525}, {Kind: Step, Target: 2526}}},                             // 2527 defaultSet
+	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2529}}},                                                         // 2528 defaultSet
+	{Rule: 173, Edges: []Edge{{Kind: Accept, Target: 2530, Set: 182}}},                                             // 2529 defaultSet
+	{Rule: 173, Edges: []Edge{{Kind: Call, Target: 2531, Callee: 128}}},                                            // 2530 defaultSet
+	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 347}}},                                                          // 2531 defaultSet
+	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2534, Callee: 175}}},                                            // 2532 construction
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2532}, {Kind: Step, Target: 2534}}},                             // 2533 construction
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2536}}},                                                         // 2534 construction
+	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2537, Callee: 177}}},                                            // 2535 construction
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2535}, {Kind: Step, Target: 2537}}},                             // 2536 construction
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2539}}},                                                         // 2537 construction
+	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2540, Callee: 169}}},                                            // 2538 construction
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2538}, {Kind: Step, Target: 2540}}},                             // 2539 construction
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2542}}},                                                         // 2540 construction
+	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2543, Callee: 180}}},                                            // 2541 construction
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2541}, {Kind: Step, Target: 2543}}},                             // 2542 construction
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 349}}},                                                          // 2543 construction
+	{Rule: 175, Edges: []Edge{{Kind: Accept, Target: 2565, Set: 254}}},                                             // 2544 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Accept, Target: 2555, Set: 255}}},                                             // 2545 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Accept, Target: 2547, Set: 256}}},                                             // 2546 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Call, Target: 2552, Callee: 314}}},                                            // 2547 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Accept, Target: 2549, Set: 41}}},                                              // 2548 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Call, Target: 2551, Callee: 314}}},                                            // 2549 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2548}}},                                                         // 2550 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2554}}},                                                         // 2551 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2550}, {Kind: Step, Target: 2553}}},                             // 2552 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2556}}},                                                         // 2553 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2552}}},                                                         // 2554 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2546}, {Kind: Step, Target: 2556}}},                             // 2555 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2566}}},                                                         // 2556 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Call, Target: 2562, Callee: 176}}},                                            // 2557 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Accept, Target: 2559, Set: 41}}},                                              // 2558 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Call, Target: 2561, Callee: 176}}},                                            // 2559 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2558}}},                                                         // 2560 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2564}}},                                                         // 2561 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2560}, {Kind: Step, Target: 2563}}},                             // 2562 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2566}}},                                                         // 2563 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2562}}},                                                         // 2564 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2545}, {Kind: Step, Target: 2557}}},                             // 2565 inherit
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 351}}},                                                          // 2566 inherit
+	{Rule: 176, Edges: []Edge{{Kind: Call, Target: 2570, Callee: 314}}},                                            // 2567 inheritItem
+	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2569, Set: 257}}},                                             // 2568 inheritItem
+	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2571, Set: 44}}},                                              // 2569 inheritItem
+	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2568}, {Kind: Step, Target: 2571}}},                             // 2570 inheritItem
+	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 353}}},                                                          // 2571 inheritItem
+	{Rule: 177, Edges: []Edge{{Kind: Accept, Target: 2573, Set: 16}}},                                              // 2572 setClause
+	{Rule: 177, Edges: []Edge{{Kind: Call, Target: 2578, Callee: 178}}},                                            // 2573 setClause
+	{Rule: 177, Edges: []Edge{{Kind: Accept, Target: 2575, Set: 41}}},                                              // 2574 setClause
+	{Rule: 177, Edges: []Edge{{Kind: Call, Target: 2577, Callee: 178}}},                                            // 2575 setClause
+	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 2574}}},                                                         // 2576 setClause
+	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 2580}}},                                                         // 2577 setClause
+	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 2576}, {Kind: Step, Target: 2579}}},                             // 2578 setClause
+	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 355}}},                                                          // 2579 setClause
+	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 2578}}},                                                         // 2580 setClause
+	{Rule: 178, Edges: []Edge{{Kind: Call, Target: 2582, Callee: 179}}},                                            // 2581 assignment
+	{Rule: 178, Edges: []Edge{{Kind: Accept, Target: 2583, Set: 182}}},                                             // 2582 assignment
+	{Rule: 178, Edges: []Edge{{Kind: Call, Target: 2584, Callee: 128}}},                                            // 2583 assignment
+	{Rule: 178, Edges: []Edge{{Kind: Step, Target: 357}}},                                                          // 2584 assignment
+	{Rule: 179, Edges: []Edge{{Kind: Call, Target: 2590, Callee: 314}}},                                            // 2585 setTarget
+	{Rule: 179, Edges: []Edge{{Kind: Accept, Target: 2587, Set: 258}}},                                             // 2586 setTarget
+	{Rule: 179, Edges: []Edge{{Kind: Accept, Target: 2588, Set: 230}}},                                             // 2587 setTarget
+	{Rule: 179, Edges: []Edge{{Kind: Call, Target: 2590, Callee: 314}}},                                            // 2588 setTarget
+	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2585}, {Kind: Step, Target: 2586}}},                             // 2589 setTarget
+	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 359}}},                                                          // 2590 setTarget
+	{Rule: 180, Edges: []Edge{{Kind: Accept, Target: 2592, Set: 259}}},                                             // 2591 invokeClause
+	{Rule: 180, Edges: []Edge{{Kind: Call, Target: 2597, Callee: 181}}},                                            // 2592 invokeClause
+	{Rule: 180, Edges: []Edge{{Kind: Accept, Target: 2594, Set: 41}}},                                              // 2593 invokeClause
+	{Rule: 180, Edges: []Edge{{Kind: Call, Target: 2596, Callee: 181}}},                                            // 2594 invokeClause
+	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 2593}}},                                                         // 2595 invokeClause
+	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 2599}}},                                                         // 2596 invokeClause
+	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 2595}, {Kind: Step, Target: 2598}}},                             // 2597 invokeClause
+	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 361}}},                                                          // 2598 invokeClause
+	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 2597}}},                                                         // 2599 invokeClause
+	{Rule: 181, Edges: []Edge{{Kind: Call, Target: 2601, Callee: 133}}},                                            // 2600 invocation
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2602, Set: 40}}},                                              // 2601 invocation
+	{Rule: 181, Edges: []Edge{{Kind: Call, Target: 2603, Callee: 134}}},                                            // 2602 invocation
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2604, Set: 42}}},                                              // 2603 invocation
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 363}}},                                                          // 2604 invocation
+	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2614, Set: 260}}},                                             // 2605 flush
+	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2607, Set: 261}}},                                             // 2606 flush
+	{Rule: 182, Edges: []Edge{{Kind: Call, Target: 2608, Callee: 151}}},                                            // 2607 flush
+	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2609, Set: 77}}},                                              // 2608 flush
+	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2610, Set: 158}}},                                             // 2609 flush
+	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2611, Set: 247}}},                                             // 2610 flush
+	{Rule: 182, Edges: []Edge{{Kind: Call, Target: 2612, Callee: 153}}},                                            // 2611 flush
+	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 2615}}},                                                         // 2612 flush
+	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2615, Set: 262}}},                                             // 2613 flush
+	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 2606}, {Kind: Step, Target: 2613}}},                             // 2614 flush
+	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 365}}},                                                          // 2615 flush
+	{Rule: 183, Edges: []Edge{{Kind: Accept, Target: 2617, Set: 263}}},                                             // 2616 retry
+	{Rule: 183, Edges: []Edge{{Kind: Accept, Target: 2618, Set: 146}}},                                             // 2617 retry
+	{Rule: 183, Edges: []Edge{{Kind: Accept, Target: 2619, Set: 264}}},                                             // 2618 retry
+	{Rule: 183, Edges: []Edge{{Kind: Call, Target: 2620, Callee: 151}}},                                            // 2619 retry
+	{Rule: 183, Edges: []Edge{{Kind: Accept, Target: 2621, Set: 77}}},                                              // 2620 retry
+	{Rule: 183, Edges: []Edge{{Kind: Call, Target: 2622, Callee: 151}}},                                            // 2621 retry
+	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 367}}},                                                          // 2622 retry
+	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2624, Set: 265}}},                                             // 2623 ackTimeout
+	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2625, Set: 105}}},                                             // 2624 ackTimeout
+	{Rule: 184, Edges: []Edge{{Kind: Call, Target: 2626, Callee: 151}}},                                            // 2625 ackTimeout
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 369}}},                                                          // 2626 ackTimeout
+	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2632, Set: 266}}},                                             // 2627 ackWindow
+	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2629, Set: 267}}},                                             // 2628 ackWindow
+	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2630, Set: 77}}},                                              // 2629 ackWindow
+	{Rule: 185, Edges: []Edge{{Kind: Call, Target: 2632, Callee: 149}}},                                            // 2630 ackWindow
+	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2627}, {Kind: Step, Target: 2628}}},                             // 2631 ackWindow
+	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 371}}},                                                          // 2632 ackWindow
+	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2634, Set: 32}}},                                              // 2633 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2635, Set: 71}}},                                              // 2634 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2650, Set: 268}}},                                             // 2635 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2651, Set: 269}}},                                             // 2636 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2651, Set: 270}}},                                             // 2637 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2639, Set: 110}}},                                             // 2638 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2640, Set: 28}}},                                              // 2639 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Call, Target: 2641, Callee: 331}}},                                            // 2640 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2642, Set: 16}}},                                              // 2641 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Call, Target: 2647, Callee: 187}}},                                            // 2642 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2644, Set: 41}}},                                              // 2643 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Call, Target: 2646, Callee: 187}}},                                            // 2644 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2643}}},                                                         // 2645 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2649}}},                                                         // 2646 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2645}, {Kind: Step, Target: 2648}}},                             // 2647 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2651}}},                                                         // 2648 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2647}}},                                                         // 2649 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2636}, {Kind: Step, Target: 2637}, {Kind: Step, Target: 2638}}}, // 2650 messageError
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 373}}},                                                          // 2651 messageError
+	{Rule: 187, Edges: []Edge{{Kind: Call, Target: 2653, Callee: 314}}},                                            // 2652 errorSet
+	{Rule: 187, Edges: []Edge{{Kind: Accept, Target: 2654, Set: 182}}},                                             // 2653 errorSet
+	{Rule: 187, Edges: []Edge{{Kind: Call, Target: 2655, Callee: 128}}},                                            // 2654 errorSet
+	{Rule: 187, Edges: []Edge{{Kind: Step, Target: 375}}},                                                          // 2655 errorSet
+	{Rule: 188, Edges: []Edge{{Kind: Accept, Target: 2657, Set: 32}}},                                              // 2656 generalError
+	{Rule: 188, Edges: []Edge{{Kind: Accept, Target: 2658, Set: 271}}},                                             // 2657 generalError
+	{Rule: 188, Edges: []Edge{{Kind: Accept, Target: 2659, Set: 268}}},                                             // 2658 generalError
+	{Rule: 188, Edges: []Edge{{Kind: Accept, Target: 2660, Set: 272}}},                                             // 2659 generalError
+	{Rule: 188, Edges: []Edge{{Kind: Step, Target: 377}}},                                                          // 2660 generalError
+	{Rule: 189, Edges: []Edge{{Kind: Accept, Target: 2662, Set: 28}}},                                              // 2661 route
+	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2663, Callee: 331}}},                                            // 2662 route
+	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2664, Callee: 174}}},                                            // 2663 route
+	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2665, Callee: 182}}},                                            // 2664 route
+	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2666, Callee: 186}}},                                            // 2665 route
+	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 379}}},                                                          // 2666 route
+	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2668, Set: 28}}},                                              // 2667 entryRoute
+	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2669, Callee: 331}}},                                            // 2668 entryRoute
+	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2670, Callee: 174}}},                                            // 2669 entryRoute
+	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2671, Callee: 191}}},                                            // 2670 entryRoute
+	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2672, Callee: 182}}},                                            // 2671 entryRoute
+	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2673, Callee: 186}}},                                            // 2672 entryRoute
+	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 381}}},                                                          // 2673 entryRoute
+	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2675, Set: 249}}},                                             // 2674 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2676, Set: 124}}},                                             // 2675 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2686, Callee: 330}}},                                            // 2676 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2678, Set: 16}}},                                              // 2677 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2683, Callee: 192}}},                                            // 2678 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2680, Set: 41}}},                                              // 2679 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2682, Callee: 192}}},                                            // 2680 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2679}}},                                                         // 2681 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2685}}},                                                         // 2682 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2681}, {Kind: Step, Target: 2684}}},                             // 2683 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2687}}},                                                         // 2684 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2683}}},                                                         // 2685 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2677}, {Kind: Step, Target: 2687}}},                             // 2686 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2690}}},                                                         // 2687 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2690, Set: 250}}},                                             // 2688 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2674}, {Kind: Step, Target: 2688}}},                             // 2689 entryBranch
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 383}}},                                                          // 2690 entryBranch
+	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2696, Callee: 314}}},                                            // 2691 branchSet
+	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2693, Set: 114}}},                                             // 2692 branchSet
+	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2694, Set: 230}}},                                             // 2693 branchSet
+	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2696, Callee: 314}}},                                            // 2694 branchSet
+	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 2691}, {Kind: Step, Target: 2692}}},                             // 2695 branchSet
+	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 2697}}},                                                         // 2696 branchSet
+	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2698, Set: 182}}},                                             // 2697 branchSet
+	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2699, Callee: 128}}},                                            // 2698 branchSet
+	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 385}}},                                                          // 2699 branchSet
+	{Rule: 193, Edges: []Edge{{Kind: Accept, Target: 2701, Set: 28}}},                                              // 2700 setRoute
+	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2702, Callee: 331}}},                                            // 2701 setRoute
+	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2704, Callee: 177}}},                                            // 2702 setRoute
+	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2705, Callee: 169}}},                                            // 2703 setRoute
+	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 2703}, {Kind: Step, Target: 2705}}},                             // 2704 setRoute
+	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 2706}}},                                                         // 2705 setRoute
+	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2707, Callee: 182}}},                                            // 2706 setRoute
+	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2708, Callee: 186}}},                                            // 2707 setRoute
+	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 387}}},                                                          // 2708 setRoute
+	{Rule: 194, Edges: []Edge{{Kind: Accept, Target: 2710, Set: 28}}},                                              // 2709 windowRoute
+	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2711, Callee: 331}}},                                            // 2710 windowRoute
+	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2713, Callee: 177}}},                                            // 2711 windowRoute
+	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2714, Callee: 169}}},                                            // 2712 windowRoute
+	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2712}, {Kind: Step, Target: 2714}}},                             // 2713 windowRoute
+	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2715}}},                                                         // 2714 windowRoute
+	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2716, Callee: 186}}},                                            // 2715 windowRoute
+	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 389}}},                                                          // 2716 windowRoute
+	{Rule: 195, Edges: []Edge{{Kind: Accept, Target: 2718, Set: 28}}},                                              // 2717 wasmRoute
+	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2720, Callee: 331}}},                                            // 2718 wasmRoute
+	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2721, Callee: 177}}},                                            // 2719 wasmRoute
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2719}, {Kind: Step, Target: 2721}}},                             // 2720 wasmRoute
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2723}}},                                                         // 2721 wasmRoute
+	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2724, Callee: 169}}},                                            // 2722 wasmRoute
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2722}, {Kind: Step, Target: 2724}}},                             // 2723 wasmRoute
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2725}}},                                                         // 2724 wasmRoute
+	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2726, Callee: 186}}},                                            // 2725 wasmRoute
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 391}}},                                                          // 2726 wasmRoute
+	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2728, Set: 166}}},                                             // 2727 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2729, Callee: 316}}},                                            // 2728 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2730, Set: 30}}},                                              // 2729 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2732, Callee: 165}}},                                            // 2730 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2733, Callee: 168}}},                                            // 2731 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2731}, {Kind: Step, Target: 2733}}},                             // 2732 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2737}}},                                                         // 2733 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2736, Callee: 171}}},                                            // 2734 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2734}}},                                                         // 2735 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2739}}},                                                         // 2736 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2735}, {Kind: Step, Target: 2738}}},                             // 2737 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2741}}},                                                         // 2738 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2737}}},                                                         // 2739 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2742, Callee: 190}}},                                            // 2740 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2740}}},                                                         // 2741 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2743}}},                                                         // 2742 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2741}, {Kind: Step, Target: 2744}}},                             // 2743 createReingestor
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 393}}},                                                          // 2744 createReingestor
+	{Rule: 197, Edges: []Edge{{Kind: Accept, Target: 2746, Set: 166}}},                                             // 2745 alterReingestor
+	{Rule: 197, Edges: []Edge{{Kind: Call, Target: 2747, Callee: 333}}},                                            // 2746 alterReingestor
+	{Rule: 197, Edges: []Edge{{Kind: Call, Target: 2752, Callee: 198}}},                                            // 2747 alterReingestor
+	{Rule: 197, Edges: []Edge{{Kind: Accept, Target: 2749, Set: 41}}},                                              // 2748 alterReingestor
+	{Rule: 197, Edges: []Edge{{Kind: Call, Target: 2751, Callee: 198}}},                                            // 2749 alterReingestor
+	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2748}}},                                                         // 2750 alterReingestor
+	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2754}}},                                                         // 2751 alterReingestor
+	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2750}, {Kind: Step, Target: 2753}}},                             // 2752 alterReingestor
+	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 395}}},                                                          // 2753 alterReingestor
+	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2752}}},                                                         // 2754 alterReingestor
+	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2760, Callee: 199}}},                                            // 2755 reingestorOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2757, Set: 273}}},                                             // 2756 reingestorOperation
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2758, Set: 274}}},                                             // 2757 reingestorOperation
+	{Rule: 198, Edges: []Edge{{Kind: Call, Target: 2760, Callee: 190}}},                                            // 2758 reingestorOperation
+	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 2755}, {Kind: Step, Target: 2756}}},                             // 2759 reingestorOperation
+	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 397}}},                                                          // 2760 reingestorOperation
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2790, Callee: 200}}},                                            // 2761 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2763, Set: 16}}},                                              // 2762 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2764, Set: 248}}},                                             // 2763 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2790, Callee: 169}}},                                            // 2764 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2766, Set: 52}}},                                              // 2765 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2767, Set: 248}}},                                             // 2766 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2790, Set: 181}}},                                             // 2767 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2769, Set: 50}}},                                              // 2768 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2770, Set: 121}}},                                             // 2769 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2771, Set: 122}}},                                             // 2770 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2772, Callee: 331}}},                                            // 2771 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2773, Callee: 172}}},                                            // 2772 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2790}}},                                                         // 2773 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2775, Set: 52}}},                                              // 2774 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2776, Set: 121}}},                                             // 2775 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2777, Set: 122}}},                                             // 2776 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2790, Callee: 331}}},                                            // 2777 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2779, Set: 2}}},                                               // 2778 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2780, Set: 121}}},                                             // 2779 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2781, Set: 122}}},                                             // 2780 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2782, Callee: 331}}},                                            // 2781 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2783, Set: 16}}},                                              // 2782 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2784, Callee: 172}}},                                            // 2783 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2790}}},                                                         // 2784 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2786, Set: 52}}},                                              // 2785 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2787, Set: 274}}},                                             // 2786 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2788, Set: 28}}},                                              // 2787 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2790, Callee: 331}}},                                            // 2788 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2761}, {Kind: Step, Target: 2762}, {Kind: Step, Target: 2765}, {Kind: Step, Target: 2768}, {Kind: Step, Target: 2774}, {Kind: Step, Target: 2778}, {Kind: Step, Target: 2785}}}, // 2789 nodeOperation
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 399}}},                              // 2790 nodeOperation
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2792, Set: 50}}},                  // 2791 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2793, Set: 30}}},                  // 2792 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2795, Callee: 331}}},                // 2793 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2796, Callee: 169}}},                // 2794 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2794}, {Kind: Step, Target: 2796}}}, // 2795 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2816}}},                             // 2796 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2798, Set: 52}}},                  // 2797 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2799, Set: 30}}},                  // 2798 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2816, Callee: 331}}},                // 2799 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2801, Set: 2}}},                   // 2800 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2802, Set: 30}}},                  // 2801 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2807, Callee: 331}}},                // 2802 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2804, Set: 16}}},                  // 2803 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2808, Callee: 169}}},                // 2804 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2806, Set: 52}}},                  // 2805 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2808, Set: 181}}},                 // 2806 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2803}, {Kind: Step, Target: 2805}}}, // 2807 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2816}}},                             // 2808 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2810, Set: 16}}},                  // 2809 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2816, Callee: 167}}},                // 2810 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2812, Set: 52}}},                  // 2811 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2816, Set: 246}}},                 // 2812 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2814, Set: 16}}},                  // 2813 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2816, Callee: 148}}},                // 2814 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2791}, {Kind: Step, Target: 2797}, {Kind: Step, Target: 2800}, {Kind: Step, Target: 2809}, {Kind: Step, Target: 2811}, {Kind: Step, Target: 2813}}}, // 2815 inputOperation
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 401}}},                                                          // 2816 inputOperation
+	{Rule: 201, Edges: []Edge{{Kind: Accept, Target: 2818, Set: 162}}},                                             // 2817 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2819, Callee: 316}}},                                            // 2818 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Accept, Target: 2820, Set: 30}}},                                              // 2819 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2822, Callee: 165}}},                                            // 2820 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2823, Callee: 168}}},                                            // 2821 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2821}, {Kind: Step, Target: 2823}}},                             // 2822 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2825}}},                                                         // 2823 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2826, Callee: 202}}},                                            // 2824 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2824}, {Kind: Step, Target: 2826}}},                             // 2825 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2827}}},                                                         // 2826 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2831, Callee: 170}}},                                            // 2827 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2830, Callee: 171}}},                                            // 2828 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2828}}},                                                         // 2829 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2833}}},                                                         // 2830 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2829}, {Kind: Step, Target: 2832}}},                             // 2831 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2835}}},                                                         // 2832 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2831}}},                                                         // 2833 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2836, Callee: 189}}},                                            // 2834 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2834}}},                                                         // 2835 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2837}}},                                                         // 2836 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2835}, {Kind: Step, Target: 2838}}},                             // 2837 createJunction
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 403}}},                                                          // 2838 createJunction
+	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2840, Set: 275}}},                                             // 2839 unnest
+	{Rule: 202, Edges: []Edge{{Kind: Call, Target: 2845, Callee: 203}}},                                            // 2840 unnest
+	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2842, Set: 41}}},                                              // 2841 unnest
+	{Rule: 202, Edges: []Edge{{Kind: Call, Target: 2844, Callee: 203}}},                                            // 2842 unnest
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2841}}},                                                         // 2843 unnest
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2847}}},                                                         // 2844 unnest
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2843}, {Kind: Step, Target: 2846}}},                             // 2845 unnest
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 405}}},                                                          // 2846 unnest
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2845}}},                                                         // 2847 unnest
+	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2851, Callee: 319}}},                                            // 2848 unnestedList
+	{Rule: 203, Edges: []Edge{{Kind: Accept, Target: 2850, Set: 80}}},                                              // 2849 unnestedList
+	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2852, Callee: 318}}},                                            // 2850 unnestedList
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2849}, {Kind: Step, Target: 2852}}},                             // 2851 unnestedList
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 407}}},                                                          // 2852 unnestedList
+	{Rule: 204, Edges: []Edge{{Kind: Accept, Target: 2854, Set: 163}}},                                             // 2853 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2855, Callee: 316}}},                                            // 2854 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Accept, Target: 2856, Set: 30}}},                                              // 2855 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2858, Callee: 165}}},                                            // 2856 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2859, Callee: 168}}},                                            // 2857 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2857}, {Kind: Step, Target: 2859}}},                             // 2858 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2860}}},                                                         // 2859 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2861, Callee: 205}}},                                            // 2860 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2862, Callee: 206}}},                                            // 2861 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2866, Callee: 170}}},                                            // 2862 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2865, Callee: 171}}},                                            // 2863 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2863}}},                                                         // 2864 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2868}}},                                                         // 2865 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2864}, {Kind: Step, Target: 2867}}},                             // 2866 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2870}}},                                                         // 2867 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2866}}},                                                         // 2868 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2871, Callee: 189}}},                                            // 2869 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2869}}},                                                         // 2870 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2872}}},                                                         // 2871 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2870}, {Kind: Step, Target: 2873}}},                             // 2872 createDeduplicator
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 409}}},                                                          // 2873 createDeduplicator
+	{Rule: 205, Edges: []Edge{{Kind: Accept, Target: 2875, Set: 276}}},                                             // 2874 deduplicateOn
+	{Rule: 205, Edges: []Edge{{Kind: Accept, Target: 2876, Set: 32}}},                                              // 2875 deduplicateOn
+	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2881, Callee: 128}}},                                            // 2876 deduplicateOn
+	{Rule: 205, Edges: []Edge{{Kind: Accept, Target: 2878, Set: 41}}},                                              // 2877 deduplicateOn
+	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2880, Callee: 128}}},                                            // 2878 deduplicateOn
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2877}}},                                                         // 2879 deduplicateOn
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2883}}},                                                         // 2880 deduplicateOn
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2879}, {Kind: Step, Target: 2882}}},                             // 2881 deduplicateOn
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 411}}},                                                          // 2882 deduplicateOn
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2881}}},                                                         // 2883 deduplicateOn
+	{Rule: 206, Edges: []Edge{{Kind: Accept, Target: 2885, Set: 77}}},                                              // 2884 maxTime
+	{Rule: 206, Edges: []Edge{{Kind: Accept, Target: 2886, Set: 21}}},                                              // 2885 maxTime
+	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2887, Callee: 151}}},                                            // 2886 maxTime
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 413}}},                                                          // 2887 maxTime
+	{Rule: 207, Edges: []Edge{{Kind: Accept, Target: 2889, Set: 167}}},                                             // 2888 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2890, Callee: 316}}},                                            // 2889 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Accept, Target: 2891, Set: 30}}},                                              // 2890 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2893, Callee: 165}}},                                            // 2891 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2894, Callee: 168}}},                                            // 2892 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2892}, {Kind: Step, Target: 2894}}},                             // 2893 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2895}}},                                                         // 2894 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2896, Callee: 208}}},                                            // 2895 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2897, Callee: 206}}},                                            // 2896 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2901, Callee: 170}}},                                            // 2897 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2900, Callee: 171}}},                                            // 2898 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2898}}},                                                         // 2899 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2903}}},                                                         // 2900 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2899}, {Kind: Step, Target: 2902}}},                             // 2901 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2905}}},                                                         // 2902 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2901}}},                                                         // 2903 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2906, Callee: 189}}},                                            // 2904 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2904}}},                                                         // 2905 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2907}}},                                                         // 2906 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2905}, {Kind: Step, Target: 2908}}},                             // 2907 createReorderer
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 415}}},                                                          // 2908 createReorderer
+	{Rule: 208, Edges: []Edge{{Kind: Accept, Target: 2910, Set: 124}}},                                             // 2909 orderBy
+	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2915, Callee: 128}}},                                            // 2910 orderBy
+	{Rule: 208, Edges: []Edge{{Kind: Accept, Target: 2912, Set: 41}}},                                              // 2911 orderBy
+	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2914, Callee: 128}}},                                            // 2912 orderBy
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2911}}},                                                         // 2913 orderBy
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2917}}},                                                         // 2914 orderBy
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2913}, {Kind: Step, Target: 2916}}},                             // 2915 orderBy
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 417}}},                                                          // 2916 orderBy
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2915}}},                                                         // 2917 orderBy
+	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2925, Callee: 199}}},                                            // 2918 processorOperation
+	{Rule: 209, Edges: []Edge{{Kind: Accept, Target: 2920, Set: 16}}},                                              // 2919 processorOperation
+	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2925, Callee: 170}}},                                            // 2920 processorOperation
+	{Rule: 209, Edges: []Edge{{Kind: Accept, Target: 2922, Set: 273}}},                                             // 2921 processorOperation
+	{Rule: 209, Edges: []Edge{{Kind: Accept, Target: 2923, Set: 274}}},                                             // 2922 processorOperation
+	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2925, Callee: 189}}},                                            // 2923 processorOperation
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2918}, {Kind: Step, Target: 2919}, {Kind: Step, Target: 2921}}}, // 2924 processorOperation
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 419}}},                                                          // 2925 processorOperation
+	{Rule: 210, Edges: []Edge{{Kind: Accept, Target: 2927, Set: 162}}},                                             // 2926 alterJunction
+	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2928, Callee: 334}}},                                            // 2927 alterJunction
+	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2933, Callee: 209}}},                                            // 2928 alterJunction
+	{Rule: 210, Edges: []Edge{{Kind: Accept, Target: 2930, Set: 41}}},                                              // 2929 alterJunction
+	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2932, Callee: 209}}},                                            // 2930 alterJunction
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2929}}},                                                         // 2931 alterJunction
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2935}}},                                                         // 2932 alterJunction
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2931}, {Kind: Step, Target: 2934}}},                             // 2933 alterJunction
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 421}}},                                                          // 2934 alterJunction
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2933}}},                                                         // 2935 alterJunction
+	{Rule: 211, Edges: []Edge{{Kind: Accept, Target: 2937, Set: 163}}},                                             // 2936 alterDeduplicator
+	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 2938, Callee: 335}}},                                            // 2937 alterDeduplicator
+	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 2943, Callee: 212}}},                                            // 2938 alterDeduplicator
+	{Rule: 211, Edges: []Edge{{Kind: Accept, Target: 2940, Set: 41}}},                                              // 2939 alterDeduplicator
+	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 2942, Callee: 212}}},                                            // 2940 alterDeduplicator
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 2939}}},                                                         // 2941 alterDeduplicator
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 2945}}},                                                         // 2942 alterDeduplicator
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 2941}, {Kind: Step, Target: 2944}}},                             // 2943 alterDeduplicator
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 423}}},                                                          // 2944 alterDeduplicator
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 2943}}},                                                         // 2945 alterDeduplicator
+	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 2952, Callee: 209}}},                                            // 2946 deduplicatorOperation
+	{Rule: 212, Edges: []Edge{{Kind: Accept, Target: 2948, Set: 16}}},                                              // 2947 deduplicatorOperation
+	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 2952, Callee: 205}}},                                            // 2948 deduplicatorOperation
+	{Rule: 212, Edges: []Edge{{Kind: Accept, Target: 2950, Set: 16}}},                                              // 2949 deduplicatorOperation
+	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 2952, Callee: 206}}},                                            // 2950 deduplicatorOperation
+	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 2946}, {Kind: Step, Target: 2947}, {Kind: Step, Target: 2949}}}, // 2951 deduplicatorOperation
+	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 425}}},                                                          // 2952 deduplicatorOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 2954, Set: 167}}},                                             // 2953 alterReorderer
+	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 2955, Callee: 336}}},                                            // 2954 alterReorderer
+	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 2960, Callee: 214}}},                                            // 2955 alterReorderer
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 2957, Set: 41}}},                                              // 2956 alterReorderer
+	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 2959, Callee: 214}}},                                            // 2957 alterReorderer
+	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 2956}}},                                                         // 2958 alterReorderer
+	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 2962}}},                                                         // 2959 alterReorderer
+	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 2958}, {Kind: Step, Target: 2961}}},                             // 2960 alterReorderer
+	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 427}}},                                                          // 2961 alterReorderer
+	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 2960}}},                                                         // 2962 alterReorderer
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2969, Callee: 209}}},                                            // 2963 reordererOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 2965, Set: 16}}},                                              // 2964 reordererOperation
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2969, Callee: 208}}},                                            // 2965 reordererOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 2967, Set: 16}}},                                              // 2966 reordererOperation
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 2969, Callee: 206}}},                                            // 2967 reordererOperation
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 2963}, {Kind: Step, Target: 2964}, {Kind: Step, Target: 2966}}}, // 2968 reordererOperation
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 429}}},                                                          // 2969 reordererOperation
+	{Rule: 215, Edges: []Edge{{Kind: Accept, Target: 2971, Set: 164}}},                                             // 2970 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Accept, Target: 2972, Set: 91}}},                                              // 2971 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2973, Callee: 316}}},                                            // 2972 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Accept, Target: 2974, Set: 30}}},                                              // 2973 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2976, Callee: 165}}},                                            // 2974 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2977, Callee: 168}}},                                            // 2975 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2975}, {Kind: Step, Target: 2977}}},                             // 2976 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2978}}},                                                         // 2977 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2979, Callee: 216}}},                                            // 2978 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2983, Callee: 170}}},                                            // 2979 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2982, Callee: 171}}},                                            // 2980 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2980}}},                                                         // 2981 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2985}}},                                                         // 2982 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2981}, {Kind: Step, Target: 2984}}},                             // 2983 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2987}}},                                                         // 2984 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2983}}},                                                         // 2985 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 2988, Callee: 194}}},                                            // 2986 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2986}}},                                                         // 2987 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2989}}},                                                         // 2988 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 2987}, {Kind: Step, Target: 2990}}},                             // 2989 createWindow
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 431}}},                                                          // 2990 createWindow
+	{Rule: 216, Edges: []Edge{{Kind: Accept, Target: 2992, Set: 277}}},                                             // 2991 windowExtent
+	{Rule: 216, Edges: []Edge{{Kind: Call, Target: 2993, Callee: 220}}},                                            // 2992 windowExtent
+	{Rule: 216, Edges: []Edge{{Kind: Accept, Target: 2994, Set: 278}}},                                             // 2993 windowExtent
+	{Rule: 216, Edges: []Edge{{Kind: Call, Target: 2996, Callee: 220}}},                                            // 2994 windowExtent
+	{Rule: 216, Edges: []Edge{{Kind: Call, Target: 2997, Callee: 217}}},                                            // 2995 windowExtent
+	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 2995}, {Kind: Step, Target: 2997}}},                             // 2996 windowExtent
+	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 433}}},                                                          // 2997 windowExtent
+	{Rule: 217, Edges: []Edge{{Kind: Accept, Target: 3000, Set: 279}}},                                             // 2998 windowAlignment
+	{Rule: 217, Edges: []Edge{{Kind: Call, Target: 3001, Callee: 218}}},                                            // 2999 windowAlignment
+	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 2999}, {Kind: Step, Target: 3001}}},                             // 3000 windowAlignment
+	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 3003}}},                                                         // 3001 windowAlignment
+	{Rule: 217, Edges: []Edge{{Kind: Call, Target: 3004, Callee: 219}}},                                            // 3002 windowAlignment
+	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 3002}, {Kind: Step, Target: 3004}}},                             // 3003 windowAlignment
+	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 435}}},                                                          // 3004 windowAlignment
+	{Rule: 218, Edges: []Edge{{Kind: Accept, Target: 3006, Set: 280}}},                                             // 3005 windowOffset
+	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3007, Callee: 151}}},                                            // 3006 windowOffset
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 437}}},                                                          // 3007 windowOffset
+	{Rule: 219, Edges: []Edge{{Kind: Accept, Target: 3009, Set: 281}}},                                             // 3008 windowLateness
+	{Rule: 219, Edges: []Edge{{Kind: Call, Target: 3010, Callee: 151}}},                                            // 3009 windowLateness
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 439}}},                                                          // 3010 windowLateness
+	{Rule: 220, Edges: []Edge{{Kind: Call, Target: 3013, Callee: 221}}},                                            // 3011 windowBounds
+	{Rule: 220, Edges: []Edge{{Kind: Call, Target: 3014, Callee: 222}}},                                            // 3012 windowBounds
+	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 3012}, {Kind: Step, Target: 3014}}},                             // 3013 windowBounds
+	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 3020}}},                                                         // 3014 windowBounds
+	{Rule: 220, Edges: []Edge{{Kind: Call, Target: 3017, Callee: 222}}},                                            // 3015 windowBounds
+	{Rule: 220, Edges: []Edge{{Kind: Call, Target: 3018, Callee: 221}}},                                            // 3016 windowBounds
+	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 3016}, {Kind: Step, Target: 3018}}},                             // 3017 windowBounds
+	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 3020}}},                                                         // 3018 windowBounds
+	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 3011}, {Kind: Step, Target: 3015}}},                             // 3019 windowBounds
+	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 441}}},                                                          // 3020 windowBounds
+	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3022, Callee: 150}}},                                            // 3021 messageBound
+	{Rule: 221, Edges: []Edge{{Kind: Accept, Target: 3023, Set: 282}}},                                             // 3022 messageBound
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 443}}},                                                          // 3023 messageBound
+	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3025, Callee: 151}}},                                            // 3024 durationBound
+	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3026, Set: 283}}},                                             // 3025 durationBound
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 445}}},                                                          // 3026 durationBound
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3028, Set: 168}}},                                             // 3027 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3029, Callee: 316}}},                                            // 3028 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3030, Set: 284}}},                                             // 3029 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3031, Set: 30}}},                                              // 3030 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3032, Callee: 165}}},                                            // 3031 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3033, Set: 285}}},                                             // 3032 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3034, Set: 30}}},                                              // 3033 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3035, Callee: 165}}},                                            // 3034 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3036, Set: 286}}},                                             // 3035 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3037, Callee: 169}}},                                            // 3036 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3038, Set: 287}}},                                             // 3037 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3039, Set: 288}}},                                             // 3038 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3040, Callee: 206}}},                                            // 3039 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3041, Set: 32}}},                                              // 3040 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3042, Set: 289}}},                                             // 3041 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3043, Set: 105}}},                                             // 3042 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3044, Callee: 224}}},                                            // 3043 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3045, Set: 41}}},                                              // 3044 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3046, Callee: 224}}},                                            // 3045 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3050, Callee: 170}}},                                            // 3046 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3049, Callee: 171}}},                                            // 3047 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3047}}},                                                         // 3048 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3052}}},                                                         // 3049 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3048}, {Kind: Step, Target: 3051}}},                             // 3050 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3054}}},                                                         // 3051 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3050}}},                                                         // 3052 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3055, Callee: 193}}},                                            // 3053 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3053}}},                                                         // 3054 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3056}}},                                                         // 3055 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3054}, {Kind: Step, Target: 3057}}},                             // 3056 createCorrelator
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 447}}},                                                          // 3057 createCorrelator
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3063, Set: 52}}},                                              // 3058 timeoutAction
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3060, Set: 110}}},                                             // 3059 timeoutAction
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3061, Set: 28}}},                                              // 3060 timeoutAction
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3063, Callee: 331}}},                                            // 3061 timeoutAction
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3058}, {Kind: Step, Target: 3059}}},                             // 3062 timeoutAction
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 449}}},                                                          // 3063 timeoutAction
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3065, Set: 89}}},                                              // 3064 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3066, Callee: 316}}},                                            // 3065 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3067, Set: 30}}},                                              // 3066 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3069, Callee: 165}}},                                            // 3067 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3070, Callee: 168}}},                                            // 3068 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3068}, {Kind: Step, Target: 3070}}},                             // 3069 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3071}}},                                                         // 3070 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3072, Set: 70}}},                                              // 3071 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3073, Callee: 157}}},                                            // 3072 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3074, Set: 290}}},                                             // 3073 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3075, Set: 20}}},                                              // 3074 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3076, Set: 291}}},                                             // 3075 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3077, Set: 244}}},                                             // 3076 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3082, Callee: 226}}},                                            // 3077 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3079, Set: 41}}},                                              // 3078 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3081, Callee: 226}}},                                            // 3079 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3078}}},                                                         // 3080 createInferencer
 	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3084}}},                                                         // 3081 createInferencer
 	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3080}, {Kind: Step, Target: 3083}}},                             // 3082 createInferencer
 	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3086}}},                                                         // 3083 createInferencer
 	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3082}}},                                                         // 3084 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3087, Callee: 189}}},                                            // 3085 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3085}}},                                                         // 3086 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3087, Set: 41}}},                                              // 3085 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3085}, {Kind: Step, Target: 3087}}},                             // 3086 createInferencer
 	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3088}}},                                                         // 3087 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3086}, {Kind: Step, Target: 3089}}},                             // 3088 createInferencer
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 451}}},                                                          // 3089 createInferencer
-	{Rule: 226, Edges: []Edge{{Kind: Call, Target: 3091, Callee: 227}}},                                            // 3090 tensorInput
-	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3092, Set: 182}}},                                             // 3091 tensorInput
-	{Rule: 226, Edges: []Edge{{Kind: Call, Target: 3093, Callee: 128}}},                                            // 3092 tensorInput
-	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 453}}},                                                          // 3093 tensorInput
-	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3095, Set: 20}}},                                              // 3094 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3096, Set: 293}}},                                             // 3095 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3097, Set: 294}}},                                             // 3096 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3098, Set: 46}}},                                              // 3097 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3099, Set: 295}}},                                             // 3098 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3100, Set: 47}}},                                              // 3099 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3109, Set: 222}}},                                             // 3100 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Call, Target: 3106, Callee: 228}}},                                            // 3101 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3103, Set: 41}}},                                              // 3102 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Call, Target: 3105, Callee: 228}}},                                            // 3103 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3102}}},                                                         // 3104 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3108}}},                                                         // 3105 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3104}, {Kind: Step, Target: 3107}}},                             // 3106 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3110}}},                                                         // 3107 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3106}}},                                                         // 3108 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3101}, {Kind: Step, Target: 3110}}},                             // 3109 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3111}}},                                                         // 3110 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3112, Set: 223}}},                                             // 3111 tensorDeclaration
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 455}}},                                                          // 3112 tensorDeclaration
-	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3117, Callee: 33}}},                                             // 3113 tensorDimension
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3117, Set: 296}}},                                             // 3114 tensorDimension
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3117, Set: 158}}},                                             // 3115 tensorDimension
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3113}, {Kind: Step, Target: 3114}, {Kind: Step, Target: 3115}}}, // 3116 tensorDimension
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 457}}},                                                          // 3117 tensorDimension
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3119, Set: 90}}},                                              // 3118 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3120, Set: 91}}},                                              // 3119 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3121, Callee: 316}}},                                            // 3120 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3122, Set: 30}}},                                              // 3121 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3124, Callee: 165}}},                                            // 3122 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3125, Callee: 168}}},                                            // 3123 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3123}, {Kind: Step, Target: 3125}}},                             // 3124 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3126}}},                                                         // 3125 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3127, Set: 70}}},                                              // 3126 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3128, Callee: 157}}},                                            // 3127 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3129, Set: 290}}},                                             // 3128 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3130, Set: 20}}},                                              // 3129 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3131, Set: 77}}},                                              // 3130 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3132, Set: 78}}},                                              // 3131 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3133, Callee: 149}}},                                            // 3132 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3134, Set: 77}}},                                              // 3133 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3135, Set: 297}}},                                             // 3134 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3136, Callee: 153}}},                                            // 3135 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3140, Callee: 170}}},                                            // 3136 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3139, Callee: 171}}},                                            // 3137 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3137}}},                                                         // 3138 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3142}}},                                                         // 3139 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3138}, {Kind: Step, Target: 3141}}},                             // 3140 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3144}}},                                                         // 3141 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3140}}},                                                         // 3142 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3145, Callee: 195}}},                                            // 3143 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3143}}},                                                         // 3144 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3146}}},                                                         // 3145 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3144}, {Kind: Step, Target: 3147}}},                             // 3146 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3152}}},                                                         // 3147 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3149, Set: 32}}},                                              // 3148 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3150, Set: 298}}},                                             // 3149 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3151, Set: 122}}},                                             // 3150 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3153, Set: 299}}},                                             // 3151 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3148}, {Kind: Step, Target: 3153}}},                             // 3152 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3154}}},                                                         // 3153 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3155, Set: 32}}},                                              // 3154 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3156, Set: 300}}},                                             // 3155 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3157, Set: 268}}},                                             // 3156 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3158, Set: 272}}},                                             // 3157 createWasm
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 459}}},                                                          // 3158 createWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3160, Set: 299}}},                                             // 3159 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3161, Set: 90}}},                                              // 3160 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3162, Set: 91}}},                                              // 3161 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3163, Callee: 340}}},                                            // 3162 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3167, Set: 122}}},                                             // 3163 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3165, Set: 37}}},                                              // 3164 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3166, Set: 4}}},                                               // 3165 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3168, Callee: 347}}},                                            // 3166 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3164}, {Kind: Step, Target: 3168}}},                             // 3167 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3169}}},                                                         // 3168 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3186, Set: 38}}},                                              // 3169 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3187, Set: 250}}},                                             // 3170 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3172, Set: 255}}},                                             // 3171 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3187, Set: 301}}},                                             // 3172 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3174, Set: 114}}},                                             // 3173 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3175, Set: 302}}},                                             // 3174 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3176, Set: 244}}},                                             // 3175 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3181, Callee: 231}}},                                            // 3176 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3178, Set: 41}}},                                              // 3177 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3180, Callee: 231}}},                                            // 3178 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3177}}},                                                         // 3179 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3183}}},                                                         // 3180 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3179}, {Kind: Step, Target: 3182}}},                             // 3181 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3184}}},                                                         // 3182 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3181}}},                                                         // 3183 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3185, Set: 245}}},                                             // 3184 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3187}}},                                                         // 3185 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3170}, {Kind: Step, Target: 3171}, {Kind: Step, Target: 3173}}}, // 3186 resetWasm
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 461}}},                                                          // 3187 resetWasm
-	{Rule: 231, Edges: []Edge{{Kind: Call, Target: 3189, Callee: 319}}},                                            // 3188 branchValue
-	{Rule: 231, Edges: []Edge{{Kind: Accept, Target: 3190, Set: 182}}},                                             // 3189 branchValue
-	{Rule: 231, Edges: []Edge{{Kind: Call, Target: 3191, Callee: 232}}},                                            // 3190 branchValue
-	{Rule: 231, Edges: []Edge{{Kind: Step, Target: 463}}},                                                          // 3191 branchValue
-	{Rule: 232, Edges: []Edge{{Kind: Accept, Target: 3193, Set: 215}}},                                             // 3192 signedLiteral
-	{Rule: 232, Edges: []Edge{{Kind: Call, Target: 3196, Callee: 233}}},                                            // 3193 signedLiteral
-	{Rule: 232, Edges: []Edge{{Kind: Call, Target: 3196, Callee: 156}}},                                            // 3194 signedLiteral
-	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 3192}, {Kind: Step, Target: 3194}}},                             // 3195 signedLiteral
-	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 465}}},                                                          // 3196 signedLiteral
-	{Rule: 233, Edges: []Edge{{Kind: Accept, Target: 3198, Set: 23}}},                                              // 3197 number
-	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 467}}},                                                          // 3198 number
-	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3200, Set: 169}}},                                             // 3199 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3201, Callee: 316}}},                                            // 3200 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3202, Set: 70}}},                                              // 3201 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3203, Set: 121}}},                                             // 3202 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3204, Set: 122}}},                                             // 3203 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3205, Callee: 331}}},                                            // 3204 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3206, Set: 261}}},                                             // 3205 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3207, Callee: 151}}},                                            // 3206 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3209, Callee: 170}}},                                            // 3207 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3210, Callee: 193}}},                                            // 3208 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3208}}},                                                         // 3209 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3211}}},                                                         // 3210 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3209}, {Kind: Step, Target: 3212}}},                             // 3211 createGenerator
-	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 469}}},                                                          // 3212 createGenerator
-	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3214, Set: 169}}},                                             // 3213 alterGenerator
-	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3215, Callee: 341}}},                                            // 3214 alterGenerator
-	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3220, Callee: 236}}},                                            // 3215 alterGenerator
-	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3217, Set: 41}}},                                              // 3216 alterGenerator
-	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3219, Callee: 236}}},                                            // 3217 alterGenerator
-	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3216}}},                                                         // 3218 alterGenerator
-	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3222}}},                                                         // 3219 alterGenerator
-	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3218}, {Kind: Step, Target: 3221}}},                             // 3220 alterGenerator
-	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 471}}},                                                          // 3221 alterGenerator
-	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3220}}},                                                         // 3222 alterGenerator
-	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3224, Set: 16}}},                                              // 3223 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3225, Set: 121}}},                                             // 3224 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3226, Set: 122}}},                                             // 3225 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3240, Callee: 331}}},                                            // 3226 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3228, Set: 16}}},                                              // 3227 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3229, Set: 261}}},                                             // 3228 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3240, Callee: 151}}},                                            // 3229 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3231, Set: 16}}},                                              // 3230 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3240, Callee: 170}}},                                            // 3231 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3233, Set: 273}}},                                             // 3232 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3234, Set: 274}}},                                             // 3233 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3240, Callee: 193}}},                                            // 3234 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3236, Set: 52}}},                                              // 3235 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3237, Set: 274}}},                                             // 3236 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3238, Set: 28}}},                                              // 3237 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3240, Callee: 331}}},                                            // 3238 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3223}, {Kind: Step, Target: 3227}, {Kind: Step, Target: 3230}, {Kind: Step, Target: 3232}, {Kind: Step, Target: 3235}}}, // 3239 generatorOperation
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 473}}},                                                          // 3240 generatorOperation
-	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3243, Callee: 268}}},                                            // 3241 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3241}, {Kind: Step, Target: 3243}}},                             // 3242 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3244}}},                                                         // 3243 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3245, Set: 161}}},                                             // 3244 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3246, Callee: 316}}},                                            // 3245 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3247, Set: 30}}},                                              // 3246 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3249, Callee: 240}}},                                            // 3247 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3250, Callee: 241}}},                                            // 3248 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3248}, {Kind: Step, Target: 3250}}},                             // 3249 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3252}}},                                                         // 3250 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3253, Callee: 168}}},                                            // 3251 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3251}, {Kind: Step, Target: 3253}}},                             // 3252 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3255}}},                                                         // 3253 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3256, Callee: 190}}},                                            // 3254 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3254}}},                                                         // 3255 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3257}}},                                                         // 3256 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3255}, {Kind: Step, Target: 3258}}},                             // 3257 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3259}}},                                                         // 3258 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3260, Callee: 238}}},                                            // 3259 createIngestor
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 475}}},                                                          // 3260 createIngestor
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3262, Set: 32}}},                                              // 3261 ingestError
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3263, Set: 271}}},                                             // 3262 ingestError
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3267, Set: 268}}},                                             // 3263 ingestError
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3268, Set: 269}}},                                             // 3264 ingestError
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3268, Set: 270}}},                                             // 3265 ingestError
-	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3268, Callee: 239}}},                                            // 3266 ingestError
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3264}, {Kind: Step, Target: 3265}, {Kind: Step, Target: 3266}}}, // 3267 ingestError
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 477}}},                                                          // 3268 ingestError
-	{Rule: 239, Edges: []Edge{{Kind: Accept, Target: 3270, Set: 110}}},                                             // 3269 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Accept, Target: 3271, Set: 28}}},                                              // 3270 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3281, Callee: 331}}},                                            // 3271 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Accept, Target: 3273, Set: 16}}},                                              // 3272 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3278, Callee: 187}}},                                            // 3273 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Accept, Target: 3275, Set: 41}}},                                              // 3274 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3277, Callee: 187}}},                                            // 3275 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3274}}},                                                         // 3276 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3280}}},                                                         // 3277 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3276}, {Kind: Step, Target: 3279}}},                             // 3278 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3282}}},                                                         // 3279 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3278}}},                                                         // 3280 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3272}, {Kind: Step, Target: 3282}}},                             // 3281 generalRoute
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 479}}},                                                          // 3282 generalRoute
-	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3285, Callee: 242}}},                                            // 3283 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3286, Callee: 266}}},                                            // 3284 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3284}, {Kind: Step, Target: 3286}}},                             // 3285 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3287}}},                                                         // 3286 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Accept, Target: 3288, Set: 148}}},                                             // 3287 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Accept, Target: 3289, Set: 70}}},                                              // 3288 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3290, Callee: 324}}},                                            // 3289 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3296}}},                                                         // 3290 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3293, Callee: 258}}},                                            // 3291 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3294, Callee: 266}}},                                            // 3292 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3292}, {Kind: Step, Target: 3294}}},                             // 3293 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3296}}},                                                         // 3294 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3283}, {Kind: Step, Target: 3291}}},                             // 3295 ingestOrigin
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 481}}},                                                          // 3296 ingestOrigin
-	{Rule: 241, Edges: []Edge{{Kind: Accept, Target: 3301, Set: 125}}},                                             // 3297 timestamp
-	{Rule: 241, Edges: []Edge{{Kind: Accept, Target: 3302, Set: 19}}},                                              // 3298 timestamp
-	{Rule: 241, Edges: []Edge{{Kind: Accept, Target: 3300, Set: 18}}},                                              // 3299 timestamp
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3302, Callee: 319}}},                                            // 3300 timestamp
-	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 3298}, {Kind: Step, Target: 3299}}},                             // 3301 timestamp
-	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 483}}},                                                          // 3302 timestamp
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 243}}},                                            // 3303 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 246}}},                                            // 3304 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 247}}},                                            // 3305 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 248}}},                                            // 3306 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 249}}},                                            // 3307 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 250}}},                                            // 3308 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 251}}},                                            // 3309 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 252}}},                                            // 3310 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 253}}},                                            // 3311 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 254}}},                                            // 3312 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 255}}},                                            // 3313 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 256}}},                                            // 3314 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 257}}},                                            // 3315 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3303}, {Kind: Step, Target: 3304}, {Kind: Step, Target: 3305}, {Kind: Step, Target: 3306}, {Kind: Step, Target: 3307}, {Kind: Step, Target: 3308}, {Kind: Step, Target: 3309}, {Kind: Step, Target: 3310}, {Kind: Step, Target: 3311}, {Kind: Step, Target: 3312}, {Kind: Step, Target: 3313}, {Kind: Step, Target: 3314}, {Kind: Step, Target: 3315}}}, // 3316 ingestSource
-	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 485}}},                                                                                      // 3317 ingestSource
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3319, Set: 126}}},                                                                         // 3318 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3320, Callee: 326}}},                                                                        // 3319 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3321, Set: 303}}},                                                                         // 3320 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3322, Callee: 155}}},                                                                        // 3321 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3323, Set: 280}}},                                                                         // 3322 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3324, Set: 124}}},                                                                         // 3323 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3326, Callee: 245}}},                                                                        // 3324 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3327, Callee: 259}}},                                                                        // 3325 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3325}, {Kind: Step, Target: 3327}}},                                                         // 3326 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3329}}},                                                                                     // 3327 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3330, Callee: 244}}},                                                                        // 3328 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3328}, {Kind: Step, Target: 3330}}},                                                         // 3329 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3331}}},                                                                                     // 3330 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3332, Set: 60}}},                                                                          // 3331 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3333, Callee: 260}}},                                                                        // 3332 kafkaSource
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 487}}},                                                                                      // 3333 kafkaSource
-	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3335, Set: 32}}},                                                                          // 3334 tombstoneRule
-	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3336, Set: 304}}},                                                                         // 3335 tombstoneRule
-	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3337, Set: 305}}},                                                                         // 3336 tombstoneRule
-	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 489}}},                                                                                      // 3337 tombstoneRule
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3339, Set: 306}}},                                                                         // 3338 kafkaOffset
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3340, Set: 307}}},                                                                         // 3339 kafkaOffset
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 155}}},                                                                        // 3340 kafkaOffset
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3343, Set: 4}}},                                                                           // 3341 kafkaOffset
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3338}, {Kind: Step, Target: 3341}}},                                                         // 3342 kafkaOffset
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 491}}},                                                                                      // 3343 kafkaOffset
-	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3345, Set: 127}}},                                                                         // 3344 natsSource
-	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3346, Callee: 326}}},                                                                        // 3345 natsSource
-	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3347, Set: 308}}},                                                                         // 3346 natsSource
-	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3348, Callee: 155}}},                                                                        // 3347 natsSource
-	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3349, Set: 309}}},                                                                         // 3348 natsSource
-	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3350, Set: 307}}},                                                                         // 3349 natsSource
-	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3351, Callee: 155}}},                                                                        // 3350 natsSource
-	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3352, Callee: 259}}},                                                                        // 3351 natsSource
-	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3353, Set: 60}}},                                                                          // 3352 natsSource
-	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3354, Callee: 265}}},                                                                        // 3353 natsSource
-	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 493}}},                                                                                      // 3354 natsSource
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3356, Set: 96}}},                                                                          // 3355 endpointSource
-	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3357, Callee: 328}}},                                                                        // 3356 endpointSource
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3365, Set: 60}}},                                                                          // 3357 endpointSource
-	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3366, Callee: 265}}},                                                                        // 3358 endpointSource
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3360, Set: 265}}},                                                                         // 3359 endpointSource
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3361, Set: 267}}},                                                                         // 3360 endpointSource
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3362, Set: 77}}},                                                                          // 3361 endpointSource
-	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3363, Callee: 149}}},                                                                        // 3362 endpointSource
-	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3364, Callee: 184}}},                                                                        // 3363 endpointSource
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3366}}},                                                                                     // 3364 endpointSource
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3358}, {Kind: Step, Target: 3359}}},                                                         // 3365 endpointSource
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 495}}},                                                                                      // 3366 endpointSource
-	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3368, Set: 98}}},                                                                          // 3367 httpSource
-	{Rule: 248, Edges: []Edge{{Kind: Call, Target: 3369, Callee: 326}}},                                                                        // 3368 httpSource
-	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3370, Set: 310}}},                                                                         // 3369 httpSource
-	{Rule: 248, Edges: []Edge{{Kind: Call, Target: 3371, Callee: 151}}},                                                                        // 3370 httpSource
-	{Rule: 248, Edges: []Edge{{Kind: Step, Target: 497}}},                                                                                      // 3371 httpSource
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3373, Set: 130}}},                                                                         // 3372 prometheusSource
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3374, Callee: 326}}},                                                                        // 3373 prometheusSource
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3375, Set: 311}}},                                                                         // 3374 prometheusSource
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3376, Set: 20}}},                                                                          // 3375 prometheusSource
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3377, Set: 310}}},                                                                         // 3376 prometheusSource
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3378, Callee: 151}}},                                                                        // 3377 prometheusSource
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 499}}},                                                                                      // 3378 prometheusSource
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3380, Set: 128}}},                                                                         // 3379 pulsarSource
-	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3381, Callee: 326}}},                                                                        // 3380 pulsarSource
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3382, Set: 303}}},                                                                         // 3381 pulsarSource
-	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3383, Callee: 155}}},                                                                        // 3382 pulsarSource
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3384, Set: 156}}},                                                                         // 3383 pulsarSource
-	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3386, Callee: 155}}},                                                                        // 3384 pulsarSource
-	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3387, Callee: 259}}},                                                                        // 3385 pulsarSource
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3385}, {Kind: Step, Target: 3387}}},                                                         // 3386 pulsarSource
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3388}}},                                                                                     // 3387 pulsarSource
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3389, Set: 60}}},                                                                          // 3388 pulsarSource
-	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3390, Callee: 260}}},                                                                        // 3389 pulsarSource
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 501}}},                                                                                      // 3390 pulsarSource
-	{Rule: 251, Edges: []Edge{{Kind: Accept, Target: 3392, Set: 131}}},                                                                         // 3391 rabbitmqSource
-	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3393, Callee: 326}}},                                                                        // 3392 rabbitmqSource
-	{Rule: 251, Edges: []Edge{{Kind: Accept, Target: 3394, Set: 309}}},                                                                         // 3393 rabbitmqSource
-	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3396, Callee: 155}}},                                                                        // 3394 rabbitmqSource
-	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3397, Callee: 259}}},                                                                        // 3395 rabbitmqSource
-	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 3395}, {Kind: Step, Target: 3397}}},                                                         // 3396 rabbitmqSource
-	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 3398}}},                                                                                     // 3397 rabbitmqSource
-	{Rule: 251, Edges: []Edge{{Kind: Accept, Target: 3399, Set: 60}}},                                                                          // 3398 rabbitmqSource
-	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3400, Callee: 263}}},                                                                        // 3399 rabbitmqSource
-	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 503}}},                                                                                      // 3400 rabbitmqSource
-	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3402, Set: 135}}},                                                                         // 3401 sqsSource
-	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3403, Callee: 326}}},                                                                        // 3402 sqsSource
-	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3404, Set: 309}}},                                                                         // 3403 sqsSource
-	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3406, Callee: 155}}},                                                                        // 3404 sqsSource
-	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3407, Callee: 259}}},                                                                        // 3405 sqsSource
-	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 3405}, {Kind: Step, Target: 3407}}},                                                         // 3406 sqsSource
-	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 3408}}},                                                                                     // 3407 sqsSource
-	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3409, Set: 60}}},                                                                          // 3408 sqsSource
-	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3410, Callee: 263}}},                                                                        // 3409 sqsSource
-	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 505}}},                                                                                      // 3410 sqsSource
-	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3412, Set: 132}}},                                                                         // 3411 redisSource
-	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3413, Set: 312}}},                                                                         // 3412 redisSource
-	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3414, Callee: 326}}},                                                                        // 3413 redisSource
-	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3415, Set: 313}}},                                                                         // 3414 redisSource
-	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3416, Callee: 155}}},                                                                        // 3415 redisSource
-	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3417, Set: 60}}},                                                                          // 3416 redisSource
-	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3418, Callee: 265}}},                                                                        // 3417 redisSource
-	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 507}}},                                                                                      // 3418 redisSource
-	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3420, Set: 133}}},                                                                         // 3419 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3421, Callee: 326}}},                                                                        // 3420 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3422, Set: 303}}},                                                                         // 3421 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3424, Callee: 155}}},                                                                        // 3422 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3425, Callee: 259}}},                                                                        // 3423 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3423}, {Kind: Step, Target: 3425}}},                                                         // 3424 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3428}}},                                                                                     // 3425 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3427, Set: 314}}},                                                                         // 3426 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3429, Set: 315}}},                                                                         // 3427 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3426}, {Kind: Step, Target: 3429}}},                                                         // 3428 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3432}}},                                                                                     // 3429 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3431, Set: 316}}},                                                                         // 3430 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3433, Callee: 150}}},                                                                        // 3431 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3430}, {Kind: Step, Target: 3433}}},                                                         // 3432 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3434}}},                                                                                     // 3433 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3435, Set: 60}}},                                                                          // 3434 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3436, Callee: 261}}},                                                                        // 3435 mqttSource
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 509}}},                                                                                      // 3436 mqttSource
-	{Rule: 255, Edges: []Edge{{Kind: Accept, Target: 3438, Set: 134}}},                                                                         // 3437 zeromqSource
-	{Rule: 255, Edges: []Edge{{Kind: Call, Target: 3439, Callee: 326}}},                                                                        // 3438 zeromqSource
-	{Rule: 255, Edges: []Edge{{Kind: Accept, Target: 3440, Set: 60}}},                                                                          // 3439 zeromqSource
-	{Rule: 255, Edges: []Edge{{Kind: Call, Target: 3441, Callee: 265}}},                                                                        // 3440 zeromqSource
-	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 511}}},                                                                                      // 3441 zeromqSource
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3443, Set: 99}}},                                                                          // 3442 websocketsSource
-	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3444, Callee: 326}}},                                                                        // 3443 websocketsSource
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3445, Set: 60}}},                                                                          // 3444 websocketsSource
-	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3446, Callee: 265}}},                                                                        // 3445 websocketsSource
-	{Rule: 256, Edges: []Edge{{Kind: Step, Target: 513}}},                                                                                      // 3446 websocketsSource
-	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3448, Set: 72}}},                                                                          // 3447 syslogSource
-	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3449, Callee: 326}}},                                                                        // 3448 syslogSource
-	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3450, Set: 60}}},                                                                          // 3449 syslogSource
-	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3451, Callee: 265}}},                                                                        // 3450 syslogSource
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 515}}},                                                                                      // 3451 syslogSource
-	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3453, Set: 94}}},                                                                          // 3452 clientSource
-	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3454, Set: 39}}},                                                                          // 3453 clientSource
-	{Rule: 258, Edges: []Edge{{Kind: Call, Target: 3455, Callee: 320}}},                                                                        // 3454 clientSource
-	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3456, Set: 60}}},                                                                          // 3455 clientSource
-	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3457, Set: 265}}},                                                                         // 3456 clientSource
-	{Rule: 258, Edges: []Edge{{Kind: Call, Target: 3458, Callee: 185}}},                                                                        // 3457 clientSource
-	{Rule: 258, Edges: []Edge{{Kind: Call, Target: 3459, Callee: 184}}},                                                                        // 3458 clientSource
-	{Rule: 258, Edges: []Edge{{Kind: Call, Target: 3460, Callee: 183}}},                                                                        // 3459 clientSource
-	{Rule: 258, Edges: []Edge{{Kind: Step, Target: 517}}},                                                                                      // 3460 clientSource
-	{Rule: 259, Edges: []Edge{{Kind: Accept, Target: 3462, Set: 116}}},                                                                         // 3461 instances
-	{Rule: 259, Edges: []Edge{{Kind: Call, Target: 3463, Callee: 149}}},                                                                        // 3462 instances
-	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 519}}},                                                                                      // 3463 instances
-	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3468, Callee: 262}}},                                                                        // 3464 logMode
-	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3468, Callee: 263}}},                                                                        // 3465 logMode
-	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3468, Callee: 264}}},                                                                        // 3466 logMode
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3464}, {Kind: Step, Target: 3465}, {Kind: Step, Target: 3466}}},                             // 3467 logMode
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 521}}},                                                                                      // 3468 logMode
-	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3472, Callee: 260}}},                                                                        // 3469 mqttMode
-	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3472, Callee: 265}}},                                                                        // 3470 mqttMode
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3469}, {Kind: Step, Target: 3470}}},                                                         // 3471 mqttMode
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 523}}},                                                                                      // 3472 mqttMode
-	{Rule: 262, Edges: []Edge{{Kind: Accept, Target: 3474, Set: 265}}},                                                                         // 3473 ackParallel
-	{Rule: 262, Edges: []Edge{{Kind: Accept, Target: 3475, Set: 267}}},                                                                         // 3474 ackParallel
-	{Rule: 262, Edges: []Edge{{Kind: Accept, Target: 3476, Set: 77}}},                                                                          // 3475 ackParallel
-	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3477, Callee: 149}}},                                                                        // 3476 ackParallel
-	{Rule: 262, Edges: []Edge{{Kind: Accept, Target: 3478, Set: 158}}},                                                                         // 3477 ackParallel
-	{Rule: 262, Edges: []Edge{{Kind: Accept, Target: 3479, Set: 105}}},                                                                         // 3478 ackParallel
-	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3480, Callee: 151}}},                                                                        // 3479 ackParallel
-	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3481, Callee: 184}}},                                                                        // 3480 ackParallel
-	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3482, Callee: 183}}},                                                                        // 3481 ackParallel
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 525}}},                                                                                      // 3482 ackParallel
-	{Rule: 263, Edges: []Edge{{Kind: Accept, Target: 3484, Set: 265}}},                                                                         // 3483 ackSequential
-	{Rule: 263, Edges: []Edge{{Kind: Accept, Target: 3485, Set: 266}}},                                                                         // 3484 ackSequential
-	{Rule: 263, Edges: []Edge{{Kind: Call, Target: 3486, Callee: 184}}},                                                                        // 3485 ackSequential
-	{Rule: 263, Edges: []Edge{{Kind: Call, Target: 3487, Callee: 183}}},                                                                        // 3486 ackSequential
-	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 527}}},                                                                                      // 3487 ackSequential
-	{Rule: 264, Edges: []Edge{{Kind: Accept, Target: 3489, Set: 317}}},                                                                         // 3488 noAckParallel
-	{Rule: 264, Edges: []Edge{{Kind: Accept, Target: 3490, Set: 267}}},                                                                         // 3489 noAckParallel
-	{Rule: 264, Edges: []Edge{{Kind: Step, Target: 529}}},                                                                                      // 3490 noAckParallel
-	{Rule: 265, Edges: []Edge{{Kind: Accept, Target: 3492, Set: 317}}},                                                                         // 3491 noAckSequential
-	{Rule: 265, Edges: []Edge{{Kind: Accept, Target: 3493, Set: 266}}},                                                                         // 3492 noAckSequential
-	{Rule: 265, Edges: []Edge{{Kind: Step, Target: 531}}},                                                                                      // 3493 noAckSequential
-	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3495, Set: 32}}},                                                                          // 3494 quiesce
-	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3496, Set: 318}}},                                                                         // 3495 quiesce
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3497, Callee: 267}}},                                                                        // 3496 quiesce
-	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 533}}},                                                                                      // 3497 quiesce
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3515, Set: 319}}},                                                                         // 3498 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3500, Set: 320}}},                                                                         // 3499 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3501, Set: 77}}},                                                                          // 3500 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3502, Set: 247}}},                                                                         // 3501 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3507, Callee: 153}}},                                                                        // 3502 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3504, Set: 32}}},                                                                          // 3503 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3505, Set: 321}}},                                                                         // 3504 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3506, Set: 52}}},                                                                          // 3505 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3508, Set: 322}}},                                                                         // 3506 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3503}, {Kind: Step, Target: 3508}}},                                                         // 3507 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3515}}},                                                                                     // 3508 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3515, Set: 52}}},                                                                          // 3509 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3511, Set: 323}}},                                                                         // 3510 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3512, Set: 263}}},                                                                         // 3511 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3513, Set: 324}}},                                                                         // 3512 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3515, Callee: 151}}},                                                                        // 3513 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3498}, {Kind: Step, Target: 3499}, {Kind: Step, Target: 3509}, {Kind: Step, Target: 3510}}}, // 3514 quiesceMode
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 535}}},                                                                                      // 3515 quiesceMode
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3517, Set: 325}}},                                                                         // 3516 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3536, Set: 303}}},                                                                         // 3517 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3519, Set: 326}}},                                                                         // 3518 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3536, Set: 309}}},                                                                         // 3519 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3521, Set: 132}}},                                                                         // 3520 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3536, Set: 313}}},                                                                         // 3521 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3523, Set: 127}}},                                                                         // 3522 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3536, Set: 308}}},                                                                         // 3523 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3525, Set: 130}}},                                                                         // 3524 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3536, Set: 311}}},                                                                         // 3525 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3527, Set: 134}}},                                                                         // 3526 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3536, Set: 327}}},                                                                         // 3527 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3529, Set: 98}}},                                                                          // 3528 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3536, Set: 328}}},                                                                         // 3529 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3531, Set: 99}}},                                                                          // 3530 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3536, Set: 329}}},                                                                         // 3531 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3533, Set: 72}}},                                                                          // 3532 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3536, Set: 330}}},                                                                         // 3533 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3536, Set: 94}}},                                                                          // 3534 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3516}, {Kind: Step, Target: 3518}, {Kind: Step, Target: 3520}, {Kind: Step, Target: 3522}, {Kind: Step, Target: 3524}, {Kind: Step, Target: 3526}, {Kind: Step, Target: 3528}, {Kind: Step, Target: 3530}, {Kind: Step, Target: 3532}, {Kind: Step, Target: 3534}}}, // 3535 ingestorEntity
-	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 537}}},                                                          // 3536 ingestorEntity
-	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3539, Callee: 268}}},                                            // 3537 alterIngestor
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3537}, {Kind: Step, Target: 3539}}},                             // 3538 alterIngestor
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3540}}},                                                         // 3539 alterIngestor
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3541, Set: 161}}},                                             // 3540 alterIngestor
-	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3542, Callee: 332}}},                                            // 3541 alterIngestor
-	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3547, Callee: 270}}},                                            // 3542 alterIngestor
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3544, Set: 41}}},                                              // 3543 alterIngestor
-	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3546, Callee: 270}}},                                            // 3544 alterIngestor
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3543}}},                                                         // 3545 alterIngestor
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3549}}},                                                         // 3546 alterIngestor
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3545}, {Kind: Step, Target: 3548}}},                             // 3547 alterIngestor
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 539}}},                                                          // 3548 alterIngestor
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3547}}},                                                         // 3549 alterIngestor
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3551, Set: 16}}},                                              // 3550 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3554, Set: 30}}},                                              // 3551 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3555, Callee: 242}}},                                            // 3552 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3555, Callee: 258}}},                                            // 3553 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3552}, {Kind: Step, Target: 3553}}},                             // 3554 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3589}}},                                                         // 3555 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3557, Set: 16}}},                                              // 3556 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3558, Set: 148}}},                                             // 3557 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3559, Set: 70}}},                                              // 3558 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3589, Callee: 324}}},                                            // 3559 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3561, Set: 16}}},                                              // 3560 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3589, Callee: 241}}},                                            // 3561 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3563, Set: 52}}},                                              // 3562 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3589, Set: 125}}},                                             // 3563 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3565, Set: 16}}},                                              // 3564 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3566, Set: 248}}},                                             // 3565 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3589, Callee: 169}}},                                            // 3566 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3568, Set: 52}}},                                              // 3567 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3569, Set: 248}}},                                             // 3568 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3589, Set: 181}}},                                             // 3569 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3571, Set: 273}}},                                             // 3570 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3572, Set: 274}}},                                             // 3571 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3589, Callee: 190}}},                                            // 3572 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3574, Set: 52}}},                                              // 3573 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3575, Set: 274}}},                                             // 3574 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3576, Set: 28}}},                                              // 3575 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3589, Callee: 331}}},                                            // 3576 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3578, Set: 16}}},                                              // 3577 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3579, Set: 271}}},                                             // 3578 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3583, Set: 268}}},                                             // 3579 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3584, Set: 269}}},                                             // 3580 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3584, Set: 270}}},                                             // 3581 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3584, Callee: 239}}},                                            // 3582 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3580}, {Kind: Step, Target: 3581}, {Kind: Step, Target: 3582}}}, // 3583 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3589}}},                                                         // 3584 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3586, Set: 16}}},                                              // 3585 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3587, Set: 318}}},                                             // 3586 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3589, Callee: 267}}},                                            // 3587 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3550}, {Kind: Step, Target: 3556}, {Kind: Step, Target: 3560}, {Kind: Step, Target: 3562}, {Kind: Step, Target: 3564}, {Kind: Step, Target: 3567}, {Kind: Step, Target: 3570}, {Kind: Step, Target: 3573}, {Kind: Step, Target: 3577}, {Kind: Step, Target: 3585}}}, // 3588 ingestorOperation
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 541}}},                                                                                      // 3589 ingestorOperation
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3591, Set: 165}}},                                                                         // 3590 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3592, Callee: 316}}},                                                                        // 3591 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3593, Set: 30}}},                                                                          // 3592 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3597, Callee: 165}}},                                                                        // 3593 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3596, Callee: 171}}},                                                                        // 3594 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3594}}},                                                                                     // 3595 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3599}}},                                                                                     // 3596 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3595}, {Kind: Step, Target: 3598}}},                                                         // 3597 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3600}}},                                                                                     // 3598 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3597}}},                                                                                     // 3599 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3601, Set: 28}}},                                                                          // 3600 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3602, Callee: 272}}},                                                                        // 3601 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3603, Callee: 182}}},                                                                        // 3602 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3604, Callee: 186}}},                                                                        // 3603 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3605, Callee: 188}}},                                                                        // 3604 createEmitter
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 543}}},                                                                                      // 3605 createEmitter
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3607, Callee: 273}}},                                                                        // 3606 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3608, Set: 79}}},                                                                          // 3607 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3609, Set: 70}}},                                                                          // 3608 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3610, Callee: 324}}},                                                                        // 3609 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3611, Callee: 174}}},                                                                        // 3610 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3635}}},                                                                                     // 3611 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3613, Callee: 292}}},                                                                        // 3612 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3614, Set: 60}}},                                                                          // 3613 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3616, Callee: 305}}},                                                                        // 3614 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3617, Callee: 169}}},                                                                        // 3615 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3615}, {Kind: Step, Target: 3617}}},                                                         // 3616 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3635}}},                                                                                     // 3617 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3624, Callee: 304}}},                                                                        // 3618 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3620, Set: 79}}},                                                                          // 3619 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3621, Set: 70}}},                                                                          // 3620 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3625, Callee: 324}}},                                                                        // 3621 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3623, Set: 202}}},                                                                         // 3622 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3625, Set: 331}}},                                                                         // 3623 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3619}, {Kind: Step, Target: 3622}}},                                                         // 3624 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3626}}},                                                                                     // 3625 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3628, Callee: 174}}},                                                                        // 3626 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3629, Callee: 307}}},                                                                        // 3627 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3627}, {Kind: Step, Target: 3629}}},                                                         // 3628 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3635}}},                                                                                     // 3629 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3631, Callee: 306}}},                                                                        // 3630 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3632, Callee: 174}}},                                                                        // 3631 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3633, Callee: 307}}},                                                                        // 3632 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3635}}},                                                                                     // 3633 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3606}, {Kind: Step, Target: 3612}, {Kind: Step, Target: 3618}, {Kind: Step, Target: 3630}}}, // 3634 emitTarget
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 545}}},                                                                                      // 3635 emitTarget
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3647, Callee: 274}}},                                                                        // 3636 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3647, Callee: 275}}},                                                                        // 3637 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3647, Callee: 276}}},                                                                        // 3638 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3647, Callee: 277}}},                                                                        // 3639 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3647, Callee: 278}}},                                                                        // 3640 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3647, Callee: 279}}},                                                                        // 3641 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3647, Callee: 280}}},                                                                        // 3642 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3647, Callee: 281}}},                                                                        // 3643 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3647, Callee: 285}}},                                                                        // 3644 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3647, Callee: 286}}},                                                                        // 3645 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3636}, {Kind: Step, Target: 3637}, {Kind: Step, Target: 3638}, {Kind: Step, Target: 3639}, {Kind: Step, Target: 3640}, {Kind: Step, Target: 3641}, {Kind: Step, Target: 3642}, {Kind: Step, Target: 3643}, {Kind: Step, Target: 3644}, {Kind: Step, Target: 3645}}}, // 3646 codecSink
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 547}}},                              // 3647 codecSink
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3649, Set: 126}}},                 // 3648 kafkaSink
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3650, Callee: 326}}},                // 3649 kafkaSink
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3651, Set: 303}}},                 // 3650 kafkaSink
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3652, Callee: 155}}},                // 3651 kafkaSink
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3653, Set: 60}}},                  // 3652 kafkaSink
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3654, Callee: 289}}},                // 3653 kafkaSink
-	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 549}}},                              // 3654 kafkaSink
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3656, Set: 127}}},                 // 3655 natsSink
-	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3657, Callee: 326}}},                // 3656 natsSink
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3658, Set: 308}}},                 // 3657 natsSink
-	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3659, Callee: 155}}},                // 3658 natsSink
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3660, Set: 60}}},                  // 3659 natsSink
-	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3661, Callee: 291}}},                // 3660 natsSink
-	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 551}}},                              // 3661 natsSink
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3663, Set: 128}}},                 // 3662 pulsarSink
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3664, Callee: 326}}},                // 3663 pulsarSink
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3665, Set: 303}}},                 // 3664 pulsarSink
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3666, Callee: 155}}},                // 3665 pulsarSink
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3667, Set: 60}}},                  // 3666 pulsarSink
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3668, Callee: 289}}},                // 3667 pulsarSink
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 553}}},                              // 3668 pulsarSink
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3670, Set: 131}}},                 // 3669 rabbitmqSink
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3671, Callee: 326}}},                // 3670 rabbitmqSink
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3672, Set: 309}}},                 // 3671 rabbitmqSink
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3673, Callee: 155}}},                // 3672 rabbitmqSink
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3674, Set: 60}}},                  // 3673 rabbitmqSink
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3675, Callee: 289}}},                // 3674 rabbitmqSink
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 555}}},                              // 3675 rabbitmqSink
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3677, Set: 132}}},                 // 3676 redisSink
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3678, Set: 312}}},                 // 3677 redisSink
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3679, Callee: 326}}},                // 3678 redisSink
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3680, Set: 313}}},                 // 3679 redisSink
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3681, Callee: 155}}},                // 3680 redisSink
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3682, Set: 60}}},                  // 3681 redisSink
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3683, Callee: 287}}},                // 3682 redisSink
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 557}}},                              // 3683 redisSink
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3685, Set: 133}}},                 // 3684 mqttSink
-	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3686, Callee: 326}}},                // 3685 mqttSink
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3687, Set: 303}}},                 // 3686 mqttSink
-	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3688, Callee: 155}}},                // 3687 mqttSink
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3689, Set: 60}}},                  // 3688 mqttSink
-	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3690, Callee: 290}}},                // 3689 mqttSink
-	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 559}}},                              // 3690 mqttSink
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3692, Set: 134}}},                 // 3691 zeromqSink
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3693, Callee: 326}}},                // 3692 zeromqSink
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3694, Set: 60}}},                  // 3693 zeromqSink
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3695, Callee: 287}}},                // 3694 zeromqSink
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 561}}},                              // 3695 zeromqSink
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3697, Set: 135}}},                 // 3696 sqsSink
-	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3698, Callee: 326}}},                // 3697 sqsSink
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3699, Set: 309}}},                 // 3698 sqsSink
-	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3701, Callee: 284}}},                // 3699 sqsSink
-	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3702, Callee: 282}}},                // 3700 sqsSink
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3700}, {Kind: Step, Target: 3702}}}, // 3701 sqsSink
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3703}}},                             // 3702 sqsSink
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3704, Set: 60}}},                  // 3703 sqsSink
-	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3705, Callee: 283}}},                // 3704 sqsSink
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 563}}},                              // 3705 sqsSink
-	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3707, Set: 332}}},                 // 3706 fifoGroup
-	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3711, Set: 307}}},                 // 3707 fifoGroup
-	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3709, Set: 30}}},                  // 3708 fifoGroup
-	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3712, Set: 114}}},                 // 3709 fifoGroup
-	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3712, Callee: 128}}},                // 3710 fifoGroup
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3708}, {Kind: Step, Target: 3710}}}, // 3711 fifoGroup
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 565}}},                              // 3712 fifoGroup
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3714, Set: 333}}},                 // 3713 sqsSinkMode
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3715, Callee: 183}}},                // 3714 sqsSinkMode
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 567}}},                              // 3715 sqsSinkMode
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3721, Callee: 161}}},                // 3716 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3718, Set: 242}}},                 // 3717 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3720, Callee: 161}}},                // 3718 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3717}}},                             // 3719 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3723}}},                             // 3720 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3719}, {Kind: Step, Target: 3722}}}, // 3721 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3726}}},                             // 3722 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3721}}},                             // 3723 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3725, Set: 230}}},                 // 3724 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3727, Set: 332}}},                 // 3725 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3724}, {Kind: Step, Target: 3727}}}, // 3726 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3730}}},                             // 3727 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3730, Set: 20}}},                  // 3728 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3716}, {Kind: Step, Target: 3728}}}, // 3729 sqsQueue
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 569}}},                              // 3730 sqsQueue
-	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3732, Set: 129}}},                 // 3731 sentrySink
-	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3733, Callee: 326}}},                // 3732 sentrySink
-	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3734, Set: 60}}},                  // 3733 sentrySink
-	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3735, Callee: 305}}},                // 3734 sentrySink
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 571}}},                              // 3735 sentrySink
-	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3737, Set: 72}}},                  // 3736 syslogSink
-	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3738, Callee: 326}}},                // 3737 syslogSink
-	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3739, Set: 60}}},                  // 3738 syslogSink
-	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3740, Callee: 287}}},                // 3739 syslogSink
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 573}}},                              // 3740 syslogSink
-	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 3742, Set: 317}}},                 // 3741 noAckMode
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3743, Callee: 183}}},                // 3742 noAckMode
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 575}}},                              // 3743 noAckMode
-	{Rule: 288, Edges: []Edge{{Kind: Accept, Target: 3745, Set: 265}}},                 // 3744 ackMode
-	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3746, Callee: 185}}},                // 3745 ackMode
-	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3747, Callee: 184}}},                // 3746 ackMode
-	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3748, Callee: 183}}},                // 3747 ackMode
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 577}}},                              // 3748 ackMode
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3752, Callee: 287}}},                // 3749 brokerMode
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3752, Callee: 288}}},                // 3750 brokerMode
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3749}, {Kind: Step, Target: 3750}}}, // 3751 brokerMode
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 579}}},                              // 3752 brokerMode
-	{Rule: 290, Edges: []Edge{{Kind: Accept, Target: 3754, Set: 316}}},                 // 3753 mqttSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 150}}},                // 3754 mqttSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3758, Callee: 183}}},                // 3755 mqttSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3758, Callee: 288}}},                // 3756 mqttSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3755}, {Kind: Step, Target: 3756}}}, // 3757 mqttSinkMode
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 581}}},                              // 3758 mqttSinkMode
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3763, Callee: 287}}},                // 3759 natsSinkMode
-	{Rule: 291, Edges: []Edge{{Kind: Accept, Target: 3761, Set: 334}}},                 // 3760 natsSinkMode
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3763, Callee: 288}}},                // 3761 natsSinkMode
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3759}, {Kind: Step, Target: 3760}}}, // 3762 natsSinkMode
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 583}}},                              // 3763 natsSinkMode
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3770, Callee: 293}}},                // 3764 rowSink
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3770, Callee: 294}}},                // 3765 rowSink
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3770, Callee: 295}}},                // 3766 rowSink
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3770, Callee: 296}}},                // 3767 rowSink
-	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3770, Callee: 297}}},                // 3768 rowSink
-	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 3764}, {Kind: Step, Target: 3765}, {Kind: Step, Target: 3766}, {Kind: Step, Target: 3767}, {Kind: Step, Target: 3768}}}, // 3769 rowSink
-	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 585}}},                                                                                      // 3770 rowSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3772, Set: 140}}},                                                                         // 3771 clickhouseSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3773, Callee: 326}}},                                                                        // 3772 clickhouseSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3774, Set: 335}}},                                                                         // 3773 clickhouseSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3775, Set: 28}}},                                                                          // 3774 clickhouseSink
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3776, Set: 336}}},                                                                         // 3775 clickhouseSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3777, Callee: 155}}},                                                                        // 3776 clickhouseSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3778, Callee: 299}}},                                                                        // 3777 clickhouseSink
-	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3779, Callee: 302}}},                                                                        // 3778 clickhouseSink
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 587}}},                                                                                      // 3779 clickhouseSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3781, Set: 141}}},                                                                         // 3780 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3782, Callee: 326}}},                                                                        // 3781 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3783, Set: 335}}},                                                                         // 3782 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3784, Set: 28}}},                                                                          // 3783 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3785, Set: 336}}},                                                                         // 3784 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3786, Callee: 155}}},                                                                        // 3785 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3793, Callee: 299}}},                                                                        // 3786 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3788, Set: 32}}},                                                                          // 3787 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3790, Set: 337}}},                                                                         // 3788 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3791, Callee: 301}}},                                                                        // 3789 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3789}, {Kind: Step, Target: 3791}}},                                                         // 3790 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3792}}},                                                                                     // 3791 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3794, Callee: 298}}},                                                                        // 3792 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3787}, {Kind: Step, Target: 3794}}},                                                         // 3793 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3795}}},                                                                                     // 3794 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3796, Callee: 302}}},                                                                        // 3795 postgresSink
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 589}}},                                                                                      // 3796 postgresSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3798, Set: 142}}},                                                                         // 3797 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3799, Callee: 326}}},                                                                        // 3798 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3800, Set: 335}}},                                                                         // 3799 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3801, Set: 28}}},                                                                          // 3800 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3802, Set: 336}}},                                                                         // 3801 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3803, Callee: 155}}},                                                                        // 3802 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3807, Callee: 299}}},                                                                        // 3803 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3805, Set: 32}}},                                                                          // 3804 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3806, Set: 337}}},                                                                         // 3805 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3808, Callee: 298}}},                                                                        // 3806 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3804}, {Kind: Step, Target: 3808}}},                                                         // 3807 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3809}}},                                                                                     // 3808 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3810, Callee: 302}}},                                                                        // 3809 mysqlSink
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 591}}},                                                                                      // 3810 mysqlSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3812, Set: 143}}},                                                                         // 3811 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3813, Callee: 326}}},                                                                        // 3812 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3814, Set: 335}}},                                                                         // 3813 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3815, Set: 28}}},                                                                          // 3814 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3816, Set: 338}}},                                                                         // 3815 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3817, Callee: 155}}},                                                                        // 3816 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3823, Callee: 299}}},                                                                        // 3817 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3819, Set: 32}}},                                                                          // 3818 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3820, Set: 337}}},                                                                         // 3819 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3821, Callee: 301}}},                                                                        // 3820 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3822, Callee: 298}}},                                                                        // 3821 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 3824}}},                                                                                     // 3822 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 3818}, {Kind: Step, Target: 3824}}},                                                         // 3823 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 3825}}},                                                                                     // 3824 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3826, Callee: 302}}},                                                                        // 3825 mongodbSink
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 593}}},                                                                                      // 3826 mongodbSink
-	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3828, Set: 339}}},                                                                         // 3827 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3829, Set: 32}}},                                                                          // 3828 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3830, Set: 340}}},                                                                         // 3829 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 3831, Callee: 326}}},                                                                        // 3830 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3832, Set: 336}}},                                                                         // 3831 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 3833, Callee: 155}}},                                                                        // 3832 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 3834, Callee: 299}}},                                                                        // 3833 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3835, Set: 341}}},                                                                         // 3834 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3836, Set: 20}}},                                                                          // 3835 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3837, Set: 342}}},                                                                         // 3836 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 3838, Callee: 326}}},                                                                        // 3837 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 3839, Callee: 303}}},                                                                        // 3838 icebergSink
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 595}}},                                                                                      // 3839 icebergSink
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3841, Set: 343}}},                                                                         // 3840 conflictAction
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3842, Set: 344}}},                                                                         // 3841 conflictAction
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 597}}},                                                                                      // 3842 conflictAction
-	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3844, Set: 302}}},                                                                         // 3843 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3845, Set: 244}}},                                                                         // 3844 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 3850, Callee: 300}}},                                                                        // 3845 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3847, Set: 41}}},                                                                          // 3846 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 3849, Callee: 300}}},                                                                        // 3847 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3846}}},                                                                                     // 3848 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3852}}},                                                                                     // 3849 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3848}, {Kind: Step, Target: 3851}}},                                                         // 3850 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3854}}},                                                                                     // 3851 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3850}}},                                                                                     // 3852 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3855, Set: 41}}},                                                                          // 3853 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3853}, {Kind: Step, Target: 3855}}},                                                         // 3854 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3856}}},                                                                                     // 3855 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3857, Set: 245}}},                                                                         // 3856 valuesMap
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 599}}},                                                                                      // 3857 valuesMap
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3859, Set: 20}}},                                                                          // 3858 valueItem
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3860, Set: 182}}},                                                                         // 3859 valueItem
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 3861, Callee: 128}}},                                                                        // 3860 valueItem
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 601}}},                                                                                      // 3861 valueItem
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3863, Set: 40}}},                                                                          // 3862 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3868, Set: 20}}},                                                                          // 3863 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3865, Set: 41}}},                                                                          // 3864 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3867, Set: 20}}},                                                                          // 3865 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3864}}},                                                                                     // 3866 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3870}}},                                                                                     // 3867 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3866}, {Kind: Step, Target: 3869}}},                                                         // 3868 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3872}}},                                                                                     // 3869 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3868}}},                                                                                     // 3870 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3873, Set: 41}}},                                                                          // 3871 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3871}, {Kind: Step, Target: 3873}}},                                                         // 3872 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3874}}},                                                                                     // 3873 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3875, Set: 42}}},                                                                          // 3874 conflictTarget
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 603}}},                                                                                      // 3875 conflictTarget
-	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3877, Set: 6}}},                                                                           // 3876 maxBatch
-	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3878, Set: 77}}},                                                                          // 3877 maxBatch
-	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3879, Set: 158}}},                                                                         // 3878 maxBatch
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 3880, Callee: 149}}},                                                                        // 3879 maxBatch
-	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 605}}},                                                                                      // 3880 maxBatch
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3882, Set: 199}}},                                                                         // 3881 commitPolicy
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3883, Set: 261}}},                                                                         // 3882 commitPolicy
-	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3884, Callee: 151}}},                                                                        // 3883 commitPolicy
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3885, Set: 77}}},                                                                          // 3884 commitPolicy
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3886, Set: 247}}},                                                                         // 3885 commitPolicy
-	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3887, Callee: 153}}},                                                                        // 3886 commitPolicy
-	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 607}}},                                                                                      // 3887 commitPolicy
-	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 3889, Set: 98}}},                                                                          // 3888 httpSink
-	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 3890, Callee: 326}}},                                                                        // 3889 httpSink
-	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 3891, Set: 345}}},                                                                         // 3890 httpSink
-	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 3892, Callee: 128}}},                                                                        // 3891 httpSink
-	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 3893, Set: 97}}},                                                                          // 3892 httpSink
-	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 3894, Callee: 128}}},                                                                        // 3893 httpSink
-	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 3895, Set: 60}}},                                                                          // 3894 httpSink
-	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 3896, Callee: 305}}},                                                                        // 3895 httpSink
-	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 609}}},                                                                                      // 3896 httpSink
-	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 3898, Set: 265}}},                                                                         // 3897 requestMode
-	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 3899, Callee: 183}}},                                                                        // 3898 requestMode
-	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 611}}},                                                                                      // 3899 requestMode
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3901, Set: 94}}},                                                                          // 3900 clientSink
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3902, Set: 39}}},                                                                          // 3901 clientSink
-	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 3903, Callee: 320}}},                                                                        // 3902 clientSink
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3904, Set: 60}}},                                                                          // 3903 clientSink
-	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 3905, Callee: 288}}},                                                                        // 3904 clientSink
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 613}}},                                                                                      // 3905 clientSink
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3907, Set: 158}}},                                                                         // 3906 clientBatch
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3908, Set: 77}}},                                                                          // 3907 clientBatch
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3909, Set: 282}}},                                                                         // 3908 clientBatch
-	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3910, Callee: 149}}},                                                                        // 3909 clientBatch
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3911, Set: 77}}},                                                                          // 3910 clientBatch
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3912, Set: 247}}},                                                                         // 3911 clientBatch
-	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3913, Callee: 153}}},                                                                        // 3912 clientBatch
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 615}}},                                                                                      // 3913 clientBatch
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3915, Set: 165}}},                                                                         // 3914 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3916, Callee: 342}}},                                                                        // 3915 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3921, Callee: 309}}},                                                                        // 3916 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3918, Set: 41}}},                                                                          // 3917 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3920, Callee: 309}}},                                                                        // 3918 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3917}}},                                                                                     // 3919 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3923}}},                                                                                     // 3920 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3919}, {Kind: Step, Target: 3922}}},                                                         // 3921 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3925}}},                                                                                     // 3922 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3921}}},                                                                                     // 3923 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3926, Set: 346}}},                                                                         // 3924 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3924}, {Kind: Step, Target: 3926}}},                                                         // 3925 alterEmitter
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 617}}},                                                                                      // 3926 alterEmitter
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3956, Callee: 200}}},                                                                        // 3927 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3929, Set: 16}}},                                                                          // 3928 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3937, Set: 28}}},                                                                          // 3929 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3938, Callee: 273}}},                                                                        // 3930 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3932, Callee: 292}}},                                                                        // 3931 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3933, Set: 60}}},                                                                          // 3932 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3934, Callee: 305}}},                                                                        // 3933 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3938}}},                                                                                     // 3934 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3938, Callee: 304}}},                                                                        // 3935 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3938, Callee: 306}}},                                                                        // 3936 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3930}, {Kind: Step, Target: 3931}, {Kind: Step, Target: 3935}, {Kind: Step, Target: 3936}}}, // 3937 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3956}}},                                                                                     // 3938 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3940, Set: 16}}},                                                                          // 3939 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3941, Set: 60}}},                                                                          // 3940 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3956, Callee: 310}}},                                                                        // 3941 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3943, Set: 16}}},                                                                          // 3942 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3944, Set: 94}}},                                                                          // 3943 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3956, Callee: 326}}},                                                                        // 3944 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3946, Set: 16}}},                                                                          // 3945 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3947, Set: 79}}},                                                                          // 3946 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3948, Set: 70}}},                                                                          // 3947 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3956, Callee: 324}}},                                                                        // 3948 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3950, Set: 52}}},                                                                          // 3949 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3956, Set: 79}}},                                                                          // 3950 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3952, Set: 16}}},                                                                          // 3951 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3956, Callee: 182}}},                                                                        // 3952 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3954, Set: 16}}},                                                                          // 3953 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3956, Callee: 303}}},                                                                        // 3954 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3927}, {Kind: Step, Target: 3928}, {Kind: Step, Target: 3939}, {Kind: Step, Target: 3942}, {Kind: Step, Target: 3945}, {Kind: Step, Target: 3949}, {Kind: Step, Target: 3951}, {Kind: Step, Target: 3953}}}, // 3955 emitterOperation
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 619}}},               // 3956 emitterOperation
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 3964, Callee: 289}}}, // 3957 anySinkMode
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 3964, Callee: 290}}}, // 3958 anySinkMode
-	{Rule: 310, Edges: []Edge{{Kind: Accept, Target: 3960, Set: 334}}},  // 3959 anySinkMode
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 3964, Callee: 288}}}, // 3960 anySinkMode
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 3964, Callee: 283}}}, // 3961 anySinkMode
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 3964, Callee: 305}}}, // 3962 anySinkMode
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 3957}, {Kind: Step, Target: 3958}, {Kind: Step, Target: 3959}, {Kind: Step, Target: 3961}, {Kind: Step, Target: 3962}}}, // 3963 anySinkMode
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 621}}},               // 3964 anySinkMode
-	{Rule: 311, Edges: []Edge{{Kind: Refuse, Target: 3966, Set: 347}}},  // 3965 word
-	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 623}}},               // 3966 word
-	{Rule: 312, Edges: []Edge{{Kind: Refuse, Target: 3968, Set: 347}}},  // 3967 name
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 625}}},               // 3968 name
-	{Rule: 313, Edges: []Edge{{Kind: Refuse, Target: 3970, Set: 348}}},  // 3969 relayName
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 627}}},               // 3970 relayName
-	{Rule: 314, Edges: []Edge{{Kind: Refuse, Target: 3972, Set: 349}}},  // 3971 ident
-	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 629}}},               // 3972 ident
-	{Rule: 315, Edges: []Edge{{Kind: Refuse, Target: 3974, Set: 350}}},  // 3973 instantWord
-	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 631}}},               // 3974 instantWord
-	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 3976, Callee: 312}}}, // 3975 freshName
-	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 633}}},               // 3976 freshName
-	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 3978, Callee: 313}}}, // 3977 freshRelay
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 635}}},               // 3978 freshRelay
-	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 3980, Callee: 312}}}, // 3979 freshField
-	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 637}}},               // 3980 freshField
-	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 3982, Callee: 312}}}, // 3981 field
-	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 639}}},               // 3982 field
-	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 3984, Callee: 312}}}, // 3983 schemaRef
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 641}}},               // 3984 schemaRef
-	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 3986, Callee: 312}}}, // 3985 jsonWireSchemaRef
-	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 643}}},               // 3986 jsonWireSchemaRef
-	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 3988, Callee: 312}}}, // 3987 cborWireSchemaRef
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 645}}},               // 3988 cborWireSchemaRef
-	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 3990, Callee: 312}}}, // 3989 avroWireSchemaRef
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 647}}},               // 3990 avroWireSchemaRef
-	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 3992, Callee: 312}}}, // 3991 codecRef
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 649}}},               // 3992 codecRef
-	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 3994, Callee: 312}}}, // 3993 resourceRef
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 651}}},               // 3994 resourceRef
-	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 3996, Callee: 312}}}, // 3995 clientRef
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 653}}},               // 3996 clientRef
-	{Rule: 327, Edges: []Edge{{Kind: Call, Target: 3998, Callee: 312}}}, // 3997 vhostRef
-	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 655}}},               // 3998 vhostRef
-	{Rule: 328, Edges: []Edge{{Kind: Call, Target: 4000, Callee: 312}}}, // 3999 endpointRef
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 657}}},               // 4000 endpointRef
-	{Rule: 329, Edges: []Edge{{Kind: Call, Target: 4002, Callee: 312}}}, // 4001 signalingRef
-	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 659}}},               // 4002 signalingRef
-	{Rule: 330, Edges: []Edge{{Kind: Call, Target: 4004, Callee: 312}}}, // 4003 branchRef
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 661}}},               // 4004 branchRef
-	{Rule: 331, Edges: []Edge{{Kind: Call, Target: 4006, Callee: 313}}}, // 4005 relayRef
-	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 663}}},               // 4006 relayRef
-	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 4008, Callee: 312}}}, // 4007 ingestorRef
-	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 665}}},               // 4008 ingestorRef
-	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4010, Callee: 312}}}, // 4009 reingestorRef
-	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 667}}},               // 4010 reingestorRef
-	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4012, Callee: 312}}}, // 4011 junctionRef
-	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 669}}},               // 4012 junctionRef
-	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4014, Callee: 312}}}, // 4013 deduplicatorRef
-	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 671}}},               // 4014 deduplicatorRef
-	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4016, Callee: 312}}}, // 4015 reordererRef
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 673}}},               // 4016 reordererRef
-	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4018, Callee: 312}}}, // 4017 windowRef
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 675}}},               // 4018 windowRef
-	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4020, Callee: 312}}}, // 4019 correlatorRef
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 677}}},               // 4020 correlatorRef
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4022, Callee: 312}}}, // 4021 inferencerRef
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 679}}},               // 4022 inferencerRef
-	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4024, Callee: 312}}}, // 4023 wasmRef
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 681}}},               // 4024 wasmRef
-	{Rule: 341, Edges: []Edge{{Kind: Call, Target: 4026, Callee: 312}}}, // 4025 generatorRef
-	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 683}}},               // 4026 generatorRef
-	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4028, Callee: 312}}}, // 4027 emitterRef
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 685}}},               // 4028 emitterRef
-	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4030, Callee: 312}}}, // 4029 placementRef
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 687}}},               // 4030 placementRef
-	{Rule: 344, Edges: []Edge{{Kind: Call, Target: 4032, Callee: 312}}}, // 4031 hashMapRef
-	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 689}}},               // 4032 hashMapRef
-	{Rule: 345, Edges: []Edge{{Kind: Call, Target: 4034, Callee: 312}}}, // 4033 udfRef
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 691}}},               // 4034 udfRef
-	{Rule: 346, Edges: []Edge{{Kind: Call, Target: 4036, Callee: 312}}}, // 4035 nodeMember
-	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 693}}},               // 4036 nodeMember
-	{Rule: 347, Edges: []Edge{{Kind: Call, Target: 4038, Callee: 312}}}, // 4037 domainRef
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 695}}},               // 4038 domainRef
-	{Rule: 348, Edges: []Edge{{Kind: Call, Target: 4040, Callee: 312}}}, // 4039 userRef
-	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 697}}},               // 4040 userRef
-	{Rule: 349, Edges: []Edge{{Kind: Call, Target: 4042, Callee: 312}}}, // 4041 tokenRef
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 699}}},               // 4042 tokenRef
-	{Rule: 350, Edges: []Edge{{Kind: Call, Target: 4044, Callee: 312}}}, // 4043 subscriptionRef
-	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 701}}},               // 4044 subscriptionRef
-	{Rule: 351, Edges: []Edge{{Kind: Call, Target: 4046, Callee: 159}}}, // 4045 nodeRef
-	{Rule: 351, Edges: []Edge{{Kind: Step, Target: 703}}},               // 4046 nodeRef
-	{Rule: 351}, // 4047 nodeRef
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3089, Set: 245}}},                                             // 3088 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3090, Set: 292}}},                                             // 3089 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3091, Set: 39}}},                                              // 3090 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3092, Set: 244}}},                                             // 3091 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3097, Callee: 227}}},                                            // 3092 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3094, Set: 41}}},                                              // 3093 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3096, Callee: 227}}},                                            // 3094 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3093}}},                                                         // 3095 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3099}}},                                                         // 3096 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3095}, {Kind: Step, Target: 3098}}},                             // 3097 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3101}}},                                                         // 3098 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3097}}},                                                         // 3099 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3102, Set: 41}}},                                              // 3100 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3100}, {Kind: Step, Target: 3102}}},                             // 3101 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3103}}},                                                         // 3102 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3104, Set: 245}}},                                             // 3103 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3108, Callee: 170}}},                                            // 3104 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3107, Callee: 171}}},                                            // 3105 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3105}}},                                                         // 3106 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3110}}},                                                         // 3107 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3106}, {Kind: Step, Target: 3109}}},                             // 3108 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3112}}},                                                         // 3109 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3108}}},                                                         // 3110 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3113, Callee: 189}}},                                            // 3111 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3111}}},                                                         // 3112 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3114}}},                                                         // 3113 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3112}, {Kind: Step, Target: 3115}}},                             // 3114 createInferencer
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 451}}},                                                          // 3115 createInferencer
+	{Rule: 226, Edges: []Edge{{Kind: Call, Target: 3117, Callee: 227}}},                                            // 3116 tensorInput
+	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3118, Set: 182}}},                                             // 3117 tensorInput
+	{Rule: 226, Edges: []Edge{{Kind: Call, Target: 3119, Callee: 128}}},                                            // 3118 tensorInput
+	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 453}}},                                                          // 3119 tensorInput
+	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3121, Set: 20}}},                                              // 3120 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3122, Set: 293}}},                                             // 3121 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3123, Set: 294}}},                                             // 3122 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3124, Set: 46}}},                                              // 3123 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3125, Set: 295}}},                                             // 3124 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3126, Set: 47}}},                                              // 3125 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3135, Set: 222}}},                                             // 3126 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Call, Target: 3132, Callee: 228}}},                                            // 3127 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3129, Set: 41}}},                                              // 3128 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Call, Target: 3131, Callee: 228}}},                                            // 3129 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3128}}},                                                         // 3130 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3134}}},                                                         // 3131 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3130}, {Kind: Step, Target: 3133}}},                             // 3132 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3136}}},                                                         // 3133 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3132}}},                                                         // 3134 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3127}, {Kind: Step, Target: 3136}}},                             // 3135 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3137}}},                                                         // 3136 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3138, Set: 223}}},                                             // 3137 tensorDeclaration
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 455}}},                                                          // 3138 tensorDeclaration
+	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3143, Callee: 33}}},                                             // 3139 tensorDimension
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3143, Set: 296}}},                                             // 3140 tensorDimension
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3143, Set: 158}}},                                             // 3141 tensorDimension
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3139}, {Kind: Step, Target: 3140}, {Kind: Step, Target: 3141}}}, // 3142 tensorDimension
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 457}}},                                                          // 3143 tensorDimension
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3145, Set: 90}}},                                              // 3144 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3146, Set: 91}}},                                              // 3145 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3147, Callee: 316}}},                                            // 3146 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3148, Set: 30}}},                                              // 3147 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3150, Callee: 165}}},                                            // 3148 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3151, Callee: 168}}},                                            // 3149 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3149}, {Kind: Step, Target: 3151}}},                             // 3150 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3152}}},                                                         // 3151 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3153, Set: 70}}},                                              // 3152 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3154, Callee: 157}}},                                            // 3153 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3155, Set: 290}}},                                             // 3154 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3156, Set: 20}}},                                              // 3155 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3157, Set: 77}}},                                              // 3156 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3158, Set: 78}}},                                              // 3157 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3159, Callee: 149}}},                                            // 3158 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3160, Set: 77}}},                                              // 3159 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3161, Set: 297}}},                                             // 3160 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3162, Callee: 153}}},                                            // 3161 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3166, Callee: 170}}},                                            // 3162 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3165, Callee: 171}}},                                            // 3163 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3163}}},                                                         // 3164 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3168}}},                                                         // 3165 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3164}, {Kind: Step, Target: 3167}}},                             // 3166 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3170}}},                                                         // 3167 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3166}}},                                                         // 3168 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3171, Callee: 195}}},                                            // 3169 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3169}}},                                                         // 3170 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3172}}},                                                         // 3171 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3170}, {Kind: Step, Target: 3173}}},                             // 3172 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3178}}},                                                         // 3173 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3175, Set: 32}}},                                              // 3174 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3176, Set: 298}}},                                             // 3175 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3177, Set: 122}}},                                             // 3176 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3179, Set: 299}}},                                             // 3177 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3174}, {Kind: Step, Target: 3179}}},                             // 3178 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3180}}},                                                         // 3179 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3181, Set: 32}}},                                              // 3180 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3182, Set: 300}}},                                             // 3181 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3183, Set: 268}}},                                             // 3182 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3184, Set: 272}}},                                             // 3183 createWasm
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 459}}},                                                          // 3184 createWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3186, Set: 299}}},                                             // 3185 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3187, Set: 90}}},                                              // 3186 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3188, Set: 91}}},                                              // 3187 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3189, Callee: 340}}},                                            // 3188 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3193, Set: 122}}},                                             // 3189 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3191, Set: 37}}},                                              // 3190 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3192, Set: 4}}},                                               // 3191 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3194, Callee: 347}}},                                            // 3192 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3190}, {Kind: Step, Target: 3194}}},                             // 3193 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3195}}},                                                         // 3194 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3212, Set: 38}}},                                              // 3195 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3213, Set: 250}}},                                             // 3196 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3198, Set: 255}}},                                             // 3197 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3213, Set: 301}}},                                             // 3198 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3200, Set: 114}}},                                             // 3199 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3201, Set: 302}}},                                             // 3200 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3202, Set: 244}}},                                             // 3201 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3207, Callee: 231}}},                                            // 3202 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3204, Set: 41}}},                                              // 3203 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3206, Callee: 231}}},                                            // 3204 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3203}}},                                                         // 3205 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3209}}},                                                         // 3206 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3205}, {Kind: Step, Target: 3208}}},                             // 3207 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3210}}},                                                         // 3208 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3207}}},                                                         // 3209 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3211, Set: 245}}},                                             // 3210 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3213}}},                                                         // 3211 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3196}, {Kind: Step, Target: 3197}, {Kind: Step, Target: 3199}}}, // 3212 resetWasm
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 461}}},                                                          // 3213 resetWasm
+	{Rule: 231, Edges: []Edge{{Kind: Call, Target: 3215, Callee: 319}}},                                            // 3214 branchValue
+	{Rule: 231, Edges: []Edge{{Kind: Accept, Target: 3216, Set: 182}}},                                             // 3215 branchValue
+	{Rule: 231, Edges: []Edge{{Kind: Call, Target: 3217, Callee: 232}}},                                            // 3216 branchValue
+	{Rule: 231, Edges: []Edge{{Kind: Step, Target: 463}}},                                                          // 3217 branchValue
+	{Rule: 232, Edges: []Edge{{Kind: Accept, Target: 3219, Set: 215}}},                                             // 3218 signedLiteral
+	{Rule: 232, Edges: []Edge{{Kind: Call, Target: 3222, Callee: 233}}},                                            // 3219 signedLiteral
+	{Rule: 232, Edges: []Edge{{Kind: Call, Target: 3222, Callee: 156}}},                                            // 3220 signedLiteral
+	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 3218}, {Kind: Step, Target: 3220}}},                             // 3221 signedLiteral
+	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 465}}},                                                          // 3222 signedLiteral
+	{Rule: 233, Edges: []Edge{{Kind: Accept, Target: 3224, Set: 23}}},                                              // 3223 number
+	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 467}}},                                                          // 3224 number
+	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3226, Set: 169}}},                                             // 3225 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3227, Callee: 316}}},                                            // 3226 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3228, Set: 70}}},                                              // 3227 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3229, Set: 121}}},                                             // 3228 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3230, Set: 122}}},                                             // 3229 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3231, Callee: 331}}},                                            // 3230 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3232, Set: 261}}},                                             // 3231 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3233, Callee: 151}}},                                            // 3232 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3235, Callee: 170}}},                                            // 3233 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3236, Callee: 193}}},                                            // 3234 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3234}}},                                                         // 3235 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3237}}},                                                         // 3236 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3235}, {Kind: Step, Target: 3238}}},                             // 3237 createGenerator
+	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 469}}},                                                          // 3238 createGenerator
+	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3240, Set: 169}}},                                             // 3239 alterGenerator
+	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3241, Callee: 341}}},                                            // 3240 alterGenerator
+	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3246, Callee: 236}}},                                            // 3241 alterGenerator
+	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3243, Set: 41}}},                                              // 3242 alterGenerator
+	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3245, Callee: 236}}},                                            // 3243 alterGenerator
+	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3242}}},                                                         // 3244 alterGenerator
+	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3248}}},                                                         // 3245 alterGenerator
+	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3244}, {Kind: Step, Target: 3247}}},                             // 3246 alterGenerator
+	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 471}}},                                                          // 3247 alterGenerator
+	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3246}}},                                                         // 3248 alterGenerator
+	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3250, Set: 16}}},                                              // 3249 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3251, Set: 121}}},                                             // 3250 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3252, Set: 122}}},                                             // 3251 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3266, Callee: 331}}},                                            // 3252 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3254, Set: 16}}},                                              // 3253 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3255, Set: 261}}},                                             // 3254 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3266, Callee: 151}}},                                            // 3255 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3257, Set: 16}}},                                              // 3256 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3266, Callee: 170}}},                                            // 3257 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3259, Set: 273}}},                                             // 3258 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3260, Set: 274}}},                                             // 3259 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3266, Callee: 193}}},                                            // 3260 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3262, Set: 52}}},                                              // 3261 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3263, Set: 274}}},                                             // 3262 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3264, Set: 28}}},                                              // 3263 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3266, Callee: 331}}},                                            // 3264 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3249}, {Kind: Step, Target: 3253}, {Kind: Step, Target: 3256}, {Kind: Step, Target: 3258}, {Kind: Step, Target: 3261}}}, // 3265 generatorOperation
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 473}}},                                                          // 3266 generatorOperation
+	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3269, Callee: 268}}},                                            // 3267 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3267}, {Kind: Step, Target: 3269}}},                             // 3268 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3270}}},                                                         // 3269 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3271, Set: 161}}},                                             // 3270 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3272, Callee: 316}}},                                            // 3271 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3273, Set: 30}}},                                              // 3272 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3275, Callee: 240}}},                                            // 3273 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3276, Callee: 241}}},                                            // 3274 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3274}, {Kind: Step, Target: 3276}}},                             // 3275 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3278}}},                                                         // 3276 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3279, Callee: 168}}},                                            // 3277 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3277}, {Kind: Step, Target: 3279}}},                             // 3278 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3281}}},                                                         // 3279 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3282, Callee: 190}}},                                            // 3280 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3280}}},                                                         // 3281 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3283}}},                                                         // 3282 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3281}, {Kind: Step, Target: 3284}}},                             // 3283 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3285}}},                                                         // 3284 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3286, Callee: 238}}},                                            // 3285 createIngestor
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 475}}},                                                          // 3286 createIngestor
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3288, Set: 32}}},                                              // 3287 ingestError
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3289, Set: 271}}},                                             // 3288 ingestError
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3293, Set: 268}}},                                             // 3289 ingestError
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3294, Set: 269}}},                                             // 3290 ingestError
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3294, Set: 270}}},                                             // 3291 ingestError
+	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3294, Callee: 239}}},                                            // 3292 ingestError
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3290}, {Kind: Step, Target: 3291}, {Kind: Step, Target: 3292}}}, // 3293 ingestError
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 477}}},                                                          // 3294 ingestError
+	{Rule: 239, Edges: []Edge{{Kind: Accept, Target: 3296, Set: 110}}},                                             // 3295 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Accept, Target: 3297, Set: 28}}},                                              // 3296 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3307, Callee: 331}}},                                            // 3297 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Accept, Target: 3299, Set: 16}}},                                              // 3298 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3304, Callee: 187}}},                                            // 3299 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Accept, Target: 3301, Set: 41}}},                                              // 3300 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3303, Callee: 187}}},                                            // 3301 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3300}}},                                                         // 3302 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3306}}},                                                         // 3303 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3302}, {Kind: Step, Target: 3305}}},                             // 3304 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3308}}},                                                         // 3305 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3304}}},                                                         // 3306 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3298}, {Kind: Step, Target: 3308}}},                             // 3307 generalRoute
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 479}}},                                                          // 3308 generalRoute
+	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3311, Callee: 242}}},                                            // 3309 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3312, Callee: 266}}},                                            // 3310 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3310}, {Kind: Step, Target: 3312}}},                             // 3311 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3313}}},                                                         // 3312 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Accept, Target: 3314, Set: 148}}},                                             // 3313 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Accept, Target: 3315, Set: 70}}},                                              // 3314 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3316, Callee: 324}}},                                            // 3315 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3322}}},                                                         // 3316 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3319, Callee: 258}}},                                            // 3317 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3320, Callee: 266}}},                                            // 3318 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3318}, {Kind: Step, Target: 3320}}},                             // 3319 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3322}}},                                                         // 3320 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3309}, {Kind: Step, Target: 3317}}},                             // 3321 ingestOrigin
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 481}}},                                                          // 3322 ingestOrigin
+	{Rule: 241, Edges: []Edge{{Kind: Accept, Target: 3327, Set: 125}}},                                             // 3323 timestamp
+	{Rule: 241, Edges: []Edge{{Kind: Accept, Target: 3328, Set: 19}}},                                              // 3324 timestamp
+	{Rule: 241, Edges: []Edge{{Kind: Accept, Target: 3326, Set: 18}}},                                              // 3325 timestamp
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3328, Callee: 319}}},                                            // 3326 timestamp
+	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 3324}, {Kind: Step, Target: 3325}}},                             // 3327 timestamp
+	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 483}}},                                                          // 3328 timestamp
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 243}}},                                            // 3329 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 246}}},                                            // 3330 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 247}}},                                            // 3331 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 248}}},                                            // 3332 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 249}}},                                            // 3333 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 250}}},                                            // 3334 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 251}}},                                            // 3335 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 252}}},                                            // 3336 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 253}}},                                            // 3337 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 254}}},                                            // 3338 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 255}}},                                            // 3339 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 256}}},                                            // 3340 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 257}}},                                            // 3341 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3329}, {Kind: Step, Target: 3330}, {Kind: Step, Target: 3331}, {Kind: Step, Target: 3332}, {Kind: Step, Target: 3333}, {Kind: Step, Target: 3334}, {Kind: Step, Target: 3335}, {Kind: Step, Target: 3336}, {Kind: Step, Target: 3337}, {Kind: Step, Target: 3338}, {Kind: Step, Target: 3339}, {Kind: Step, Target: 3340}, {Kind: Step, Target: 3341}}}, // 3342 ingestSource
+	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 485}}},                                                                                      // 3343 ingestSource
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3345, Set: 126}}},                                                                         // 3344 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3346, Callee: 326}}},                                                                        // 3345 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3347, Set: 303}}},                                                                         // 3346 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3348, Callee: 155}}},                                                                        // 3347 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3349, Set: 280}}},                                                                         // 3348 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3350, Set: 124}}},                                                                         // 3349 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3352, Callee: 245}}},                                                                        // 3350 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3353, Callee: 259}}},                                                                        // 3351 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3351}, {Kind: Step, Target: 3353}}},                                                         // 3352 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3355}}},                                                                                     // 3353 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3356, Callee: 244}}},                                                                        // 3354 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3354}, {Kind: Step, Target: 3356}}},                                                         // 3355 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3357}}},                                                                                     // 3356 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3358, Set: 60}}},                                                                          // 3357 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3359, Callee: 260}}},                                                                        // 3358 kafkaSource
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 487}}},                                                                                      // 3359 kafkaSource
+	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3361, Set: 32}}},                                                                          // 3360 tombstoneRule
+	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3362, Set: 304}}},                                                                         // 3361 tombstoneRule
+	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3363, Set: 305}}},                                                                         // 3362 tombstoneRule
+	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 489}}},                                                                                      // 3363 tombstoneRule
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3365, Set: 306}}},                                                                         // 3364 kafkaOffset
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3366, Set: 307}}},                                                                         // 3365 kafkaOffset
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3369, Callee: 155}}},                                                                        // 3366 kafkaOffset
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3369, Set: 4}}},                                                                           // 3367 kafkaOffset
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3364}, {Kind: Step, Target: 3367}}},                                                         // 3368 kafkaOffset
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 491}}},                                                                                      // 3369 kafkaOffset
+	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3371, Set: 127}}},                                                                         // 3370 natsSource
+	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3372, Callee: 326}}},                                                                        // 3371 natsSource
+	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3373, Set: 308}}},                                                                         // 3372 natsSource
+	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3374, Callee: 155}}},                                                                        // 3373 natsSource
+	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3375, Set: 309}}},                                                                         // 3374 natsSource
+	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3376, Set: 307}}},                                                                         // 3375 natsSource
+	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3377, Callee: 155}}},                                                                        // 3376 natsSource
+	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3378, Callee: 259}}},                                                                        // 3377 natsSource
+	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3379, Set: 60}}},                                                                          // 3378 natsSource
+	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3380, Callee: 265}}},                                                                        // 3379 natsSource
+	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 493}}},                                                                                      // 3380 natsSource
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3382, Set: 96}}},                                                                          // 3381 endpointSource
+	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3383, Callee: 328}}},                                                                        // 3382 endpointSource
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3391, Set: 60}}},                                                                          // 3383 endpointSource
+	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3392, Callee: 265}}},                                                                        // 3384 endpointSource
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3386, Set: 265}}},                                                                         // 3385 endpointSource
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3387, Set: 267}}},                                                                         // 3386 endpointSource
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3388, Set: 77}}},                                                                          // 3387 endpointSource
+	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3389, Callee: 149}}},                                                                        // 3388 endpointSource
+	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3390, Callee: 184}}},                                                                        // 3389 endpointSource
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3392}}},                                                                                     // 3390 endpointSource
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3384}, {Kind: Step, Target: 3385}}},                                                         // 3391 endpointSource
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 495}}},                                                                                      // 3392 endpointSource
+	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3394, Set: 98}}},                                                                          // 3393 httpSource
+	{Rule: 248, Edges: []Edge{{Kind: Call, Target: 3395, Callee: 326}}},                                                                        // 3394 httpSource
+	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3396, Set: 310}}},                                                                         // 3395 httpSource
+	{Rule: 248, Edges: []Edge{{Kind: Call, Target: 3397, Callee: 151}}},                                                                        // 3396 httpSource
+	{Rule: 248, Edges: []Edge{{Kind: Step, Target: 497}}},                                                                                      // 3397 httpSource
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3399, Set: 130}}},                                                                         // 3398 prometheusSource
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3400, Callee: 326}}},                                                                        // 3399 prometheusSource
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3401, Set: 311}}},                                                                         // 3400 prometheusSource
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3402, Set: 20}}},                                                                          // 3401 prometheusSource
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3403, Set: 310}}},                                                                         // 3402 prometheusSource
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3404, Callee: 151}}},                                                                        // 3403 prometheusSource
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 499}}},                                                                                      // 3404 prometheusSource
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3406, Set: 128}}},                                                                         // 3405 pulsarSource
+	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3407, Callee: 326}}},                                                                        // 3406 pulsarSource
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3408, Set: 303}}},                                                                         // 3407 pulsarSource
+	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3409, Callee: 155}}},                                                                        // 3408 pulsarSource
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3410, Set: 156}}},                                                                         // 3409 pulsarSource
+	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3412, Callee: 155}}},                                                                        // 3410 pulsarSource
+	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3413, Callee: 259}}},                                                                        // 3411 pulsarSource
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3411}, {Kind: Step, Target: 3413}}},                                                         // 3412 pulsarSource
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3414}}},                                                                                     // 3413 pulsarSource
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3415, Set: 60}}},                                                                          // 3414 pulsarSource
+	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3416, Callee: 260}}},                                                                        // 3415 pulsarSource
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 501}}},                                                                                      // 3416 pulsarSource
+	{Rule: 251, Edges: []Edge{{Kind: Accept, Target: 3418, Set: 131}}},                                                                         // 3417 rabbitmqSource
+	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3419, Callee: 326}}},                                                                        // 3418 rabbitmqSource
+	{Rule: 251, Edges: []Edge{{Kind: Accept, Target: 3420, Set: 309}}},                                                                         // 3419 rabbitmqSource
+	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3422, Callee: 155}}},                                                                        // 3420 rabbitmqSource
+	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3423, Callee: 259}}},                                                                        // 3421 rabbitmqSource
+	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 3421}, {Kind: Step, Target: 3423}}},                                                         // 3422 rabbitmqSource
+	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 3424}}},                                                                                     // 3423 rabbitmqSource
+	{Rule: 251, Edges: []Edge{{Kind: Accept, Target: 3425, Set: 60}}},                                                                          // 3424 rabbitmqSource
+	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3426, Callee: 263}}},                                                                        // 3425 rabbitmqSource
+	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 503}}},                                                                                      // 3426 rabbitmqSource
+	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3428, Set: 135}}},                                                                         // 3427 sqsSource
+	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3429, Callee: 326}}},                                                                        // 3428 sqsSource
+	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3430, Set: 309}}},                                                                         // 3429 sqsSource
+	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3432, Callee: 155}}},                                                                        // 3430 sqsSource
+	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3433, Callee: 259}}},                                                                        // 3431 sqsSource
+	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 3431}, {Kind: Step, Target: 3433}}},                                                         // 3432 sqsSource
+	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 3434}}},                                                                                     // 3433 sqsSource
+	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3435, Set: 60}}},                                                                          // 3434 sqsSource
+	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3436, Callee: 263}}},                                                                        // 3435 sqsSource
+	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 505}}},                                                                                      // 3436 sqsSource
+	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3438, Set: 132}}},                                                                         // 3437 redisSource
+	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3439, Set: 312}}},                                                                         // 3438 redisSource
+	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3440, Callee: 326}}},                                                                        // 3439 redisSource
+	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3441, Set: 313}}},                                                                         // 3440 redisSource
+	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3442, Callee: 155}}},                                                                        // 3441 redisSource
+	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3443, Set: 60}}},                                                                          // 3442 redisSource
+	{Rule: 253, Edges: []Edge{{Kind: Call, Target: 3444, Callee: 265}}},                                                                        // 3443 redisSource
+	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 507}}},                                                                                      // 3444 redisSource
+	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3446, Set: 133}}},                                                                         // 3445 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3447, Callee: 326}}},                                                                        // 3446 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3448, Set: 303}}},                                                                         // 3447 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3450, Callee: 155}}},                                                                        // 3448 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3451, Callee: 259}}},                                                                        // 3449 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3449}, {Kind: Step, Target: 3451}}},                                                         // 3450 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3454}}},                                                                                     // 3451 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3453, Set: 314}}},                                                                         // 3452 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3455, Set: 315}}},                                                                         // 3453 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3452}, {Kind: Step, Target: 3455}}},                                                         // 3454 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3458}}},                                                                                     // 3455 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3457, Set: 316}}},                                                                         // 3456 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3459, Callee: 150}}},                                                                        // 3457 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3456}, {Kind: Step, Target: 3459}}},                                                         // 3458 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3460}}},                                                                                     // 3459 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3461, Set: 60}}},                                                                          // 3460 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3462, Callee: 261}}},                                                                        // 3461 mqttSource
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 509}}},                                                                                      // 3462 mqttSource
+	{Rule: 255, Edges: []Edge{{Kind: Accept, Target: 3464, Set: 134}}},                                                                         // 3463 zeromqSource
+	{Rule: 255, Edges: []Edge{{Kind: Call, Target: 3465, Callee: 326}}},                                                                        // 3464 zeromqSource
+	{Rule: 255, Edges: []Edge{{Kind: Accept, Target: 3466, Set: 60}}},                                                                          // 3465 zeromqSource
+	{Rule: 255, Edges: []Edge{{Kind: Call, Target: 3467, Callee: 265}}},                                                                        // 3466 zeromqSource
+	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 511}}},                                                                                      // 3467 zeromqSource
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3469, Set: 99}}},                                                                          // 3468 websocketsSource
+	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3470, Callee: 326}}},                                                                        // 3469 websocketsSource
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3471, Set: 60}}},                                                                          // 3470 websocketsSource
+	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3472, Callee: 265}}},                                                                        // 3471 websocketsSource
+	{Rule: 256, Edges: []Edge{{Kind: Step, Target: 513}}},                                                                                      // 3472 websocketsSource
+	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3474, Set: 72}}},                                                                          // 3473 syslogSource
+	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3475, Callee: 326}}},                                                                        // 3474 syslogSource
+	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3476, Set: 60}}},                                                                          // 3475 syslogSource
+	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3477, Callee: 265}}},                                                                        // 3476 syslogSource
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 515}}},                                                                                      // 3477 syslogSource
+	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3479, Set: 94}}},                                                                          // 3478 clientSource
+	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3480, Set: 39}}},                                                                          // 3479 clientSource
+	{Rule: 258, Edges: []Edge{{Kind: Call, Target: 3481, Callee: 320}}},                                                                        // 3480 clientSource
+	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3482, Set: 60}}},                                                                          // 3481 clientSource
+	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3483, Set: 265}}},                                                                         // 3482 clientSource
+	{Rule: 258, Edges: []Edge{{Kind: Call, Target: 3484, Callee: 185}}},                                                                        // 3483 clientSource
+	{Rule: 258, Edges: []Edge{{Kind: Call, Target: 3485, Callee: 184}}},                                                                        // 3484 clientSource
+	{Rule: 258, Edges: []Edge{{Kind: Call, Target: 3486, Callee: 183}}},                                                                        // 3485 clientSource
+	{Rule: 258, Edges: []Edge{{Kind: Step, Target: 517}}},                                                                                      // 3486 clientSource
+	{Rule: 259, Edges: []Edge{{Kind: Accept, Target: 3488, Set: 116}}},                                                                         // 3487 instances
+	{Rule: 259, Edges: []Edge{{Kind: Call, Target: 3489, Callee: 149}}},                                                                        // 3488 instances
+	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 519}}},                                                                                      // 3489 instances
+	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3494, Callee: 262}}},                                                                        // 3490 logMode
+	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3494, Callee: 263}}},                                                                        // 3491 logMode
+	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3494, Callee: 264}}},                                                                        // 3492 logMode
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3490}, {Kind: Step, Target: 3491}, {Kind: Step, Target: 3492}}},                             // 3493 logMode
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 521}}},                                                                                      // 3494 logMode
+	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3498, Callee: 260}}},                                                                        // 3495 mqttMode
+	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3498, Callee: 265}}},                                                                        // 3496 mqttMode
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3495}, {Kind: Step, Target: 3496}}},                                                         // 3497 mqttMode
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 523}}},                                                                                      // 3498 mqttMode
+	{Rule: 262, Edges: []Edge{{Kind: Accept, Target: 3500, Set: 265}}},                                                                         // 3499 ackParallel
+	{Rule: 262, Edges: []Edge{{Kind: Accept, Target: 3501, Set: 267}}},                                                                         // 3500 ackParallel
+	{Rule: 262, Edges: []Edge{{Kind: Accept, Target: 3502, Set: 77}}},                                                                          // 3501 ackParallel
+	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3503, Callee: 149}}},                                                                        // 3502 ackParallel
+	{Rule: 262, Edges: []Edge{{Kind: Accept, Target: 3504, Set: 158}}},                                                                         // 3503 ackParallel
+	{Rule: 262, Edges: []Edge{{Kind: Accept, Target: 3505, Set: 105}}},                                                                         // 3504 ackParallel
+	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3506, Callee: 151}}},                                                                        // 3505 ackParallel
+	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3507, Callee: 184}}},                                                                        // 3506 ackParallel
+	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3508, Callee: 183}}},                                                                        // 3507 ackParallel
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 525}}},                                                                                      // 3508 ackParallel
+	{Rule: 263, Edges: []Edge{{Kind: Accept, Target: 3510, Set: 265}}},                                                                         // 3509 ackSequential
+	{Rule: 263, Edges: []Edge{{Kind: Accept, Target: 3511, Set: 266}}},                                                                         // 3510 ackSequential
+	{Rule: 263, Edges: []Edge{{Kind: Call, Target: 3512, Callee: 184}}},                                                                        // 3511 ackSequential
+	{Rule: 263, Edges: []Edge{{Kind: Call, Target: 3513, Callee: 183}}},                                                                        // 3512 ackSequential
+	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 527}}},                                                                                      // 3513 ackSequential
+	{Rule: 264, Edges: []Edge{{Kind: Accept, Target: 3515, Set: 317}}},                                                                         // 3514 noAckParallel
+	{Rule: 264, Edges: []Edge{{Kind: Accept, Target: 3516, Set: 267}}},                                                                         // 3515 noAckParallel
+	{Rule: 264, Edges: []Edge{{Kind: Step, Target: 529}}},                                                                                      // 3516 noAckParallel
+	{Rule: 265, Edges: []Edge{{Kind: Accept, Target: 3518, Set: 317}}},                                                                         // 3517 noAckSequential
+	{Rule: 265, Edges: []Edge{{Kind: Accept, Target: 3519, Set: 266}}},                                                                         // 3518 noAckSequential
+	{Rule: 265, Edges: []Edge{{Kind: Step, Target: 531}}},                                                                                      // 3519 noAckSequential
+	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3521, Set: 32}}},                                                                          // 3520 quiesce
+	{Rule: 266, Edges: []Edge{{Kind: Accept, Target: 3522, Set: 318}}},                                                                         // 3521 quiesce
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3523, Callee: 267}}},                                                                        // 3522 quiesce
+	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 533}}},                                                                                      // 3523 quiesce
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3541, Set: 319}}},                                                                         // 3524 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3526, Set: 320}}},                                                                         // 3525 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3527, Set: 77}}},                                                                          // 3526 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3528, Set: 247}}},                                                                         // 3527 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3533, Callee: 153}}},                                                                        // 3528 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3530, Set: 32}}},                                                                          // 3529 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3531, Set: 321}}},                                                                         // 3530 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3532, Set: 52}}},                                                                          // 3531 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3534, Set: 322}}},                                                                         // 3532 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3529}, {Kind: Step, Target: 3534}}},                                                         // 3533 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3541}}},                                                                                     // 3534 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3541, Set: 52}}},                                                                          // 3535 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3537, Set: 323}}},                                                                         // 3536 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3538, Set: 263}}},                                                                         // 3537 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3539, Set: 324}}},                                                                         // 3538 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3541, Callee: 151}}},                                                                        // 3539 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3524}, {Kind: Step, Target: 3525}, {Kind: Step, Target: 3535}, {Kind: Step, Target: 3536}}}, // 3540 quiesceMode
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 535}}},                                                                                      // 3541 quiesceMode
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3543, Set: 325}}},                                                                         // 3542 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3562, Set: 303}}},                                                                         // 3543 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3545, Set: 326}}},                                                                         // 3544 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3562, Set: 309}}},                                                                         // 3545 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3547, Set: 132}}},                                                                         // 3546 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3562, Set: 313}}},                                                                         // 3547 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3549, Set: 127}}},                                                                         // 3548 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3562, Set: 308}}},                                                                         // 3549 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3551, Set: 130}}},                                                                         // 3550 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3562, Set: 311}}},                                                                         // 3551 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3553, Set: 134}}},                                                                         // 3552 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3562, Set: 327}}},                                                                         // 3553 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3555, Set: 98}}},                                                                          // 3554 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3562, Set: 328}}},                                                                         // 3555 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3557, Set: 99}}},                                                                          // 3556 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3562, Set: 329}}},                                                                         // 3557 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3559, Set: 72}}},                                                                          // 3558 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3562, Set: 330}}},                                                                         // 3559 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3562, Set: 94}}},                                                                          // 3560 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3542}, {Kind: Step, Target: 3544}, {Kind: Step, Target: 3546}, {Kind: Step, Target: 3548}, {Kind: Step, Target: 3550}, {Kind: Step, Target: 3552}, {Kind: Step, Target: 3554}, {Kind: Step, Target: 3556}, {Kind: Step, Target: 3558}, {Kind: Step, Target: 3560}}}, // 3561 ingestorEntity
+	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 537}}},                                                          // 3562 ingestorEntity
+	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3565, Callee: 268}}},                                            // 3563 alterIngestor
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3563}, {Kind: Step, Target: 3565}}},                             // 3564 alterIngestor
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3566}}},                                                         // 3565 alterIngestor
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3567, Set: 161}}},                                             // 3566 alterIngestor
+	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3568, Callee: 332}}},                                            // 3567 alterIngestor
+	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3573, Callee: 270}}},                                            // 3568 alterIngestor
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3570, Set: 41}}},                                              // 3569 alterIngestor
+	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3572, Callee: 270}}},                                            // 3570 alterIngestor
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3569}}},                                                         // 3571 alterIngestor
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3575}}},                                                         // 3572 alterIngestor
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3571}, {Kind: Step, Target: 3574}}},                             // 3573 alterIngestor
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 539}}},                                                          // 3574 alterIngestor
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3573}}},                                                         // 3575 alterIngestor
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3577, Set: 16}}},                                              // 3576 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3580, Set: 30}}},                                              // 3577 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3581, Callee: 242}}},                                            // 3578 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3581, Callee: 258}}},                                            // 3579 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3578}, {Kind: Step, Target: 3579}}},                             // 3580 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3615}}},                                                         // 3581 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3583, Set: 16}}},                                              // 3582 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3584, Set: 148}}},                                             // 3583 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3585, Set: 70}}},                                              // 3584 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3615, Callee: 324}}},                                            // 3585 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3587, Set: 16}}},                                              // 3586 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3615, Callee: 241}}},                                            // 3587 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3589, Set: 52}}},                                              // 3588 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3615, Set: 125}}},                                             // 3589 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3591, Set: 16}}},                                              // 3590 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3592, Set: 248}}},                                             // 3591 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3615, Callee: 169}}},                                            // 3592 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3594, Set: 52}}},                                              // 3593 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3595, Set: 248}}},                                             // 3594 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3615, Set: 181}}},                                             // 3595 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3597, Set: 273}}},                                             // 3596 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3598, Set: 274}}},                                             // 3597 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3615, Callee: 190}}},                                            // 3598 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3600, Set: 52}}},                                              // 3599 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3601, Set: 274}}},                                             // 3600 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3602, Set: 28}}},                                              // 3601 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3615, Callee: 331}}},                                            // 3602 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3604, Set: 16}}},                                              // 3603 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3605, Set: 271}}},                                             // 3604 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3609, Set: 268}}},                                             // 3605 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3610, Set: 269}}},                                             // 3606 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3610, Set: 270}}},                                             // 3607 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3610, Callee: 239}}},                                            // 3608 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3606}, {Kind: Step, Target: 3607}, {Kind: Step, Target: 3608}}}, // 3609 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3615}}},                                                         // 3610 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3612, Set: 16}}},                                              // 3611 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3613, Set: 318}}},                                             // 3612 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3615, Callee: 267}}},                                            // 3613 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3576}, {Kind: Step, Target: 3582}, {Kind: Step, Target: 3586}, {Kind: Step, Target: 3588}, {Kind: Step, Target: 3590}, {Kind: Step, Target: 3593}, {Kind: Step, Target: 3596}, {Kind: Step, Target: 3599}, {Kind: Step, Target: 3603}, {Kind: Step, Target: 3611}}}, // 3614 ingestorOperation
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 541}}},                                                                                      // 3615 ingestorOperation
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3617, Set: 165}}},                                                                         // 3616 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3618, Callee: 316}}},                                                                        // 3617 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3619, Set: 30}}},                                                                          // 3618 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3623, Callee: 165}}},                                                                        // 3619 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3622, Callee: 171}}},                                                                        // 3620 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3620}}},                                                                                     // 3621 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3625}}},                                                                                     // 3622 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3621}, {Kind: Step, Target: 3624}}},                                                         // 3623 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3626}}},                                                                                     // 3624 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3623}}},                                                                                     // 3625 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3627, Set: 28}}},                                                                          // 3626 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3628, Callee: 272}}},                                                                        // 3627 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3629, Callee: 182}}},                                                                        // 3628 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3630, Callee: 186}}},                                                                        // 3629 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3631, Callee: 188}}},                                                                        // 3630 createEmitter
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 543}}},                                                                                      // 3631 createEmitter
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3633, Callee: 273}}},                                                                        // 3632 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3634, Set: 79}}},                                                                          // 3633 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3635, Set: 70}}},                                                                          // 3634 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3636, Callee: 324}}},                                                                        // 3635 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3637, Callee: 174}}},                                                                        // 3636 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3661}}},                                                                                     // 3637 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3639, Callee: 292}}},                                                                        // 3638 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3640, Set: 60}}},                                                                          // 3639 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3642, Callee: 305}}},                                                                        // 3640 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3643, Callee: 169}}},                                                                        // 3641 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3641}, {Kind: Step, Target: 3643}}},                                                         // 3642 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3661}}},                                                                                     // 3643 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3650, Callee: 304}}},                                                                        // 3644 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3646, Set: 79}}},                                                                          // 3645 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3647, Set: 70}}},                                                                          // 3646 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3651, Callee: 324}}},                                                                        // 3647 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3649, Set: 202}}},                                                                         // 3648 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3651, Set: 331}}},                                                                         // 3649 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3645}, {Kind: Step, Target: 3648}}},                                                         // 3650 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3652}}},                                                                                     // 3651 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3654, Callee: 174}}},                                                                        // 3652 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3655, Callee: 307}}},                                                                        // 3653 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3653}, {Kind: Step, Target: 3655}}},                                                         // 3654 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3661}}},                                                                                     // 3655 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3657, Callee: 306}}},                                                                        // 3656 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3658, Callee: 174}}},                                                                        // 3657 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3659, Callee: 307}}},                                                                        // 3658 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3661}}},                                                                                     // 3659 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3632}, {Kind: Step, Target: 3638}, {Kind: Step, Target: 3644}, {Kind: Step, Target: 3656}}}, // 3660 emitTarget
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 545}}},                                                                                      // 3661 emitTarget
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3673, Callee: 274}}},                                                                        // 3662 codecSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3673, Callee: 275}}},                                                                        // 3663 codecSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3673, Callee: 276}}},                                                                        // 3664 codecSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3673, Callee: 277}}},                                                                        // 3665 codecSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3673, Callee: 278}}},                                                                        // 3666 codecSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3673, Callee: 279}}},                                                                        // 3667 codecSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3673, Callee: 280}}},                                                                        // 3668 codecSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3673, Callee: 281}}},                                                                        // 3669 codecSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3673, Callee: 285}}},                                                                        // 3670 codecSink
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3673, Callee: 286}}},                                                                        // 3671 codecSink
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3662}, {Kind: Step, Target: 3663}, {Kind: Step, Target: 3664}, {Kind: Step, Target: 3665}, {Kind: Step, Target: 3666}, {Kind: Step, Target: 3667}, {Kind: Step, Target: 3668}, {Kind: Step, Target: 3669}, {Kind: Step, Target: 3670}, {Kind: Step, Target: 3671}}}, // 3672 codecSink
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 547}}},                              // 3673 codecSink
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3675, Set: 126}}},                 // 3674 kafkaSink
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3676, Callee: 326}}},                // 3675 kafkaSink
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3677, Set: 303}}},                 // 3676 kafkaSink
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3678, Callee: 155}}},                // 3677 kafkaSink
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3679, Set: 60}}},                  // 3678 kafkaSink
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3680, Callee: 289}}},                // 3679 kafkaSink
+	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 549}}},                              // 3680 kafkaSink
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3682, Set: 127}}},                 // 3681 natsSink
+	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3683, Callee: 326}}},                // 3682 natsSink
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3684, Set: 308}}},                 // 3683 natsSink
+	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3685, Callee: 155}}},                // 3684 natsSink
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3686, Set: 60}}},                  // 3685 natsSink
+	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3687, Callee: 291}}},                // 3686 natsSink
+	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 551}}},                              // 3687 natsSink
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3689, Set: 128}}},                 // 3688 pulsarSink
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3690, Callee: 326}}},                // 3689 pulsarSink
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3691, Set: 303}}},                 // 3690 pulsarSink
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3692, Callee: 155}}},                // 3691 pulsarSink
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3693, Set: 60}}},                  // 3692 pulsarSink
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3694, Callee: 289}}},                // 3693 pulsarSink
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 553}}},                              // 3694 pulsarSink
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3696, Set: 131}}},                 // 3695 rabbitmqSink
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3697, Callee: 326}}},                // 3696 rabbitmqSink
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3698, Set: 309}}},                 // 3697 rabbitmqSink
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3699, Callee: 155}}},                // 3698 rabbitmqSink
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3700, Set: 60}}},                  // 3699 rabbitmqSink
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3701, Callee: 289}}},                // 3700 rabbitmqSink
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 555}}},                              // 3701 rabbitmqSink
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3703, Set: 132}}},                 // 3702 redisSink
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3704, Set: 312}}},                 // 3703 redisSink
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3705, Callee: 326}}},                // 3704 redisSink
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3706, Set: 313}}},                 // 3705 redisSink
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3707, Callee: 155}}},                // 3706 redisSink
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3708, Set: 60}}},                  // 3707 redisSink
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3709, Callee: 287}}},                // 3708 redisSink
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 557}}},                              // 3709 redisSink
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3711, Set: 133}}},                 // 3710 mqttSink
+	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3712, Callee: 326}}},                // 3711 mqttSink
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3713, Set: 303}}},                 // 3712 mqttSink
+	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3714, Callee: 155}}},                // 3713 mqttSink
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3715, Set: 60}}},                  // 3714 mqttSink
+	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3716, Callee: 290}}},                // 3715 mqttSink
+	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 559}}},                              // 3716 mqttSink
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3718, Set: 134}}},                 // 3717 zeromqSink
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3719, Callee: 326}}},                // 3718 zeromqSink
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3720, Set: 60}}},                  // 3719 zeromqSink
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3721, Callee: 287}}},                // 3720 zeromqSink
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 561}}},                              // 3721 zeromqSink
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3723, Set: 135}}},                 // 3722 sqsSink
+	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3724, Callee: 326}}},                // 3723 sqsSink
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3725, Set: 309}}},                 // 3724 sqsSink
+	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3727, Callee: 284}}},                // 3725 sqsSink
+	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3728, Callee: 282}}},                // 3726 sqsSink
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3726}, {Kind: Step, Target: 3728}}}, // 3727 sqsSink
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3729}}},                             // 3728 sqsSink
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3730, Set: 60}}},                  // 3729 sqsSink
+	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3731, Callee: 283}}},                // 3730 sqsSink
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 563}}},                              // 3731 sqsSink
+	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3733, Set: 332}}},                 // 3732 fifoGroup
+	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3737, Set: 307}}},                 // 3733 fifoGroup
+	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3735, Set: 30}}},                  // 3734 fifoGroup
+	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3738, Set: 114}}},                 // 3735 fifoGroup
+	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3738, Callee: 128}}},                // 3736 fifoGroup
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3734}, {Kind: Step, Target: 3736}}}, // 3737 fifoGroup
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 565}}},                              // 3738 fifoGroup
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3740, Set: 333}}},                 // 3739 sqsSinkMode
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3741, Callee: 183}}},                // 3740 sqsSinkMode
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 567}}},                              // 3741 sqsSinkMode
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3747, Callee: 161}}},                // 3742 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3744, Set: 242}}},                 // 3743 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3746, Callee: 161}}},                // 3744 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3743}}},                             // 3745 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3749}}},                             // 3746 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3745}, {Kind: Step, Target: 3748}}}, // 3747 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3752}}},                             // 3748 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3747}}},                             // 3749 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3751, Set: 230}}},                 // 3750 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3753, Set: 332}}},                 // 3751 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3750}, {Kind: Step, Target: 3753}}}, // 3752 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3756}}},                             // 3753 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3756, Set: 20}}},                  // 3754 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3742}, {Kind: Step, Target: 3754}}}, // 3755 sqsQueue
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 569}}},                              // 3756 sqsQueue
+	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3758, Set: 129}}},                 // 3757 sentrySink
+	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3759, Callee: 326}}},                // 3758 sentrySink
+	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3760, Set: 60}}},                  // 3759 sentrySink
+	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3761, Callee: 305}}},                // 3760 sentrySink
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 571}}},                              // 3761 sentrySink
+	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3763, Set: 72}}},                  // 3762 syslogSink
+	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3764, Callee: 326}}},                // 3763 syslogSink
+	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3765, Set: 60}}},                  // 3764 syslogSink
+	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3766, Callee: 287}}},                // 3765 syslogSink
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 573}}},                              // 3766 syslogSink
+	{Rule: 287, Edges: []Edge{{Kind: Accept, Target: 3768, Set: 317}}},                 // 3767 noAckMode
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3769, Callee: 183}}},                // 3768 noAckMode
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 575}}},                              // 3769 noAckMode
+	{Rule: 288, Edges: []Edge{{Kind: Accept, Target: 3771, Set: 265}}},                 // 3770 ackMode
+	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 185}}},                // 3771 ackMode
+	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3773, Callee: 184}}},                // 3772 ackMode
+	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3774, Callee: 183}}},                // 3773 ackMode
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 577}}},                              // 3774 ackMode
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3778, Callee: 287}}},                // 3775 brokerMode
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3778, Callee: 288}}},                // 3776 brokerMode
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3775}, {Kind: Step, Target: 3776}}}, // 3777 brokerMode
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 579}}},                              // 3778 brokerMode
+	{Rule: 290, Edges: []Edge{{Kind: Accept, Target: 3780, Set: 316}}},                 // 3779 mqttSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3783, Callee: 150}}},                // 3780 mqttSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3784, Callee: 183}}},                // 3781 mqttSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3784, Callee: 288}}},                // 3782 mqttSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3781}, {Kind: Step, Target: 3782}}}, // 3783 mqttSinkMode
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 581}}},                              // 3784 mqttSinkMode
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3789, Callee: 287}}},                // 3785 natsSinkMode
+	{Rule: 291, Edges: []Edge{{Kind: Accept, Target: 3787, Set: 334}}},                 // 3786 natsSinkMode
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3789, Callee: 288}}},                // 3787 natsSinkMode
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3785}, {Kind: Step, Target: 3786}}}, // 3788 natsSinkMode
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 583}}},                              // 3789 natsSinkMode
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3796, Callee: 293}}},                // 3790 rowSink
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3796, Callee: 294}}},                // 3791 rowSink
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3796, Callee: 295}}},                // 3792 rowSink
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3796, Callee: 296}}},                // 3793 rowSink
+	{Rule: 292, Edges: []Edge{{Kind: Call, Target: 3796, Callee: 297}}},                // 3794 rowSink
+	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 3790}, {Kind: Step, Target: 3791}, {Kind: Step, Target: 3792}, {Kind: Step, Target: 3793}, {Kind: Step, Target: 3794}}}, // 3795 rowSink
+	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 585}}},                                                                                      // 3796 rowSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3798, Set: 140}}},                                                                         // 3797 clickhouseSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3799, Callee: 326}}},                                                                        // 3798 clickhouseSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3800, Set: 335}}},                                                                         // 3799 clickhouseSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3801, Set: 28}}},                                                                          // 3800 clickhouseSink
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3802, Set: 336}}},                                                                         // 3801 clickhouseSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3803, Callee: 155}}},                                                                        // 3802 clickhouseSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3804, Callee: 299}}},                                                                        // 3803 clickhouseSink
+	{Rule: 293, Edges: []Edge{{Kind: Call, Target: 3805, Callee: 302}}},                                                                        // 3804 clickhouseSink
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 587}}},                                                                                      // 3805 clickhouseSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3807, Set: 141}}},                                                                         // 3806 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3808, Callee: 326}}},                                                                        // 3807 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3809, Set: 335}}},                                                                         // 3808 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3810, Set: 28}}},                                                                          // 3809 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3811, Set: 336}}},                                                                         // 3810 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3812, Callee: 155}}},                                                                        // 3811 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3819, Callee: 299}}},                                                                        // 3812 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3814, Set: 32}}},                                                                          // 3813 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3816, Set: 337}}},                                                                         // 3814 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3817, Callee: 301}}},                                                                        // 3815 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3815}, {Kind: Step, Target: 3817}}},                                                         // 3816 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3818}}},                                                                                     // 3817 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3820, Callee: 298}}},                                                                        // 3818 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3813}, {Kind: Step, Target: 3820}}},                                                         // 3819 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3821}}},                                                                                     // 3820 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3822, Callee: 302}}},                                                                        // 3821 postgresSink
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 589}}},                                                                                      // 3822 postgresSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3824, Set: 142}}},                                                                         // 3823 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3825, Callee: 326}}},                                                                        // 3824 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3826, Set: 335}}},                                                                         // 3825 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3827, Set: 28}}},                                                                          // 3826 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3828, Set: 336}}},                                                                         // 3827 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3829, Callee: 155}}},                                                                        // 3828 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3833, Callee: 299}}},                                                                        // 3829 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3831, Set: 32}}},                                                                          // 3830 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 3832, Set: 337}}},                                                                         // 3831 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3834, Callee: 298}}},                                                                        // 3832 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3830}, {Kind: Step, Target: 3834}}},                                                         // 3833 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3835}}},                                                                                     // 3834 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 3836, Callee: 302}}},                                                                        // 3835 mysqlSink
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 591}}},                                                                                      // 3836 mysqlSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3838, Set: 143}}},                                                                         // 3837 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3839, Callee: 326}}},                                                                        // 3838 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3840, Set: 335}}},                                                                         // 3839 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3841, Set: 28}}},                                                                          // 3840 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3842, Set: 338}}},                                                                         // 3841 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3843, Callee: 155}}},                                                                        // 3842 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3849, Callee: 299}}},                                                                        // 3843 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3845, Set: 32}}},                                                                          // 3844 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 3846, Set: 337}}},                                                                         // 3845 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3847, Callee: 301}}},                                                                        // 3846 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3848, Callee: 298}}},                                                                        // 3847 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 3850}}},                                                                                     // 3848 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 3844}, {Kind: Step, Target: 3850}}},                                                         // 3849 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 3851}}},                                                                                     // 3850 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Call, Target: 3852, Callee: 302}}},                                                                        // 3851 mongodbSink
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 593}}},                                                                                      // 3852 mongodbSink
+	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3854, Set: 339}}},                                                                         // 3853 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3855, Set: 32}}},                                                                          // 3854 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3856, Set: 340}}},                                                                         // 3855 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 3857, Callee: 326}}},                                                                        // 3856 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3858, Set: 336}}},                                                                         // 3857 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 3859, Callee: 155}}},                                                                        // 3858 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 3860, Callee: 299}}},                                                                        // 3859 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3861, Set: 341}}},                                                                         // 3860 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3862, Set: 20}}},                                                                          // 3861 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 3863, Set: 342}}},                                                                         // 3862 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 3864, Callee: 326}}},                                                                        // 3863 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 3865, Callee: 303}}},                                                                        // 3864 icebergSink
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 595}}},                                                                                      // 3865 icebergSink
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3867, Set: 343}}},                                                                         // 3866 conflictAction
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 3868, Set: 344}}},                                                                         // 3867 conflictAction
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 597}}},                                                                                      // 3868 conflictAction
+	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3870, Set: 302}}},                                                                         // 3869 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3871, Set: 244}}},                                                                         // 3870 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 3876, Callee: 300}}},                                                                        // 3871 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3873, Set: 41}}},                                                                          // 3872 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 3875, Callee: 300}}},                                                                        // 3873 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3872}}},                                                                                     // 3874 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3878}}},                                                                                     // 3875 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3874}, {Kind: Step, Target: 3877}}},                                                         // 3876 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3880}}},                                                                                     // 3877 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3876}}},                                                                                     // 3878 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3881, Set: 41}}},                                                                          // 3879 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3879}, {Kind: Step, Target: 3881}}},                                                         // 3880 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 3882}}},                                                                                     // 3881 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 3883, Set: 245}}},                                                                         // 3882 valuesMap
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 599}}},                                                                                      // 3883 valuesMap
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3885, Set: 20}}},                                                                          // 3884 valueItem
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 3886, Set: 182}}},                                                                         // 3885 valueItem
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 3887, Callee: 128}}},                                                                        // 3886 valueItem
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 601}}},                                                                                      // 3887 valueItem
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3889, Set: 40}}},                                                                          // 3888 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3894, Set: 20}}},                                                                          // 3889 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3891, Set: 41}}},                                                                          // 3890 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3893, Set: 20}}},                                                                          // 3891 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3890}}},                                                                                     // 3892 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3896}}},                                                                                     // 3893 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3892}, {Kind: Step, Target: 3895}}},                                                         // 3894 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3898}}},                                                                                     // 3895 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3894}}},                                                                                     // 3896 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3899, Set: 41}}},                                                                          // 3897 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3897}, {Kind: Step, Target: 3899}}},                                                         // 3898 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 3900}}},                                                                                     // 3899 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 3901, Set: 42}}},                                                                          // 3900 conflictTarget
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 603}}},                                                                                      // 3901 conflictTarget
+	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3903, Set: 6}}},                                                                           // 3902 maxBatch
+	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3904, Set: 77}}},                                                                          // 3903 maxBatch
+	{Rule: 302, Edges: []Edge{{Kind: Accept, Target: 3905, Set: 158}}},                                                                         // 3904 maxBatch
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 3906, Callee: 149}}},                                                                        // 3905 maxBatch
+	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 605}}},                                                                                      // 3906 maxBatch
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3908, Set: 199}}},                                                                         // 3907 commitPolicy
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3909, Set: 261}}},                                                                         // 3908 commitPolicy
+	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3910, Callee: 151}}},                                                                        // 3909 commitPolicy
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3911, Set: 77}}},                                                                          // 3910 commitPolicy
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 3912, Set: 247}}},                                                                         // 3911 commitPolicy
+	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 3913, Callee: 153}}},                                                                        // 3912 commitPolicy
+	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 607}}},                                                                                      // 3913 commitPolicy
+	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 3915, Set: 98}}},                                                                          // 3914 httpSink
+	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 3916, Callee: 326}}},                                                                        // 3915 httpSink
+	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 3917, Set: 345}}},                                                                         // 3916 httpSink
+	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 3918, Callee: 128}}},                                                                        // 3917 httpSink
+	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 3919, Set: 97}}},                                                                          // 3918 httpSink
+	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 3920, Callee: 128}}},                                                                        // 3919 httpSink
+	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 3921, Set: 60}}},                                                                          // 3920 httpSink
+	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 3922, Callee: 305}}},                                                                        // 3921 httpSink
+	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 609}}},                                                                                      // 3922 httpSink
+	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 3924, Set: 265}}},                                                                         // 3923 requestMode
+	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 3925, Callee: 183}}},                                                                        // 3924 requestMode
+	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 611}}},                                                                                      // 3925 requestMode
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3927, Set: 94}}},                                                                          // 3926 clientSink
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3928, Set: 39}}},                                                                          // 3927 clientSink
+	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 3929, Callee: 320}}},                                                                        // 3928 clientSink
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 3930, Set: 60}}},                                                                          // 3929 clientSink
+	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 3931, Callee: 288}}},                                                                        // 3930 clientSink
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 613}}},                                                                                      // 3931 clientSink
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3933, Set: 158}}},                                                                         // 3932 clientBatch
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3934, Set: 77}}},                                                                          // 3933 clientBatch
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3935, Set: 282}}},                                                                         // 3934 clientBatch
+	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3936, Callee: 149}}},                                                                        // 3935 clientBatch
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3937, Set: 77}}},                                                                          // 3936 clientBatch
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 3938, Set: 247}}},                                                                         // 3937 clientBatch
+	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 3939, Callee: 153}}},                                                                        // 3938 clientBatch
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 615}}},                                                                                      // 3939 clientBatch
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3941, Set: 165}}},                                                                         // 3940 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3942, Callee: 342}}},                                                                        // 3941 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3947, Callee: 309}}},                                                                        // 3942 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3944, Set: 41}}},                                                                          // 3943 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 3946, Callee: 309}}},                                                                        // 3944 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3943}}},                                                                                     // 3945 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3949}}},                                                                                     // 3946 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3945}, {Kind: Step, Target: 3948}}},                                                         // 3947 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3951}}},                                                                                     // 3948 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3947}}},                                                                                     // 3949 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 3952, Set: 346}}},                                                                         // 3950 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 3950}, {Kind: Step, Target: 3952}}},                                                         // 3951 alterEmitter
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 617}}},                                                                                      // 3952 alterEmitter
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3982, Callee: 200}}},                                                                        // 3953 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3955, Set: 16}}},                                                                          // 3954 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3963, Set: 28}}},                                                                          // 3955 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3964, Callee: 273}}},                                                                        // 3956 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3958, Callee: 292}}},                                                                        // 3957 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3959, Set: 60}}},                                                                          // 3958 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3960, Callee: 305}}},                                                                        // 3959 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3964}}},                                                                                     // 3960 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3964, Callee: 304}}},                                                                        // 3961 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3964, Callee: 306}}},                                                                        // 3962 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3956}, {Kind: Step, Target: 3957}, {Kind: Step, Target: 3961}, {Kind: Step, Target: 3962}}}, // 3963 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3982}}},                                                                                     // 3964 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3966, Set: 16}}},                                                                          // 3965 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3967, Set: 60}}},                                                                          // 3966 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3982, Callee: 310}}},                                                                        // 3967 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3969, Set: 16}}},                                                                          // 3968 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3970, Set: 94}}},                                                                          // 3969 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3982, Callee: 326}}},                                                                        // 3970 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3972, Set: 16}}},                                                                          // 3971 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3973, Set: 79}}},                                                                          // 3972 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3974, Set: 70}}},                                                                          // 3973 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3982, Callee: 324}}},                                                                        // 3974 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3976, Set: 52}}},                                                                          // 3975 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3982, Set: 79}}},                                                                          // 3976 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3978, Set: 16}}},                                                                          // 3977 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3982, Callee: 182}}},                                                                        // 3978 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 3980, Set: 16}}},                                                                          // 3979 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 3982, Callee: 303}}},                                                                        // 3980 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 3953}, {Kind: Step, Target: 3954}, {Kind: Step, Target: 3965}, {Kind: Step, Target: 3968}, {Kind: Step, Target: 3971}, {Kind: Step, Target: 3975}, {Kind: Step, Target: 3977}, {Kind: Step, Target: 3979}}}, // 3981 emitterOperation
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 619}}},               // 3982 emitterOperation
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 3990, Callee: 289}}}, // 3983 anySinkMode
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 3990, Callee: 290}}}, // 3984 anySinkMode
+	{Rule: 310, Edges: []Edge{{Kind: Accept, Target: 3986, Set: 334}}},  // 3985 anySinkMode
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 3990, Callee: 288}}}, // 3986 anySinkMode
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 3990, Callee: 283}}}, // 3987 anySinkMode
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 3990, Callee: 305}}}, // 3988 anySinkMode
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 3983}, {Kind: Step, Target: 3984}, {Kind: Step, Target: 3985}, {Kind: Step, Target: 3987}, {Kind: Step, Target: 3988}}}, // 3989 anySinkMode
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 621}}},               // 3990 anySinkMode
+	{Rule: 311, Edges: []Edge{{Kind: Refuse, Target: 3992, Set: 347}}},  // 3991 word
+	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 623}}},               // 3992 word
+	{Rule: 312, Edges: []Edge{{Kind: Refuse, Target: 3994, Set: 347}}},  // 3993 name
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 625}}},               // 3994 name
+	{Rule: 313, Edges: []Edge{{Kind: Refuse, Target: 3996, Set: 348}}},  // 3995 relayName
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 627}}},               // 3996 relayName
+	{Rule: 314, Edges: []Edge{{Kind: Refuse, Target: 3998, Set: 349}}},  // 3997 ident
+	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 629}}},               // 3998 ident
+	{Rule: 315, Edges: []Edge{{Kind: Refuse, Target: 4000, Set: 350}}},  // 3999 instantWord
+	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 631}}},               // 4000 instantWord
+	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 4002, Callee: 312}}}, // 4001 freshName
+	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 633}}},               // 4002 freshName
+	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 4004, Callee: 313}}}, // 4003 freshRelay
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 635}}},               // 4004 freshRelay
+	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 4006, Callee: 312}}}, // 4005 freshField
+	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 637}}},               // 4006 freshField
+	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 4008, Callee: 312}}}, // 4007 field
+	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 639}}},               // 4008 field
+	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4010, Callee: 312}}}, // 4009 schemaRef
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 641}}},               // 4010 schemaRef
+	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4012, Callee: 312}}}, // 4011 jsonWireSchemaRef
+	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 643}}},               // 4012 jsonWireSchemaRef
+	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 4014, Callee: 312}}}, // 4013 cborWireSchemaRef
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 645}}},               // 4014 cborWireSchemaRef
+	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4016, Callee: 312}}}, // 4015 avroWireSchemaRef
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 647}}},               // 4016 avroWireSchemaRef
+	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 4018, Callee: 312}}}, // 4017 codecRef
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 649}}},               // 4018 codecRef
+	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4020, Callee: 312}}}, // 4019 resourceRef
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 651}}},               // 4020 resourceRef
+	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4022, Callee: 312}}}, // 4021 clientRef
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 653}}},               // 4022 clientRef
+	{Rule: 327, Edges: []Edge{{Kind: Call, Target: 4024, Callee: 312}}}, // 4023 vhostRef
+	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 655}}},               // 4024 vhostRef
+	{Rule: 328, Edges: []Edge{{Kind: Call, Target: 4026, Callee: 312}}}, // 4025 endpointRef
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 657}}},               // 4026 endpointRef
+	{Rule: 329, Edges: []Edge{{Kind: Call, Target: 4028, Callee: 312}}}, // 4027 signalingRef
+	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 659}}},               // 4028 signalingRef
+	{Rule: 330, Edges: []Edge{{Kind: Call, Target: 4030, Callee: 312}}}, // 4029 branchRef
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 661}}},               // 4030 branchRef
+	{Rule: 331, Edges: []Edge{{Kind: Call, Target: 4032, Callee: 313}}}, // 4031 relayRef
+	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 663}}},               // 4032 relayRef
+	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 4034, Callee: 312}}}, // 4033 ingestorRef
+	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 665}}},               // 4034 ingestorRef
+	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4036, Callee: 312}}}, // 4035 reingestorRef
+	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 667}}},               // 4036 reingestorRef
+	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4038, Callee: 312}}}, // 4037 junctionRef
+	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 669}}},               // 4038 junctionRef
+	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4040, Callee: 312}}}, // 4039 deduplicatorRef
+	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 671}}},               // 4040 deduplicatorRef
+	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4042, Callee: 312}}}, // 4041 reordererRef
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 673}}},               // 4042 reordererRef
+	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4044, Callee: 312}}}, // 4043 windowRef
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 675}}},               // 4044 windowRef
+	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4046, Callee: 312}}}, // 4045 correlatorRef
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 677}}},               // 4046 correlatorRef
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4048, Callee: 312}}}, // 4047 inferencerRef
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 679}}},               // 4048 inferencerRef
+	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4050, Callee: 312}}}, // 4049 wasmRef
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 681}}},               // 4050 wasmRef
+	{Rule: 341, Edges: []Edge{{Kind: Call, Target: 4052, Callee: 312}}}, // 4051 generatorRef
+	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 683}}},               // 4052 generatorRef
+	{Rule: 342, Edges: []Edge{{Kind: Call, Target: 4054, Callee: 312}}}, // 4053 emitterRef
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 685}}},               // 4054 emitterRef
+	{Rule: 343, Edges: []Edge{{Kind: Call, Target: 4056, Callee: 312}}}, // 4055 placementRef
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 687}}},               // 4056 placementRef
+	{Rule: 344, Edges: []Edge{{Kind: Call, Target: 4058, Callee: 312}}}, // 4057 hashMapRef
+	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 689}}},               // 4058 hashMapRef
+	{Rule: 345, Edges: []Edge{{Kind: Call, Target: 4060, Callee: 312}}}, // 4059 udfRef
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 691}}},               // 4060 udfRef
+	{Rule: 346, Edges: []Edge{{Kind: Call, Target: 4062, Callee: 312}}}, // 4061 nodeMember
+	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 693}}},               // 4062 nodeMember
+	{Rule: 347, Edges: []Edge{{Kind: Call, Target: 4064, Callee: 312}}}, // 4063 domainRef
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 695}}},               // 4064 domainRef
+	{Rule: 348, Edges: []Edge{{Kind: Call, Target: 4066, Callee: 312}}}, // 4065 userRef
+	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 697}}},               // 4066 userRef
+	{Rule: 349, Edges: []Edge{{Kind: Call, Target: 4068, Callee: 312}}}, // 4067 tokenRef
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 699}}},               // 4068 tokenRef
+	{Rule: 350, Edges: []Edge{{Kind: Call, Target: 4070, Callee: 312}}}, // 4069 subscriptionRef
+	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 701}}},               // 4070 subscriptionRef
+	{Rule: 351, Edges: []Edge{{Kind: Call, Target: 4072, Callee: 159}}}, // 4071 nodeRef
+	{Rule: 351, Edges: []Edge{{Kind: Step, Target: 703}}},               // 4072 nodeRef
+	{Rule: 351}, // 4073 nodeRef
 }

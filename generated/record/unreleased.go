@@ -2,7 +2,10 @@
 
 package record
 
-import "nervix/generated/statement"
+import (
+	"nervix/generated/model"
+	"nervix/generated/statement"
+)
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
@@ -76,6 +79,11 @@ func (v *Step) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *ModelChange) Unreleased() string {
+	for i := range v.Put {
+		if name := model.UnreleasedModel(v.Put[i]); name != "" {
+			return name
+		}
+	}
 	for i := range v.Nodes {
 		if name := v.Nodes[i].Unreleased(); name != "" {
 			return name
@@ -225,6 +233,11 @@ func (v *ScheduledNode) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *DomainSchedule) Unreleased() string {
+	for i := range v.Models {
+		if name := model.UnreleasedModel(v.Models[i]); name != "" {
+			return name
+		}
+	}
 	for i := range v.Nodes {
 		if name := v.Nodes[i].Unreleased(); name != "" {
 			return name

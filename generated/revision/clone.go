@@ -254,6 +254,66 @@ func (v *ChooseStep) Clone() *ChooseStep {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *ScriptNode) Clone() *ScriptNode {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Operands = slices.Clone(v.Operands)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ScriptFunction) Clone() *ScriptFunction {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ScriptParameter) Clone() *ScriptParameter {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Script) Clone() *Script {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Nodes = slices.Clone(v.Nodes)
+	for i := range c.Nodes {
+		c.Nodes[i] = *v.Nodes[i].Clone()
+	}
+	c.Functions = slices.Clone(v.Functions)
+	for i := range c.Functions {
+		c.Functions[i] = *v.Functions[i].Clone()
+	}
+	c.Parameters = slices.Clone(v.Parameters)
+	for i := range c.Parameters {
+		c.Parameters[i] = *v.Parameters[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ScriptStep) Clone() *ScriptStep {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Script = *v.Script.Clone()
+	c.Arguments = slices.Clone(v.Arguments)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Instruction) Clone() *Instruction {
 	if v == nil {
 		return nil
@@ -1295,6 +1355,8 @@ func CloneStep(value Step) Step {
 	case *ArrayStep:
 		return v.Clone()
 	case *ChooseStep:
+		return v.Clone()
+	case *ScriptStep:
 		return v.Clone()
 	}
 	return nil

@@ -455,8 +455,113 @@ func (v *ChooseStep) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ScriptNode) Encode() ([]byte, error) {
+	return canonical.Encode("ScriptNode", revisionwire.NewRootScriptNode, v.ToWire)
+}
+
+// DecodeScriptNode reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeScriptNode(data []byte) (*ScriptNode, error) {
+	v := new(ScriptNode)
+	if err := canonical.Decode("ScriptNode", data, revisionwire.ReadRootScriptNode, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ScriptNode) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ScriptFunction) Encode() ([]byte, error) {
+	return canonical.Encode("ScriptFunction", revisionwire.NewRootScriptFunction, v.ToWire)
+}
+
+// DecodeScriptFunction reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeScriptFunction(data []byte) (*ScriptFunction, error) {
+	v := new(ScriptFunction)
+	if err := canonical.Decode("ScriptFunction", data, revisionwire.ReadRootScriptFunction, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ScriptFunction) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ScriptParameter) Encode() ([]byte, error) {
+	return canonical.Encode("ScriptParameter", revisionwire.NewRootScriptParameter, v.ToWire)
+}
+
+// DecodeScriptParameter reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeScriptParameter(data []byte) (*ScriptParameter, error) {
+	v := new(ScriptParameter)
+	if err := canonical.Decode("ScriptParameter", data, revisionwire.ReadRootScriptParameter, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ScriptParameter) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Script) Encode() ([]byte, error) {
+	return canonical.Encode("Script", revisionwire.NewRootScript, v.ToWire)
+}
+
+// DecodeScript reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeScript(data []byte) (*Script, error) {
+	v := new(Script)
+	if err := canonical.Decode("Script", data, revisionwire.ReadRootScript, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Script) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ScriptStep) Encode() ([]byte, error) {
+	return canonical.Encode("ScriptStep", revisionwire.NewRootScriptStep, v.ToWire)
+}
+
+// DecodeScriptStep reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeScriptStep(data []byte) (*ScriptStep, error) {
+	v := new(ScriptStep)
+	if err := canonical.Decode("ScriptStep", data, revisionwire.ReadRootScriptStep, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ScriptStep) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Instruction) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if v.Function != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	return size
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Instruction) Encode() ([]byte, error) {
-	return canonical.Encode("Instruction", revisionwire.NewRootInstruction, v.ToWire)
+	return canonical.Encode("Instruction", canonical.Root[revisionwire.Instruction](v.WireSize()), v.ToWire)
 }
 
 // DecodeInstruction reads canonical bytes and refuses any others with a *canonical.Error.

@@ -217,6 +217,51 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.ChooseStep).Equal,
 		})
 	})
+	t.Run("ScriptNode", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ScriptNode]{
+			Clone:  (*revision.ScriptNode).Clone,
+			Decode: revision.DecodeScriptNode,
+			Draw:   revisiontest.ScriptNode(),
+			Encode: (*revision.ScriptNode).Encode,
+			Equal:  (*revision.ScriptNode).Equal,
+		})
+	})
+	t.Run("ScriptFunction", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ScriptFunction]{
+			Clone:  (*revision.ScriptFunction).Clone,
+			Decode: revision.DecodeScriptFunction,
+			Draw:   revisiontest.ScriptFunction(),
+			Encode: (*revision.ScriptFunction).Encode,
+			Equal:  (*revision.ScriptFunction).Equal,
+		})
+	})
+	t.Run("ScriptParameter", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ScriptParameter]{
+			Clone:  (*revision.ScriptParameter).Clone,
+			Decode: revision.DecodeScriptParameter,
+			Draw:   revisiontest.ScriptParameter(),
+			Encode: (*revision.ScriptParameter).Encode,
+			Equal:  (*revision.ScriptParameter).Equal,
+		})
+	})
+	t.Run("Script", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Script]{
+			Clone:  (*revision.Script).Clone,
+			Decode: revision.DecodeScript,
+			Draw:   revisiontest.Script(),
+			Encode: (*revision.Script).Encode,
+			Equal:  (*revision.Script).Equal,
+		})
+	})
+	t.Run("ScriptStep", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ScriptStep]{
+			Clone:  (*revision.ScriptStep).Clone,
+			Decode: revision.DecodeScriptStep,
+			Draw:   revisiontest.ScriptStep(),
+			Encode: (*revision.ScriptStep).Encode,
+			Equal:  (*revision.ScriptStep).Equal,
+		})
+	})
 	t.Run("Instruction", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Instruction]{
 			Clone:  (*revision.Instruction).Clone,

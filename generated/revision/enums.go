@@ -324,6 +324,128 @@ func ParseBinaryOperation(name string) (BinaryOperation, bool) {
 	return 0, false
 }
 
+// ScriptOperation: What a node of a script does with its operands.
+type ScriptOperation uint8
+
+// Values of ScriptOperation.
+const (
+	// Text, or Bits: an integer extended to 64 bits, the bits of an F64, or 1 for true.
+	ScriptOperationConstant ScriptOperation = iota
+	// The empty option.
+	ScriptOperationNone
+	// The option that holds the operand.
+	ScriptOperationSome
+	// A new list of the operands.
+	ScriptOperationList
+	// The texts of the operands as one.
+	ScriptOperationJoin
+	// The value of slot Bits.
+	ScriptOperationLocal
+	// Puts the operand into slot Bits.
+	ScriptOperationAssign
+	// Whether the operand holds a value, which then goes into slot Bits.
+	ScriptOperationUnwrap
+	// The operands in order; its value is that of the last.
+	ScriptOperationSequence
+	// The second operand if the first is true, else the third.
+	ScriptOperationIf
+	// Repeats the second operand while the first is true.
+	ScriptOperationWhile
+	// Repeats the second operand with each element of the first in slot Bits.
+	ScriptOperationFor
+	// Leaves the function with the operand.
+	ScriptOperationReturn
+	// Calls function Bits.
+	ScriptOperationCall
+	// The value of function Bits, which is computed once in a call of the script.
+	ScriptOperationGlobal
+	// Calls the method.ID Bits; a receiver is the first operand.
+	ScriptOperationMethod
+	// Negation; integers wrap.
+	ScriptOperationNegate
+	// Logical negation.
+	ScriptOperationNot
+	// The BinaryOperation Bits; integers wrap, and AND and OR stop early.
+	ScriptOperationBinary
+)
+
+// scriptOperationTotal is the number of values of ScriptOperation.
+const scriptOperationTotal = 19
+
+var scriptOperationNames = [scriptOperationTotal]string{
+	"CONSTANT",
+	"NONE",
+	"SOME",
+	"LIST",
+	"JOIN",
+	"LOCAL",
+	"ASSIGN",
+	"UNWRAP",
+	"SEQUENCE",
+	"IF",
+	"WHILE",
+	"FOR",
+	"RETURN",
+	"CALL",
+	"GLOBAL",
+	"METHOD",
+	"NEGATE",
+	"NOT",
+	"BINARY",
+}
+var scriptOperationTexts = [scriptOperationTotal]string{
+	"CONSTANT",
+	"NONE",
+	"SOME",
+	"LIST",
+	"JOIN",
+	"LOCAL",
+	"ASSIGN",
+	"UNWRAP",
+	"SEQUENCE",
+	"IF",
+	"WHILE",
+	"FOR",
+	"RETURN",
+	"CALL",
+	"GLOBAL",
+	"METHOD",
+	"NEGATE",
+	"NOT",
+	"BINARY",
+}
+
+// Valid tells whether v is a declared value.
+func (v ScriptOperation) Valid() bool {
+	return int(v) < scriptOperationTotal
+}
+
+// String gives the name in the spec.
+func (v ScriptOperation) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("ScriptOperation(%d)", uint8(v))
+	}
+	return scriptOperationNames[v]
+}
+
+// Text gives the form that people read.
+func (v ScriptOperation) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("ScriptOperation(%d)", uint8(v))
+	}
+	return scriptOperationTexts[v]
+}
+
+// ParseScriptOperation finds a value by the name in the spec.
+func ParseScriptOperation(name string) (ScriptOperation, bool) {
+	for i, candidate := range scriptOperationNames {
+		if candidate == name {
+			return ScriptOperation(i), true
+		}
+	}
+	return 0, false
+}
+
 // NodeKind: Kinds of scheduled nodes.
 type NodeKind uint8
 

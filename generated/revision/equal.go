@@ -229,6 +229,66 @@ func (a *ChooseStep) Equal(b *ChooseStep) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *ScriptNode) Equal(b *ScriptNode) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Operation == b.Operation &&
+		a.Kind == b.Kind &&
+		a.Line == b.Line &&
+		a.Bits == b.Bits &&
+		a.Text == b.Text &&
+		slices.Equal(a.Operands, b.Operands)
+}
+
+// Equal compares all fields deeply.
+func (a *ScriptFunction) Equal(b *ScriptFunction) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Slots == b.Slots &&
+		a.Body == b.Body
+}
+
+// Equal compares all fields deeply.
+func (a *ScriptParameter) Equal(b *ScriptParameter) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Optional == b.Optional
+}
+
+// Equal compares all fields deeply.
+func (a *Script) Equal(b *Script) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScriptNode) bool {
+			return x.Equal(&y)
+		}) &&
+		slices.EqualFunc(a.Functions, b.Functions, func(x, y ScriptFunction) bool {
+			return x.Equal(&y)
+		}) &&
+		a.Entry == b.Entry &&
+		a.ByRow == b.ByRow &&
+		slices.EqualFunc(a.Parameters, b.Parameters, func(x, y ScriptParameter) bool {
+			return x.Equal(&y)
+		}) &&
+		a.ReturnsOptional == b.ReturnsOptional
+}
+
+// Equal compares all fields deeply.
+func (a *ScriptStep) Equal(b *ScriptStep) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Script.Equal(&b.Script) &&
+		slices.Equal(a.Arguments, b.Arguments) &&
+		a.Sensitive == b.Sensitive
+}
+
+// Equal compares all fields deeply.
 func (a *Instruction) Equal(b *Instruction) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -236,7 +296,8 @@ func (a *Instruction) Equal(b *Instruction) bool {
 	return a.Register == b.Register &&
 		a.Type.Equal(&b.Type) &&
 		a.Nullable == b.Nullable &&
-		EqualStep(a.Step, b.Step)
+		EqualStep(a.Step, b.Step) &&
+		a.Function == b.Function
 }
 
 // Equal compares all fields deeply.
@@ -1241,6 +1302,9 @@ func EqualStep(a, b Step) bool {
 		return same && x.Equal(y)
 	case *ChooseStep:
 		y, same := b.(*ChooseStep)
+		return same && x.Equal(y)
+	case *ScriptStep:
+		y, same := b.(*ScriptStep)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

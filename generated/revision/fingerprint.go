@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "89127466c3e03ba95ebd157acb0918be8785eb01db372895580f45a58e21c826"
+const Fingerprint = "5222036f7be14de94b286f474f69416443f16b5808833376675410d338109d1c"

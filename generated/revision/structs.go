@@ -175,6 +175,66 @@ type ChooseStep struct {
 	Otherwise *Block
 }
 
+// ScriptNode: One node of the typed tree of a script.
+type ScriptNode struct {
+	// Operation: What it does.
+	Operation ScriptOperation
+	// Kind: The scalar in its constant or operands, also inside of options and lists. A char is a
+	// U32.
+	Kind datatype.Kind
+	// Line: Its line in the code, from 1.
+	Line uint32
+	// Bits: As the operation says.
+	Bits uint64
+	// Text: A STRING constant.
+	Text string
+	// Operands: Indexes of earlier nodes, each of which belongs to one node only.
+	Operands []uint32
+}
+
+// ScriptFunction: A function, constant or test of a script.
+type ScriptFunction struct {
+	// Slots: Number of its variables; the parameters are the first.
+	Slots uint32
+	// Body: Index of its node.
+	Body uint32
+}
+
+// ScriptParameter: What a script asks of an argument.
+type ScriptParameter struct {
+	// Optional: Whether it sees a null.
+	Optional bool
+}
+
+// Script: The checked code of a Roto function.
+type Script struct {
+	// Name: Of the UDF.
+	Name string
+	// Nodes: Of all functions.
+	Nodes []ScriptNode
+	// Functions: In the order of the code.
+	Functions []ScriptFunction
+	// Entry: The function that is called.
+	Entry uint32
+	// ByRow: Whether it takes the values of one row, and not columns.
+	ByRow bool
+	// Parameters: One for each argument.
+	Parameters []ScriptParameter
+	// ReturnsOptional: Whether the result may be null.
+	ReturnsOptional bool
+}
+
+// ScriptStep: A call of a script. It sees only the selected rows that reach it without an error,
+// and without a null in a required argument; all others give null.
+type ScriptStep struct {
+	// Script: What is called.
+	Script Script
+	// Arguments: Registers.
+	Arguments []uint32
+	// Sensitive: Whether texts that the script computes must stay out of errors.
+	Sensitive bool
+}
+
 // Instruction: Computes one register. Registers are numbered over the whole program and assigned
 // once.
 type Instruction struct {
@@ -186,6 +246,8 @@ type Instruction struct {
 	Nullable bool
 	// Step: The operation.
 	Step Step
+	// Function: The inlined function that its row errors name; empty for none.
+	Function string
 }
 
 // Block: A straight run of instructions and the register of its value. Inner blocks may read

@@ -70,6 +70,7 @@ func (*CallStep) isStep()        {}
 func (*LookupStep) isStep()      {}
 func (*ArrayStep) isStep()       {}
 func (*ChooseStep) isStep()      {}
+func (*ScriptStep) isStep()      {}
 
 // StepVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -87,6 +88,7 @@ type StepVisitor[R any] interface {
 	VisitLookupStep(*LookupStep) R
 	VisitArrayStep(*ArrayStep) R
 	VisitChooseStep(*ChooseStep) R
+	VisitScriptStep(*ScriptStep) R
 }
 
 // VisitStep calls the method of the value's variant; value must not be nil.
@@ -118,6 +120,8 @@ func VisitStep[R any](value Step, visitor StepVisitor[R]) R {
 		return visitor.VisitArrayStep(v)
 	case *ChooseStep:
 		return visitor.VisitChooseStep(v)
+	case *ScriptStep:
+		return visitor.VisitScriptStep(v)
 	}
 	panic("revision: nil Step")
 }

@@ -266,11 +266,92 @@ func (v *ChooseStep) FromWire(w revisionwire.ChooseStep, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *ScriptNode) ToWire(w revisionwire.ScriptNode, e *canonical.Encoder) {
+	canonical.PutEnum(e, "operation", v.Operation, w.SetOperation)
+	canonical.PutEnum(e, "kind", v.Kind, w.SetKind)
+	w.SetLine(v.Line)
+	w.SetBits(v.Bits)
+	e.Text("text", v.Text, w.SetText)
+	canonical.PutScalars(e, "operands", v.Operands, w.NewOperands)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ScriptNode) FromWire(w revisionwire.ScriptNode, d *canonical.Decoder) {
+	v.Operation = canonical.Enum[ScriptOperation](d, "operation", w.Operation())
+	v.Kind = canonical.Enum[datatype.Kind](d, "kind", w.Kind())
+	v.Line = w.Line()
+	v.Bits = w.Bits()
+	v.Text = d.Text("text", w.Text)
+	v.Operands = canonical.Scalars[uint32](d, "operands", w.Operands)
+}
+
+// ToWire fills the wire form of the record.
+func (v *ScriptFunction) ToWire(w revisionwire.ScriptFunction, e *canonical.Encoder) {
+	w.SetSlots(v.Slots)
+	w.SetBody(v.Body)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ScriptFunction) FromWire(w revisionwire.ScriptFunction, d *canonical.Decoder) {
+	v.Slots = w.Slots()
+	v.Body = w.Body()
+}
+
+// ToWire fills the wire form of the record.
+func (v *ScriptParameter) ToWire(w revisionwire.ScriptParameter, e *canonical.Encoder) {
+	w.SetOptional(v.Optional)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ScriptParameter) FromWire(w revisionwire.ScriptParameter, d *canonical.Decoder) {
+	v.Optional = w.Optional()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Script) ToWire(w revisionwire.Script, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+	canonical.PutStructs(e, "nodes", v.Nodes, w.NewNodes, (*ScriptNode).ToWire)
+	canonical.PutStructs(e, "functions", v.Functions, w.NewFunctions, (*ScriptFunction).ToWire)
+	w.SetEntry(v.Entry)
+	w.SetByRow(v.ByRow)
+	canonical.PutStructs(e, "parameters", v.Parameters, w.NewParameters, (*ScriptParameter).ToWire)
+	w.SetReturnsOptional(v.ReturnsOptional)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Script) FromWire(w revisionwire.Script, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScriptNode).FromWire)
+	v.Functions = canonical.Structs(d, "functions", w.Functions, (*ScriptFunction).FromWire)
+	v.Entry = w.Entry()
+	v.ByRow = w.ByRow()
+	v.Parameters = canonical.Structs(d, "parameters", w.Parameters, (*ScriptParameter).FromWire)
+	v.ReturnsOptional = w.ReturnsOptional()
+}
+
+// ToWire fills the wire form of the record.
+func (v *ScriptStep) ToWire(w revisionwire.ScriptStep, e *canonical.Encoder) {
+	canonical.PutStruct(e, "script", w.NewScript, v.Script.ToWire)
+	canonical.PutScalars(e, "arguments", v.Arguments, w.NewArguments)
+	w.SetSensitive(v.Sensitive)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ScriptStep) FromWire(w revisionwire.ScriptStep, d *canonical.Decoder) {
+	canonical.Struct(d, "script", w.Script, v.Script.FromWire)
+	v.Arguments = canonical.Scalars[uint32](d, "arguments", w.Arguments)
+	v.Sensitive = w.Sensitive()
+}
+
+// ToWire fills the wire form of the record.
 func (v *Instruction) ToWire(w revisionwire.Instruction, e *canonical.Encoder) {
 	w.SetRegister(v.Register)
 	canonical.PutStruct(e, "type", w.NewType, v.Type.ToWire)
 	w.SetNullable(v.Nullable)
 	canonical.PutUnion(e, "step", v.Step, w.NewStep, StepToWire)
+	if v.Function != "" {
+		e.Text("function", v.Function, w.SetFunction)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -279,11 +360,12 @@ func (v *Instruction) FromWire(w revisionwire.Instruction, d *canonical.Decoder)
 	canonical.Struct(d, "type", w.Type, v.Type.FromWire)
 	v.Nullable = w.Nullable()
 	v.Step = canonical.Union(d, "step", w.Step, StepFromWire)
+	v.Function = d.Text("function", w.Function)
 }
 
 // ToWire fills the wire form of the record.
 func (v *Block) ToWire(w revisionwire.Block, e *canonical.Encoder) {
-	canonical.PutStructs(e, "instructions", v.Instructions, w.NewInstructions, (*Instruction).ToWire)
+	canonical.PutStructs(e, "instructions", v.Instructions, canonical.SizedList(w.Segment(), v.Instructions, (*Instruction).WireSize, w.SetInstructions), (*Instruction).ToWire)
 	w.SetResult(v.Result)
 }
 
@@ -1823,6 +1905,8 @@ func StepToWire(value Step, w revisionwire.Step, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewArrayStep, v.ToWire)
 	case *ChooseStep:
 		canonical.PutVariant(e, w.NewChooseStep, v.ToWire)
+	case *ScriptStep:
+		canonical.PutVariant(e, w.NewScriptStep, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1882,6 +1966,10 @@ func StepFromWire(w revisionwire.Step, d *canonical.Decoder) Step {
 	case revisionwire.Step_Which_chooseStep:
 		v := new(ChooseStep)
 		canonical.Variant(d, w.ChooseStep, v.FromWire)
+		return v
+	case revisionwire.Step_Which_scriptStep:
+		v := new(ScriptStep)
+		canonical.Variant(d, w.ScriptStep, v.FromWire)
 		return v
 	}
 	d.Missing()

@@ -2,10 +2,23 @@
 
 package statement
 
+import "nervix/generated/model"
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *CreateModel) Unreleased() string {
+	if name := model.UnreleasedModel(v.Model); name != "" {
+		return name
+	}
+	return ""
+}
+
 // UnreleasedStatement names the first thing in v that the last release cannot decode; it is empty
 // if there is none.
 func UnreleasedStatement(v Statement) string {
-	switch v.(type) {
+	switch v := v.(type) {
+	case *CreateModel:
+		return v.Unreleased()
 	case *Rebalance:
 		return "REBALANCE"
 	case *DescribeRebalance:

@@ -18,6 +18,7 @@ var simple = map[int]*clause.Clause{
 	nspl.NsplParserRULE_httpSink:           clause.RequestPart,
 	nspl.NsplParserRULE_fifoGroup:          clause.GroupKey,
 	nspl.NsplParserRULE_createSubscription: clause.Subscription,
+	nspl.NsplParserRULE_createUdf:          clause.FunctionBody,
 	nspl.NsplParserRULE_expressionText:     clause.Subscription,
 }
 

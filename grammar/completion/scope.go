@@ -105,6 +105,14 @@ func (r *reading) input() []Column {
 		if len(fields) > 0 {
 			return fields
 		}
+	case r.within(nspl.NsplParserRULE_createUdf):
+		var arguments []Column
+		for _, n := range r.named {
+			if n.Slot.Rule == nspl.NsplParserRULE_freshName && n.Levels[0].Rule == nspl.NsplParserRULE_udfArgument {
+				arguments = append(arguments, Column{r.word(n.Start), "argument"})
+			}
+		}
+		return arguments
 	case r.within(nspl.NsplParserRULE_createSubscription):
 		return r.fields(nspl.SlotRelay, r.names(nspl.SlotRelay, nspl.NsplParserRULE_createSubscription)...)
 	case r.within(nspl.NsplParserRULE_inputOperation):

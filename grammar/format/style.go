@@ -95,7 +95,7 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_nodeMembers:        {group: true, list: true},
 		nspl.NsplParserRULE_placementPolicy:    {clause: true},
 		nspl.NsplParserRULE_createHashMap:      {words: []int{nspl.NsplParserKEY, nspl.NsplParserFROM, nspl.NsplParserPATH, nspl.NsplParserDECODE}},
-		nspl.NsplParserRULE_createUdf:          {words: []int{nspl.NsplParserWITH, nspl.NsplParserARGS, nspl.NsplParserRETURNS, nspl.NsplParserVOLATILE, nspl.NsplParserCODE}},
+		nspl.NsplParserRULE_createUdf:          {words: []int{nspl.NsplParserWITH, nspl.NsplParserARGS, nspl.NsplParserRETURNS, nspl.NsplParserVOLATILE, nspl.NsplParserCODE, nspl.NsplParserAS}},
 		nspl.NsplParserRULE_createSubscription: {words: []int{nspl.NsplParserTO}, clauses: []int{nspl.NsplParserRULE_whereClause}},
 		nspl.NsplParserRULE_sampleRate:         {clause: true},
 		nspl.NsplParserRULE_rebindResource:     {words: []int{nspl.NsplParserTO, nspl.NsplParserFOR}, list: true},

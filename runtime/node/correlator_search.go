@@ -1,6 +1,9 @@
 package node
 
 import (
+	"errors"
+
+	"nervix/generated/failure"
 	"github.com/zeebo/xxh3"
 
 	"nervix/runtime/ack"
@@ -161,7 +164,9 @@ func (c *correlator) match(r *rows, row int32, other *correlate.Waiting, candida
 	result, err := c.where.Run(&c.task.machine, &frame)
 	switch {
 	case err != nil:
-		c.task.internal(err, 1)
+		if c.task.internal(err, 1); errors.Is(err, failure.CodeScriptFailed) {
+			r.acks.Remove(int(row)).Resolve(err)
+		}
 		return nil, false
 	case len(result.Errors) > 0:
 		c.task.logRow(&result.Errors[0], ack.Share{})

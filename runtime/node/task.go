@@ -504,5 +504,9 @@ func (t *Task) internal(err error, count int) {
 	if t.staging && t.persisting {
 		t.lose(count, err) // no source brings them again
 	}
-	t.general(report.InternalError, err, count)
+	kind := report.InternalError
+	if errors.Is(err, failure.CodeScriptFailed) {
+		kind = report.GeneralError // the fault is in the code of a user
+	}
+	t.general(kind, err, count)
 }

@@ -66,15 +66,18 @@ func formatFloat[T float](_ *Machine, operands []*vector) writer {
 	from := values[T](operands[0].values)
 	bits := int(unsafe.Sizeof(T(0))) * 8
 	return func(text []byte, row int) ([]byte, failure.Failure) {
-		value := float64(from[row])
-		switch {
-		case math.IsInf(value, 1):
-			return append(text, "inf"...), nil
-		case math.IsInf(value, -1):
-			return append(text, "-inf"...), nil
-		}
-		return strconv.AppendFloat(text, value, 'f', -1, bits), nil
+		return appendFloat(text, float64(from[row]), bits), nil
 	}
+}
+
+func appendFloat(text []byte, value float64, bits int) []byte {
+	switch {
+	case math.IsInf(value, 1):
+		return append(text, "inf"...)
+	case math.IsInf(value, -1):
+		return append(text, "-inf"...)
+	}
+	return strconv.AppendFloat(text, value, 'f', -1, bits)
 }
 
 func formatBool(_ *Machine, operands []*vector) writer {

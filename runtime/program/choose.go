@@ -5,7 +5,6 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
-	"nervix/runtime/columnar"
 )
 
 // choose computes a conditional. Row errors count only in conditions that a row reached and in
@@ -14,6 +13,7 @@ type choose struct {
 	kind      datatype.Kind
 	arms      []arm
 	otherwise *block
+	null      *vector
 }
 
 type arm struct{ condition, result block }
@@ -22,10 +22,7 @@ func (c *stepCompiler) VisitChooseStep(s *revision.ChooseStep) made {
 	if len(s.Arms) == 0 || len(s.Arms) >= noChoice {
 		return failed("a conditional of %d arms", len(s.Arms))
 	}
-	if !columnar.IsScalar(c.in.Type.Kind) {
-		return failed("a conditional of %s", c.in.Type.Kind)
-	}
-	compiled := &choose{kind: c.in.Type.Kind, arms: make([]arm, len(s.Arms))}
+	compiled := &choose{kind: c.in.Type.Kind, null: nullOf(&c.in.Type), arms: make([]arm, len(s.Arms))}
 	for i := range s.Arms {
 		var err error
 		if compiled.arms[i].condition, _, err = c.block(&s.Arms[i].Condition, &boolType); err != nil {
@@ -126,8 +123,7 @@ func (s *choose) run(m *Machine, to *vector) *vector {
 		at.rest(result)
 	}
 	if len(at.sources) == 0 {
-		to.null(s.kind)
-		return to
+		return s.null
 	}
 	m.merge(to, s.kind, at)
 	return to
@@ -159,7 +155,9 @@ func (m *Machine) leave() {
 // reached computes a block and keeps its row errors only for some of the rows.
 func (m *Machine) reached(b *block, rows []uint64) *vector {
 	mark := len(m.faults)
+	m.reach = append(m.reach, rows)
 	result := m.run(b)
+	m.reach = m.reach[:len(m.reach)-1]
 	kept := m.faults[:mark]
 	for _, f := range m.faults[mark:] {
 		if rows[f.row>>6]>>(f.row&63)&1 != 0 {

@@ -128,6 +128,8 @@ func (c *compiler) instruction(in *revision.Instruction) (step, error) {
 	}
 	if known, ok := made.step.(*constant); ok {
 		c.constants[in.Register] = known.value
+	} else if in.Function != "" {
+		made.step = &inlined{made.step, "UDF '" + in.Function + "': "}
 	}
 	return made.step, nil
 }

@@ -16,6 +16,9 @@
 // Collections are read in place. Constant regular expressions are compiled with their program; of
 // others a Machine keeps a bounded number.
 //
+// The files script*.go interpret Roto functions: their trees become closures, and the methods of their columns are
+// the steps of expressions.
+//
 // The memory of an execution is bounded. Rows that exceed the bound together give ErrSplit, so the result of a row
 // never depends on its batch.
 package program

@@ -1,8 +1,6 @@
 package program
 
 import (
-	"slices"
-
 	"nervix/generated/function"
 	"nervix/generated/revision"
 	"nervix/runtime/columnar"
@@ -22,12 +20,21 @@ func EqualityKeys(source *revision.Filter) (left, right *revision.Values) {
 		}
 		steps[instruction.Register] = instruction
 	}
-	keys := [2]keyBuilder{{side: revision.ColumnSourceLeft, steps: steps}, {side: revision.ColumnSourceRight, steps: steps}}
+	keys := [2]keyBuilder{
+		{side: revision.ColumnSourceLeft, steps: steps, below: map[uint32]operandsOf{}},
+		{side: revision.ColumnSourceRight, steps: steps, below: map[uint32]operandsOf{}},
+	}
+	for i := range block.Instructions {
+		keys[0].note(&block.Instructions[i])
+		keys[1].note(&block.Instructions[i])
+	}
+	visited := map[uint32]bool{} // the argument of an inlined function has several readers
 	var visit func(register uint32)
 	visit = func(register uint32) {
 		step, isBinary := steps[register].Step.(*revision.BinaryStep)
-		switch {
-		case !isBinary:
+		again := visited[register]
+		switch visited[register] = true; {
+		case !isBinary, again:
 		case step.Operation == revision.BinaryOperationAnd:
 			visit(step.Left)
 			visit(step.Right)
@@ -68,35 +75,31 @@ func mayFail(step revision.Step) bool {
 type keyBuilder struct {
 	side   revision.ColumnSource
 	steps  map[uint32]*revision.Instruction
+	below  map[uint32]operandsOf
 	values revision.Values
 }
 
+// operandsOf tells what a register depends on: on a column, or on anything that changes or is of the other side.
+type operandsOf struct{ column, foreign bool }
+
 // computes reports whether a register is a scalar of this side alone that is the same at any time.
 func (k *keyBuilder) computes(register uint32) bool {
-	return columnar.IsScalar(k.steps[register].Type.Kind) && k.reads(register) && k.loads(register)
+	return columnar.IsScalar(k.steps[register].Type.Kind) && k.below[register] == operandsOf{column: true}
 }
 
-// reads reports whether everything below a register is immutable and of this side.
-func (k *keyBuilder) reads(register uint32) bool {
-	instruction := k.steps[register]
+// note takes the next instruction of the predicate.
+func (k *keyBuilder) note(instruction *revision.Instruction) {
+	var below operandsOf
 	switch step := instruction.Step.(type) {
 	case *revision.Load:
-		return step.Source == k.side
+		below = operandsOf{true, step.Source != k.side}
 	case *revision.CallStep:
-		if function.ByID(function.ID(step.Function)).Volatility != function.Immutable {
-			return false
-		}
+		below.foreign = function.ByID(function.ID(step.Function)).Volatility != function.Immutable
 	}
-	return !slices.ContainsFunc(operands(instruction.Step), func(operand uint32) bool { return !k.reads(operand) })
-}
-
-// loads reports whether a register depends on a column.
-func (k *keyBuilder) loads(register uint32) bool {
-	step := k.steps[register].Step
-	if _, isLoad := step.(*revision.Load); isLoad {
-		return true
+	for _, operand := range operands(instruction.Step) {
+		below = operandsOf{below.column || k.below[operand].column, below.foreign || k.below[operand].foreign}
 	}
-	return slices.ContainsFunc(operands(step), k.loads)
+	k.below[instruction.Register] = below
 }
 
 // add makes a value of a register. Its instructions get registers of their own.

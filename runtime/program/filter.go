@@ -101,6 +101,7 @@ func (m *Machine) where(p *predicate) *vector {
 		return nil
 	}
 	mark := len(m.faults)
+	m.earlier = mark
 	passed := m.run(&p.condition)
 	m.attribute(mark, p.site)
 	return passed

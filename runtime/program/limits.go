@@ -86,6 +86,7 @@ func (m *Machine) spend(sum *int, bytes int) bool {
 
 // runColumn computes a block whose value becomes a column of the result.
 func (m *Machine) runColumn(b *block) *vector {
+	m.earlier = len(m.faults)
 	value := m.run(b)
 	if value.unbounded() {
 		m.spend(&m.resulting, value.size(m.rows))

@@ -30,11 +30,17 @@ type Machine struct {
 	outputs []*vector
 	// faults are the row errors so far, in the order of evaluation.
 	faults []fault
+	// earlier counts the faults of the operations before the running one.
+	earlier int
 	// verdicts are the deciding faults by row, -1 without one.
 	verdicts []int32
 	// levels are the scratch of nested conditionals, depth of which are running.
 	levels []*level
 	depth  int
+	// reach has the rows that each running arm of a conditional is computed for.
+	reach [][]uint64
+	// interpreter is nil until a script runs.
+	interpreter *interpreter
 	// raw are the buffers of outputs while rows of them are taken.
 	raw []columnar.Raw
 	// numbers, random and temporary are scratch of functions.
@@ -104,7 +110,7 @@ func (m *Machine) begin(frame *Frame, program *program) error {
 	}
 	m.frame, m.rows, m.matcher.Work = frame, frame.Rows, &m.Work
 	m.computed, m.resulting = 0, 0
-	m.faults, m.depth, m.defect = m.faults[:0], 0, nil
+	m.faults, m.earlier, m.depth, m.reach, m.defect = m.faults[:0], 0, 0, m.reach[:0], nil
 	for len(m.scratch) < int(program.registers) {
 		m.scratch = append(m.scratch, new(vector))
 	}

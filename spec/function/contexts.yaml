@@ -53,8 +53,9 @@ contexts:
   - {name: GeneralErrorSet, text: ON GENERAL ERROR, doc: "SET of the route for records that an ingestor refuses.", scopes: {bare: Built, error: Error}}
   - {name: StateDefault, text: DEFAULT, doc: "DEFAULT record of a materialized dependency.", constant: true, scopes: {bare: Built, output: Built}}
   - {name: Invoke, text: INVOKE, doc: "A complete INVOKE call."}
+  - {name: FunctionBody, text: the body of a function, doc: "The expression of a UDF; its arguments are the row.", scopes: {bare: Input}}
 sets:
   - {name: everywhere, except: [Invoke]}
   - {name: not_in_defaults, except: [Invoke, StateDefault]}
-  - {name: lookups, except: [Invoke, StateDefault, DeduplicateKey, OrderKey, AggregateArgument, Subscription]}
+  - {name: lookups, except: [Invoke, StateDefault, DeduplicateKey, OrderKey, AggregateArgument, Subscription, FunctionBody]}
   - {name: header_sources, contexts: [IngestorFilter, IngestorSet, IngestorWhere, ErrorSet, GeneralErrorSet]}

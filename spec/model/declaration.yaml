@@ -1,5 +1,9 @@
 # Schemas, codecs, clients, resources and what binds them.
 package: model
+enums:
+  - name: ScriptLanguage
+    doc: The tag of the code of a function. Both mean the same subset of Roto.
+    values: [{name: ROTO_0_11, doc: Roto 0.11.}, {name: ROTO_0_13, doc: Roto 0.13.}]
 structs:
   - name: Schema
     kind: SCHEMA
@@ -216,7 +220,9 @@ structs:
       - {name: Returns, type: datatype.Type, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Exact result type.}
       - {name: ReturnsOptional, type: bool, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Whether the result may be null.}
       - {name: Volatile, type: bool, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Whether equal arguments may give different results.}
-      - {name: Code, type: string, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Roto source of at most 65536 bytes.}
+      - {name: Code, type: string, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Roto source of at most 65536 bytes; empty with a Body.}
+      - {name: Language, type: ScriptLanguage, quiesce: DOMAIN_PAUSE, aspect: definition, doc: The tag of the Code.}
+      - {name: Body, type: "?Expression", quiesce: DOMAIN_PAUSE, aspect: definition, doc: The value of an expression function; a bare name is an argument.}
   - name: UDFArgument
     doc: One argument of a user-defined function.
     fields:

@@ -307,7 +307,9 @@ createHashMap
     ;
 lookup : LOOKUP hashMapRef KEY literalValue ;
 createUdf
-    : UDF freshName WITH ROTO_0_11 ARGS '(' udfArgument ( ',' udfArgument )* ')'
+    : UDF freshName ARGS '(' udfArgument ( ',' udfArgument )* ')'
+      RETURNS nervixType OPTIONAL? VOLATILE? AS expr
+    | UDF freshName WITH ( ROTO_0_11 | ROTO_0_13 ) ARGS '(' udfArgument ( ',' udfArgument )* ')'
       RETURNS nervixType OPTIONAL? VOLATILE? CODE QUOTED
     ;
 udfArgument : freshName nervixType OPTIONAL? ;

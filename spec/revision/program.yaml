@@ -40,6 +40,28 @@ enums:
       - {name: GREATER_OR_EQUAL, doc: Order or equality.}
       - {name: AND, doc: Kleene conjunction.}
       - {name: OR, doc: Kleene disjunction.}
+  - name: ScriptOperation
+    doc: What a node of a script does with its operands.
+    values:
+      - {name: CONSTANT, doc: "Text, or Bits: an integer extended to 64 bits, the bits of an F64, or 1 for true."}
+      - {name: NONE, doc: The empty option.}
+      - {name: SOME, doc: The option that holds the operand.}
+      - {name: LIST, doc: A new list of the operands.}
+      - {name: JOIN, doc: The texts of the operands as one.}
+      - {name: LOCAL, doc: The value of slot Bits.}
+      - {name: ASSIGN, doc: Puts the operand into slot Bits.}
+      - {name: UNWRAP, doc: "Whether the operand holds a value, which then goes into slot Bits."}
+      - {name: SEQUENCE, doc: The operands in order; its value is that of the last.}
+      - {name: IF, doc: "The second operand if the first is true, else the third."}
+      - {name: WHILE, doc: Repeats the second operand while the first is true.}
+      - {name: FOR, doc: Repeats the second operand with each element of the first in slot Bits.}
+      - {name: RETURN, doc: Leaves the function with the operand.}
+      - {name: CALL, doc: Calls function Bits.}
+      - {name: GLOBAL, doc: "The value of function Bits, which is computed once in a call of the script."}
+      - {name: METHOD, doc: Calls the method.ID Bits; a receiver is the first operand.}
+      - {name: NEGATE, doc: Negation; integers wrap.}
+      - {name: NOT, doc: Logical negation.}
+      - {name: BINARY, doc: "The BinaryOperation Bits; integers wrap, and AND and OR stop early."}
 structs:
   - name: Load
     doc: Reads a whole column.
@@ -86,6 +108,37 @@ structs:
       row error counts only in conditions that were reached and in the selected result.
       Simple CASE is lowered to equality conditions.
     fields: [{name: Arms, type: "[]ChooseArm", doc: At least one.}, {name: Otherwise, type: "?Block", doc: Null when absent.}]
+  - name: ScriptNode
+    doc: One node of the typed tree of a script.
+    fields:
+      - {name: Operation, type: ScriptOperation, doc: What it does.}
+      - {name: Kind, type: datatype.Kind, doc: "The scalar in its constant or operands, also inside of options and lists. A char is a U32."}
+      - {name: Line, type: u32, doc: "Its line in the code, from 1."}
+      - {name: Bits, type: u64, doc: As the operation says.}
+      - {name: Text, type: string, doc: A STRING constant.}
+      - {name: Operands, type: "[]u32", doc: "Indexes of earlier nodes, each of which belongs to one node only."}
+  - name: ScriptFunction
+    doc: A function, constant or test of a script.
+    fields: [{name: Slots, type: u32, doc: Number of its variables; the parameters are the first.}, {name: Body, type: u32, doc: Index of its node.}]
+  - name: ScriptParameter
+    doc: What a script asks of an argument.
+    fields: [{name: Optional, type: bool, doc: Whether it sees a null.}]
+  - name: Script
+    doc: The checked code of a Roto function.
+    fields:
+      - {name: Name, type: string, doc: Of the UDF.}
+      - {name: Nodes, type: "[]ScriptNode", doc: Of all functions.}
+      - {name: Functions, type: "[]ScriptFunction", doc: In the order of the code.}
+      - {name: Entry, type: u32, doc: The function that is called.}
+      - {name: ByRow, type: bool, doc: "Whether it takes the values of one row, and not columns."}
+      - {name: Parameters, type: "[]ScriptParameter", doc: One for each argument.}
+      - {name: ReturnsOptional, type: bool, doc: Whether the result may be null.}
+  - name: ScriptStep
+    doc: "A call of a script. It sees only the selected rows that reach it without an error, and without a null in a required argument; all others give null."
+    fields:
+      - {name: Script, type: Script, doc: What is called.}
+      - {name: Arguments, type: "[]u32", doc: Registers.}
+      - {name: Sensitive, type: bool, doc: Whether texts that the script computes must stay out of errors.}
   - name: Instruction
     doc: Computes one register. Registers are numbered over the whole program and assigned once.
     fields:
@@ -93,6 +146,7 @@ structs:
       - {name: Type, type: datatype.Type, doc: Its exact type.}
       - {name: Nullable, type: bool, doc: Whether a value may be null without a row error.}
       - {name: Step, type: Step, doc: The operation.}
+      - {name: Function, type: string, doc: "The inlined function that its row errors name; empty for none."}
   - name: Block
     doc: A straight run of instructions and the register of its value. Inner blocks may read registers of the blocks around them.
     fields: [{name: Instructions, type: "[]Instruction", doc: In order.}, {name: Result, type: u32, doc: Register of the value.}]
@@ -135,5 +189,5 @@ structs:
     doc: A tuple of computed values, such as a deduplication key.
     fields: [{name: Registers, type: u32, doc: Number of registers.}, {name: Blocks, type: "[]Block", doc: One per value.}, {name: Fields, type: "[]string", doc: "Sorted paths that are read."}]
 unions:
-  - {name: Step, doc: One typed column operation., variants: [Load, ConstantInteger, ConstantFloat, ConstantString, ConstantBool, ConstantNull, UnaryStep, BinaryStep, CastStep, CallStep, LookupStep, ArrayStep, ChooseStep]}
+  - {name: Step, doc: One typed column operation., variants: [Load, ConstantInteger, ConstantFloat, ConstantString, ConstantBool, ConstantNull, UnaryStep, BinaryStep, CastStep, CallStep, LookupStep, ArrayStep, ChooseStep, ScriptStep]}
   - {name: ConstructionOperation, doc: One ordered step of a construction., variants: [InheritColumn, AssignColumn]}

@@ -219,8 +219,8 @@ CREATE JUNCTION naming FROM trips UNBRANCHED
 
 func TestCheckFindsWhatRunRefuses(t *testing.T) {
 	const unbuilt = "CREATE SCHEMA s (a I64); CREATE RELAY r SCHEMA s UNBRANCHED; CREATE RELAY o SCHEMA s UNBRANCHED;\n" +
-		"CREATE UDF f WITH ROTO_0_11 ARGS (a I64) RETURNS I64 CODE 'fn f(a: I64Column) -> I64Column { a }';\n" +
-		"CREATE JUNCTION j FROM r UNBRANCHED TO o SET a = udf::f(input.a) FLUSH IMMEDIATE ON MESSAGE ERROR LOG;\n"
+		"CREATE JUNCTION j FROM r UNBRANCHED TO o INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG;\n" +
+		"CREATE INGESTOR i FROM CLIENT SCHEMA s MODE ACK PARALLEL MAX 64 ACK TIMEOUT 10s RETRY POLICY BACKOFF 100ms MAX 1s ON QUIESCE SUSPEND TO r INHERIT ALL UNBRANCHED FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;\n"
 	d := newDesk(t, map[string]string{
 		"good/g.nspl": cities, "good/cities/all.jsonl": `{"code":"a","name":"Aachen"}`, "bad/g.nspl": cities, "bad/cities/all.jsonl": `{"code":1}`,
 		"unbuilt.nspl": unbuilt, "started.nspl": unbuilt + "START;",

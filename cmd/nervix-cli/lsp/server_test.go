@@ -213,6 +213,13 @@ func TestDiagnostics(t *testing.T) {
 	begin := place(here, text, "missing", 0)["position"].(map[string]any)["character"]
 	require.EqualValues(t, begin, found[0]["range"].(map[string]any)["start"].(map[string]any)["character"])
 
+	text = "CREATE UDF f WITH ROTO_0_11 ARGS (a I64) RETURNS I64 CODE $roto$\nfn f(a: i64) -> i64 {\n  \"🙂\"; missing\n}$roto$;"
+	e.change(here, text)
+	found = e.diagnostics(here)
+	require.Len(t, found, 1)
+	require.Equal(t, "faulty_script", found[0]["code"])
+	require.Equal(t, map[string]any{"line": 2.0, "character": 8.0}, found[0]["range"].(map[string]any)["start"])
+
 	e.notify("textDocument/didClose", map[string]any{"textDocument": map[string]any{"uri": here}})
 	require.Empty(t, e.diagnostics(here), "a closed document has none")
 	e.notify("exit", nil)

@@ -10,22 +10,6 @@ import (
 // models, and a missing one makes the contract incomplete.
 var _ typing.Library = (*resolver)(nil)
 
-// UDF finds a user-defined function.
-func (r *resolver) UDF(name string) *typing.UDF {
-	m, ok := lookup[*model.UDF](r, model.KindUdf, name)
-	if !ok {
-		return nil
-	}
-	found := &typing.UDF{
-		Name: m.Name, Parameters: make([]typing.Field, len(m.Arguments)), Volatile: m.Volatile,
-		Type: typing.Facts{Type: m.Returns, Nullable: m.ReturnsOptional},
-	}
-	for i, argument := range m.Arguments {
-		found.Parameters[i] = typing.Field{Name: argument.Name, Facts: typing.Facts{Type: argument.Type, Nullable: argument.Optional}}
-	}
-	return found
-}
-
 // HashMap finds a lookup table with the shape of its records.
 func (r *resolver) HashMap(name string) *typing.HashMap {
 	m, ok := lookup[*model.HashMap](r, model.KindHashMap, name)

@@ -32,5 +32,10 @@ func Subscription(models Models, domain, relay string, where model.Expression) (
 		// Which rows arrive tells what the masked value is.
 		report.Add("where", &failure.SensitiveLeak{Target: "the filter of a subscription"})
 	}
+	called := &calls{models: models, known: map[string]*extent{}}
+	called.whole("where", where)
+	for _, fault := range called.faults {
+		report.Add(fault.Where().Path, fault)
+	}
 	return typed, report.Err()
 }

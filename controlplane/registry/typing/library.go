@@ -18,7 +18,7 @@ type Library interface {
 	HashMap(name string) *HashMap
 }
 
-// UDF is the signature of a user-defined function.
+// UDF is a user-defined function.
 type UDF struct {
 	Name string
 	// Parameters are the arguments in order; their sensitivity has no meaning.
@@ -26,6 +26,9 @@ type UDF struct {
 	// Type is the exact result type; Nullable tells whether the result may be null by itself.
 	Type     Facts
 	Volatile bool
+	Model    *model.UDF
+	// Body types the expression of a valid function, in which the input columns are the arguments; nil for Roto.
+	Body func() Expression
 }
 
 // HashMap is the shape of a lookup table.

@@ -640,6 +640,10 @@ func DrawUDF(t *rapid.T, depth int) *model.UDF {
 		ReturnsOptional: rapid.Bool().Draw(t, "ReturnsOptional"),
 		Volatile:        rapid.Bool().Draw(t, "Volatile"),
 		Code:            canonicaltest.Text().Draw(t, "Code"),
+		Language:        model.ScriptLanguage(rapid.Uint8Range(0, 1).Draw(t, "Language")),
+		Body: canonicaltest.Maybe(t, "Body", depth > 0, func() model.Expression {
+			return DrawExpression(t, depth-1)
+		}),
 	}
 }
 

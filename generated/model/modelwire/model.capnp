@@ -19,6 +19,14 @@ enum Level {
   # All attached work of the domain drains first.
 }
 
+enum ScriptLanguage {
+  # The tag of the code of a function. Both mean the same subset of Roto.
+  roto011 @0;
+  # Roto 0.11.
+  roto013 @1;
+  # Roto 0.13.
+}
+
 enum Scope {
   # Where a field reference reads from.
   bare @0;
@@ -730,7 +738,11 @@ struct UDF {
   volatile @4 :Bool;
   # Whether equal arguments may give different results.
   code @5 :Text;
-  # Roto source of at most 65536 bytes.
+  # Roto source of at most 65536 bytes; empty with a Body.
+  language @6 :ScriptLanguage;
+  # The tag of the Code.
+  body @7 :Expression;
+  # The value of an expression function; a bare name is an argument.
 }
 
 struct UDFArgument {

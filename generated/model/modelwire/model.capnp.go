@@ -58,6 +58,50 @@ func NewLevel_List(s *capnp.Segment, sz int32) (Level_List, error) {
 	return capnp.NewEnumList[Level](s, sz)
 }
 
+type ScriptLanguage uint16
+
+// ScriptLanguage_TypeID is the unique identifier for the type ScriptLanguage.
+const ScriptLanguage_TypeID = 0xcb0aa9cad96dc0e7
+
+// Values of ScriptLanguage.
+const (
+	ScriptLanguage_roto011 ScriptLanguage = 0
+	ScriptLanguage_roto013 ScriptLanguage = 1
+)
+
+// String returns the enum's constant name.
+func (c ScriptLanguage) String() string {
+	switch c {
+	case ScriptLanguage_roto011:
+		return "roto011"
+	case ScriptLanguage_roto013:
+		return "roto013"
+
+	default:
+		return ""
+	}
+}
+
+// ScriptLanguageFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func ScriptLanguageFromString(c string) ScriptLanguage {
+	switch c {
+	case "roto011":
+		return ScriptLanguage_roto011
+	case "roto013":
+		return ScriptLanguage_roto013
+
+	default:
+		return 0
+	}
+}
+
+type ScriptLanguage_List = capnp.EnumList[ScriptLanguage]
+
+func NewScriptLanguage_List(s *capnp.Segment, sz int32) (ScriptLanguage_List, error) {
+	return capnp.NewEnumList[ScriptLanguage](s, sz)
+}
+
 type Scope uint16
 
 // Scope_TypeID is the unique identifier for the type Scope.
@@ -4916,12 +4960,12 @@ type UDF capnp.Struct
 const UDF_TypeID = 0xf46bdb45e8ec63d1
 
 func NewUDF(s *capnp.Segment) (UDF, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
 	return UDF(st), err
 }
 
 func NewRootUDF(s *capnp.Segment) (UDF, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
 	return UDF(st), err
 }
 
@@ -5051,12 +5095,44 @@ func (s UDF) SetCode(v string) error {
 	return capnp.Struct(s).SetText(3, v)
 }
 
+func (s UDF) Language() ScriptLanguage {
+	return ScriptLanguage(capnp.Struct(s).Uint16(2))
+}
+
+func (s UDF) SetLanguage(v ScriptLanguage) {
+	capnp.Struct(s).SetUint16(2, uint16(v))
+}
+
+func (s UDF) Body() (Expression, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return Expression(p.Struct()), err
+}
+
+func (s UDF) HasBody() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s UDF) SetBody(v Expression) error {
+	return capnp.Struct(s).SetPtr(4, capnp.Struct(v).ToPtr())
+}
+
+// NewBody sets the body field to a newly
+// allocated Expression struct, preferring placement in s's segment.
+func (s UDF) NewBody() (Expression, error) {
+	ss, err := NewExpression(capnp.Struct(s).Segment())
+	if err != nil {
+		return Expression{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // UDF_List is a list of UDF.
 type UDF_List = capnp.StructList[UDF]
 
 // NewUDF creates a new list of UDF.
 func NewUDF_List(s *capnp.Segment, sz int32) (UDF_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5}, sz)
 	return capnp.StructList[UDF](l), err
 }
 

@@ -359,6 +359,100 @@ func DrawChooseStep(t *rapid.T, depth int) *revision.ChooseStep {
 	}
 }
 
+// ScriptNode draws values of any shape.
+func ScriptNode() *rapid.Generator[*revision.ScriptNode] {
+	return rapid.Custom(func(t *rapid.T) *revision.ScriptNode {
+		return DrawScriptNode(t, canonicaltest.Depth)
+	})
+}
+
+// DrawScriptNode draws a value that nests freely for depth levels.
+func DrawScriptNode(t *rapid.T, depth int) *revision.ScriptNode {
+	return &revision.ScriptNode{
+		Operation: revision.ScriptOperation(rapid.Uint8Range(0, 18).Draw(t, "Operation")),
+		Kind:      datatype.Kind(rapid.Uint8Range(0, 14).Draw(t, "Kind")),
+		Line:      rapid.Uint32().Draw(t, "Line"),
+		Bits:      rapid.Uint64().Draw(t, "Bits"),
+		Text:      canonicaltest.Text().Draw(t, "Text"),
+		Operands: canonicaltest.List(t, "Operands", 0, 3, func() uint32 {
+			return rapid.Uint32().Draw(t, "Operands")
+		}),
+	}
+}
+
+// ScriptFunction draws values of any shape.
+func ScriptFunction() *rapid.Generator[*revision.ScriptFunction] {
+	return rapid.Custom(func(t *rapid.T) *revision.ScriptFunction {
+		return DrawScriptFunction(t, canonicaltest.Depth)
+	})
+}
+
+// DrawScriptFunction draws a value that nests freely for depth levels.
+func DrawScriptFunction(t *rapid.T, _ int) *revision.ScriptFunction {
+	return &revision.ScriptFunction{
+		Slots: rapid.Uint32().Draw(t, "Slots"),
+		Body:  rapid.Uint32().Draw(t, "Body"),
+	}
+}
+
+// ScriptParameter draws values of any shape.
+func ScriptParameter() *rapid.Generator[*revision.ScriptParameter] {
+	return rapid.Custom(func(t *rapid.T) *revision.ScriptParameter {
+		return DrawScriptParameter(t, canonicaltest.Depth)
+	})
+}
+
+// DrawScriptParameter draws a value that nests freely for depth levels.
+func DrawScriptParameter(t *rapid.T, _ int) *revision.ScriptParameter {
+	return &revision.ScriptParameter{
+		Optional: rapid.Bool().Draw(t, "Optional"),
+	}
+}
+
+// Script draws values of any shape.
+func Script() *rapid.Generator[*revision.Script] {
+	return rapid.Custom(func(t *rapid.T) *revision.Script {
+		return DrawScript(t, canonicaltest.Depth)
+	})
+}
+
+// DrawScript draws a value that nests freely for depth levels.
+func DrawScript(t *rapid.T, depth int) *revision.Script {
+	return &revision.Script{
+		Name: canonicaltest.Text().Draw(t, "Name"),
+		Nodes: canonicaltest.List(t, "Nodes", 0, max(0, min(3, depth)), func() revision.ScriptNode {
+			return *DrawScriptNode(t, depth-1)
+		}),
+		Functions: canonicaltest.List(t, "Functions", 0, max(0, min(3, depth)), func() revision.ScriptFunction {
+			return *DrawScriptFunction(t, depth-1)
+		}),
+		Entry: rapid.Uint32().Draw(t, "Entry"),
+		ByRow: rapid.Bool().Draw(t, "ByRow"),
+		Parameters: canonicaltest.List(t, "Parameters", 0, max(0, min(3, depth)), func() revision.ScriptParameter {
+			return *DrawScriptParameter(t, depth-1)
+		}),
+		ReturnsOptional: rapid.Bool().Draw(t, "ReturnsOptional"),
+	}
+}
+
+// ScriptStep draws values of any shape.
+func ScriptStep() *rapid.Generator[*revision.ScriptStep] {
+	return rapid.Custom(func(t *rapid.T) *revision.ScriptStep {
+		return DrawScriptStep(t, canonicaltest.Depth)
+	})
+}
+
+// DrawScriptStep draws a value that nests freely for depth levels.
+func DrawScriptStep(t *rapid.T, depth int) *revision.ScriptStep {
+	return &revision.ScriptStep{
+		Script: *DrawScript(t, depth-1),
+		Arguments: canonicaltest.List(t, "Arguments", 0, 3, func() uint32 {
+			return rapid.Uint32().Draw(t, "Arguments")
+		}),
+		Sensitive: rapid.Bool().Draw(t, "Sensitive"),
+	}
+}
+
 // Instruction draws values of any shape.
 func Instruction() *rapid.Generator[*revision.Instruction] {
 	return rapid.Custom(func(t *rapid.T) *revision.Instruction {
@@ -373,6 +467,7 @@ func DrawInstruction(t *rapid.T, depth int) *revision.Instruction {
 		Type:     *datatypetest.DrawType(t, depth-1),
 		Nullable: rapid.Bool().Draw(t, "Nullable"),
 		Step:     DrawStep(t, depth-1),
+		Function: canonicaltest.Text().Draw(t, "Function"),
 	}
 }
 
@@ -1932,7 +2027,10 @@ func Step() *rapid.Generator[revision.Step] {
 
 // DrawStep draws a value that nests freely for depth levels.
 func DrawStep(t *rapid.T, depth int) revision.Step {
-	variants := 13
+	variants := 14
+	if depth <= 0 {
+		variants = 13
+	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Step") {
 	case 0:
 		return DrawLoad(t, depth-1)
@@ -1958,8 +2056,10 @@ func DrawStep(t *rapid.T, depth int) revision.Step {
 		return DrawLookupStep(t, depth-1)
 	case 11:
 		return DrawArrayStep(t, depth-1)
-	default:
+	case 12:
 		return DrawChooseStep(t, depth-1)
+	default:
+		return DrawScriptStep(t, depth-1)
 	}
 }
 

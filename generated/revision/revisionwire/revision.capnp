@@ -93,6 +93,48 @@ enum BinaryOperation {
   # Kleene disjunction.
 }
 
+enum ScriptOperation {
+  # What a node of a script does with its operands.
+  constant @0;
+  # Text, or Bits: an integer extended to 64 bits, the bits of an F64, or 1 for true.
+  none @1;
+  # The empty option.
+  some @2;
+  # The option that holds the operand.
+  list @3;
+  # A new list of the operands.
+  join @4;
+  # The texts of the operands as one.
+  local @5;
+  # The value of slot Bits.
+  assign @6;
+  # Puts the operand into slot Bits.
+  unwrap @7;
+  # Whether the operand holds a value, which then goes into slot Bits.
+  sequence @8;
+  # The operands in order; its value is that of the last.
+  if @9;
+  # The second operand if the first is true, else the third.
+  while @10;
+  # Repeats the second operand while the first is true.
+  for @11;
+  # Repeats the second operand with each element of the first in slot Bits.
+  return @12;
+  # Leaves the function with the operand.
+  call @13;
+  # Calls function Bits.
+  global @14;
+  # The value of function Bits, which is computed once in a call of the script.
+  method @15;
+  # Calls the method.ID Bits; a receiver is the first operand.
+  negate @16;
+  # Negation; integers wrap.
+  not @17;
+  # Logical negation.
+  binary @18;
+  # The BinaryOperation Bits; integers wrap, and AND and OR stop early.
+}
+
 enum NodeKind {
   # Kinds of scheduled nodes.
   relay @0;
@@ -459,6 +501,65 @@ struct ChooseStep {
   # Null when absent.
 }
 
+struct ScriptNode {
+  # One node of the typed tree of a script.
+  operation @0 :ScriptOperation;
+  # What it does.
+  kind @1 :Datatype.Kind;
+  # The scalar in its constant or operands, also inside of options and lists. A char is a U32.
+  line @2 :UInt32;
+  # Its line in the code, from 1.
+  bits @3 :UInt64;
+  # As the operation says.
+  text @4 :Text;
+  # A STRING constant.
+  operands @5 :List(UInt32);
+  # Indexes of earlier nodes, each of which belongs to one node only.
+}
+
+struct ScriptFunction {
+  # A function, constant or test of a script.
+  slots @0 :UInt32;
+  # Number of its variables; the parameters are the first.
+  body @1 :UInt32;
+  # Index of its node.
+}
+
+struct ScriptParameter {
+  # What a script asks of an argument.
+  optional @0 :Bool;
+  # Whether it sees a null.
+}
+
+struct Script {
+  # The checked code of a Roto function.
+  name @0 :Text;
+  # Of the UDF.
+  nodes @1 :List(ScriptNode);
+  # Of all functions.
+  functions @2 :List(ScriptFunction);
+  # In the order of the code.
+  entry @3 :UInt32;
+  # The function that is called.
+  byRow @4 :Bool;
+  # Whether it takes the values of one row, and not columns.
+  parameters @5 :List(ScriptParameter);
+  # One for each argument.
+  returnsOptional @6 :Bool;
+  # Whether the result may be null.
+}
+
+struct ScriptStep {
+  # A call of a script. It sees only the selected rows that reach it without an error, and without
+  # a null in a required argument; all others give null.
+  script @0 :Script;
+  # What is called.
+  arguments @1 :List(UInt32);
+  # Registers.
+  sensitive @2 :Bool;
+  # Whether texts that the script computes must stay out of errors.
+}
+
 struct Instruction {
   # Computes one register. Registers are numbered over the whole program and assigned once.
   register @0 :UInt32;
@@ -469,6 +570,8 @@ struct Instruction {
   # Whether a value may be null without a row error.
   step @3 :Step;
   # The operation.
+  function @4 :Text;
+  # The inlined function that its row errors name; empty for none.
 }
 
 struct Block {
@@ -1470,6 +1573,7 @@ struct Step {
     lookupStep @11 :LookupStep;
     arrayStep @12 :ArrayStep;
     chooseStep @13 :ChooseStep;
+    scriptStep @14 :ScriptStep;
   }
 }
 

@@ -315,6 +315,135 @@ func NewBinaryOperation_List(s *capnp.Segment, sz int32) (BinaryOperation_List, 
 	return capnp.NewEnumList[BinaryOperation](s, sz)
 }
 
+type ScriptOperation uint16
+
+// ScriptOperation_TypeID is the unique identifier for the type ScriptOperation.
+const ScriptOperation_TypeID = 0xa62896aaf2c16795
+
+// Values of ScriptOperation.
+const (
+	ScriptOperation_constant ScriptOperation = 0
+	ScriptOperation_none     ScriptOperation = 1
+	ScriptOperation_some     ScriptOperation = 2
+	ScriptOperation_list     ScriptOperation = 3
+	ScriptOperation_join     ScriptOperation = 4
+	ScriptOperation_local    ScriptOperation = 5
+	ScriptOperation_assign   ScriptOperation = 6
+	ScriptOperation_unwrap   ScriptOperation = 7
+	ScriptOperation_sequence ScriptOperation = 8
+	ScriptOperation_if       ScriptOperation = 9
+	ScriptOperation_while    ScriptOperation = 10
+	ScriptOperation_for      ScriptOperation = 11
+	ScriptOperation_return   ScriptOperation = 12
+	ScriptOperation_call     ScriptOperation = 13
+	ScriptOperation_global   ScriptOperation = 14
+	ScriptOperation_method   ScriptOperation = 15
+	ScriptOperation_negate   ScriptOperation = 16
+	ScriptOperation_not      ScriptOperation = 17
+	ScriptOperation_binary   ScriptOperation = 18
+)
+
+// String returns the enum's constant name.
+func (c ScriptOperation) String() string {
+	switch c {
+	case ScriptOperation_constant:
+		return "constant"
+	case ScriptOperation_none:
+		return "none"
+	case ScriptOperation_some:
+		return "some"
+	case ScriptOperation_list:
+		return "list"
+	case ScriptOperation_join:
+		return "join"
+	case ScriptOperation_local:
+		return "local"
+	case ScriptOperation_assign:
+		return "assign"
+	case ScriptOperation_unwrap:
+		return "unwrap"
+	case ScriptOperation_sequence:
+		return "sequence"
+	case ScriptOperation_if:
+		return "if"
+	case ScriptOperation_while:
+		return "while"
+	case ScriptOperation_for:
+		return "for"
+	case ScriptOperation_return:
+		return "return"
+	case ScriptOperation_call:
+		return "call"
+	case ScriptOperation_global:
+		return "global"
+	case ScriptOperation_method:
+		return "method"
+	case ScriptOperation_negate:
+		return "negate"
+	case ScriptOperation_not:
+		return "not"
+	case ScriptOperation_binary:
+		return "binary"
+
+	default:
+		return ""
+	}
+}
+
+// ScriptOperationFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func ScriptOperationFromString(c string) ScriptOperation {
+	switch c {
+	case "constant":
+		return ScriptOperation_constant
+	case "none":
+		return ScriptOperation_none
+	case "some":
+		return ScriptOperation_some
+	case "list":
+		return ScriptOperation_list
+	case "join":
+		return ScriptOperation_join
+	case "local":
+		return ScriptOperation_local
+	case "assign":
+		return ScriptOperation_assign
+	case "unwrap":
+		return ScriptOperation_unwrap
+	case "sequence":
+		return ScriptOperation_sequence
+	case "if":
+		return ScriptOperation_if
+	case "while":
+		return ScriptOperation_while
+	case "for":
+		return ScriptOperation_for
+	case "return":
+		return ScriptOperation_return
+	case "call":
+		return ScriptOperation_call
+	case "global":
+		return ScriptOperation_global
+	case "method":
+		return ScriptOperation_method
+	case "negate":
+		return ScriptOperation_negate
+	case "not":
+		return ScriptOperation_not
+	case "binary":
+		return ScriptOperation_binary
+
+	default:
+		return 0
+	}
+}
+
+type ScriptOperation_List = capnp.EnumList[ScriptOperation]
+
+func NewScriptOperation_List(s *capnp.Segment, sz int32) (ScriptOperation_List, error) {
+	return capnp.NewEnumList[ScriptOperation](s, sz)
+}
+
 type NodeKind uint16
 
 // NodeKind_TypeID is the unique identifier for the type NodeKind.
@@ -2897,18 +3026,537 @@ func NewChooseStep_List(s *capnp.Segment, sz int32) (ChooseStep_List, error) {
 	return capnp.StructList[ChooseStep](l), err
 }
 
+type ScriptNode capnp.Struct
+
+// ScriptNode_TypeID is the unique identifier for the type ScriptNode.
+const ScriptNode_TypeID = 0x917648595352f8a3
+
+func NewScriptNode(s *capnp.Segment) (ScriptNode, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return ScriptNode(st), err
+}
+
+func NewRootScriptNode(s *capnp.Segment) (ScriptNode, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return ScriptNode(st), err
+}
+
+func ReadRootScriptNode(msg *capnp.Message) (ScriptNode, error) {
+	root, err := msg.Root()
+	return ScriptNode(root.Struct()), err
+}
+
+func (s ScriptNode) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ScriptNode) DecodeFromPtr(p capnp.Ptr) ScriptNode {
+	return ScriptNode(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ScriptNode) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ScriptNode) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ScriptNode) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ScriptNode) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ScriptNode) Operation() ScriptOperation {
+	return ScriptOperation(capnp.Struct(s).Uint16(0))
+}
+
+func (s ScriptNode) SetOperation(v ScriptOperation) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+func (s ScriptNode) Kind() datatypewire.Kind {
+	return datatypewire.Kind(capnp.Struct(s).Uint16(2))
+}
+
+func (s ScriptNode) SetKind(v datatypewire.Kind) {
+	capnp.Struct(s).SetUint16(2, uint16(v))
+}
+
+func (s ScriptNode) Line() uint32 {
+	return capnp.Struct(s).Uint32(4)
+}
+
+func (s ScriptNode) SetLine(v uint32) {
+	capnp.Struct(s).SetUint32(4, v)
+}
+
+func (s ScriptNode) Bits() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s ScriptNode) SetBits(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s ScriptNode) Text() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s ScriptNode) HasText() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ScriptNode) TextBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s ScriptNode) SetText(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s ScriptNode) Operands() (capnp.UInt32List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return capnp.UInt32List(p.List()), err
+}
+
+func (s ScriptNode) HasOperands() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s ScriptNode) SetOperands(v capnp.UInt32List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewOperands sets the operands field to a newly
+// allocated capnp.UInt32List, preferring placement in s's segment.
+func (s ScriptNode) NewOperands(n int32) (capnp.UInt32List, error) {
+	l, err := capnp.NewUInt32List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.UInt32List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+
+// ScriptNode_List is a list of ScriptNode.
+type ScriptNode_List = capnp.StructList[ScriptNode]
+
+// NewScriptNode creates a new list of ScriptNode.
+func NewScriptNode_List(s *capnp.Segment, sz int32) (ScriptNode_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
+	return capnp.StructList[ScriptNode](l), err
+}
+
+type ScriptFunction capnp.Struct
+
+// ScriptFunction_TypeID is the unique identifier for the type ScriptFunction.
+const ScriptFunction_TypeID = 0xc793615426e20547
+
+func NewScriptFunction(s *capnp.Segment) (ScriptFunction, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ScriptFunction(st), err
+}
+
+func NewRootScriptFunction(s *capnp.Segment) (ScriptFunction, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ScriptFunction(st), err
+}
+
+func ReadRootScriptFunction(msg *capnp.Message) (ScriptFunction, error) {
+	root, err := msg.Root()
+	return ScriptFunction(root.Struct()), err
+}
+
+func (s ScriptFunction) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ScriptFunction) DecodeFromPtr(p capnp.Ptr) ScriptFunction {
+	return ScriptFunction(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ScriptFunction) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ScriptFunction) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ScriptFunction) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ScriptFunction) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ScriptFunction) Slots() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s ScriptFunction) SetSlots(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s ScriptFunction) Body() uint32 {
+	return capnp.Struct(s).Uint32(4)
+}
+
+func (s ScriptFunction) SetBody(v uint32) {
+	capnp.Struct(s).SetUint32(4, v)
+}
+
+// ScriptFunction_List is a list of ScriptFunction.
+type ScriptFunction_List = capnp.StructList[ScriptFunction]
+
+// NewScriptFunction creates a new list of ScriptFunction.
+func NewScriptFunction_List(s *capnp.Segment, sz int32) (ScriptFunction_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[ScriptFunction](l), err
+}
+
+type ScriptParameter capnp.Struct
+
+// ScriptParameter_TypeID is the unique identifier for the type ScriptParameter.
+const ScriptParameter_TypeID = 0xbbd8701dce95664c
+
+func NewScriptParameter(s *capnp.Segment) (ScriptParameter, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ScriptParameter(st), err
+}
+
+func NewRootScriptParameter(s *capnp.Segment) (ScriptParameter, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ScriptParameter(st), err
+}
+
+func ReadRootScriptParameter(msg *capnp.Message) (ScriptParameter, error) {
+	root, err := msg.Root()
+	return ScriptParameter(root.Struct()), err
+}
+
+func (s ScriptParameter) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ScriptParameter) DecodeFromPtr(p capnp.Ptr) ScriptParameter {
+	return ScriptParameter(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ScriptParameter) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ScriptParameter) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ScriptParameter) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ScriptParameter) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ScriptParameter) Optional() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s ScriptParameter) SetOptional(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+// ScriptParameter_List is a list of ScriptParameter.
+type ScriptParameter_List = capnp.StructList[ScriptParameter]
+
+// NewScriptParameter creates a new list of ScriptParameter.
+func NewScriptParameter_List(s *capnp.Segment, sz int32) (ScriptParameter_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[ScriptParameter](l), err
+}
+
+type Script capnp.Struct
+
+// Script_TypeID is the unique identifier for the type Script.
+const Script_TypeID = 0xee41c81d6a7d48ec
+
+func NewScript(s *capnp.Segment) (Script, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	return Script(st), err
+}
+
+func NewRootScript(s *capnp.Segment) (Script, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	return Script(st), err
+}
+
+func ReadRootScript(msg *capnp.Message) (Script, error) {
+	root, err := msg.Root()
+	return Script(root.Struct()), err
+}
+
+func (s Script) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Script) DecodeFromPtr(p capnp.Ptr) Script {
+	return Script(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Script) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Script) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Script) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Script) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Script) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Script) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Script) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Script) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Script) Nodes() (ScriptNode_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return ScriptNode_List(p.List()), err
+}
+
+func (s Script) HasNodes() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Script) SetNodes(v ScriptNode_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewNodes sets the nodes field to a newly
+// allocated ScriptNode_List, preferring placement in s's segment.
+func (s Script) NewNodes(n int32) (ScriptNode_List, error) {
+	l, err := NewScriptNode_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return ScriptNode_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s Script) Functions() (ScriptFunction_List, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return ScriptFunction_List(p.List()), err
+}
+
+func (s Script) HasFunctions() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Script) SetFunctions(v ScriptFunction_List) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewFunctions sets the functions field to a newly
+// allocated ScriptFunction_List, preferring placement in s's segment.
+func (s Script) NewFunctions(n int32) (ScriptFunction_List, error) {
+	l, err := NewScriptFunction_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return ScriptFunction_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+func (s Script) Entry() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s Script) SetEntry(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s Script) ByRow() bool {
+	return capnp.Struct(s).Bit(32)
+}
+
+func (s Script) SetByRow(v bool) {
+	capnp.Struct(s).SetBit(32, v)
+}
+
+func (s Script) Parameters() (ScriptParameter_List, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return ScriptParameter_List(p.List()), err
+}
+
+func (s Script) HasParameters() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Script) SetParameters(v ScriptParameter_List) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewParameters sets the parameters field to a newly
+// allocated ScriptParameter_List, preferring placement in s's segment.
+func (s Script) NewParameters(n int32) (ScriptParameter_List, error) {
+	l, err := NewScriptParameter_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return ScriptParameter_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
+func (s Script) ReturnsOptional() bool {
+	return capnp.Struct(s).Bit(33)
+}
+
+func (s Script) SetReturnsOptional(v bool) {
+	capnp.Struct(s).SetBit(33, v)
+}
+
+// Script_List is a list of Script.
+type Script_List = capnp.StructList[Script]
+
+// NewScript creates a new list of Script.
+func NewScript_List(s *capnp.Segment, sz int32) (Script_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
+	return capnp.StructList[Script](l), err
+}
+
+type ScriptStep capnp.Struct
+
+// ScriptStep_TypeID is the unique identifier for the type ScriptStep.
+const ScriptStep_TypeID = 0xe27e5e2db53d5273
+
+func NewScriptStep(s *capnp.Segment) (ScriptStep, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return ScriptStep(st), err
+}
+
+func NewRootScriptStep(s *capnp.Segment) (ScriptStep, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return ScriptStep(st), err
+}
+
+func ReadRootScriptStep(msg *capnp.Message) (ScriptStep, error) {
+	root, err := msg.Root()
+	return ScriptStep(root.Struct()), err
+}
+
+func (s ScriptStep) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ScriptStep) DecodeFromPtr(p capnp.Ptr) ScriptStep {
+	return ScriptStep(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ScriptStep) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ScriptStep) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ScriptStep) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ScriptStep) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ScriptStep) Script() (Script, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Script(p.Struct()), err
+}
+
+func (s ScriptStep) HasScript() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ScriptStep) SetScript(v Script) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewScript sets the script field to a newly
+// allocated Script struct, preferring placement in s's segment.
+func (s ScriptStep) NewScript() (Script, error) {
+	ss, err := NewScript(capnp.Struct(s).Segment())
+	if err != nil {
+		return Script{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ScriptStep) Arguments() (capnp.UInt32List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return capnp.UInt32List(p.List()), err
+}
+
+func (s ScriptStep) HasArguments() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s ScriptStep) SetArguments(v capnp.UInt32List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewArguments sets the arguments field to a newly
+// allocated capnp.UInt32List, preferring placement in s's segment.
+func (s ScriptStep) NewArguments(n int32) (capnp.UInt32List, error) {
+	l, err := capnp.NewUInt32List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.UInt32List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s ScriptStep) Sensitive() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s ScriptStep) SetSensitive(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+// ScriptStep_List is a list of ScriptStep.
+type ScriptStep_List = capnp.StructList[ScriptStep]
+
+// NewScriptStep creates a new list of ScriptStep.
+func NewScriptStep_List(s *capnp.Segment, sz int32) (ScriptStep_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[ScriptStep](l), err
+}
+
 type Instruction capnp.Struct
 
 // Instruction_TypeID is the unique identifier for the type Instruction.
 const Instruction_TypeID = 0xc4436c80d06c6866
 
 func NewInstruction(s *capnp.Segment) (Instruction, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
 	return Instruction(st), err
 }
 
 func NewRootInstruction(s *capnp.Segment) (Instruction, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
 	return Instruction(st), err
 }
 
@@ -3003,12 +3651,30 @@ func (s Instruction) NewStep() (Step, error) {
 	return ss, err
 }
 
+func (s Instruction) Function() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s Instruction) HasFunction() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Instruction) FunctionBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s Instruction) SetFunction(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
 // Instruction_List is a list of Instruction.
 type Instruction_List = capnp.StructList[Instruction]
 
 // NewInstruction creates a new list of Instruction.
 func NewInstruction_List(s *capnp.Segment, sz int32) (Instruction_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
 	return capnp.StructList[Instruction](l), err
 }
 
@@ -12243,10 +12909,11 @@ const (
 	Step_Which_lookupStep      Step_Which = 11
 	Step_Which_arrayStep       Step_Which = 12
 	Step_Which_chooseStep      Step_Which = 13
+	Step_Which_scriptStep      Step_Which = 14
 )
 
 func (w Step_Which) String() string {
-	const s = "noneloadconstantIntegerconstantFloatconstantStringconstantBoolconstantNullunaryStepbinaryStepcastStepcallSteplookupSteparrayStepchooseStep"
+	const s = "noneloadconstantIntegerconstantFloatconstantStringconstantBoolconstantNullunaryStepbinaryStepcastStepcallSteplookupSteparrayStepchooseStepscriptStep"
 	switch w {
 	case Step_Which_none:
 		return s[0:4]
@@ -12276,6 +12943,8 @@ func (w Step_Which) String() string {
 		return s[119:128]
 	case Step_Which_chooseStep:
 		return s[128:138]
+	case Step_Which_scriptStep:
+		return s[138:148]
 
 	}
 	return "Step_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -12741,6 +13410,38 @@ func (s Step) NewChooseStep() (ChooseStep, error) {
 	ss, err := NewChooseStep(capnp.Struct(s).Segment())
 	if err != nil {
 		return ChooseStep{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Step) ScriptStep() (ScriptStep, error) {
+	if capnp.Struct(s).Uint16(0) != 14 {
+		panic("Which() != scriptStep")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ScriptStep(p.Struct()), err
+}
+
+func (s Step) HasScriptStep() bool {
+	if capnp.Struct(s).Uint16(0) != 14 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Step) SetScriptStep(v ScriptStep) error {
+	capnp.Struct(s).SetUint16(0, 14)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewScriptStep sets the scriptStep field to a newly
+// allocated ScriptStep struct, preferring placement in s's segment.
+func (s Step) NewScriptStep() (ScriptStep, error) {
+	capnp.Struct(s).SetUint16(0, 14)
+	ss, err := NewScriptStep(capnp.Struct(s).Segment())
+	if err != nil {
+		return ScriptStep{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err
