@@ -10,7 +10,7 @@ export GOFLAGS := -ldflags=-w $(filter-out -trimpath -ldflags=-w,$(shell go env 
 BIN := bin
 VERSION ?= $(shell ./tools/pack/version)
 
-.PHONY: build demo cluster-demo test quick simulation mutants scenarios-on-three mysql race generate toolchain check compat bench bench-cluster microbench soak soak-cluster crowd fuzz clean
+.PHONY: build demo cluster-demo test quick simulation mutants scenarios-on-three mysql models race generate toolchain check compat bench bench-cluster microbench soak soak-cluster crowd fuzz clean
 
 build: ## Build the server and the command line client into bin/
 	go build -ldflags '-w -X main.version=$(VERSION)' -o $(BIN)/ ./cmd/...
@@ -85,6 +85,14 @@ mysql: build ## Run the tests that `make test` runs against MariaDB against MySQ
 	$(TEST) ./runtime/connector/mysql
 	$(TEST) '-run=^Test(Databases|EveryRunningConnectorConforms)$$/(?i)mysql' ./runtime/connector/connectortest ./tools/test/scenario
 
+# The Python of tools/models needs these to be checked, and the package onnx has the node tests.
+$(BIN)/onnx:
+	micromamba create -q -y -p $(abspath $@) -c conda-forge python=3.12 onnx=1.21 ruff=0.14 mypy=1.19
+
+models: $(BIN)/onnx ## Run ONNX's own node tests, and check the Python that makes the models of the tests; needs micromamba
+	cd tools/models && PATH=$(abspath $<)/bin:$$PATH && ruff check -n && ruff format -n --check && mypy --cache-dir=/dev/null .
+	ONNX_NODE_TESTS=$(abspath $<)/lib/python3.12/site-packages/onnx/backend/test/data/node $(TEST) -count=1 -run=TestNodeTestsOfONNX ./runtime/onnx
+
 CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd/*.go' 'controlplane/*.go' 'runtime/*.go' ':!*_test.go')))
 race: ## Run the packages with goroutines of their own under the race detector
 	CGO_ENABLED=1 $(TEST) -race $(addprefix ./,$(CONCURRENT))
@@ -112,6 +120,7 @@ BENCHFLAGS ?=
 bench: build ## Compare CPU time with peers, or with the commit BASE; SCALE=20 runs a twentieth, BENCHFLAGS='-only w1 -runs 1' a part
 	cd tools/bench && go build -o ../../$(BIN)/ ./peers ./engine ./broker $(if $(BASE),,./benthos)
 	$(if $(BASE),,test -d $(BIN)/tools || ! command -v micromamba >/dev/null || micromamba create -q -y -p $(abspath $(BIN))/tools -c conda-forge duckdb-cli miller jq)
+	$(if $(BASE),,test -d $(BIN)/onnxruntime || ! command -v micromamba >/dev/null || micromamba create -q -y -p $(abspath $(BIN))/onnxruntime -c conda-forge python=3.12 'onnxruntime=*=*cpu*')
 	$(BIN)/peers -bin $(BIN) -scale $(SCALE) $(if $(BASE),-base '$(BASE)') $(BENCHFLAGS)
 
 bench-cluster: build ## Compare the CPU time of records that cross three processes with one; BENCHFLAGS='-profiles bin/profiles'

@@ -193,6 +193,12 @@ func (b *builder) tensor(path string, tree nspl.ITensorDeclarationContext) model
 	b.mark(path, tree)
 	b.markToken(join(path, "name"), tree.QUOTED())
 	result := model.Tensor{Name: b.unquoted(tree.QUOTED().GetSymbol())}
+	switch {
+	case tree.I64() != nil:
+		result.Element = model.TensorElementI64
+	case tree.STRING() != nil:
+		result.Element = model.TensorElementString
+	}
 	for i, axis := range tree.AllTensorDimension() {
 		b.mark(list(path, "dimensions", i), axis)
 		dimension := model.TensorDimension{}

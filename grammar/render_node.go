@@ -105,15 +105,16 @@ func (renderer) VisitTimeoutSend(t *model.TimeoutSend) string { return "SEND TO 
 
 // VisitInferencer renders CREATE INFERENCER.
 func (r renderer) VisitInferencer(m *model.Inferencer) string {
-	inputs := each(m.Tensors, ", ", func(t model.TensorInput) string { return tensor(t.Tensor) + " = " + RenderExpr(t.Value) })
+	inputs := each(m.Tensors, ", ", func(t model.TensorInput) string { return RenderTensor(t.Tensor) + " = " + RenderExpr(t.Value) })
 	return r.create(m.Detached, "INFERENCER", m.Name) + r.from(m.Inputs, m.Collect, m.Filter) +
 		" USING " + renderResource(m.Resource) + " FILE " + quote(m.File) +
-		" INPUTS { " + inputs + " } OUTPUT SCHEMA { " + each(m.Outputs, ", ", tensor) + " } " +
+		" INPUTS { " + inputs + " } OUTPUT SCHEMA { " + each(m.Outputs, ", ", RenderTensor) + " } " +
 		renderBranching(m.Branching) + r.states(m.States) + each(m.Routes, "", r.route)
 }
 
-func tensor(t model.Tensor) string {
-	return quote(t.Name) + " DENSE TENSOR<F32>[" + each(t.Dimensions, ", ", func(d model.TensorDimension) string {
+// RenderTensor writes the declaration of a tensor.
+func RenderTensor(t model.Tensor) string {
+	return quote(t.Name) + " DENSE TENSOR<" + t.Element.String() + ">[" + each(t.Dimensions, ", ", func(d model.TensorDimension) string {
 		if d.Kind == model.DimensionKindFixed {
 			return fmt.Sprint(d.Length)
 		}

@@ -6,6 +6,7 @@ import (
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/contract"
 	"nervix/controlplane/registry/violation"
+	limit "nervix/generated/bound"
 	"nervix/generated/connector"
 	"nervix/generated/failure"
 	"nervix/generated/function"
@@ -59,7 +60,6 @@ func lacks(graph *registry.Graph, key model.Key) (missing []error) {
 	}
 	m, _ := graph.Find(key)
 	n := &need{}
-	n.kind(key.Kind)
 	n.parts(m)
 	n.calls(m)
 	for _, engine := range n.engines {
@@ -82,12 +82,6 @@ func (n *need) add(engine string) {
 	}
 }
 
-func (n *need) kind(kind model.Kind) {
-	if _, runs := nodeKind(kind); !runs {
-		n.add("the engine of " + kind.Text() + "s")
-	}
-}
-
 // parts looks at the clauses of a node and at what it is bound to.
 func (n *need) parts(m model.Model) {
 	switch m := m.(type) {
@@ -95,6 +89,24 @@ func (n *need) parts(m model.Model) {
 		n.source(m.Source)
 	case *model.Emitter:
 		n.sink(m.Sink)
+	case *model.Inferencer:
+		for i := range m.Tensors {
+			n.tensor(&m.Tensors[i].Tensor)
+		}
+		for i := range m.Outputs {
+			n.tensor(&m.Outputs[i])
+		}
+	}
+}
+
+// tensor looks for more elements than an ARRAY can have. A stored ARRAY of that size runs as a smaller one, which the tensor would not fit.
+func (n *need) tensor(m *model.Tensor) {
+	elements := uint64(1)
+	for _, axis := range m.Dimensions {
+		if elements *= uint64(max(axis.Length, 1)); elements > limit.Elements.Most {
+			n.add("a tensor of more than " + limit.Elements.Text + " elements")
+			return
+		}
 	}
 }
 

@@ -72,8 +72,32 @@ func (l *operationLowering) VisitWindow(m *contract.Window) {
 	}
 }
 
-// VisitInference does nothing: inferencers have no engine. Missing reports them, and no revision holds them.
-func (*operationLowering) VisitInference(*contract.Inference) {}
+func (l *operationLowering) VisitInference(inference *contract.Inference) {
+	m := inference.Model
+	lowered := &revision.Inference{
+		Content: revision.ResourceVersion{Resource: m.Resource.Resource, Version: m.Resource.Version}, Path: m.File, Values: l.values(inference.Values),
+	}
+	for i := range m.Tensors {
+		lowered.Inputs = append(lowered.Inputs, Tensor(&m.Tensors[i].Tensor))
+	}
+	for i := range m.Outputs {
+		lowered.Outputs = append(lowered.Outputs, Tensor(&m.Outputs[i]))
+	}
+	l.lowered.Operation = lowered
+}
+
+// Tensor lowers a declaration.
+func Tensor(m *model.Tensor) revision.Tensor {
+	lowered := revision.Tensor{Name: m.Name, Element: contract.ElementKind(m.Element)}
+	for i, axis := range m.Dimensions {
+		if axis.Kind == model.DimensionKindBatch {
+			lowered.Batch = new(uint32(i))
+		} else {
+			lowered.Lengths = append(lowered.Lengths, axis.Length)
+		}
+	}
+	return lowered
+}
 
 func (l *operationLowering) VisitGuest(guest *contract.Guest) {
 	m := guest.Model

@@ -88,15 +88,8 @@ func TestFailoverWaitsForNoProbeUploadOrLearner(t *testing.T) {
 		w.must("CREATE RESOURCE files;")
 		release := holdUntilReleased(func(w *world, wait func()) { w.distributing.Store(&wait) })(w)
 		defer release()
-		admin, _ := w.machine.View().User("admin")
 		uploaded := make(chan error, 1)
-		go func() {
-			_, err := w.leader.commands.Execute(w.Context(), command.Request{
-				Caller: command.Caller{Session: "upload", User: "admin", Credentials: admin.Revision}, Domain: "d", Reference: w.reference(),
-				Item: command.Item{Statement: &statement.UploadResource{Name: "files"}}, Upload: &record.ResourceVersion{Root: make([]byte, 32), Files: 1},
-			})
-			uploaded <- err
-		}()
+		go func() { uploaded <- w.upload("files") }()
 		w.learning.Store(true)
 		w.probesHang.Store(true)
 		elapse(time.Second)

@@ -122,12 +122,16 @@ func TestEveryKindOfStepFailsOver(t *testing.T) {
 	for replicas := range uint32(2) {
 		t.Run(fmt.Sprint(replicas), func(t *testing.T) {
 			simulateWith(t, 1, replicas, func(w *world) {
-				w.on("b", declarations+kafka+latest+relays("r1", "r2", "r3", "r4", "r5")+consumer+once+beats+
+				w.must("CREATE RESOURCE files;")
+				require.NoError(w, w.upload("files"))
+				w.on("b", declarations+kafka+latest+relays("r1", "r2", "r3", "r4", "r5", "r6")+consumer+once+beats+
 					sums("r2", "WIDTH 1 MESSAGES STEP 1 MESSAGES", "r3")+junction("pass", "r3", "r4", immediate)+
-					"CREATE REINGESTOR again FROM r4 TO r5 INHERIT ALL BRANCHED BY by_k FLUSH IMMEDIATE ON MESSAGE ERROR LOG;"+emitter("r5"))
+					"CREATE REINGESTOR again FROM r4 TO r5 INHERIT ALL BRANCHED BY by_k FLUSH IMMEDIATE ON MESSAGE ERROR LOG;"+
+					`CREATE INFERENCER guess FROM r5 USING RESOURCE files FILE 'scalars.onnx' INPUTS { 'x' DENSE TENSOR<F32>[BATCH] = v AS F32 }
+					OUTPUT SCHEMA { 'y' DENSE TENSOR<F32>[BATCH] } BRANCHED BY by_k TO r6 SET k = branch.k, v = y AS I64 FLUSH IMMEDIATE ON MESSAGE ERROR LOG;`+emitter("r6"))
 				w.must("START;")
 				copies := map[string][]string{}
-				for step, stateful := range map[string]bool{"log": true, "once": true, "sums": true, "beats": false, "pass": false, "again": false, "sink": false} {
+				for step, stateful := range map[string]bool{"log": true, "once": true, "sums": true, "beats": false, "pass": false, "again": false, "guess": false, "sink": false} {
 					copies[step] = w.scheduled(step).Replicas
 					require.Equal(w, []any{"b", stateful && replicas > 0}, []any{w.owners(step), len(copies[step]) > 0}, step)
 				}
@@ -143,8 +147,25 @@ func TestEveryKindOfStepFailsOver(t *testing.T) {
 				}
 				require.True(w, w.confirmed(w.owners("log"), "log", row("x", 1)))
 				elapse(time.Second)
-				require.Equal(w, []string{row("x", 1)}, w.take())
+				require.Equal(w, []string{row("x", 2)}, w.take())
 			})
 		})
 	}
+}
+
+// models gives every resource the small models of runtime/onnx.
+type models struct{}
+
+func (models) Directory(string, revision.ResourceVersion) (string, error) {
+	return "../../runtime/onnx/testdata/scenarios", nil
+}
+
+// upload adds a version to a resource.
+func (w *world) upload(name string) error {
+	admin, _ := w.machine.View().User("admin")
+	_, err := w.leader.commands.Execute(w.Context(), command.Request{
+		Caller: command.Caller{Session: "upload", User: "admin", Credentials: admin.Revision}, Domain: "d", Reference: w.reference(),
+		Item: command.Item{Statement: &statement.UploadResource{Name: name}}, Upload: &record.ResourceVersion{Root: make([]byte, 32), Files: 1},
+	})
+	return err
 }

@@ -302,6 +302,7 @@ func (n *node) assemble() {
 	settings.ReplicaCount = n.replicas
 	host := execution.NewHost(execution.Config{
 		Node: n.name, Peers: peers, Endpoints: n, Reporter: n, Metrics: metrics, DrainTimeout: drainTimeout, Store: n.store, Replicas: copies,
+		Content:    models{},
 		Connectors: connector.Registry{"ENDPOINT": {OpenSource: n.openSource}, "KAFKA": {OpenSource: n.openSource}, "NATS": {OpenSink: n.openSink}},
 	})
 	n.app = agent.NewDomains(n.machine.View, host, metrics, quiet)

@@ -49,6 +49,9 @@ func Generate(root string) error {
 	if err := clauses.Write(".go"); err != nil {
 		return err
 	}
+	if err := generateOperators(root, catalogue.onnx); err != nil {
+		return err
+	}
 	pages := &spec.Output{Directory: filepath.Join(root, "generated", "reference")}
 	if err := pages.Add("functions.md", page(catalogue)); err != nil {
 		return err

@@ -19,6 +19,8 @@ type File struct {
 	Sets      []Set      `yaml:"sets"`
 	Functions []Function `yaml:"functions"`
 	Receivers []Receiver `yaml:"receivers"`
+	// OperatorSets are those of ONNX.
+	OperatorSets []OperatorSet `yaml:"operator_sets"`
 }
 
 // Reading is what a scope may read.
@@ -86,6 +88,7 @@ type catalogue struct {
 	groups   []group
 	// receivers hold the methods of Roto.
 	receivers []Receiver
+	onnx      []OperatorSet
 }
 
 type group struct {
@@ -123,6 +126,7 @@ func load(root string) (*catalogue, error) {
 	for _, file := range files {
 		check.group(file)
 		check.receivers(file)
+		check.result.onnx = append(check.result.onnx, file.Content.OperatorSets...)
 	}
 	return check.result, errors.Join(check.faults...)
 }

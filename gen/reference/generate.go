@@ -20,7 +20,7 @@ var groups = []struct {
 	title string
 	pages []string
 }{
-	{"The language", []string{"language.md", "functions.md", "roto.md", "casts.md", "connectors.md", "bounds.md", "shapes.md", "failures.md"}},
+	{"The language", []string{"language.md", "functions.md", "roto.md", "casts.md", "onnx.md", "connectors.md", "bounds.md", "shapes.md", "failures.md"}},
 	{"Operating", []string{"settings-nervix-server.md", "settings-nervix-cli.md", "metrics.md"}},
 	{"Client libraries", []string{"clients.md"}},
 	{"For developers of Nervix", []string{"models.md", "machines.md"}},

@@ -2425,7 +2425,7 @@ type MisplacedArrayLiteral struct {
 
 // Message gives the text of the failure itself.
 func (f *MisplacedArrayLiteral) Message() string {
-	return "an array literal may only stand as a value in SET of a window processor"
+	return "an array literal may only stand as a value in SET of a window processor, or in INPUTS of an inferencer"
 }
 
 // Error gives the text of the failure and, after a colon, of its cause.

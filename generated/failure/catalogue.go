@@ -202,6 +202,14 @@ const (
 	CodeGuestReset          Code = "guest_reset"
 	CodeTooManyResets       Code = "too_many_resets"
 
+	// Area inference.
+	CodeOnnxInvalid        Code = "onnx_invalid"
+	CodeOnnxUnsupported    Code = "onnx_unsupported"
+	CodeUnknownTensor      Code = "unknown_tensor"
+	CodeUnboundTensor      Code = "unbound_tensor"
+	CodeIncompatibleTensor Code = "incompatible_tensor"
+	CodeInferenceFailed    Code = "inference_failed"
+
 	// Area interconnect.
 	CodeInvalidNodeCredentials Code = "invalid_node_credentials"
 	CodeInvalidPeerEndpoint    Code = "invalid_peer_endpoint"
@@ -2437,6 +2445,76 @@ func All() []Description {
 			Name:    "TooManyResets",
 			New: func() Failure {
 				return &TooManyResets{}
+			},
+		},
+		{
+			Area:    "inference",
+			Class:   ClassValidation,
+			Code:    CodeOnnxInvalid,
+			Meaning: "A file is no valid ONNX model, is too large, or fails a trial with the declared tensors.",
+			Message: "the model {File} cannot run: {Reason}",
+			Name:    "OnnxInvalid",
+			New: func() Failure {
+				return &OnnxInvalid{}
+			},
+		},
+		{
+			Area:    "inference",
+			Class:   ClassValidation,
+			Code:    CodeOnnxUnsupported,
+			Hint:    "leave out the outputs that need it, or serve the model behind an HTTP emitter",
+			Meaning: "A model uses operators, attributes or elements that do not run here.",
+			Message: "the model {File} needs what inferencers lack: {Lacks}",
+			Name:    "OnnxUnsupported",
+			New: func() Failure {
+				return &OnnxUnsupported{}
+			},
+		},
+		{
+			Area:    "inference",
+			Class:   ClassValidation,
+			Code:    CodeUnknownTensor,
+			Hint:    "nervix-cli new inferencer FILE prints the tensors of a model",
+			Meaning: "An inferencer names a tensor that its model does not have.",
+			Message: "missing ONNX {Side} tensor '{Name}'; the model has {Known}",
+			Name:    "UnknownTensor",
+			New: func() Failure {
+				return &UnknownTensor{}
+			},
+		},
+		{
+			Area:    "inference",
+			Class:   ClassValidation,
+			Code:    CodeUnboundTensor,
+			Hint:    "nervix-cli new inferencer FILE prints the tensors of a model",
+			Meaning: "An inferencer gives no value to an input of its model.",
+			Message: "missing INPUTS binding for ONNX input tensor '{Name}'",
+			Name:    "UnboundTensor",
+			New: func() Failure {
+				return &UnboundTensor{}
+			},
+		},
+		{
+			Area:    "inference",
+			Class:   ClassValidation,
+			Code:    CodeIncompatibleTensor,
+			Hint:    "nervix-cli new inferencer FILE prints the tensors of a model",
+			Meaning: "An inferencer declares a tensor otherwise than its model does.",
+			Message: "tensor '{Name}' has an incompatible {Aspect}: the model declares {Declared}",
+			Name:    "IncompatibleTensor",
+			New: func() Failure {
+				return &IncompatibleTensor{}
+			},
+		},
+		{
+			Area:    "inference",
+			Class:   ClassRow,
+			Code:    CodeInferenceFailed,
+			Meaning: "A run of a model has no result. All rows of that run fail.",
+			Message: "the model {File} has failed: {Reason}",
+			Name:    "InferenceFailed",
+			New: func() Failure {
+				return &InferenceFailed{}
 			},
 		},
 		{
@@ -4987,7 +5065,7 @@ func All() []Description {
 			Class:   ClassValidation,
 			Code:    CodeMisplacedArrayLiteral,
 			Meaning: "An array literal is an operand, an argument or a value of another clause.",
-			Message: "an array literal may only stand as a value in SET of a window processor",
+			Message: "an array literal may only stand as a value in SET of a window processor, or in INPUTS of an inferencer",
 			Name:    "MisplacedArrayLiteral",
 			New: func() Failure {
 				return &MisplacedArrayLiteral{}

@@ -1726,9 +1726,19 @@ func (v *TensorDimension) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Tensor) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 2)
+	if v.Element != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Tensor) Encode() ([]byte, error) {
-	return canonical.Encode("Tensor", modelwire.NewRootTensor, v.ToWire)
+	return canonical.Encode("Tensor", canonical.Root[modelwire.Tensor](v.WireSize()), v.ToWire)
 }
 
 // DecodeTensor reads canonical bytes and refuses any others with a *canonical.Error.

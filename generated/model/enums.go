@@ -1380,6 +1380,64 @@ func ParseDimensionKind(name string) (DimensionKind, bool) {
 	return 0, false
 }
 
+// TensorElement: The type of the values of a tensor.
+type TensorElement uint8
+
+// Values of TensorElement.
+const (
+	// Floats.
+	TensorElementF32 TensorElement = iota
+	// Integers.
+	TensorElementI64
+	// Texts.
+	TensorElementString
+)
+
+// tensorElementTotal is the number of values of TensorElement.
+const tensorElementTotal = 3
+
+var tensorElementNames = [tensorElementTotal]string{
+	"F32",
+	"I64",
+	"STRING",
+}
+var tensorElementTexts = [tensorElementTotal]string{
+	"F32",
+	"I64",
+	"STRING",
+}
+
+// Valid tells whether v is a declared value.
+func (v TensorElement) Valid() bool {
+	return int(v) < tensorElementTotal
+}
+
+// String gives the name in the spec.
+func (v TensorElement) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("TensorElement(%d)", uint8(v))
+	}
+	return tensorElementNames[v]
+}
+
+// Text gives the form that people read.
+func (v TensorElement) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("TensorElement(%d)", uint8(v))
+	}
+	return tensorElementTexts[v]
+}
+
+// ParseTensorElement finds a value by the name in the spec.
+func ParseTensorElement(name string) (TensorElement, bool) {
+	for i, candidate := range tensorElementNames {
+		if candidate == name {
+			return TensorElement(i), true
+		}
+	}
+	return 0, false
+}
+
 // IcebergStorage: Where an Iceberg table keeps its files.
 type IcebergStorage uint8
 

@@ -966,7 +966,8 @@ func (a *Tensor) Equal(b *Tensor) bool {
 	return a.Name == b.Name &&
 		slices.EqualFunc(a.Dimensions, b.Dimensions, func(x, y TensorDimension) bool {
 			return x.Equal(&y)
-		})
+		}) &&
+		a.Element == b.Element
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "f68d04a6e8b4c5681c9d04633e3fd7fa576d0ab3d9fa56cf1d3b5e88305a646d"
+const Fingerprint = "a68c65f1f584815eb923f8461f4d9b93d0eacf41fd4e02f8360ce6e9c1aa994c"

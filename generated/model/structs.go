@@ -1202,12 +1202,14 @@ type TensorDimension struct {
 	Length uint32
 }
 
-// Tensor: A named dense F32 tensor of a model file.
+// Tensor: A named dense tensor of a model file.
 type Tensor struct {
 	// Name: Name in the model file.
 	Name string
 	// Dimensions: Axes in order; none for a scalar.
 	Dimensions []TensorDimension
+	// Element: The type of its values.
+	Element TensorElement
 }
 
 // TensorInput: One input tensor with its value.

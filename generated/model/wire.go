@@ -1349,17 +1349,21 @@ func (v *TensorDimension) FromWire(w modelwire.TensorDimension, d *canonical.Dec
 func (v *Tensor) ToWire(w modelwire.Tensor, e *canonical.Encoder) {
 	e.Text("name", v.Name, w.SetName)
 	canonical.PutStructs(e, "dimensions", v.Dimensions, w.NewDimensions, (*TensorDimension).ToWire)
+	if v.Element != 0 {
+		canonical.PutEnum(e, "element", v.Element, w.SetElement)
+	}
 }
 
 // FromWire reads the wire form of the record.
 func (v *Tensor) FromWire(w modelwire.Tensor, d *canonical.Decoder) {
 	v.Name = d.Text("name", w.Name)
 	v.Dimensions = canonical.Structs(d, "dimensions", w.Dimensions, (*TensorDimension).FromWire)
+	v.Element = canonical.Enum[TensorElement](d, "element", w.Element())
 }
 
 // ToWire fills the wire form of the record.
 func (v *TensorInput) ToWire(w modelwire.TensorInput, e *canonical.Encoder) {
-	canonical.PutStruct(e, "tensor", w.NewTensor, v.Tensor.ToWire)
+	canonical.PutStruct(e, "tensor", canonical.Sized(w.Segment(), v.Tensor.WireSize(), w.SetTensor), v.Tensor.ToWire)
 	canonical.PutUnion(e, "value", v.Value, w.NewValue, ExpressionToWire)
 }
 
@@ -1383,7 +1387,7 @@ func (v *Inferencer) ToWire(w modelwire.Inferencer, e *canonical.Encoder) {
 	canonical.PutStruct(e, "resource", w.NewResource, v.Resource.ToWire)
 	e.Text("file", v.File, w.SetFile)
 	canonical.PutStructs(e, "tensors", v.Tensors, w.NewTensors, (*TensorInput).ToWire)
-	canonical.PutStructs(e, "outputs", v.Outputs, w.NewOutputs, (*Tensor).ToWire)
+	canonical.PutStructs(e, "outputs", v.Outputs, canonical.SizedList(w.Segment(), v.Outputs, (*Tensor).WireSize, w.SetOutputs), (*Tensor).ToWire)
 	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
 	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
 	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*Route).ToWire)

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "1d74da40c93769c72505410a7e04511fb425b16e50d7c6c45a3b07a47b4102a7"
+const Fingerprint = "a9cf992bb096e922bc9b392ac194f7fb6f8404623277df5e08ea9ce1a23f1f3b"
 
 // Released is the Fingerprint of the last release.
 const Released = "1e67b57132d4b2cab3128373537b3e65bf90cbe974e550a0b8b90c091057c7c6"

@@ -1024,6 +1024,39 @@ func (v *Reset) Clone() *Reset {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Inference) Clone() *Inference {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Content = *v.Content.Clone()
+	c.Values = *v.Values.Clone()
+	c.Inputs = slices.Clone(v.Inputs)
+	for i := range c.Inputs {
+		c.Inputs[i] = *v.Inputs[i].Clone()
+	}
+	c.Outputs = slices.Clone(v.Outputs)
+	for i := range c.Outputs {
+		c.Outputs[i] = *v.Outputs[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Tensor) Clone() *Tensor {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Lengths = slices.Clone(v.Lengths)
+	if v.Batch != nil {
+		copied := *v.Batch
+		c.Batch = &copied
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Reingest) Clone() *Reingest {
 	if v == nil {
 		return nil
@@ -1429,6 +1462,8 @@ func CloneProcessorOperation(value ProcessorOperation) ProcessorOperation {
 	case *Generator:
 		return v.Clone()
 	case *Guest:
+		return v.Clone()
+	case *Inference:
 		return v.Clone()
 	}
 	return nil

@@ -1874,6 +1874,44 @@ func (v *Reset) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Inference) Encode() ([]byte, error) {
+	return canonical.Encode("Inference", revisionwire.NewRootInference, v.ToWire)
+}
+
+// DecodeInference reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeInference(data []byte) (*Inference, error) {
+	v := new(Inference)
+	if err := canonical.Decode("Inference", data, revisionwire.ReadRootInference, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Inference) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Tensor) Encode() ([]byte, error) {
+	return canonical.Encode("Tensor", revisionwire.NewRootTensor, v.ToWire)
+}
+
+// DecodeTensor reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeTensor(data []byte) (*Tensor, error) {
+	v := new(Tensor)
+	if err := canonical.Decode("Tensor", data, revisionwire.ReadRootTensor, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Tensor) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Reingest) Encode() ([]byte, error) {
 	return canonical.Encode("Reingest", revisionwire.NewRootReingest, v.ToWire)
 }

@@ -811,6 +811,24 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.Reset).Equal,
 		})
 	})
+	t.Run("Inference", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Inference]{
+			Clone:  (*revision.Inference).Clone,
+			Decode: revision.DecodeInference,
+			Draw:   revisiontest.Inference(),
+			Encode: (*revision.Inference).Encode,
+			Equal:  (*revision.Inference).Equal,
+		})
+	})
+	t.Run("Tensor", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Tensor]{
+			Clone:  (*revision.Tensor).Clone,
+			Decode: revision.DecodeTensor,
+			Draw:   revisiontest.Tensor(),
+			Encode: (*revision.Tensor).Encode,
+			Equal:  (*revision.Tensor).Equal,
+		})
+	})
 	t.Run("Reingest", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Reingest]{
 			Clone:  (*revision.Reingest).Clone,

@@ -475,10 +475,12 @@ const (
 	NodeKindLookup
 	// A guest module run over rows.
 	NodeKindWasmProcessor
+	// A model run over rows.
+	NodeKindInferencer
 )
 
 // nodeKindTotal is the number of values of NodeKind.
-const nodeKindTotal = 12
+const nodeKindTotal = 13
 
 var nodeKindNames = [nodeKindTotal]string{
 	"RELAY",
@@ -493,6 +495,7 @@ var nodeKindNames = [nodeKindTotal]string{
 	"EMITTER",
 	"LOOKUP",
 	"WASM_PROCESSOR",
+	"INFERENCER",
 }
 var nodeKindTexts = [nodeKindTotal]string{
 	"RELAY",
@@ -507,6 +510,7 @@ var nodeKindTexts = [nodeKindTotal]string{
 	"EMITTER",
 	"LOOKUP",
 	"WASM_PROCESSOR",
+	"INFERENCER",
 }
 
 // Valid tells whether v is a declared value.

@@ -969,6 +969,33 @@ func (a *Reset) Equal(b *Reset) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Inference) Equal(b *Inference) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Content.Equal(&b.Content) &&
+		a.Path == b.Path &&
+		a.Values.Equal(&b.Values) &&
+		slices.EqualFunc(a.Inputs, b.Inputs, func(x, y Tensor) bool {
+			return x.Equal(&y)
+		}) &&
+		slices.EqualFunc(a.Outputs, b.Outputs, func(x, y Tensor) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *Tensor) Equal(b *Tensor) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.Element == b.Element &&
+		slices.Equal(a.Lengths, b.Lengths) &&
+		(a.Batch == nil) == (b.Batch == nil) && (a.Batch == nil || *a.Batch == *b.Batch)
+}
+
+// Equal compares all fields deeply.
 func (a *Reingest) Equal(b *Reingest) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1399,6 +1426,9 @@ func EqualProcessorOperation(a, b ProcessorOperation) bool {
 		return same && x.Equal(y)
 	case *Guest:
 		y, same := b.(*Guest)
+		return same && x.Equal(y)
+	case *Inference:
+		y, same := b.(*Inference)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

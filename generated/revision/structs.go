@@ -934,6 +934,32 @@ type Reset struct {
 	Branch []byte
 }
 
+// Inference: Processor plan of an inferencer. Its routes read the outputs as GENERATED.
+type Inference struct {
+	// Content: What holds the model.
+	Content ResourceVersion
+	// Path: File inside the resource.
+	Path string
+	// Values: One row of each input.
+	Values Values
+	// Inputs: In the order of the values.
+	Inputs []Tensor
+	// Outputs: Those that the routes can read.
+	Outputs []Tensor
+}
+
+// Tensor: An input or output of a model.
+type Tensor struct {
+	// Name: Name in the model file.
+	Name string
+	// Element: F32, I64 or STRING.
+	Element datatype.Kind
+	// Lengths: The axes of one row; 0 for one whose length the value tells.
+	Lengths []uint32
+	// Batch: Where the axis of the rows stands among them; absent if the model takes one row.
+	Batch *uint32
+}
+
 // Reingest: Processor plan of a reingestor, whose routes choose the branch of their rows.
 type Reingest struct{}
 

@@ -257,6 +257,7 @@ func (*Reingest) isProcessorOperation()        {}
 func (*Correlator) isProcessorOperation()      {}
 func (*Generator) isProcessorOperation()       {}
 func (*Guest) isProcessorOperation()           {}
+func (*Inference) isProcessorOperation()       {}
 
 // ProcessorOperationVisitor has one method per variant, so that a new variant fails to compile
 // until every visitor deals with it.
@@ -269,6 +270,7 @@ type ProcessorOperationVisitor[R any] interface {
 	VisitCorrelator(*Correlator) R
 	VisitGenerator(*Generator) R
 	VisitGuest(*Guest) R
+	VisitInference(*Inference) R
 }
 
 // VisitProcessorOperation calls the method of the value's variant; value must not be nil.
@@ -290,6 +292,8 @@ func VisitProcessorOperation[R any](value ProcessorOperation, visitor ProcessorO
 		return visitor.VisitGenerator(v)
 	case *Guest:
 		return visitor.VisitGuest(v)
+	case *Inference:
+		return visitor.VisitInference(v)
 	}
 	panic("revision: nil ProcessorOperation")
 }

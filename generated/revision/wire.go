@@ -1425,6 +1425,46 @@ func (v *Reset) FromWire(w revisionwire.Reset, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *Inference) ToWire(w revisionwire.Inference, e *canonical.Encoder) {
+	canonical.PutStruct(e, "content", w.NewContent, v.Content.ToWire)
+	e.Text("path", v.Path, w.SetPath)
+	canonical.PutStruct(e, "values", w.NewValues, v.Values.ToWire)
+	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*Tensor).ToWire)
+	canonical.PutStructs(e, "outputs", v.Outputs, w.NewOutputs, (*Tensor).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Inference) FromWire(w revisionwire.Inference, d *canonical.Decoder) {
+	canonical.Struct(d, "content", w.Content, v.Content.FromWire)
+	v.Path = d.Text("path", w.Path)
+	canonical.Struct(d, "values", w.Values, v.Values.FromWire)
+	v.Inputs = canonical.Structs(d, "inputs", w.Inputs, (*Tensor).FromWire)
+	v.Outputs = canonical.Structs(d, "outputs", w.Outputs, (*Tensor).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Tensor) ToWire(w revisionwire.Tensor, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+	canonical.PutEnum(e, "element", v.Element, w.SetElement)
+	canonical.PutScalars(e, "lengths", v.Lengths, w.NewLengths)
+	if v.Batch != nil {
+		w.SetBatchPresent(true)
+		w.SetBatch(*v.Batch)
+	}
+}
+
+// FromWire reads the wire form of the record.
+func (v *Tensor) FromWire(w revisionwire.Tensor, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+	v.Element = canonical.Enum[datatype.Kind](d, "element", w.Element())
+	v.Lengths = canonical.Scalars[uint32](d, "lengths", w.Lengths)
+	if w.BatchPresent() {
+		value := w.Batch()
+		v.Batch = &value
+	}
+}
+
+// ToWire fills the wire form of the record.
 func (*Reingest) ToWire(w revisionwire.Reingest, e *canonical.Encoder) {}
 
 // FromWire reads the wire form of the record.
@@ -2127,6 +2167,8 @@ func ProcessorOperationToWire(value ProcessorOperation, w revisionwire.Processor
 		canonical.PutVariant(e, w.NewGenerator, v.ToWire)
 	case *Guest:
 		canonical.PutVariant(e, w.NewGuest, v.ToWire)
+	case *Inference:
+		canonical.PutVariant(e, w.NewInference, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2166,6 +2208,10 @@ func ProcessorOperationFromWire(w revisionwire.ProcessorOperation, d *canonical.
 	case revisionwire.ProcessorOperation_Which_guest:
 		v := new(Guest)
 		canonical.Variant(d, w.Guest, v.FromWire)
+		return v
+	case revisionwire.ProcessorOperation_Which_inference:
+		v := new(Inference)
+		canonical.Variant(d, w.Inference, v.FromWire)
 		return v
 	}
 	d.Missing()

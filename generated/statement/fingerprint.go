@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "4bbdc4cdc9582fcf1b5ae56d82afe0ab7ef09ea80d3f8f564b71e25786dfb9a6"
+const Fingerprint = "9bf968cfad30e701b7cb6e4fd153de4c13ce8ecf1418ff0c18326703622e8e21"

@@ -154,8 +154,11 @@ func (b *barrier) retained(t *Task) {
 	}
 }
 
-// unsent waits for the rows of an emitter: each may still become an error record.
+// unsent waits for the rows of an inferencer, and for those of an emitter: each may still become an error record.
 func (b *barrier) unsent(t *Task) {
+	if n, is := transformOf[*inferencer](t); is {
+		b.fences = append(b.fences, n.buffer.Fence())
+	}
 	if e, is := t.work.(*emitter); is {
 		left := e.buffer.Fence()
 		b.fences = append(b.fences, func() bool { return left() && len(e.diversion.aside) == 0 })

@@ -27,6 +27,7 @@ func (needsOf) VisitJunction(*revision.Junction) Needs         { return 0 }
 func (needsOf) VisitDeduplicator(*revision.Deduplicator) Needs { return 0 }
 func (needsOf) VisitReingest(*revision.Reingest) Needs         { return 0 }
 func (needsOf) VisitGenerator(*revision.Generator) Needs       { return 0 }
+func (needsOf) VisitInference(*revision.Inference) Needs       { return 0 }
 func (needsOf) VisitReorderer(*revision.Reorderer) Needs       { return needsPositions }
 func (needsOf) VisitCorrelator(*revision.Correlator) Needs     { return needsPositions }
 func (needsOf) VisitGuest(*revision.Guest) Needs               { return needsPositions }

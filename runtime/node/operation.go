@@ -82,7 +82,7 @@ type stateful interface {
 
 // A kind that lacks a method of its role would silently have no timers or no state.
 var (
-	_ = []timed{(*generator)(nil), (*windowProcessor)(nil), (*correlator)(nil), (*guestProcessor)(nil)}
+	_ = []timed{(*generator)(nil), (*windowProcessor)(nil), (*correlator)(nil), (*guestProcessor)(nil), (*inferencer)(nil)}
 	_ = []stateful{(*deduplicator)(nil), (*reorderer)(nil), (*windowProcessor)(nil), (*correlator)(nil), (*guestProcessor)(nil)}
 )
 

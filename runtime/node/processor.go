@@ -47,7 +47,7 @@ func NewProcessor(env *Environment, planned *revision.Node, plan *revision.Proce
 	b.work.transform = revision.VisitProcessorOperation[transform](plan.Operation, b)
 	b.work.keySchema = b.keyIf(b.readsKey)
 	task.key, task.branches = b.key, env.Registry(planned.Branch)
-	if own, is := b.work.transform.(timed); is {
+	if own, is := b.work.transform.(timed); is && task.timed == nil {
 		task.timed = processorTimers{task, own}
 	}
 	task.stateful, _ = b.work.transform.(stateful)

@@ -117,6 +117,9 @@ func (t *Task) delaying() (buffers []*flush.Buffer) {
 	if e, is := t.work.(*emitter); is {
 		buffers = append(buffers, e.buffer)
 	}
+	if n, is := transformOf[*inferencer](t); is {
+		buffers = append(buffers, n.buffer)
+	}
 	return buffers
 }
 

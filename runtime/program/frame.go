@@ -139,6 +139,7 @@ const (
 	OperationWindow
 	OperationCorrelate
 	OperationUnnest
+	OperationInferencer
 )
 
 var operationNames = [...]string{
@@ -155,6 +156,7 @@ var operationNames = [...]string{
 	OperationWindow:      "window",
 	OperationCorrelate:   "correlate",
 	OperationUnnest:      "unnest",
+	OperationInferencer:  "inferencer",
 }
 
 // String returns the name that error records carry.

@@ -3,7 +3,7 @@ groups:
   - title: Begin here
     pages: [installing, ideas, server, files, testing, changing, troubleshooting]
   - title: The steps of a graph
-    pages: [ingestor, relay, junction, deduplicator, reorderer, reingestor, window, correlator, generator, wasm, emitter]
+    pages: [ingestor, relay, junction, deduplicator, reorderer, reingestor, window, correlator, generator, wasm, inferencer, emitter]
   - title: What steps use
     pages: [expressions, functions, udfs, branches, codecs, hash-maps]
   - title: What a graph promises

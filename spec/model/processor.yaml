@@ -111,10 +111,11 @@ structs:
       - {name: Kind, type: DimensionKind, doc: How its length is known.}
       - {name: Length, type: u32, bound: Elements, min: 1, when: {Kind: [FIXED]}, doc: Length of a FIXED axis; at least 1.}
   - name: Tensor
-    doc: A named dense F32 tensor of a model file.
+    doc: A named dense tensor of a model file.
     fields:
       - {name: Name, type: string, doc: Name in the model file.}
       - {name: Dimensions, type: "[]TensorDimension", doc: Axes in order; none for a scalar.}
+      - {name: Element, type: TensorElement, doc: The type of its values.}
   - name: TensorInput
     doc: One input tensor with its value.
     fields: [{name: Tensor, type: Tensor, doc: The tensor.}, {name: Value, type: Expression, doc: The value of one row.}]

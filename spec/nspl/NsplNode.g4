@@ -74,7 +74,7 @@ createInferencer
     ;
 tensorInput : tensorDeclaration '=' expr ;
 tensorDeclaration
-    : QUOTED DENSE TENSOR '<' F32 '>' '[' ( tensorDimension ( ',' tensorDimension )* )? ']'
+    : QUOTED DENSE TENSOR '<' ( F32 | I64 | STRING ) '>' '[' ( tensorDimension ( ',' tensorDimension )* )? ']'
     ;
 tensorDimension : dimension | DYNAMIC | BATCH ;
 

@@ -16,6 +16,7 @@ enums:
       - {name: EMITTER, doc: Sink.}
       - {name: LOOKUP, doc: "Hash map; it is no part of the graph, and every node holds it."}
       - {name: WASM_PROCESSOR, doc: A guest module run over rows.}
+      - {name: INFERENCER, doc: A model run over rows.}
   - name: BuildMode
     doc: Whether a revision executes (EP-059).
     values: [{name: PASSIVE, doc: Definitions stay inspectable; nothing runs.}, {name: RUNNING, doc: Sources and tasks run.}]
@@ -315,6 +316,21 @@ structs:
     fields:
       - {name: Number, type: u64, doc: Grows with each.}
       - {name: Branch, type: bytes, doc: SHA-256 of the canonical text of a key; empty for all branches.}
+  - name: Inference
+    doc: Processor plan of an inferencer. Its routes read the outputs as GENERATED.
+    fields:
+      - {name: Content, type: ResourceVersion, doc: What holds the model.}
+      - {name: Path, type: string, doc: File inside the resource.}
+      - {name: Values, type: Values, doc: One row of each input.}
+      - {name: Inputs, type: "[]Tensor", doc: In the order of the values.}
+      - {name: Outputs, type: "[]Tensor", doc: Those that the routes can read.}
+  - name: Tensor
+    doc: An input or output of a model.
+    fields:
+      - {name: Name, type: string, doc: Name in the model file.}
+      - {name: Element, type: datatype.Kind, doc: "F32, I64 or STRING."}
+      - {name: Lengths, type: "[]u32", doc: The axes of one row; 0 for one whose length the value tells.}
+      - {name: Batch, type: "?u32", doc: Where the axis of the rows stands among them; absent if the model takes one row.}
   - name: Reingest
     doc: Processor plan of a reingestor, whose routes choose the branch of their rows.
     fields: []
@@ -441,6 +457,6 @@ structs:
 unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire]}
   - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource]}
-  - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest]}
+  - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest, Inference]}
   - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink]}
   - {name: Plan, doc: The typed plan of a node., variants: [RelayNode, Ingestor, Processor, Emitter]}

@@ -1,6 +1,8 @@
 package app
 
 import (
+	"io"
+
 	"github.com/spf13/cobra"
 
 	"nervix/cmd/nervix-cli/scaffold"
@@ -12,10 +14,10 @@ The project builds with Go 1.24 or later, and fetches nothing.`
 
 func (a *application) newCommand() *cobra.Command {
 	command := &cobra.Command{
-		Use: "new", Short: "Begin code of your own", Args: cobra.NoArgs, Example: "  nervix-cli new guest totals",
+		Use: "new", Short: "Begin code of your own", Args: cobra.NoArgs, Example: "  nervix-cli new guest totals\n  nervix-cli new inferencer model/late.onnx",
 		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
-	command.AddCommand(a.newGuestCommand())
+	command.AddCommand(a.newGuestCommand(), a.newInferencerCommand())
 	return command
 }
 
@@ -38,4 +40,26 @@ func (a *application) newGuestCommand() *cobra.Command {
 	}
 	command.Flags().BoolVar(&update, "update", false, "Replaces the folder guest/ of a project by the SDK of this release.")
 	return command
+}
+
+const aboutNewInferencer = `Inferencer prints the statements that run an ONNX model: an inferencer with its tensors, and a relay on each side.
+
+They expect the folder of the file as the resource model. A model that cannot run is refused, with all that it lacks.`
+
+func (a *application) newInferencerCommand() *cobra.Command {
+	return &cobra.Command{
+		Use: "inferencer FILE", Short: "Print the statements that run an ONNX model", Long: aboutNewInferencer, Args: operands(1, 1),
+		Example: "  nervix-cli new inferencer model/late.onnx >> graph.nspl",
+		RunE: func(_ *cobra.Command, given []string) error {
+			script, notes, err := scaffold.Inferencer(given[0])
+			if err != nil {
+				return err
+			}
+			for _, note := range notes {
+				a.printer.Remark(note)
+			}
+			_, err = io.WriteString(a.Out, script)
+			return err
+		},
+	}
 }

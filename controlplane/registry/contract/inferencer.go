@@ -1,6 +1,7 @@
 package contract
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -100,17 +101,36 @@ func (r *resolver) tensorInputs(m *model.Inferencer, f *frame, inference *Infere
 			inference.Values = append(inference.Values, value)
 		}
 	}
+	written := map[string]bool{}
 	for i := range m.Outputs {
+		written[strings.ToLower(m.Outputs[i].Name)] = true
+	}
+	for i := range m.Outputs {
+		name := strings.ToLower(m.Outputs[i].Name)
+		if field := TensorField(name); !written[field] {
+			name, written[field] = field, true
+		}
 		inference.Generated.Fields = append(inference.Generated.Fields, typing.Field{
-			Name: strings.ToLower(m.Outputs[i].Name), Facts: typing.Facts{Type: tensorType(&m.Outputs[i]), Sensitive: sensitive},
+			Name: name, Facts: typing.Facts{Type: tensorType(&m.Outputs[i]), Sensitive: sensitive},
 		})
 	}
 }
 
-// tensorType returns the type of one row of a tensor: F32 inside an ARRAY for every fixed axis and a
+var unwritable = regexp.MustCompile(`[^a-z0-9_]`)
+
+// TensorField returns the name by which a route reads a tensor. Exporters give names that no field can have, such as dense/1:0.
+func TensorField(name string) string {
+	name = unwritable.ReplaceAllString(strings.ToLower(name), "_")
+	if name != "" && name[0] <= '9' {
+		return "_" + name
+	}
+	return name
+}
+
+// tensorType returns the type of one row of a tensor: its element inside an ARRAY for every fixed axis and a
 // VEC for every dynamic one; the BATCH axis runs over the rows.
 func tensorType(tensor *model.Tensor) datatype.Type {
-	element := typing.Scalar(datatype.KindF32)
+	element := typing.Scalar(ElementKind(tensor.Element))
 	for i := len(tensor.Dimensions) - 1; i >= 0; i-- {
 		inner := element
 		switch dimension := tensor.Dimensions[i]; dimension.Kind {
@@ -122,4 +142,9 @@ func tensorType(tensor *model.Tensor) datatype.Type {
 		}
 	}
 	return element
+}
+
+// ElementKind returns the type of the values of a tensor.
+func ElementKind(element model.TensorElement) datatype.Kind {
+	return [...]datatype.Kind{model.TensorElementF32: datatype.KindF32, model.TensorElementI64: datatype.KindI64, model.TensorElementString: datatype.KindString}[element]
 }

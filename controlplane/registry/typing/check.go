@@ -117,7 +117,7 @@ func Value(report *violation.Report, env *Environment, path string, e model.Expr
 }
 
 func assigned(report *violation.Report, env *Environment, path string, e model.Expression, target Target) Expression {
-	if literal, ok := e.(*model.ArrayLiteral); ok && env.Aggregates != nil {
+	if literal, ok := e.(*model.ArrayLiteral); ok && (env.Aggregates != nil || env.Clause == clause.TensorInput) {
 		return (&checker{report: report, env: env}).array(path, literal, target.Name, target.Type)
 	}
 	return Check(report, env, path, e)

@@ -139,7 +139,7 @@ func constantNumber(e Expression) (float64, bool) {
 	return 0, false
 }
 
-// VisitArrayLiteral refuses an array literal that is no assigned value of a window route.
+// VisitArrayLiteral refuses an array literal that is no assigned value of a window route or of a tensor.
 func (v *visitor) VisitArrayLiteral(*model.ArrayLiteral) Expression {
 	v.report.Add(v.path, &failure.MisplacedArrayLiteral{})
 	return nil

@@ -19,6 +19,7 @@ import (
 	"nervix/runtime/guest"
 	"nervix/runtime/lookup"
 	"nervix/runtime/net/certificate"
+	"nervix/runtime/onnx"
 	"nervix/runtime/store/content"
 )
 
@@ -87,6 +88,10 @@ func (c *Checks) Check(base, graph *registry.Graph, m model.Model, report *viola
 		// Releases 1 and 2 stored any file. Such a processor must not keep its domain from being changed.
 		if !planner.Step(base, m.ModelKey()).Equal(planner.Step(graph, m.ModelKey())) {
 			c.guest(graph, m, report)
+		}
+	case *model.Inferencer:
+		if !planner.Step(base, m.ModelKey()).Equal(planner.Step(graph, m.ModelKey())) { // as for a WASM processor
+			c.inference(graph, m, report)
 		}
 	case *model.Vhost:
 		if m.TLS != nil {
@@ -157,6 +162,38 @@ func (c *Checks) guest(graph *registry.Graph, m *model.WASMProcessor, report *vi
 		return
 	}
 	c.remember(identity)
+}
+
+// inference loads the model of an inferencer, and runs it over zeros.
+func (c *Checks) inference(graph *registry.Graph, m *model.Inferencer, report *violation.Report) {
+	alone := planner.Step(graph, m.ModelKey())
+	if alone == nil {
+		return
+	}
+	identity, err := alone.Digest()
+	identity = c.withContent(identity, graph.Domain(), m)
+	if err == nil && c.known(identity) {
+		return
+	}
+	var loaded *onnx.Model
+	if err == nil {
+		loaded, err = onnx.Load(content.Files{Library: c.Library, Domain: alone.Domain}, alone.Nodes[0].Plan.(*revision.Processor).Operation.(*revision.Inference))
+	}
+	if err == nil {
+		err = loaded.Try()
+	}
+	if err == nil {
+		c.remember(identity)
+		return
+	}
+	refusals := []error{err}
+	if joined, is := err.(interface{ Unwrap() []error }); is {
+		refusals = joined.Unwrap()
+	}
+	for _, each := range refusals {
+		found := placed(report.Key, each)
+		report.Add(cmp.Or(found.Where().Path, "file"), found)
+	}
 }
 
 // message compiles the proto files of a codec and finds its message.

@@ -338,6 +338,16 @@ enum DimensionKind {
   # By the number of rows.
 }
 
+enum TensorElement {
+  # The type of the values of a tensor.
+  f32 @0;
+  # Floats.
+  i64 @1;
+  # Integers.
+  string @2;
+  # Texts.
+}
+
 enum IcebergStorage {
   # Where an Iceberg table keeps its files.
   s3 @0;
@@ -1241,11 +1251,13 @@ struct TensorDimension {
 }
 
 struct Tensor {
-  # A named dense F32 tensor of a model file.
+  # A named dense tensor of a model file.
   name @0 :Text;
   # Name in the model file.
   dimensions @1 :List(TensorDimension);
   # Axes in order; none for a scalar.
+  element @2 :TensorElement;
+  # The type of its values.
 }
 
 struct TensorInput {

@@ -1261,6 +1261,55 @@ func NewDimensionKind_List(s *capnp.Segment, sz int32) (DimensionKind_List, erro
 	return capnp.NewEnumList[DimensionKind](s, sz)
 }
 
+type TensorElement uint16
+
+// TensorElement_TypeID is the unique identifier for the type TensorElement.
+const TensorElement_TypeID = 0xc77d8e0d2f74ff8d
+
+// Values of TensorElement.
+const (
+	TensorElement_f32    TensorElement = 0
+	TensorElement_i64    TensorElement = 1
+	TensorElement_string TensorElement = 2
+)
+
+// String returns the enum's constant name.
+func (c TensorElement) String() string {
+	switch c {
+	case TensorElement_f32:
+		return "f32"
+	case TensorElement_i64:
+		return "i64"
+	case TensorElement_string:
+		return "string"
+
+	default:
+		return ""
+	}
+}
+
+// TensorElementFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func TensorElementFromString(c string) TensorElement {
+	switch c {
+	case "f32":
+		return TensorElement_f32
+	case "i64":
+		return TensorElement_i64
+	case "string":
+		return TensorElement_string
+
+	default:
+		return 0
+	}
+}
+
+type TensorElement_List = capnp.EnumList[TensorElement]
+
+func NewTensorElement_List(s *capnp.Segment, sz int32) (TensorElement_List, error) {
+	return capnp.NewEnumList[TensorElement](s, sz)
+}
+
 type IcebergStorage uint16
 
 // IcebergStorage_TypeID is the unique identifier for the type IcebergStorage.
@@ -10656,12 +10705,12 @@ type Tensor capnp.Struct
 const Tensor_TypeID = 0xaa8c58c7ae77ab25
 
 func NewTensor(s *capnp.Segment) (Tensor, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
 	return Tensor(st), err
 }
 
 func NewRootTensor(s *capnp.Segment) (Tensor, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
 	return Tensor(st), err
 }
 
@@ -10733,13 +10782,20 @@ func (s Tensor) NewDimensions(n int32) (TensorDimension_List, error) {
 	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
 	return l, err
 }
+func (s Tensor) Element() TensorElement {
+	return TensorElement(capnp.Struct(s).Uint16(0))
+}
+
+func (s Tensor) SetElement(v TensorElement) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
 
 // Tensor_List is a list of Tensor.
 type Tensor_List = capnp.StructList[Tensor]
 
 // NewTensor creates a new list of Tensor.
 func NewTensor_List(s *capnp.Segment, sz int32) (Tensor_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
 	return capnp.StructList[Tensor](l), err
 }
 

@@ -1107,7 +1107,7 @@ func Identity() *rapid.Generator[*revision.Identity] {
 // DrawIdentity draws a value that nests freely for depth levels.
 func DrawIdentity(t *rapid.T, _ int) *revision.Identity {
 	return &revision.Identity{
-		Kind: revision.NodeKind(rapid.Uint8Range(0, 11).Draw(t, "Kind")),
+		Kind: revision.NodeKind(rapid.Uint8Range(0, 12).Draw(t, "Kind")),
 		Name: canonicaltest.Text().Draw(t, "Name"),
 	}
 }
@@ -1582,6 +1582,49 @@ func DrawReset(t *rapid.T, _ int) *revision.Reset {
 	return &revision.Reset{
 		Number: rapid.Uint64().Draw(t, "Number"),
 		Branch: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Branch"),
+	}
+}
+
+// Inference draws values of any shape.
+func Inference() *rapid.Generator[*revision.Inference] {
+	return rapid.Custom(func(t *rapid.T) *revision.Inference {
+		return DrawInference(t, canonicaltest.Depth)
+	})
+}
+
+// DrawInference draws a value that nests freely for depth levels.
+func DrawInference(t *rapid.T, depth int) *revision.Inference {
+	return &revision.Inference{
+		Content: *DrawResourceVersion(t, depth-1),
+		Path:    canonicaltest.Text().Draw(t, "Path"),
+		Values:  *DrawValues(t, depth-1),
+		Inputs: canonicaltest.List(t, "Inputs", 0, max(0, min(3, depth)), func() revision.Tensor {
+			return *DrawTensor(t, depth-1)
+		}),
+		Outputs: canonicaltest.List(t, "Outputs", 0, max(0, min(3, depth)), func() revision.Tensor {
+			return *DrawTensor(t, depth-1)
+		}),
+	}
+}
+
+// Tensor draws values of any shape.
+func Tensor() *rapid.Generator[*revision.Tensor] {
+	return rapid.Custom(func(t *rapid.T) *revision.Tensor {
+		return DrawTensor(t, canonicaltest.Depth)
+	})
+}
+
+// DrawTensor draws a value that nests freely for depth levels.
+func DrawTensor(t *rapid.T, depth int) *revision.Tensor {
+	return &revision.Tensor{
+		Name:    canonicaltest.Text().Draw(t, "Name"),
+		Element: datatype.Kind(rapid.Uint8Range(0, 14).Draw(t, "Element")),
+		Lengths: canonicaltest.List(t, "Lengths", 0, 3, func() uint32 {
+			return rapid.Uint32().Draw(t, "Lengths")
+		}),
+		Batch: canonicaltest.Pointer(t, "Batch", true, func() uint32 {
+			return rapid.Uint32().Draw(t, "Batch")
+		}),
 	}
 }
 
@@ -2148,7 +2191,7 @@ func ProcessorOperation() *rapid.Generator[revision.ProcessorOperation] {
 
 // DrawProcessorOperation draws a value that nests freely for depth levels.
 func DrawProcessorOperation(t *rapid.T, depth int) revision.ProcessorOperation {
-	variants := 8
+	variants := 9
 	if depth <= 0 {
 		variants = 3
 	}
@@ -2167,6 +2210,8 @@ func DrawProcessorOperation(t *rapid.T, depth int) revision.ProcessorOperation {
 		return DrawReorderer(t, depth-1)
 	case 6:
 		return DrawGuest(t, depth-1)
+	case 7:
+		return DrawInference(t, depth-1)
 	default:
 		return DrawCorrelator(t, depth-1)
 	}

@@ -161,6 +161,8 @@ enum NodeKind {
   # Hash map; it is no part of the graph, and every node holds it.
   wasmProcessor @11;
   # A guest module run over rows.
+  inferencer @12;
+  # A model run over rows.
 }
 
 enum BuildMode {
@@ -1272,6 +1274,34 @@ struct Reset {
   # SHA-256 of the canonical text of a key; empty for all branches.
 }
 
+struct Inference {
+  # Processor plan of an inferencer. Its routes read the outputs as GENERATED.
+  content @0 :ResourceVersion;
+  # What holds the model.
+  path @1 :Text;
+  # File inside the resource.
+  values @2 :Values;
+  # One row of each input.
+  inputs @3 :List(Tensor);
+  # In the order of the values.
+  outputs @4 :List(Tensor);
+  # Those that the routes can read.
+}
+
+struct Tensor {
+  # An input or output of a model.
+  name @0 :Text;
+  # Name in the model file.
+  element @1 :Datatype.Kind;
+  # F32, I64 or STRING.
+  lengths @2 :List(UInt32);
+  # The axes of one row; 0 for one whose length the value tells.
+  batchPresent @3 :Bool;
+  # Whether batch has a value.
+  batch @4 :UInt32;
+  # Where the axis of the rows stands among them; absent if the model takes one row.
+}
+
 struct Reingest {
   # Processor plan of a reingestor, whose routes choose the branch of their rows.
 }
@@ -1628,6 +1658,7 @@ struct ProcessorOperation {
     correlator @6 :Correlator;
     generator @7 :Generator;
     guest @8 :Guest;
+    inference @9 :Inference;
   }
 }
 

@@ -463,6 +463,7 @@ const (
 	NodeKind_emitter         NodeKind = 9
 	NodeKind_lookup          NodeKind = 10
 	NodeKind_wasmProcessor   NodeKind = 11
+	NodeKind_inferencer      NodeKind = 12
 )
 
 // String returns the enum's constant name.
@@ -492,6 +493,8 @@ func (c NodeKind) String() string {
 		return "lookup"
 	case NodeKind_wasmProcessor:
 		return "wasmProcessor"
+	case NodeKind_inferencer:
+		return "inferencer"
 
 	default:
 		return ""
@@ -526,6 +529,8 @@ func NodeKindFromString(c string) NodeKind {
 		return NodeKind_lookup
 	case "wasmProcessor":
 		return NodeKind_wasmProcessor
+	case "inferencer":
+		return NodeKind_inferencer
 
 	default:
 		return 0
@@ -10058,6 +10063,286 @@ func NewReset_List(s *capnp.Segment, sz int32) (Reset_List, error) {
 	return capnp.StructList[Reset](l), err
 }
 
+type Inference capnp.Struct
+
+// Inference_TypeID is the unique identifier for the type Inference.
+const Inference_TypeID = 0xcecd0dd46e74863d
+
+func NewInference(s *capnp.Segment) (Inference, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5})
+	return Inference(st), err
+}
+
+func NewRootInference(s *capnp.Segment) (Inference, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5})
+	return Inference(st), err
+}
+
+func ReadRootInference(msg *capnp.Message) (Inference, error) {
+	root, err := msg.Root()
+	return Inference(root.Struct()), err
+}
+
+func (s Inference) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Inference) DecodeFromPtr(p capnp.Ptr) Inference {
+	return Inference(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Inference) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Inference) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Inference) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Inference) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Inference) Content() (ResourceVersion, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return ResourceVersion(p.Struct()), err
+}
+
+func (s Inference) HasContent() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Inference) SetContent(v ResourceVersion) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewContent sets the content field to a newly
+// allocated ResourceVersion struct, preferring placement in s's segment.
+func (s Inference) NewContent() (ResourceVersion, error) {
+	ss, err := NewResourceVersion(capnp.Struct(s).Segment())
+	if err != nil {
+		return ResourceVersion{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Inference) Path() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Inference) HasPath() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Inference) PathBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Inference) SetPath(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s Inference) Values() (Values, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Values(p.Struct()), err
+}
+
+func (s Inference) HasValues() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Inference) SetValues(v Values) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewValues sets the values field to a newly
+// allocated Values struct, preferring placement in s's segment.
+func (s Inference) NewValues() (Values, error) {
+	ss, err := NewValues(capnp.Struct(s).Segment())
+	if err != nil {
+		return Values{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Inference) Inputs() (Tensor_List, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return Tensor_List(p.List()), err
+}
+
+func (s Inference) HasInputs() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Inference) SetInputs(v Tensor_List) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewInputs sets the inputs field to a newly
+// allocated Tensor_List, preferring placement in s's segment.
+func (s Inference) NewInputs(n int32) (Tensor_List, error) {
+	l, err := NewTensor_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Tensor_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
+func (s Inference) Outputs() (Tensor_List, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return Tensor_List(p.List()), err
+}
+
+func (s Inference) HasOutputs() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s Inference) SetOutputs(v Tensor_List) error {
+	return capnp.Struct(s).SetPtr(4, v.ToPtr())
+}
+
+// NewOutputs sets the outputs field to a newly
+// allocated Tensor_List, preferring placement in s's segment.
+func (s Inference) NewOutputs(n int32) (Tensor_List, error) {
+	l, err := NewTensor_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Tensor_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
+	return l, err
+}
+
+// Inference_List is a list of Inference.
+type Inference_List = capnp.StructList[Inference]
+
+// NewInference creates a new list of Inference.
+func NewInference_List(s *capnp.Segment, sz int32) (Inference_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5}, sz)
+	return capnp.StructList[Inference](l), err
+}
+
+type Tensor capnp.Struct
+
+// Tensor_TypeID is the unique identifier for the type Tensor.
+const Tensor_TypeID = 0x8c56a595bd4f1e02
+
+func NewTensor(s *capnp.Segment) (Tensor, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Tensor(st), err
+}
+
+func NewRootTensor(s *capnp.Segment) (Tensor, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Tensor(st), err
+}
+
+func ReadRootTensor(msg *capnp.Message) (Tensor, error) {
+	root, err := msg.Root()
+	return Tensor(root.Struct()), err
+}
+
+func (s Tensor) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Tensor) DecodeFromPtr(p capnp.Ptr) Tensor {
+	return Tensor(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Tensor) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Tensor) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Tensor) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Tensor) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Tensor) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Tensor) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Tensor) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Tensor) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Tensor) Element() datatypewire.Kind {
+	return datatypewire.Kind(capnp.Struct(s).Uint16(0))
+}
+
+func (s Tensor) SetElement(v datatypewire.Kind) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+func (s Tensor) Lengths() (capnp.UInt32List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return capnp.UInt32List(p.List()), err
+}
+
+func (s Tensor) HasLengths() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Tensor) SetLengths(v capnp.UInt32List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewLengths sets the lengths field to a newly
+// allocated capnp.UInt32List, preferring placement in s's segment.
+func (s Tensor) NewLengths(n int32) (capnp.UInt32List, error) {
+	l, err := capnp.NewUInt32List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.UInt32List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s Tensor) BatchPresent() bool {
+	return capnp.Struct(s).Bit(16)
+}
+
+func (s Tensor) SetBatchPresent(v bool) {
+	capnp.Struct(s).SetBit(16, v)
+}
+
+func (s Tensor) Batch() uint32 {
+	return capnp.Struct(s).Uint32(4)
+}
+
+func (s Tensor) SetBatch(v uint32) {
+	capnp.Struct(s).SetUint32(4, v)
+}
+
+// Tensor_List is a list of Tensor.
+type Tensor_List = capnp.StructList[Tensor]
+
+// NewTensor creates a new list of Tensor.
+func NewTensor_List(s *capnp.Segment, sz int32) (Tensor_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[Tensor](l), err
+}
+
 type Reingest capnp.Struct
 
 // Reingest_TypeID is the unique identifier for the type Reingest.
@@ -14184,10 +14469,11 @@ const (
 	ProcessorOperation_Which_correlator      ProcessorOperation_Which = 6
 	ProcessorOperation_Which_generator       ProcessorOperation_Which = 7
 	ProcessorOperation_Which_guest           ProcessorOperation_Which = 8
+	ProcessorOperation_Which_inference       ProcessorOperation_Which = 9
 )
 
 func (w ProcessorOperation_Which) String() string {
-	const s = "nonejunctiondeduplicatorwindowProcessorreordererreingestcorrelatorgeneratorguest"
+	const s = "nonejunctiondeduplicatorwindowProcessorreordererreingestcorrelatorgeneratorguestinference"
 	switch w {
 	case ProcessorOperation_Which_none:
 		return s[0:4]
@@ -14207,6 +14493,8 @@ func (w ProcessorOperation_Which) String() string {
 		return s[66:75]
 	case ProcessorOperation_Which_guest:
 		return s[75:80]
+	case ProcessorOperation_Which_inference:
+		return s[80:89]
 
 	}
 	return "ProcessorOperation_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -14512,6 +14800,38 @@ func (s ProcessorOperation) NewGuest() (Guest, error) {
 	ss, err := NewGuest(capnp.Struct(s).Segment())
 	if err != nil {
 		return Guest{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ProcessorOperation) Inference() (Inference, error) {
+	if capnp.Struct(s).Uint16(0) != 9 {
+		panic("Which() != inference")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return Inference(p.Struct()), err
+}
+
+func (s ProcessorOperation) HasInference() bool {
+	if capnp.Struct(s).Uint16(0) != 9 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ProcessorOperation) SetInference(v Inference) error {
+	capnp.Struct(s).SetUint16(0, 9)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewInference sets the inference field to a newly
+// allocated Inference struct, preferring placement in s's segment.
+func (s ProcessorOperation) NewInference() (Inference, error) {
+	capnp.Struct(s).SetUint16(0, 9)
+	ss, err := NewInference(capnp.Struct(s).Segment())
+	if err != nil {
+		return Inference{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -35,6 +35,12 @@
 // Each is a whole process, and the first result of each is checked record by record. The command fails when a
 // result is wrong or run takes 150 MB. make bench installs the three from conda-forge if it finds micromamba.
 //
+// # A model
+//
+// The row trees (trees.go) gives one batch of 1,000 rows again and again to an XGBoost model of 100 trees, in this process
+// and in ONNX Runtime on one thread. Neither side decodes records. The command fails when the results differ, or
+// when Nervix takes more CPU time.
+//
 // # Against a commit
 //
 // With -base no peer runs. The commit is built below the folder of the programs, and each row runs in

@@ -1,0 +1,141 @@
+package scaffold
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"nervix/controlplane/planner"
+	"nervix/controlplane/registry/contract"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/generated/revision"
+	"nervix/grammar"
+	"nervix/grammar/format"
+	"nervix/runtime/onnx"
+)
+
+// Inferencer returns the statements of an inferencer for a model file, and why it has left out some outputs. It fails
+// as CREATE would.
+func Inferencer(file string) (script string, notes []string, err error) {
+	f, err := onnx.Read(folderSource(filepath.Dir(file)), filepath.Base(file), "'"+file+"'")
+	if err != nil {
+		return "", nil, err
+	}
+	m := &model.Inferencer{File: filepath.Base(file)}
+	batched := !slices.ContainsFunc(f.Inputs, func(p onnx.Port) bool { return len(p.Shape) == 0 || p.Shape[0] != onnx.Free }) &&
+		!slices.ContainsFunc(f.Outputs, func(p onnx.Port) bool { return p.Shape != nil && (len(p.Shape) == 0 || p.Shape[0] > 1) })
+	plan := &revision.Inference{}
+	var refusals []error
+	for _, port := range f.Inputs {
+		declared, err := declare(port, batched)
+		if err != nil {
+			refusals = append(refusals, err)
+		}
+		m.Tensors, plan.Inputs = append(m.Tensors, model.TensorInput{Tensor: declared}), append(plan.Inputs, planner.Tensor(&declared))
+	}
+	if len(f.Inputs) == 0 || len(f.Outputs) == 0 || len(f.Outputs) > mostOutputs {
+		refusals = append(refusals, &failure.OnnxInvalid{File: "'" + file + "'", Reason: "it has no input, or not 1 to 64 outputs"})
+	}
+	if len(refusals) > 0 {
+		return "", nil, errors.Join(refusals...)
+	}
+	for _, port := range f.Outputs {
+		declared, err := declare(port, batched)
+		if err == nil {
+			err = try(f, &revision.Inference{Inputs: plan.Inputs, Outputs: []revision.Tensor{planner.Tensor(&declared)}})
+		}
+		if err != nil {
+			refusals, notes = append(refusals, err), append(notes, fmt.Sprintf("The output '%s' is left out: %v.", port.Name, err))
+			continue
+		}
+		m.Outputs, plan.Outputs = append(m.Outputs, declared), append(plan.Outputs, planner.Tensor(&declared))
+	}
+	if len(m.Outputs) == 0 {
+		return "", nil, errors.Join(refusals...)
+	}
+	script, err = format.Text(statements(m, plan))
+	return script, notes, err
+}
+
+// mostOutputs bounds the trials, each of which loads the model.
+const mostOutputs = 64
+
+func try(f *onnx.File, plan *revision.Inference) error {
+	bound, err := f.Bind(plan)
+	if err != nil {
+		return err
+	}
+	return bound.Try()
+}
+
+func folderSource(folder string) onnx.Source {
+	return func(path string, limit int64) (data []byte, err error) {
+		path = filepath.Join(folder, filepath.FromSlash(path))
+		info, err := os.Stat(path)
+		switch {
+		case err != nil:
+		case !info.Mode().IsRegular() || info.Size() > limit:
+			return nil, &failure.OnnxInvalid{File: "'" + path + "'", Reason: "it is no file, or is larger than 256 MiB with its weights"}
+		default:
+			data, err = os.ReadFile(path)
+		}
+		if err != nil {
+			return nil, &failure.UsageError{Reason: "cannot read the model: " + err.Error()}
+		}
+		return data, nil
+	}
+}
+
+// declare returns a tensor as NSPL has it, or why it cannot be written.
+func declare(port onnx.Port, batched bool) (model.Tensor, error) {
+	element, known := model.ParseTensorElement(port.Element.String())
+	declared, reason := model.Tensor{Name: port.Name, Element: element}, ""
+	for i, length := range port.Shape {
+		axis := model.TensorDimension{Kind: model.DimensionKindDynamic}
+		if batched && i == 0 {
+			axis.Kind = model.DimensionKindBatch
+		} else if length > 0 {
+			axis = model.TensorDimension{Kind: model.DimensionKindFixed, Length: uint32(length)}
+		}
+		declared.Dimensions = append(declared.Dimensions, axis)
+	}
+	field, _, _ := grammar.ParseExpr(contract.TensorField(port.Name))
+	switch _, named := field.(*model.FieldReference); {
+	case !known:
+		reason = "has elements of type " + port.Element.String() + ", and not F32, I64 or STRING"
+	case port.Shape == nil:
+		reason = "has no declared shape"
+	case !named:
+		reason = "has a name that no field can have"
+	default:
+		return declared, nil
+	}
+	return declared, &failure.InvalidTensor{Name: port.Name, Requirement: reason}
+}
+
+// statements writes relays whose fields are the tensors, and the inferencer between them.
+func statements(m *model.Inferencer, plan *revision.Inference) string {
+	var features, predictions, inputs, outputs, set []string
+	for i := range m.Tensors {
+		name := contract.TensorField(m.Tensors[i].Tensor.Name)
+		features = append(features, name+" "+grammar.RenderType(onnx.RowType(&plan.Inputs[i])))
+		inputs = append(inputs, grammar.RenderTensor(m.Tensors[i].Tensor)+" = input."+name)
+	}
+	for i, output := range m.Outputs {
+		name := contract.TensorField(output.Name)
+		predictions = append(predictions, name+" "+grammar.RenderType(onnx.RowType(&plan.Outputs[i])))
+		outputs, set = append(outputs, grammar.RenderTensor(output)), append(set, name+" = "+name)
+	}
+	list := func(items []string) string { return strings.Join(items, ", ") }
+	return fmt.Sprintf(`CREATE SCHEMA features (%s);
+CREATE SCHEMA prediction (%s);
+CREATE RELAY features SCHEMA features UNBRANCHED;
+CREATE RELAY predictions SCHEMA prediction UNBRANCHED;
+CREATE INFERENCER predict FROM features USING RESOURCE model FILE %s INPUTS { %s } OUTPUT SCHEMA { %s } UNBRANCHED
+TO predictions SET %s FLUSH EACH 10ms MAX BATCH SIZE 1MiB ON MESSAGE ERROR LOG;`,
+		list(features), list(predictions), grammar.RenderExpr(&model.StringLiteral{Value: m.File}), list(inputs), list(outputs), list(set))
+}

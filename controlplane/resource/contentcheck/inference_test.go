@@ -1,0 +1,54 @@
+package contentcheck_test
+
+import (
+	"fmt"
+	"os"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/controlplane/planner"
+	"nervix/controlplane/registry/registrytest"
+	"nervix/controlplane/registry/violation"
+	"nervix/controlplane/resource/contentcheck"
+	"nervix/generated/failure"
+)
+
+const scoring = `
+CREATE SCHEMA s (a F32);
+CREATE RELAY rows SCHEMA s UNBRANCHED;
+CREATE RELAY scores SCHEMA s UNBRANCHED;
+`
+
+func inferencer(version int, input, output string) string {
+	return fmt.Sprintf(`CREATE INFERENCER n FROM rows USING RESOURCE m VERSION %d FILE 'f' INPUTS { '%s' DENSE TENSOR<F32>[BATCH] = a }
+		OUTPUT SCHEMA { %s } UNBRANCHED TO scores SET a = 1 AS F32 FLUSH IMMEDIATE ON MESSAGE ERROR LOG;`, version, input, output)
+}
+
+// A statement is refused with all that does not fit its model, each at its place (CP-219).
+func TestModelsOfInferencers(t *testing.T) {
+	lacking, err := os.ReadFile("../../../runtime/onnx/testdata/scenarios/lacking.onnx")
+	require.NoError(t, err)
+	checks := &contentcheck.Checks{Library: newShelf(t, map[string]string{"f": string(lacking)}, map[string]string{"f": "model"})}
+	base := registrytest.Graph(t, scoring)
+	_, err = apply(t, base, checks, false, inferencer(1, "w", `'y' DENSE TENSOR<I64>[BATCH], 'z' DENSE TENSOR<F32>[BATCH, 2]`))
+	var found []string
+	for _, each := range violation.All(err) {
+		found = append(found, each.Failure.Where().Path+" "+string(each.Failure.Code()))
+	}
+	require.ElementsMatch(t, []string{
+		"tensors[0] unknown_tensor", "tensors[0] unbound_tensor", "outputs[0] incompatible_tensor", "outputs[1] incompatible_tensor", "file onnx_unsupported",
+	}, found)
+
+	graph, err := apply(t, base, checks, false, inferencer(1, "x", `'y' DENSE TENSOR<F32>[BATCH]`))
+	require.NoError(t, err)
+	_, err = apply(t, graph, checks, false, `REBIND RESOURCE m TO VERSION 2;`)
+	require.ErrorIs(t, err, failure.CodeOnnxInvalid)
+
+	// A release has stored any file, and that keeps nothing else from changing.
+	stored := registrytest.Graph(t, scoring+inferencer(2, "x", `'y' DENSE TENSOR<F32>[BATCH]`))
+	_, err = apply(t, stored, checks, false, `ALTER RELAY rows SET CAPACITY 7; CREATE RELAY more SCHEMA s UNBRANCHED;`)
+	require.NoError(t, err)
+	require.Empty(t, planner.Missing(stored))
+	require.Len(t, planner.Missing(registrytest.Graph(t, scoring+inferencer(2, "x", `'y' DENSE TENSOR<F32>[BATCH, 2048, 2048]`))), 1)
+}
