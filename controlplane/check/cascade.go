@@ -248,6 +248,9 @@ func (d *domain) isFollowOn(v *violation.Violation, tainted map[model.Key]bool) 
 		return true
 	}
 	switch f := fault.(type) {
+	case *failure.RecursiveFunction:
+		// A circle depends on itself, so it is told at the function that closes it, tainted or not.
+		return v.Failure != fault || v.Key != model.Key{Kind: model.KindUdf, Name: f.Function}
 	case *failure.ModelInUse:
 		return d.lenient || d.free(f.Dependents)
 	case *failure.UnknownReference:

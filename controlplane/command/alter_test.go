@@ -65,7 +65,7 @@ func TestAlterIsAtomic(t *testing.T) {
 		`ALTER SCHEMA s ADD FIELD b I64, DROP FIELD nothing;`:                           failure.CodePartMissing,
 		`ALTER JUNCTION j SET DETACHED, DROP ROUTE TO nothing;`:                         failure.CodePartMissing,
 		`ALTER RELAY nothing SET CAPACITY 2;`:                                           failure.CodeUnknownModel,
-		unrunnable: failure.CodeEngineMissing,
+		unrunnable:                                                                      failure.CodeEngineMissing,
 		`CREATE PLACEMENT p FROM j TO nothing REQUIRE COLOCATION;`:                      failure.CodePlacementMember,
 		`ALTER JUNCTION j SET FILTER WHERE nothing > 1;`:                                failure.CodeUnknownIdentifier,
 		`REBIND RESOURCE nothing TO VERSION LATEST;`:                                    failure.CodeUnknownResource,

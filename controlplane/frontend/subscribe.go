@@ -221,6 +221,9 @@ func undelivered(reason error) string {
 	if deep, is := errors.AsType[*failure.PayloadTooDeep](reason); is {
 		return fmt.Sprintf("a subscription delivers collections that nest at most %d deep", deep.Limit)
 	}
+	if errors.Is(reason, failure.CodeSubscriptionInvalid) && errors.Is(reason, failure.CodeUnknownReference) {
+		return "its WHERE calls a function that was dropped"
+	}
 	if errors.Is(reason, failure.CodeSubscriptionInvalid) {
 		return "its WHERE does not fit the new schema of the relay"
 	}

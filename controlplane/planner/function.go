@@ -70,21 +70,27 @@ func (r *region) present(registers []uint32) uint32 {
 	return truth(&revision.UnaryStep{Operation: revision.UnaryOperationNot, Operand: missing})
 }
 
-// mayBeNull reports whether an argument may be null in a row that has not failed. The types do not tell all: a search
-// may find nothing, and a window may have no value.
+// mayBeNull reports whether an argument may be null in a row that has not failed.
 func (r *region) mayBeNull(argument typing.Expression) bool {
-	may := argument.Facts().Nullable
-	typing.Walk(argument, func(part typing.Expression) {
+	return argument.Facts().Nullable || hidesNull(argument, r.inlining.loose)
+}
+
+// hidesNull looks for a null that types do not tell: a search may find nothing, and a window may have no value. loose
+// has the arguments of the body that e stands in, or is nil.
+func hidesNull(e typing.Expression, loose []bool) (hides bool) {
+	typing.Walk(e, func(part typing.Expression) {
 		switch part := part.(type) {
 		case *typing.Call:
-			may = may || part.Function.Null == function.NullAny
+			hides = hides || part.Function.Null == function.NullAny
 		case *typing.Column:
-			may = may || part.Source == revision.ColumnSourceOutput || r.inlining.loose != nil && r.inlining.loose[part.Index]
-		case *typing.Aggregate, *typing.Percentile, *typing.UDFCall:
-			may = true
+			hides = hides || part.Source == revision.ColumnSourceOutput || loose != nil && loose[part.Index]
+		case *typing.UDFCall:
+			hides = hides || part.Function.Body != nil && hidesNull(part.Function.Body(), nil)
+		case *typing.Aggregate, *typing.Percentile:
+			hides = true
 		}
 	})
-	return may
+	return hides
 }
 
 // passesNull reports whether a body gives null for a null argument by itself, and raises no error then.

@@ -3,9 +3,12 @@ package planner_test
 import (
 	"errors"
 	"fmt"
+	"runtime"
 	"strings"
 	"testing"
 
+	"github.com/apache/arrow-go/v18/arrow/array"
+	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/planner"
@@ -16,7 +19,10 @@ import (
 	"nervix/generated/record"
 	"nervix/generated/revision"
 	"nervix/generated/statement"
+	"nervix/runtime/batch"
+	"nervix/runtime/columnar"
 	"nervix/runtime/program"
+	"nervix/runtime/text/pattern"
 )
 
 const priced = `
@@ -25,6 +31,7 @@ CREATE RELAY r SCHEMA s UNBRANCHED;
 CREATE RELAY q SCHEMA s UNBRANCHED;
 CREATE UDF net ARGS (gross F64, rate F64) RETURNS F64 AS round(gross / (1.0 + rate));
 CREATE UDF folded ARGS (name STRING) RETURNS STRING AS lower(trim(name));
+CREATE UDF square ARGS (x F64) RETURNS F64 AS round(x * x);
 `
 
 func setting(assignment string) string {
@@ -50,6 +57,70 @@ func TestAnInlinedFunctionHasTheStepsOfItsExpression(t *testing.T) {
 	}
 	require.ElementsMatch(t, steps("gross = round(input.gross / (1.0 + 0.19))"), steps("gross = udf::net(input.gross, 0.19)"))
 	require.ElementsMatch(t, steps("alias = lower(trim(input.alias))"), steps("alias = udf::folded(input.alias)"))
+	require.ElementsMatch(t, steps("gross = round(round(input.gross * input.gross) / (1.0 + 0.19))"), steps("gross = udf::net(udf::square(input.gross), 0.19)"))
+}
+
+// selects runs a condition over two rows, of which the second has no alias. It returns what becomes of each.
+func selects(t *testing.T, functions, condition string) []string {
+	graph := registrytest.Graph(t, priced+functions)
+	lowered, err := planner.Subscription(graph, "r", registrytest.Statements(t, "CREATE SUBSCRIPTION s TO r WHERE "+condition+";")[0].(*statement.CreateSubscription).Where)
+	require.NoError(t, err)
+	filter, err := program.CompileFilter("s", lowered, program.Schemas{Input: planner.RelaySchema(graph, "r")}, program.OperationSourceWhere)
+	require.NoError(t, err)
+	frame := program.Frame{Rows: 2}
+	for i, values := range []string{`[1, 0]`, `["a", "b"]`, `["x", null]`} {
+		column, _, err := array.FromJSON(memory.DefaultAllocator, columnar.ArrowType(planner.RelaySchema(graph, "r").Fields[i].Type), strings.NewReader(values))
+		require.NoError(t, err)
+		frame.Input = append(frame.Input, column)
+	}
+	result, err := filter.Run(new(program.Machine), &frame)
+	require.NoError(t, err)
+	fates := []string{"drops", "drops"}
+	for i := range result.Rows(&frame) {
+		fates[batch.RowAt(result.Selected, i)] = "passes"
+	}
+	for _, failed := range result.Errors {
+		fates[failed.Row] = failed.Failure.Error()
+	}
+	return fates
+}
+
+func TestNullsAndErrorsOfCalls(t *testing.T) {
+	const functions = `
+CREATE UDF filled ARGS (s STRING) RETURNS STRING AS coalesce(s, 'none');
+CREATE UDF sees ARGS (s STRING OPTIONAL) RETURNS STRING AS coalesce(s, 'none');
+CREATE UDF passes ARGS (s STRING OPTIONAL) RETURNS STRING OPTIONAL AS udf::filled(s);
+CREATE UDF found ARGS (s STRING) RETURNS STRING OPTIONAL AS regexp_substr(s, 'a');
+CREATE UDF share ARGS (s STRING, n F64) RETURNS I64 AS 1 / (n AS I64);
+CREATE UDF like ARGS (s STRING, pattern STRING) RETURNS BOOL AS regexp_like(s, pattern);
+CREATE UDF rows WITH ROTO_0_13 ARGS (n I64 OPTIONAL) RETURNS BOOL CODE 'fn rows(n: I64Column) -> BoolColumn { if n.len() > 1 { 1 / 0; } n.eq(n) }';`
+	const divided = "UDF 'share': division by zero"
+	for condition, wanted := range map[string][]string{
+		"is_null(udf::filled(alias))":                         {"drops", "passes"},
+		"udf::sees(alias) = 'none'":                           {"drops", "passes"},
+		"is_null(udf::passes(alias))":                         {"drops", "passes"},
+		"is_null(udf::filled(regexp_substr(name, 'a')))":      {"drops", "passes"},
+		"is_null(udf::filled(udf::found(name)))":              {"drops", "passes"},
+		"udf::filled(name) != udf::filled('a')":               {"drops", "passes"},
+		"udf::share(name, gross) = 1":                         {"passes", divided},
+		"udf::share(alias, gross) = 1":                        {"passes", "drops"},
+		"udf::rows(udf::share(name, gross))":                  {"passes", divided},
+		"IF name = 'a' THEN udf::rows(1) ELSE false END":      {"passes", "drops"},
+		"udf::like(name, '^b') AND udf::like(name, '^b')":     {"drops", "passes"},
+		"udf::like(alias, '(?:abcdefghijk){1000}') AND false": {"UDF 'like': invalid argument of regexp_like: invalid regular expression: " + pattern.ErrUnrolled.Error(), "drops"},
+	} {
+		require.Equal(t, wanted, selects(t, functions, condition), condition)
+	}
+}
+
+// A few lines call a function a thousand times. Its pattern takes its memory once.
+func TestInlinedCallsShareTheirPattern(t *testing.T) {
+	functions := strings.Replace(doubled(10, "udf::f(udf::f(x))"), "x AND x", "regexp_like(x AS STRING, '^true$|(?:abcdefg){1000}')", 1)
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	require.Equal(t, []string{"passes", "drops"}, selects(t, functions, "udf::f10(name = 'a')"))
+	runtime.ReadMemStats(&after)
+	require.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(400<<20))
 }
 
 // doubled declares functions of which each calls the one before twice.
@@ -63,7 +134,7 @@ func doubled(count int, body string) string {
 
 func TestACorrelatorFindsKeysInsideOfFunctions(t *testing.T) {
 	shared := "CREATE UDF both ARGS (x BOOL) RETURNS BOOL AS x AND x;"
-	condition := "udf::folded(left.alias) = udf::folded(right.name)"
+	condition := "udf::folded(left.name) = udf::folded(right.name)"
 	graph := priced + shared + "CREATE RELAY other SCHEMA s UNBRANCHED; CREATE CORRELATOR c LEFT FROM r RIGHT FROM other CORRELATE WHERE udf::both(" + condition + `)
 		MATCH EARLIEST MAX TIME 5s ON CORRELATION TIMEOUT DROP, DROP UNBRANCHED TO q SET gross = left.gross, name = right.name FLUSH IMMEDIATE ON MESSAGE ERROR LOG;`
 	left, right := program.EqualityKeys(&nodeNamed(plan(t, graph), "c").Plan.(*revision.Processor).Operation.(*revision.Correlator).Where)
@@ -78,7 +149,9 @@ func refusal(t *testing.T, base *registry.Graph, text string) error {
 
 // What is accepted plans and compiles, up to the bounds.
 func TestBoundsOfInlining(t *testing.T) {
-	calling := func(count int) string { return setting(fmt.Sprintf("gross = (udf::f%d(input.alias = 'a') AND false) AS F64 WHERE true", count)) }
+	calling := func(count int) string {
+		return setting(fmt.Sprintf("gross = (udf::f%d(input.alias = 'a') AND false) AS F64 WHERE true", count))
+	}
 	optional := strings.Replace(priced, "gross F64,", "gross F64 OPTIONAL,", 1)
 	for _, c := range []struct {
 		body string
@@ -113,7 +186,7 @@ func TestStoredCodeThatCannotRun(t *testing.T) {
 	const function = "UDF bad WITH ROTO_0_11 ARGS (a F64) RETURNS F64 CODE "
 	stored := func(text string) *registry.Graph {
 		models := registrytest.Graph(t, priced).Models()
-		for _, s := range registrytest.Statements(t, "CREATE "+function+"'\nno code at all';"+text) {
+		for _, s := range registrytest.Statements(t, "CREATE "+function+"$$\nno code at all$$;"+text) {
 			models = append(models, s.(*statement.CreateModel).Model)
 		}
 		graph, err := registry.NewGraph("shop", models)

@@ -3,9 +3,9 @@ package node
 import (
 	"errors"
 
-	"nervix/generated/failure"
 	"github.com/zeebo/xxh3"
 
+	"nervix/generated/failure"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/columnar"

@@ -26,6 +26,8 @@ type rows struct {
 	acks      ack.Set
 	// order holds the tuples of the selected rows of a reorderer.
 	order []arrow.Array
+	// scriptFailure is shared by the parts of a split batch. It holds why a function has failed one of them.
+	scriptFailure *error
 }
 
 // begin makes the rows of a batch, which the task processes until end.

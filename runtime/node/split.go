@@ -13,14 +13,25 @@ import (
 // halves takes over rows for which a program gave an error. If they were too large together, it returns the parts that
 // the caller processes in their place. Otherwise it settles them.
 func (t *Task) halves(r *rows, err error) (parts []*rows) {
+	shared := r.scriptFailure
+	if shared == nil {
+		shared = new(error)
+	}
+	switch {
+	case errors.Is(err, failure.CodeScriptFailed):
+		*shared = err
+	case errors.Is(err, program.ErrSplit) && *shared != nil:
+		err = *shared // an endless loop would else fill the memory once for each row
+	}
 	if !errors.Is(err, program.ErrSplit) {
 		t.failAll(r, err)
 		return nil
 	}
 	before := 0
 	for _, selected := range r.frame.Halves() {
-		parts = append(parts, r.part(selected, before))
-		before += len(selected)
+		part := r.part(selected, before)
+		part.scriptFailure = shared
+		parts, before = append(parts, part), before+len(selected)
 	}
 	return parts
 }
@@ -51,7 +62,7 @@ func widestKey(keys batch.Keys) (widest int) {
 	return widest
 }
 
-// failAll settles rows for which a program gave no result, because the task ends or by a defect.
+// failAll settles rows for which a program gave no result, because the task ends, by a failed function or by a defect.
 func (t *Task) failAll(r *rows, err error) {
 	if errors.Is(err, failure.CodeExecutionStopped) {
 		t.giveUpRows(r.acks, r.count(), err)

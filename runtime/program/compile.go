@@ -54,6 +54,9 @@ type compiler struct {
 	// folding has ended from the start, which leaves it the work of an ordinary batch. What takes longer is computed
 	// when the program runs and can be stopped.
 	folding budget.Work
+	// patterns are the constant ones of inlined functions, and patternBytes is their size.
+	patterns     map[string]compiled
+	patternBytes int
 }
 
 func newCompiler(registers uint32, schemas Schemas, library Library, target *Target) (*compiler, error) {
@@ -63,7 +66,7 @@ func newCompiler(registers uint32, schemas Schemas, library Library, target *Tar
 	ended := make(chan struct{})
 	close(ended)
 	return &compiler{
-		folding: budget.Work{Done: ended},
+		folding: budget.Work{Done: ended}, patterns: map[string]compiled{},
 		program: program{registers: registers}, schemas: schemas, library: library, target: target,
 		types: make([]*datatype.Type, registers), constants: make([]*vector, registers), used: make([]bool, registers),
 	}, nil
@@ -413,7 +416,7 @@ func (c *stepCompiler) VisitCallStep(s *revision.CallStep) made {
 	if match != function.Matched || !result.Equal(&c.in.Type) {
 		return failed("%s does not take these arguments or does not give %s", called.Name, c.in.Type.Kind)
 	}
-	compiled, ok, err := function.Call(functions{c.compiler}, called.ID, terms)
+	compiled, ok, err := function.Call(functions{c.compiler, c.in.Function != ""}, called.ID, terms)
 	if !ok {
 		return failed("%s is not executable", called.Name)
 	}

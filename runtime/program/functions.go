@@ -23,7 +23,11 @@ type term struct {
 
 // functions makes the steps of built-in functions. The arguments of its methods have passed
 // function.Resolve.
-type functions struct{ compiler *compiler }
+type functions struct {
+	compiler *compiler
+	// inlined tells that the call stands in an expression function.
+	inlined bool
+}
 
 var _ function.Engine[term] = functions{}
 
@@ -177,16 +181,16 @@ func (functions) EndsWith(a []term) (term, error) {
 	return term{step: &search{a[0].register, a[1].register, endsWith}}, nil
 }
 
-func (functions) RegexpLike(a []term) (term, error) {
-	return term{step: &matching{regularOf("regexp_like", a)}}, nil
+func (f functions) RegexpLike(a []term) (term, error) {
+	return term{step: &matching{f.regularOf("regexp_like", a)}}, nil
 }
 
-func (functions) RegexpReplace(a []term) (term, error) {
-	return term{step: &replaced{regularOf("regexp_replace", a)}}, nil
+func (f functions) RegexpReplace(a []term) (term, error) {
+	return term{step: &replaced{f.regularOf("regexp_replace", a)}}, nil
 }
 
-func (functions) RegexpSubstr(a []term) (term, error) {
-	return term{step: &matched{regularOf("regexp_substr", a)}}, nil
+func (f functions) RegexpSubstr(a []term) (term, error) {
+	return term{step: &matched{f.regularOf("regexp_substr", a)}}, nil
 }
 
 func (functions) ListCount(a []term) (term, error) {

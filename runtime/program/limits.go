@@ -40,7 +40,7 @@ func (m *Machine) abandon(reason error) {
 
 // step counts work, and abandons the execution if its owner has ended.
 func (m *Machine) step(steps int) {
-	if !m.Work.Step(steps) {
+	if m.worked += steps; !m.Work.Step(steps) {
 		m.abandon(&failure.ExecutionStopped{})
 	}
 }

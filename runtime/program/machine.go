@@ -64,6 +64,8 @@ type Machine struct {
 	abandoned error
 	// computed and resulting are the bytes that count against MaximumBatch.
 	computed, resulting int
+	// worked adds up steps, so that a script can count those of a kernel as its own.
+	worked int
 }
 
 // fault is one row error.

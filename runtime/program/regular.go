@@ -37,12 +37,33 @@ type regular struct {
 	fixed    compiled
 }
 
-func regularOf(name string, a []term) regular {
+func (f functions) regularOf(name string, a []term) regular {
 	r := regular{name: name, operands: registersOf(a)}
-	if known := a[1].known; known != nil && !known.isNull(0) {
+	switch known := a[1].known; {
+	case known == nil || known.isNull(0):
+	case f.inlined:
+		r.fixed = f.compiler.inlinedPattern(string(known.textAt(0)))
+	default:
 		r.fixed.pattern, r.fixed.wrong = pattern.Compile(string(known.textAt(0)))
 	}
 	return r
+}
+
+// inlinedPattern compiles a pattern once for all calls of functions. The bounds of a statement have seen neither the
+// number of calls nor a pattern that is an argument. So it has the bounds of one that comes with a row, and those
+// that find no room are left to the cache of the machine.
+func (c *compiler) inlinedPattern(text string) compiled {
+	found, met := c.patterns[text]
+	if met || c.patternBytes > pattern.MaximumSize {
+		return found
+	}
+	if found.pattern, found.wrong = pattern.Compile(text); found.wrong != nil {
+		c.patternBytes += compileSteps
+	} else if c.patternBytes += found.pattern.Size(); found.pattern.Excessive() {
+		found = compiled{wrong: pattern.ErrUnrolled}
+	}
+	c.patterns[text] = found
+	return found
 }
 
 // pattern returns the pattern of a row, or why the row fails.
@@ -135,7 +156,7 @@ func (s *replaced) run(m *Machine, to *vector) *vector {
 		}
 		m.replacement.Parse(found, by.at(row))
 		written, fits := found.Replace(&m.matcher, text, source.at(row), &m.replacement, maximumText)
-		if m.matcher.Err() != nil {
+		if m.worked += m.matcher.Steps(); m.matcher.Err() != nil {
 			return text, s.givenUp(m)
 		}
 		if !fits {

@@ -1,6 +1,7 @@
 package program
 
 import (
+	"errors"
 	"fmt"
 	"math/bits"
 
@@ -9,6 +10,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/budget"
 	"nervix/runtime/columnar"
 )
 
@@ -165,7 +167,7 @@ func (s *scriptCall) byColumn(r *interpreter, to *vector, at *level, seen int) *
 		}
 	}
 	r.rows, r.arguments = rows, r.arguments[:0]
-	r.begin(seen, maximumSteps)
+	r.begin(seen, max(maximumSteps, seen*leastRowSteps))
 	result, _ := r.attempt(s.script.Entry, func() {
 		for i, register := range s.arguments {
 			r.arguments = append(r.arguments, r.narrow(r.outer[register], s.types[i], rows))
@@ -250,19 +252,21 @@ func (m *Machine) scatter(to, from *vector, rows []int32) {
 }
 
 // TestScript runs functions of a script that give a verdict, with the steps of one call for all. It returns the first
-// that does not accept and what it does instead, which is empty if all accept.
-func TestScript(source *revision.Script, tests []uint32) (failed uint32, outcome string) {
+// that does not accept and what it does instead, which is empty if all accept. They end early when done is closed.
+func TestScript(source *revision.Script, tests []uint32, done <-chan struct{}) (failed uint32, outcome string) {
 	compiled, err := compileScript(source)
 	if err != nil {
 		return 0, "cannot run: " + err.Error()
 	}
-	m := &Machine{frame: &Frame{}}
+	m := &Machine{frame: &Frame{}, Work: budget.Work{Done: done}}
 	m.matcher.Work = &m.Work
 	r, steps := m.interpret(compiled, false), maximumSteps
 	defer func() {
 		if m.abandoned != nil {
 			_ = recover()
-			outcome = "needs too much memory"
+			if outcome = "takes too long"; errors.Is(m.abandoned, ErrSplit) {
+				outcome = "needs too much memory"
+			}
 		}
 	}()
 	for _, test := range tests {

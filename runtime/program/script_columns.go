@@ -11,6 +11,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/text/pattern"
 )
 
 // The methods of columns run the steps of expressions over the registers 0 to 2. No column of a script is a constant,
@@ -21,11 +22,16 @@ func (m methods) apply(r *interpreter, s step, operands ...*vector) value {
 	machine, mark := r.m, len(r.m.faults)
 	machine.rows = r.rowsOf(operands)
 	for _, operand := range operands {
-		r.step(operand.size(machine.rows) / bytesPerStep)
+		if !operand.constant {
+			r.step(operand.size(machine.rows) / bytesPerStep)
+		}
 	}
 	r.allocate(vectorBytes + 8*machine.rows)
 	copy(r.operands[:], operands)
+	worked := machine.worked
 	result := s.run(machine, r.vector())
+	// Half of the average of a row counts. So a loop of searches ends, and one search has its own limit.
+	r.step((machine.worked - worked) / (2 * max(1, r.count)))
 	if failed := len(machine.faults) - mark; failed > 0 {
 		machine.name(mark, m.prefix)
 		r.allocate(failed * int(unsafe.Sizeof(fault{})))
@@ -121,12 +127,14 @@ func (m methods) comparing(operation revision.BinaryOperation, scalar bool) rout
 	})
 }
 
-func (m methods) NumbersAdd() routine  { return m.computing(revision.BinaryOperationAdd, false) }
-func (m methods) NumbersSub() routine  { return m.computing(revision.BinaryOperationSubtract, false) }
+func (m methods) NumbersAdd() routine { return m.computing(revision.BinaryOperationAdd, false) }
+func (m methods) NumbersSub() routine { return m.computing(revision.BinaryOperationSubtract, false) }
+
 func (m methods) NumbersMul() routine  { return m.computing(revision.BinaryOperationMultiply, false) }
 func (m methods) NumbersDiv() routine  { return m.computing(revision.BinaryOperationDivide, false) }
 func (m methods) NumbersAddS() routine { return m.computing(revision.BinaryOperationAdd, true) }
 func (m methods) NumbersSubS() routine { return m.computing(revision.BinaryOperationSubtract, true) }
+
 func (m methods) NumbersMulS() routine { return m.computing(revision.BinaryOperationMultiply, true) }
 func (m methods) NumbersDivS() routine { return m.computing(revision.BinaryOperationDivide, true) }
 func (m methods) NumbersEq() routine   { return m.comparing(revision.BinaryOperationEqual, false) }
@@ -172,7 +180,9 @@ func before(kind datatype.Kind, a, b value) bool {
 func (methods) NumbersMin() routine { return extreme(false) }
 func (methods) NumbersMax() routine { return extreme(true) }
 
-func (m methods) IntegersCastF64() routine { return m.ofOne(castOf(0, datatype.KindI64, datatype.KindF64)) }
+func (m methods) IntegersCastF64() routine {
+	return m.ofOne(castOf(0, datatype.KindI64, datatype.KindF64))
+}
 
 // strictly is AND or OR with a null wherever an operand has one.
 func strictly(or bool) stepFunc {
@@ -236,7 +246,9 @@ func (methods) FunctionWhenS() routine {
 }
 
 func (methods) CaseWhenS() routine {
-	return func(r *interpreter, a, condition, text value) value { return a.ref.(*textCase).when(r, condition, text) }
+	return func(r *interpreter, a, condition, text value) value {
+		return a.ref.(*textCase).when(r, condition, text)
+	}
 }
 
 func (m methods) CaseOtherwiseS() routine {
@@ -257,7 +269,13 @@ func (m methods) FunctionCoalesce() routine {
 func (m methods) StringsRegexpReplace() routine {
 	return func(r *interpreter, a, text, replacement value) value {
 		s := &replaced{regular{name: "regexp_replace", operands: []uint32{0, 1, 2}}}
-		found, wrong := r.m.patterns.Of(text.bytes(), r.m.compile)
+		found, wrong := r.m.patterns.Of(text.bytes(), func(text string) (*pattern.Pattern, error) {
+			made, err := r.m.compile(text)
+			if err == nil {
+				r.step(compileSteps + 4*made.Size())
+			}
+			return made, err
+		})
 		switch {
 		case wrong != nil && r.sensitive:
 			r.trap("invalid regular expression")
@@ -265,7 +283,7 @@ func (m methods) StringsRegexpReplace() routine {
 			r.trap("invalid regular expression: " + wrong.Error())
 		}
 		s.fixed.pattern = found
-		r.step(found.Size() + 8*a.column().size(0))
+		r.step(int(text.bits))
 		return m.apply(r, s, a.column(), r.constant(datatype.KindString, text), r.constant(datatype.KindString, replacement))
 	}
 }
@@ -328,7 +346,9 @@ func (methods) FunctionColumnBuilderBool() routine {
 }
 
 func (methods) BuilderPush() routine {
-	return func(r *interpreter, a, truth, _ value) value { return a.ref.(*boolBuilder).push(r, byte(truth.bits), 1) }
+	return func(r *interpreter, a, truth, _ value) value {
+		return a.ref.(*boolBuilder).push(r, byte(truth.bits), 1)
+	}
 }
 
 func (methods) BuilderPushNull() routine {

@@ -377,7 +377,9 @@ func integerOperation[T integer](operation revision.BinaryOperation, line uint32
 		revision.BinaryOperationLess: 0b001, revision.BinaryOperationLessOrEqual: 0b011,
 		revision.BinaryOperationGreater: 0b100, revision.BinaryOperationGreaterOrEqual: 0b110,
 	}[operation]
-	return func(r *interpreter) value { return value{bits: outcomes >> (cmp.Compare(T(a(r).bits), T(b(r).bits)) + 1) & 1} }
+	return func(r *interpreter) value {
+		return value{bits: outcomes >> (cmp.Compare(T(a(r).bits), T(b(r).bits)) + 1) & 1}
+	}
 }
 
 // floatOperation computes in float64. Rounding that result gives the same as computing in float32.

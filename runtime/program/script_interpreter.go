@@ -10,8 +10,10 @@ import (
 const (
 	maximumSteps    = 1 << 28
 	maximumRowSteps = 1 << 24
-	maximumCalls    = 200
-	maximumSlots    = 1 << 20
+	// leastRowSteps is what a call over columns has for each row, so that it does not fail for the size of its batch.
+	leastRowSteps = 1 << 16
+	maximumCalls  = 200
+	maximumSlots  = 1 << 20
 	// idleVectors and idleSlots are what an interpreter keeps for its next call.
 	idleVectors = 64
 	idleSlots   = 1 << 12
@@ -99,10 +101,11 @@ func (r *interpreter) attempt(index uint32, fill func()) value {
 	m, called := r.m, &r.script.functions[index]
 	computed := m.computed
 	defer func() {
+		m.registers, m.rows, m.computed = r.outer, r.outerRows, computed
 		if r.trapped != "" {
 			_ = recover()
+			m.step(trapSteps + r.looked - r.left)
 		}
-		m.registers, m.rows, m.computed = r.outer, r.outerRows, computed
 	}()
 	m.registers, m.rows = r.operands[:], r.count
 	r.looked, r.look, r.line = r.left, r.left-lookEvery, called.line
@@ -119,6 +122,9 @@ func (r *interpreter) trap(reason string) {
 	panic(reason)
 }
 
+// trapSteps is the work of leaving a call by a panic.
+const trapSteps = 256
+
 // lookEvery is the number of steps that are passed on together.
 const lookEvery = 1 << 12
 
@@ -129,10 +135,10 @@ func (r *interpreter) step(steps int) {
 }
 
 func (r *interpreter) pass() {
-	r.m.step(r.looked - r.left)
 	if r.left < 0 {
 		r.trap("it needs more than " + strconv.Itoa(r.limit) + " steps")
 	}
+	r.m.step(r.looked - r.left)
 	r.looked, r.look = r.left, max(0, r.left-lookEvery)
 }
 

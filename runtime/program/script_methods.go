@@ -41,13 +41,18 @@ func (r *interpreter) walk(v value) string {
 	return v.text()
 }
 
-func searched(find func(text, part string) bool) routine {
-	return func(r *interpreter, a, b, _ value) value { return truthValue(find(r.read(a), b.text())) }
+func (methods) StringContains() routine {
+	return func(r *interpreter, a, part, _ value) value {
+		return truthValue(strings.Contains(r.read(a), part.text()))
+	}
 }
 
-func (methods) StringContains() routine   { return searched(strings.Contains) }
-func (methods) StringStartsWith() routine { return searched(strings.HasPrefix) }
-func (methods) StringEndsWith() routine   { return searched(strings.HasSuffix) }
+func bordered(has func(text, part string) bool) routine {
+	return func(r *interpreter, a, part, _ value) value { return truthValue(has(a.text(), r.read(part))) }
+}
+
+func (methods) StringStartsWith() routine { return bordered(strings.HasPrefix) }
+func (methods) StringEndsWith() routine   { return bordered(strings.HasSuffix) }
 
 func trimmed(cut func(string, func(rune) bool) string) routine {
 	return func(r *interpreter, a, _, _ value) value {
@@ -191,7 +196,9 @@ func (methods) BytesSlice() routine {
 }
 
 func (methods) CharsLen() routine {
-	return func(r *interpreter, a, _, _ value) value { return value{bits: uint64(utf8.RuneCountInString(r.walk(a)))} }
+	return func(r *interpreter, a, _, _ value) value {
+		return value{bits: uint64(utf8.RuneCountInString(r.walk(a)))}
+	}
 }
 
 func (methods) CharsList() routine {
@@ -305,7 +312,9 @@ func (m methods) NumberToString() routine {
 	}
 }
 
-func (methods) CharToString() routine { return shown(func(v value) string { return string(rune(v.bits)) }) }
+func (methods) CharToString() routine {
+	return shown(func(v value) string { return string(rune(v.bits)) })
+}
 
 func (methods) BoolToString() routine {
 	return shown(func(v value) string { return strconv.FormatBool(v.bits != 0) })

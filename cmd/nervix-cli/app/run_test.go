@@ -238,6 +238,20 @@ func TestCheckFindsWhatRunRefuses(t *testing.T) {
 	require.Contains(t, out, "started.nspl:3:1: error[engine_missing]")
 }
 
+// The batch is split until one row fails. Its other parts are then not split down to their rows.
+func TestAnEndlessLoopThatTakesMemoryFailsItsBatch(t *testing.T) {
+	d := newDesk(t, map[string]string{
+		"g.nspl": `CREATE SCHEMA s (a I64); CREATE RELAY r SCHEMA s UNBRANCHED; CREATE RELAY o SCHEMA s UNBRANCHED;
+			CREATE UDF f WITH ROTO_0_11 ARGS (a I64) RETURNS I64 CODE 'fn f(a: I64Column) -> I64Column { while true { "a".repeat(9000000); } a }';
+			CREATE JUNCTION j FROM r UNBRANCHED TO o SET a = udf::f(input.a) FLUSH IMMEDIATE ON MESSAGE ERROR LOG;`,
+		"rows.csv": "a\n" + strings.Repeat("1\n", 32),
+	})
+	out, errs := d.ends(1, "", "run", "g.nspl", "rows.csv")
+	require.Empty(t, out)
+	require.Contains(t, errs, "32 record(s) or row(s) failed")
+	require.Equal(t, 6, strings.Count(errs, "error[script_failed]"))
+}
+
 func TestCheckWarnsOfATransactionThatDoesNotEnd(t *testing.T) {
 	const open = "BEGIN;\nCOMMIT;\nBEGIN;\nCREATE SCHEMA s (a I64);\n"
 	d := newDesk(t, map[string]string{"open.nspl": open, "ended.nspl": open + "COMMIT;"})

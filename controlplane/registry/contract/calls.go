@@ -22,6 +22,9 @@ func Calls(models Models, m model.Model) []failure.Placed {
 		return nil
 	}
 	c := &calls{models: models, known: map[string]*extent{}}
+	if function, is := m.(*model.UDF); is {
+		c.known[function.Name] = nil
+	}
 	model.Expressions(m, c.whole)
 	return c.faults
 }

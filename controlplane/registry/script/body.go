@@ -87,6 +87,9 @@ func (b *body) require(at *roto.Node, v value, wanted *term) value {
 	for at.Kind == roto.Block {
 		at = at.Parts[len(at.Parts)-1]
 	}
+	if v.is.deeperThan(roto.MaximumDepth) { // unify walks down a type
+		fail(at.Span, "the type of this value nests deeper than "+strconv.Itoa(roto.MaximumDepth)+" levels", "")
+	}
 	if !unify(v.is, wanted) {
 		fail(at.Span, "expected "+wanted.String()+", found "+v.is.String(), "")
 	}

@@ -3,6 +3,9 @@ package script_test
 import (
 	"errors"
 	"math"
+	"runtime/debug"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -219,14 +222,61 @@ func TestWhatFailsABatch(t *testing.T) {
 	for body, reason := range map[string]string{
 		"\n1 / 0; a.eq(a)":               "UDF 'f' has failed its batch in line 2: division by zero",
 		"ColumnBuilder.bool(3).finish()": "another number of rows",
-		"let b = ColumnBuilder.bool(3); for i in [1, 2, 3] { b.push_null(); } b.finish()":       "RETURNS is not OPTIONAL",
-		`when_s(a.eq(a), "").otherwise_s("").regexp_replace("(", "").contains_s("")`:            "invalid regular expression",
-		`let c = when_s(a.eq(a), ""); while true { c = c.when_s(a.eq(a), ""); } a.eq(a)`:        "more than 1024 arms",
-		`let s = " ".repeat(9999999); while true { s.contains("x"); } a.eq(a)`:                  "more than 268435456 steps",
-		`let all = []; while true { all.push("a".repeat(9999999)); } a.eq(a)`:                   "larger than 256 MiB together",
+		"let b = ColumnBuilder.bool(3); for i in [1, 2, 3] { b.push_null(); } b.finish()": "RETURNS is not OPTIONAL",
+		`when_s(a.eq(a), "").otherwise_s("").regexp_replace("(", "").contains_s("")`:      "invalid regular expression",
+		`let c = when_s(a.eq(a), ""); while true { c = c.when_s(a.eq(a), ""); } a.eq(a)`:  "more than 1024 arms",
+		`let s = " ".repeat(9999999); while true { s.contains("x"); } a.eq(a)`:            "more than 268435456 steps",
+		`let all = []; while true { all.push("a".repeat(9999999)); } a.eq(a)`:             "larger than 256 MiB together",
 	} {
 		call{m: function("fn f(a: I64Column) -> BoolColumn {"+body+"}", truth, false, i64), columns: numbers}.fails(t, reason)
 	}
+}
+
+// The function needs 50,000 steps for each row, however many there are.
+func TestStepsGrowWithTheRows(t *testing.T) {
+	m := declared(`fn f(a: I64Column) -> I64Column {
+		let text = " ".repeat(400000); let i = 0;
+		while i < a.len() { text.contains("x"); i += 1; }
+		a
+	}`)
+	call{m: m, columns: [][]any{slices.Repeat([]any{int64(1)}, 6000)}}.gives(t, slices.Repeat([]string{"1"}, 6000)...)
+}
+
+func TestTheStartOfALongTextCostsLittle(t *testing.T) {
+	m := declared(`fn f(a: i64) -> i64 { let text = " ".repeat(1000000); let n = 0; while n < 1000 && text.starts_with(" ") && text.ends_with(" ") { n += 1; } n }`)
+	call{m: m, columns: [][]any{{int64(1)}}}.gives(t, "1000")
+}
+
+// What a method of a column does counts as steps, also where it makes nothing.
+func TestALoopOfCostlyMethodsEnds(t *testing.T) {
+	for _, body := range []string{
+		`let c = one("ab".repeat(500)); while true { c.regexp_replace("(?:[ab]|c){400}d", ""); }`,
+		`let c = one(""); let i = 0; while true { c.regexp_replace(f"{i}(?:abcdefg)\x7b1000\x7d", ""); i += 1; }`,
+	} {
+		m := declared(`fn one(text: String) -> StringColumn { let b = ColumnBuilder.bool(1); b.push(true); when_s(b.finish(), text).otherwise_s("") }
+			fn f(a: i64) -> i64 { ` + body + " a }")
+		messages := call{m: m, columns: [][]any{{int64(1)}}}.gives(t, "script_trap")
+		require.Contains(t, messages[0], "more than 16777216 steps")
+	}
+}
+
+func TestTestsEndWithTheirTime(t *testing.T) {
+	compiled, _ := script.Compile(declared(entry + "test t { while true {} accept }"))
+	done := make(chan struct{})
+	close(done)
+	_, outcome := program.TestScript(compiled, []uint32{1}, done)
+	require.Equal(t, "takes too long", outcome)
+}
+
+// Both bounds of nesting together leave the stack of Go far below its own.
+func TestDeepCodeInDeepCalls(t *testing.T) {
+	deep := "f(a)"
+	for range 4 {
+		deep = "(" + deep + strings.Repeat("+a", 480) + ")"
+	}
+	defer debug.SetMaxStack(debug.SetMaxStack(256 << 20))
+	messages := call{m: declared("fn f(a: i64) -> i64 { " + deep + " }"), columns: [][]any{{int64(1)}}}.gives(t, "script_trap")
+	require.Contains(t, messages[0], "deeper than 200")
 }
 
 func TestRowsThatNeedMuchMemoryAreSplit(t *testing.T) {
@@ -271,7 +321,7 @@ func TestVolatileFunctions(t *testing.T) {
 	}
 	volatile("a.lt_s(now())", "BoolColumn", truth).gives(t, "true", "false", null, "true")
 	for pattern, c := range map[string]call{
-		`^(0\.\d+|\d\.\d+e-\d+)$`:               volatile("rand_f64()", "F64Column", scalar(datatype.KindF64)),
+		`^(0\.\d+|\d\.\d+e-\d+)$`:       volatile("rand_f64()", "F64Column", scalar(datatype.KindF64)),
 		`^[0-9a-f-]{14}4[0-9a-f-]{21}$`: volatile("uuid_v4()", "StringColumn", text),
 	} {
 		results, _, err := c.run(t)

@@ -185,7 +185,7 @@ func TestMistakesHaveTheirPlace(t *testing.T) {
 		faults := script.Check(declared(unmarked(c[0])))
 		require.Len(t, faults, 1, c[0])
 		require.Contains(t, faults[0].Message()+" ("+faults[0].Hint()+")", c[1], c[0])
-			require.Equal(t, fmt.Sprintf("code[%d:%d]", strings.Index(c[0], "«"), strings.Index(c[0], "»")-len("«")), faults[0].Where().Path, c[0])
+		require.Equal(t, fmt.Sprintf("code[%d:%d]", strings.Index(c[0], "«"), strings.Index(c[0], "»")-len("«")), faults[0].Where().Path, c[0])
 	}
 }
 
@@ -213,7 +213,8 @@ func TestCodeOfAnyShapeIsBounded(t *testing.T) {
 		"let b: u8" + strings.Repeat("?", 60000):       "nests deeper than 500",
 		chains:                                         "nests too deep",
 		"[" + strings.Repeat("a,", 31000) + "]; a":     "more than 30000 operations",
-		strings.Repeat("let a = [a];", 5000) + "a + 1": "expected List[List[",
+		strings.Repeat("let a = [a];", 5000) + "a + 1": "type of this value nests deeper than 500",
+		strings.Repeat("let a = [a];", 400) + "a + 1":  "expected List[List[",
 	} {
 		faults := script.Check(declared("fn f(a: i64) -> i64 {" + body + "}"))
 		require.Len(t, faults, 1, reason)
@@ -233,6 +234,12 @@ func FuzzScript(f *testing.F) {
 		}
 	}
 	f.Add(helpers)
+	for _, rows := range []string{"", "b.push(true); b.push_null();"} {
+		f.Add(entry + `fn c() -> BoolColumn { let b = ColumnBuilder.bool(0); ` + rows + ` b.finish() }
+			test it { let s = when_s(c().or(c()), " a").otherwise_s(""); reject_where_s(s.contains_s("a").and(c()), "no");
+			coalesce(c().not().select(s, s.trim()), s.regexp_replace("a*", "$0b")).get(0); accept }
+			test none { rand_f64().div_s(0.0).max(); uuid_v4().trim().regexp_replace("", "a"); accept }`)
+	}
 	f.Add(`fn f(a: I64Column) -> I64Column { reject_where_s(a.lt_s(0).not(), when_s(a.gt(a), "a").otherwise_s("b").trim().len().to_string()); a.div(a) }`)
 	f.Fuzz(func(t *testing.T, code string) {
 		m := declared(code)

@@ -1,9 +1,11 @@
 package script
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -21,6 +23,9 @@ func Compile(m *model.UDF) (*revision.Script, []failure.Placed) {
 	return &c.script, nil
 }
 
+// testTime bounds the tests of a function. Their steps end them far sooner, but not inside of a method of a column.
+const testTime = 10 * time.Second
+
 // Check returns the mistakes of a Roto function, or else the first of its tests that fails.
 func Check(m *model.UDF) []failure.Placed {
 	c := compile(m)
@@ -33,7 +38,9 @@ func Check(m *model.UDF) []failure.Placed {
 			tests = append(tests, uint32(i))
 		}
 	}
-	failed, outcome := program.TestScript(&c.script, tests)
+	ctx, cancel := context.WithTimeout(context.Background(), testTime)
+	defer cancel()
+	failed, outcome := program.TestScript(&c.script, tests, ctx.Done())
 	if outcome == "" {
 		return nil
 	}
@@ -89,14 +96,14 @@ func compile(m *model.UDF) *compiler {
 		c.note(mistake)
 		return c
 	}
-	for i := range c.items {
+	for i := 0; i < len(c.items) && len(c.faults) < mostFaults; i++ {
 		c.note(attempt(func() { c.declare(i) }))
 	}
 	if len(c.faults) > 0 {
 		return c // calls would be blamed for the signatures
 	}
 	c.note(attempt(c.entry))
-	for i := 0; i < len(c.items) && len(c.script.Nodes) <= maximumNodes; i++ {
+	for i := 0; i < len(c.items) && len(c.faults) < mostFaults && len(c.script.Nodes) <= maximumNodes; i++ {
 		c.note(attempt(func() { c.define(i) }))
 	}
 	return c
@@ -162,7 +169,9 @@ func (c *compiler) entry() {
 	// The name of a UDF is kept in lower case.
 	i, exact := c.declared[m.Name]
 	if !exact {
-		i = slices.IndexFunc(c.items, func(item *roto.Item) bool { return item.Kind == roto.Function && strings.EqualFold(item.Name.Text, m.Name) })
+		i = slices.IndexFunc(c.items, func(item *roto.Item) bool {
+			return item.Kind == roto.Function && strings.EqualFold(item.Name.Text, m.Name)
+		})
 	}
 	if i < 0 || c.items[i].Kind != roto.Function {
 		at := roto.Span{End: len(m.Code)}

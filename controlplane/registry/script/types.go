@@ -130,6 +130,13 @@ func (t *term) innermost() *term {
 	return t
 }
 
+func (t *term) deeperThan(levels int) bool {
+	for ; t != nil && levels >= 0; levels-- {
+		t = t.resolved().of
+	}
+	return levels < 0
+}
+
 // settled returns the type once nothing more can be learnt of it.
 func (t *term) settled() *term {
 	switch t = t.resolved(); {

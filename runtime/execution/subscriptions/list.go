@@ -106,12 +106,15 @@ func (l *List) Follow(run *Run) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.current = run
+	var gone []*Subscription
 	for s := range l.live {
 		if err := s.follow(run); err != nil {
-			l.end(s, err)
+			if l.end(s, err); !errors.Is(err, ErrRelayDropped) {
+				gone = append(gone, s)
+			}
 		}
 	}
-	l.measure()
+	l.measure(gone...)
 }
 
 // BeginStop shortens the wait for stalled subscribers until Finish.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 
+	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/batch"
 	"nervix/runtime/program"
@@ -96,7 +97,7 @@ func (s *Subscription) follow(run *Run) error {
 		return ErrRelayDropped
 	}
 	if d := s.delivery.Load(); d != nil && d.relay == source {
-		return nil
+		return s.stillValid(shape)
 	}
 	s.detach()
 	where, err := s.predicate(shape)
@@ -112,6 +113,16 @@ func (s *Subscription) follow(run *Run) error {
 	s.shape = shape
 	if run.Running {
 		s.attach(run, source, where)
+	}
+	return nil
+}
+
+// stillValid fails for a predicate whose function was dropped, which leaves its relay as it is.
+func (s *Subscription) stillValid(shape *revision.Schema) error {
+	if s.request.Where != nil {
+		if _, err := s.request.Where(shape); errors.Is(err, failure.CodeSubscriptionInvalid) {
+			return err
+		}
 	}
 	return nil
 }
