@@ -45,6 +45,7 @@ func TestPreflightJudgesEverything(t *testing.T) {
 	const (
 		hashMap = `CREATE HASH MAP h KEY a FROM RESOURCE files PATH 'h.jsonl' DECODE USING c;`
 		calling = `ALTER JUNCTION j SET FILTER WHERE udf::`
+		coded   = `CREATE UDF f WITH ROTO_0_11 ARGS (v I64) RETURNS I64 CODE `
 	)
 	n.runtime.take()
 	for _, c := range []struct {
@@ -61,6 +62,8 @@ func TestPreflightJudgesEverything(t *testing.T) {
 		{"content of a resource of the prefix without versions", []string{`CREATE RESOURCE more;`}, `CREATE VHOST v v WITH TLS more;`, failure.CodeResourceWithoutVersion},
 		{"unknown function", []string{calling + `third(1) > 1;`}, `START;`, failure.CodeUnknownReference},
 		{"argument of another type", nil, calling + `half(input.a) > 1;`, failure.CodeUnsupportedFunction},
+		{"code that does not compile", nil, coded + `'no code at all';`, failure.CodeFaultyScript},
+		{"code whose test rejects", nil, coded + `'fn f(v: i64) -> i64 { v } test t { reject }';`, failure.CodeScriptTestFailed},
 		{"too many arguments", nil, calling + `half(1, 2) > 1;`, failure.CodeInvalidFunctionArity},
 		{"placement of what does not exist", nil, `CREATE PLACEMENT p FROM j TO nothing REQUIRE COLOCATION;`, failure.CodePlacementMember},
 	} {
