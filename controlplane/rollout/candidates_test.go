@@ -9,12 +9,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/cluster"
-	"nervix/controlplane/command"
 	"nervix/controlplane/rollout"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/generated/record"
-	"nervix/generated/statement"
 )
 
 func TestDestinationIsJudgedAgainAfterTheDrain(t *testing.T) {

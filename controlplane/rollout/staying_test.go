@@ -12,8 +12,12 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/agent"
+	"nervix/controlplane/command"
 	"nervix/controlplane/planner"
 	"nervix/generated/message"
+	"nervix/generated/record"
+	"nervix/generated/revision"
+	"nervix/generated/statement"
 	"nervix/runtime/connector"
 )
 

@@ -15,6 +15,8 @@ const (
 	TargetKindWindowProcessor = "WINDOW_PROCESSOR"
 	TargetKindCorrelator      = "CORRELATOR"
 	TargetKindGenerator       = "GENERATOR"
+	TargetKindWasmProcessor   = "WASM_PROCESSOR"
+	TargetKindInferencer      = "INFERENCER"
 	TargetKindEmitter         = "EMITTER"
 	TargetKindLookup          = "LOOKUP"
 )

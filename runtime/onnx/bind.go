@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
@@ -32,14 +33,24 @@ func (f *File) Bind(plan *revision.Inference) (*Model, error) {
 		inputs   []int
 		outputs  []string
 	)
+	for i := range plan.Outputs {
+		if name := plan.Outputs[i].Name; slices.ContainsFunc(f.Outputs, func(p Port) bool { return p.Name == name }) {
+			outputs = append(outputs, name)
+		}
+	}
+	model, err := f.Compile(outputs)
+	measured := sync.OnceValue(func() [][]int { return model.Shapes(f.Inputs) })
+	gives := func(declared *revision.Tensor) bool {
+		return err == nil && measured() != nil && admits(measured()[slices.Index(outputs, declared.Name)], declared, true)
+	}
 	find := func(side, path string, ports []Port, declared *revision.Tensor) int {
 		at := slices.IndexFunc(ports, func(p Port) bool { return p.Name == declared.Name })
-		switch place := failure.AtPath(path); {
+		switch place, output := failure.AtPath(path), side == "output"; {
 		case at < 0:
 			refusals = append(refusals, &failure.UnknownTensor{Side: side, Name: declared.Name, Known: names(ports), Place: place})
 		case ports[at].Element != elementOf(declared):
 			refusals = append(refusals, &failure.IncompatibleTensor{Name: declared.Name, Aspect: "element type", Declared: ports[at].Element.String(), Place: place})
-		case !ports[at].admits(declared, side == "output"):
+		case !admits(ports[at].Shape, declared, output) && (!output || !gives(declared)):
 			refusals = append(refusals, &failure.IncompatibleTensor{Name: declared.Name, Aspect: "shape", Declared: shapeText(ports[at].Shape), Place: place})
 		}
 		return at
@@ -53,11 +64,8 @@ func (f *File) Bind(plan *revision.Inference) (*Model, error) {
 		}
 	}
 	for i := range plan.Outputs {
-		if find("output", fmt.Sprintf("outputs[%d]", i), f.Outputs, &plan.Outputs[i]) >= 0 {
-			outputs = append(outputs, plan.Outputs[i].Name)
-		}
+		find("output", fmt.Sprintf("outputs[%d]", i), f.Outputs, &plan.Outputs[i])
 	}
-	model, err := f.Compile(outputs)
 	if err = errors.Join(append(refusals, err)...); err != nil {
 		return nil, err
 	}
@@ -102,13 +110,55 @@ func elementOf(declared *revision.Tensor) Element {
 }
 
 // admits reports whether a declaration fits. An output may have an axis of 1 for BATCH: LightGBM writes that for any batch.
-func (p Port) admits(declared *revision.Tensor, output bool) bool {
-	if p.Shape == nil {
-		return true
-	}
-	return slices.EqualFunc(p.Shape, axesOf(declared, batchAxis), func(given, wanted int) bool {
+func admits(shape []int, declared *revision.Tensor, output bool) bool {
+	return shape == nil || slices.EqualFunc(shape, axesOf(declared, batchAxis), func(given, wanted int) bool {
 		return given == Free || given == wanted || output && wanted == batchAxis && given == 1
 	})
+}
+
+// Shapes finds those of the outputs by two runs over zeros, or returns nil. A file does not always tell the truth about
+// them: scikit-learn declares one column for a forest with several targets.
+func (m *Model) Shapes(inputs []Port) (shapes [][]int) {
+	s := m.NewSession(new(budget.Work))
+	for free := 2; free <= 3; free++ {
+		s.begin(1)
+		var outputs []*tensor
+		found := attempt(func() {
+			given := make([]*tensor, len(inputs))
+			for i, port := range inputs {
+				given[i] = s.zeros(port.Element, port.Shape, free)
+			}
+			outputs, _ = s.run(given)
+		})
+		if found != nil || outputs == nil {
+			return nil
+		}
+		for i, t := range outputs {
+			if i == len(shapes) {
+				shapes = append(shapes, append([]int{}, t.shape...))
+			}
+			if len(t.shape) != len(shapes[i]) {
+				return nil
+			}
+			for axis, length := range t.shape {
+				if length != shapes[i][axis] {
+					shapes[i][axis] = Free
+				}
+			}
+		}
+	}
+	return shapes
+}
+
+// zeros makes the input of a trial, whose free axes get a length.
+func (s *Session) zeros(element Element, shape []int, free int) *tensor {
+	shape = slices.Clone(shape)
+	for axis, length := range shape {
+		if length == Free {
+			shape[axis] = free
+		}
+	}
+	return s.tensor(element, shape)
 }
 
 // batchAxis stands for the length of BATCH, as Free does for that of DYNAMIC.
@@ -141,12 +191,8 @@ func (m *Model) Try() error {
 			inputs := make([]*tensor, len(m.inputs))
 			for i, slot := range m.inputs {
 				shape := axesOf(&m.plan.Inputs[i], rows)
-				for axis, length := range shape {
-					if length == Free {
-						shape[axis], dynamic = 1, true
-					}
-				}
-				inputs[slot] = s.tensor(elementOf(&m.plan.Inputs[i]), shape)
+				dynamic = dynamic || slices.Contains(shape, Free)
+				inputs[slot] = s.zeros(elementOf(&m.plan.Inputs[i]), shape, 1)
 			}
 			s.runBound(inputs, rows)
 		})

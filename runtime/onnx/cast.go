@@ -1,6 +1,7 @@
 package onnx
 
 import (
+	"math"
 	"strconv"
 
 	"nervix/generated/operator"
@@ -67,9 +68,14 @@ func castNumbers[T number](s *Session, out *tensor, from values[T]) {
 	case values[string]:
 		s.hold(24 * len(from))
 		for i, x := range from {
-			if s.spend(8 * costly); from.element().isFloat() {
+			switch s.spend(8 * costly); {
+			case math.IsInf(float64(x), 1):
+				to[i] = "INF"
+			case math.IsInf(float64(x), -1):
+				to[i] = "-INF"
+			case from.element().isFloat():
 				to[i] = strconv.FormatFloat(float64(x), 'g', 8, 64)
-			} else {
+			default:
 				to[i] = strconv.FormatInt(int64(x), 10)
 			}
 		}

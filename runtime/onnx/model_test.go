@@ -1,7 +1,10 @@
 package onnx
 
 import (
+	"encoding/binary"
 	"encoding/json"
+	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -38,10 +41,13 @@ func message(pairs ...any) (encoded []byte) {
 	return encoded
 }
 
-// nodeOf encodes a node such as "y Add x x".
+// nodeOf encodes a node such as "y Add x x". Commas part its outputs.
 func nodeOf(text string, attributes ...[]byte) []byte {
 	words := strings.Fields(text)
-	encoded := message(2, words[0], 4, words[1])
+	encoded := message(4, words[1])
+	for output := range strings.SplitSeq(words[0], ",") {
+		encoded = append(encoded, message(2, output)...)
+	}
 	for _, input := range words[2:] {
 		encoded = append(encoded, message(1, input)...)
 	}
@@ -179,6 +185,36 @@ func TestRowsBecomeTensorsAndReturn(t *testing.T) {
 			require.Equal(t, c.failed, failed)
 		})
 	}
+}
+
+// In these corners ONNX Runtime is no oracle.
+func TestResultsThatDifferFromONNXRuntime(t *testing.T) {
+	run := func(encoded []byte, x *tensor) []float32 {
+		f, err := inMemory(encoded)
+		require.NoError(t, err)
+		m, err := f.Compile([]string{"y"})
+		require.NoError(t, err)
+		outputs, found := newSession(m).run([]*tensor{x})
+		require.Nil(t, found)
+		return valuesOf[float32](outputs[0])
+	}
+	// It takes the margins of LightGBM for probabilities if no leaf is negative. This tree is one leaf of ln 3.
+	floats := func(name string, x float32) []byte {
+		return message(1, name, 20, 6, 7, binary.LittleEndian.AppendUint32(nil, math.Float32bits(x)))
+	}
+	attributes := [][]byte{
+		floats("class_weights", float32(math.Log(3))), floats("nodes_values", 0), ints("classlabels_int64s", 0, 1),
+		message(1, "nodes_modes", 20, 8, 9, "LEAF"), message(1, "post_transform", 20, 3, 4, "LOGISTIC"),
+	}
+	for _, name := range strings.Fields("class_ids class_nodeids class_treeids nodes_treeids nodes_nodeids nodes_featureids nodes_truenodeids nodes_falsenodeids") {
+		attributes = append(attributes, ints(name, 0))
+	}
+	require.InDeltaSlice(t, []float32{0.25, 0.75}, run(modelOf(nodeOf("label,y TreeEnsembleClassifier x", attributes...)), vector([]float32{0})), 1e-6)
+
+	// Whether it drops a NaN from a maximum depends on the position.
+	gap := vector([]float32{1, float32(math.NaN()), 3, 4}).reshaped(1, 1, 4)
+	require.Equal(t, "[NaN NaN 4]", fmt.Sprint(run(modelOf(nodeOf("y MaxPool x", ints("kernel_shape", 2))), gap)))
+	require.Equal(t, "[NaN]", fmt.Sprint(run(modelOf(nodeOf("y ReduceMax x")), gap)))
 }
 
 // wide repeats each row into a square of a side, works on that, and gives its sum.

@@ -9,11 +9,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/operator"
+	"nervix/generated/revision"
 	"nervix/runtime/budget"
 )
 
@@ -85,7 +88,47 @@ func TestAnswersEqualThoseOfONNXRuntime(t *testing.T) {
 					agree(t, port.Name, decoded(t, answers, answers.initializers[port.Name]), outputs[i], 1e-5, 1e-5)
 				}
 			}
+			if shape := f.Inputs[0].Shape; len(shape) > 0 && shape[0] == Free {
+				agreeAsColumns(t, f, answers)
+			}
 		})
+	}
+}
+
+// agreeAsColumns binds a model as a statement would, and runs it over one row alone and two batches that interleave.
+func agreeAsColumns(t *testing.T, f, answers *File) {
+	kinds := map[Element]datatype.Kind{F32: datatype.KindF32, I64: datatype.KindI64, String: datatype.KindString}
+	batched := func(ports []Port) (list []revision.Tensor) {
+		for _, port := range ports {
+			declared := revision.Tensor{Name: port.Name, Element: kinds[port.Element], Batch: new(uint32)}
+			for _, length := range decoded(t, answers, answers.initializers[port.Name]).shape[1:] {
+				declared.Lengths = append(declared.Lengths, uint32(length))
+			}
+			list = append(list, declared)
+		}
+		return list
+	}
+	plan := &revision.Inference{Inputs: batched(f.Inputs), Outputs: batched(f.Outputs)}
+	m, err := f.Bind(plan)
+	require.NoError(t, err)
+	require.NoError(t, m.Try())
+	var columns []arrow.Array
+	for i := range plan.Inputs {
+		given := decoded(t, answers, answers.initializers[plan.Inputs[i].Name])
+		to := sink{declared: &plan.Inputs[i], offsets: make([][]int32, len(given.shape))}
+		to.add(given)
+		columns = append(columns, to.column(given.shape[0]))
+	}
+	groups := [][]int32{{0}, nil, nil}
+	for row := 1; row < columns[0].Len(); row++ {
+		groups[1+row%2] = append(groups[1+row%2], int32(row))
+	}
+	result, err := m.NewSession(new(budget.Work)).Run(columns, groups)
+	require.NoError(t, err)
+	require.Empty(t, result.Errors)
+	for i, port := range f.Outputs {
+		want, got := decoded(t, answers, answers.initializers[port.Name]), newSource(&plan.Outputs[i], result.Columns[i]).leaves
+		agree(t, port.Name, want.reshaped(want.size()), &tensor{[]int{got.size()}, got}, 1e-5, 1e-5)
 	}
 }
 
@@ -137,45 +180,4 @@ func TestNodeTestsOfONNX(t *testing.T) {
 	assert.Equal(t, refusedNodeTests, refused)
 	assert.GreaterOrEqual(t, passed, 523)
 	t.Logf("%d of %d have passed", passed, len(folders))
-}
-
-// FuzzModel loads any bytes, and runs what loads over small inputs.
-func FuzzModel(f *testing.F) {
-	paths, _ := filepath.Glob("testdata/*/*.onnx")
-	for _, path := range paths {
-		if encoded, _ := os.ReadFile(path); len(encoded) < 8<<10 {
-			f.Add(encoded, uint8(2))
-		}
-	}
-	f.Fuzz(func(t *testing.T, encoded []byte, free uint8) {
-		file, err := Read(func(string, int64) ([]byte, error) { return encoded, nil }, "m", "m")
-		var m *Model
-		if err == nil {
-			m, err = compileAll(file)
-		}
-		if err != nil {
-			require.NotContains(t, err.Error(), "defect")
-			return
-		}
-		s, inputs := newSession(m), []*tensor(nil)
-		s.room, s.steps = 1<<20, maximumSteps-1<<20
-		found := attempt(func() {
-			for _, port := range file.Inputs {
-				for i, length := range port.Shape {
-					if length == Free {
-						port.Shape[i] = int(free % 4)
-					}
-				}
-				inputs = append(inputs, s.tensor(port.Element, port.Shape))
-			}
-		})
-		var outputs []*tensor
-		if found == nil {
-			outputs, found = s.run(inputs)
-		}
-		require.True(t, found == nil || found.cause != byDefect, "%v", found)
-		for _, output := range outputs {
-			require.Equal(t, sizeOf(output.shape), output.size())
-		}
-	})
 }

@@ -144,6 +144,10 @@ func (r *recurrence) run(s *Session, in []*tensor) *tensor {
 		if c.hidden = valuesOf[float64](states[0])[i*n:][:n]; r.states == 2 {
 			c.memory, c.peepholes = valuesOf[float64](states[1])[i*n:][:n], peepholes[d*3*n:]
 		}
+		if length == 0 { // ONNX leaves this open, and ONNX Runtime gives zeros
+			clear(c.hidden)
+			clear(c.memory)
+		}
 		for t := range length {
 			if r.backward[d] {
 				t = length - 1 - t

@@ -165,7 +165,7 @@ func (b builder) MaxPool(a operator.MaxPool) kernel {
 		}, func(i int, image []float64, places []int64) float64 {
 			highest, best := math.Inf(-1), int64(padding)
 			for _, place := range places {
-				if place >= 0 && (best < 0 || image[place] > highest) {
+				if place >= 0 && (best < 0 || image[place] > highest || math.IsNaN(image[place])) {
 					highest, best = image[place], place
 				}
 			}

@@ -1,7 +1,7 @@
 # Labels and label sets shared by the families.
 labels:
   - {name: domain, doc: "Name of the domain."}
-  - {name: target_kind, values: [RELAY, INGESTOR, REINGESTOR, JUNCTION, DEDUPLICATOR, REORDERER, WINDOW_PROCESSOR, CORRELATOR, GENERATOR, EMITTER, LOOKUP], doc: "Kind of the measured node."}
+  - {name: target_kind, values: [RELAY, INGESTOR, REINGESTOR, JUNCTION, DEDUPLICATOR, REORDERER, WINDOW_PROCESSOR, CORRELATOR, GENERATOR, WASM_PROCESSOR, INFERENCER, EMITTER, LOOKUP], doc: "Kind of the measured node."}
   - {name: target, doc: "Name of the measured node."}
   - {name: physical_node_id, doc: "Name of the cluster node."}
   - {name: direction, values: [received, sent], doc: "Way of the records as seen from the target."}

@@ -55,6 +55,10 @@ def delay() -> Array:
     return np.array([row["delay"] / 60 for row in flights()], np.float32)
 
 
+def targets() -> Array:
+    return np.stack([delay(), scaled()[:, 0] - delay()], axis=1)
+
+
 def two() -> Array:
     return (delay() > 0).astype(np.int64)
 
@@ -175,6 +179,8 @@ CASES: dict[str, Maker] = {
     "forest-two": fitted(ensemble.RandomForestClassifier(n_estimators=10), features, two, rows=100),
     "forest-named": fitted(ensemble.RandomForestClassifier(**FEW), features, named),
     "forest-regression": fitted(ensemble.RandomForestRegressor(**FEW), features, delay),
+    # Its file declares one column.
+    "forest-targets": fitted(ensemble.RandomForestRegressor(n_estimators=3, max_depth=3), features, targets),
     "extra-trees": fitted(ensemble.ExtraTreesClassifier(**FEW), features, two),
     "boosting-two": fitted(ensemble.GradientBoostingClassifier(**FEW), features, two),
     "boosting-three": fitted(ensemble.GradientBoostingClassifier(n_estimators=5), features, three),

@@ -79,6 +79,7 @@ CASES: dict[str, Maker] = {
         ("SVMRegressor", [drawn(3, 2)], 1, {"coefficients": [1.0, 2.0], "rho": [0.5], "kernel_params": [0.0, 0.0, 0.0], "one_class": 1}),
         ("Cast", [np.array(["1.5", "-2e3"], object)], 1, {"to": onnx.TensorProto.FLOAT}),
         ("Cast", [np.array([12, -7])], 1, {"to": onnx.TensorProto.STRING}),
+        ("Cast", [EDGES], 1, {"to": onnx.TensorProto.STRING}),
     ),
     "version-9": nodes(
         ("Softmax", [drawn(2, 3, 4)], 1, {}),
@@ -101,6 +102,7 @@ CASES: dict[str, Maker] = {
         ("LSTM", [SEQUENCE, drawn(1, 12, 2), drawn(1, 12, 3)], 3, {"hidden_size": 3, "clip": 0.5}),
         ("GRU", [SEQUENCE, drawn(1, 9, 2), drawn(1, 9, 3), drawn(1, 18), LENGTHS], 2, {"hidden_size": 3, "direction": "reverse"}),
         ("GRU", [SEQUENCE, drawn(1, 9, 2), drawn(1, 9, 3), None, None, drawn(1, 3, 3)], 2, {"hidden_size": 3, "activations": ["Sigmoid", "Relu"]}),
+        ("GRU", [SEQUENCE, drawn(1, 9, 2), drawn(1, 9, 3), None, np.array([4, 0, 2], np.int32), drawn(1, 3, 3)], 2, {"hidden_size": 3}),
         ("Conv", [drawn(2, 4, 7, 6), drawn(6, 2, 3, 2), drawn(6)], 1, {"group": 2, "dilations": [2, 1], "strides": [1, 2], "pads": [1, 0, 2, 1]}),
     ),
 }

@@ -19,6 +19,7 @@ def models() -> dict[str, onnx.ModelProto]:
     node = helper.make_node
     return {
         "scalars": doubling("rows"),
+        "negated": graph([node("Neg", ["x"], ["y"])], [value("x", "rows")], [value("y", "rows")]),
         "matrix": doubling(2, 3),
         "free": doubling("rows", "columns"),
         "named": graph([node("Neg", ["x"], ["1/Dense:0"])], [value("x", "a", "b", "c")], [value("1/Dense:0", "a", "b", "c")]),

@@ -44,9 +44,11 @@ func Inferencer(file string) (script string, notes []string, err error) {
 		return "", nil, errors.Join(refusals...)
 	}
 	for _, port := range f.Outputs {
-		declared, err := declare(port, batched)
-		if err == nil {
-			err = try(f, &revision.Inference{Inputs: plan.Inputs, Outputs: []revision.Tensor{planner.Tensor(&declared)}})
+		declared, err := try(f, plan.Inputs, port, batched)
+		if err != nil {
+			if port.Shape = measure(f, port.Name); port.Shape != nil {
+				declared, err = try(f, plan.Inputs, port, batched)
+			}
 		}
 		if err != nil {
 			refusals, notes = append(refusals, err), append(notes, fmt.Sprintf("The output '%s' is left out: %v.", port.Name, err))
@@ -64,12 +66,27 @@ func Inferencer(file string) (script string, notes []string, err error) {
 // mostOutputs bounds the trials, each of which loads the model.
 const mostOutputs = 64
 
-func try(f *onnx.File, plan *revision.Inference) error {
-	bound, err := f.Bind(plan)
+// try declares an output, and fails as CREATE would for that alone.
+func try(f *onnx.File, inputs []revision.Tensor, output onnx.Port, batched bool) (model.Tensor, error) {
+	declared, err := declare(output, batched)
 	if err != nil {
-		return err
+		return declared, err
 	}
-	return bound.Try()
+	bound, err := f.Bind(&revision.Inference{Inputs: inputs, Outputs: []revision.Tensor{planner.Tensor(&declared)}})
+	if err != nil {
+		return declared, err
+	}
+	return declared, bound.Try()
+}
+
+// measure returns the shape that an output has, whatever its file declares; nil if it does not run.
+func measure(f *onnx.File, output string) []int {
+	if compiled, err := f.Compile([]string{output}); err == nil {
+		if shapes := compiled.Shapes(f.Inputs); shapes != nil {
+			return shapes[0]
+		}
+	}
+	return nil
 }
 
 func folderSource(folder string) onnx.Source {
@@ -96,7 +113,7 @@ func declare(port onnx.Port, batched bool) (model.Tensor, error) {
 	declared, reason := model.Tensor{Name: port.Name, Element: element}, ""
 	for i, length := range port.Shape {
 		axis := model.TensorDimension{Kind: model.DimensionKindDynamic}
-		if batched && i == 0 {
+		if batched && i == max(slices.Index(port.Shape, onnx.Free), 0) {
 			axis.Kind = model.DimensionKindBatch
 		} else if length > 0 {
 			axis = model.TensorDimension{Kind: model.DimensionKindFixed, Length: uint32(length)}

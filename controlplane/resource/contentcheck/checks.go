@@ -90,7 +90,8 @@ func (c *Checks) Check(base, graph *registry.Graph, m model.Model, report *viola
 			c.guest(graph, m, report)
 		}
 	case *model.Inferencer:
-		if !planner.Step(base, m.ModelKey()).Equal(planner.Step(graph, m.ModelKey())) { // as for a WASM processor
+		// They stored any model too. Whether one runs depends on nothing but the statement of its inferencer.
+		if stored, exists := base.Find(m.ModelKey()); !exists || !model.EqualModel(stored, m) {
 			c.inference(graph, m, report)
 		}
 	case *model.Vhost:
