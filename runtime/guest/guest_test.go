@@ -21,6 +21,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/columnar"
 	"nervix/runtime/columnar/arrowipc"
+	"nervix/runtime/guest/meter"
 	"nervix/runtime/guest/wire"
 )
 
@@ -101,7 +102,7 @@ func TestWaywardGuestEndsWithAClearFailure(t *testing.T) {
 func TestWordsOfAGuestThatReadsSensitiveFieldsAreMasked(t *testing.T) {
 	for _, handle := range []int64{traps, reportsError} {
 		for _, sensitive := range []bool{false, true} {
-			i, turn := started(t, 1000, revision.Field{Name: "card", Sensitive: sensitive})
+			i, turn := started(t, 10_000, revision.Field{Name: "card", Sensitive: sensitive})
 			_, err := i.Timeout(turn, handle)
 			require.Equal(t, !sensitive, strings.Contains(err.Error(), "secret"), err)
 			require.Equal(t, sensitive && handle == traps, strings.Contains(err.Error(), "unreachable in .broken()"), err)
@@ -133,8 +134,18 @@ func TestSpinningGuestHoldsUpNoCollectionAndCanBeHalted(t *testing.T) {
 	}
 }
 
+// STOP counts fuel, so an instruction that takes long must take much.
+func TestLeavingCompiledCodeTakesFuel(t *testing.T) {
+	for handle, calls := range map[int64]int64{asks: 4, grows: 1} {
+		i, turn := started(t, 10_000)
+		before := turn.Fuel
+		_, _ = i.Timeout(turn, handle)
+		require.InDelta(t, calls*meter.HostCall, turn.Fuel-before, 50, handle)
+	}
+}
+
 func TestTimersResetsAndSaves(t *testing.T) {
-	i, turn := started(t, 1000)
+	i, turn := started(t, 10_000)
 	save, err := i.Save(turn)
 	require.NoError(t, err)
 	require.Equal(t, []any{[]byte{0xf7, 0xff, 0xff, 0xff}, false}, []any{save, turn.Reset}, "outside a callback a reset is answered with -9")

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/binary"
 	"errors"
+	"fmt"
 	"maps"
 
 	"github.com/tetratelabs/wazero/api"
@@ -53,7 +54,11 @@ func (r *engineRuntime) offer() error {
 		for name, f := range functions {
 			r.offered[[2]string{module, name}] = signatureOf(f.parameters, f.results)
 			builder.NewFunctionBuilder().WithGoModuleFunction(api.GoModuleFunc(func(ctx context.Context, m api.Module, stack []uint64) {
-				stack[0] = f.call(ctx.Value(instanceKey{}).(*Instance), m.Memory(), stack)
+				i := ctx.Value(instanceKey{}).(*Instance)
+				if module != meter.Host {
+					i.spend(meter.HostCall)
+				}
+				stack[0] = f.call(i, m.Memory(), stack)
 			}), f.parameters, f.results).Export(name)
 		}
 		_, failed := builder.Instantiate(ctx)
@@ -105,8 +110,8 @@ var systemCalls = map[string]hostFunction{
 	"clock_res_get": func(i *Instance, memory api.Memory, stack []uint64) uint64 {
 		return errnoOf(memory.WriteUint64Le(uint32(stack[1]), 1))
 	},
-	"proc_exit": func(i *Instance, _ api.Memory, _ []uint64) uint64 {
-		i.abort(i.failed(i.withErrorOutput("it has exited")))
+	"proc_exit": func(i *Instance, _ api.Memory, stack []uint64) uint64 {
+		i.abort(i.failed(i.withErrorOutput(fmt.Sprintf("it has exited with code %d", uint32(stack[0])))))
 		return 0
 	},
 }
@@ -162,6 +167,9 @@ func (i *Instance) random(memory api.Memory, stack []uint64) uint64 {
 // keptErrorOutput is how much of standard error joins the text of a trap.
 const keptErrorOutput = 2 << 10
 
+// writeFuel is as many instructions as a system call takes time.
+const writeFuel = 4096
+
 func (i *Instance) print(memory api.Memory, stack []uint64) uint64 {
 	file, written := uint32(stack[0]), uint32(0)
 	if file != 1 && file != 2 {
@@ -176,6 +184,10 @@ func (i *Instance) print(memory api.Memory, stack []uint64) uint64 {
 		if text == nil {
 			return errnoFault
 		}
+		if len(text) == 0 {
+			continue
+		}
+		i.spend(writeFuel) // also where nothing is shown, so that a server and a replay count alike
 		if output := i.program.engine.config.Output; output != nil {
 			_, _ = output.Write(text) // the guest could do nothing about it
 		}

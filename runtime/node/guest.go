@@ -114,7 +114,7 @@ func (g *guestProcessor) adopt(next transform) {
 }
 
 func (g *guestProcessor) start() {
-	g.set.SavesTimers = g.program.Reusable
+	g.set.Reusable = g.program.Reusable
 	g.measures.set.Store(g.set)
 	g.measures.savesShown.Set(float64(g.set.SaveBytes()))
 }
@@ -257,9 +257,7 @@ func (g *guestProcessor) borrow(ctx context.Context, b *wasm.Branch) (err error)
 		g.set.Update(idle)
 		err = b.Instance.Switch(&g.turn, b.Key.String())
 	} else {
-		for ; idle != nil && g.program.Crowded(); idle = g.set.Idlest() {
-			g.close(idle)
-		}
+		g.makeRoom(0)
 		if b.Instance, err = g.program.Start(&g.turn, b.Key.String()); err == nil {
 			g.measures.starts.Inc()
 			g.measures.instancesShown.Set(float64(g.measures.instances.Add(1)))
@@ -278,7 +276,14 @@ func (g *guestProcessor) borrow(ctx context.Context, b *wasm.Branch) (err error)
 	return err
 }
 
-// close ends the instance of a branch that holds no rows, with the timers that only it knows.
+// makeRoom closes idle instances while all have too much memory, but for some of the most recently used.
+func (g *guestProcessor) makeRoom(kept int) {
+	for g.set.Idle() > kept && g.program.Crowded() {
+		g.close(g.set.Idlest())
+	}
+}
+
+// close ends the instance of a branch, with the timers that only it knows.
 func (g *guestProcessor) close(b *wasm.Branch) {
 	if b.Instance != nil {
 		b.Instance.Close()

@@ -157,6 +157,9 @@ func (g *guestProcessor) retry(v wasm.Verdict) {
 // tell reports rows that have failed, and counts those that no source delivers again.
 func (g *guestProcessor) tell(severity report.Severity, err error, rows, lost int) {
 	event := report.Event{Kind: report.GeneralError, Code: report.CodeOf(err), Message: textOf(err), Rows: rows}
+	if g.task.env.Replayed {
+		lost = rows // a file is read once
+	}
 	if lost > 0 {
 		report.CountLost(g.task.env.Metrics, metric.LossFailed, lost)
 		event.Message += fmt.Sprintf("; %d row(s) that no source delivers again are lost", lost)
@@ -187,7 +190,7 @@ func (g *guestProcessor) end(b *wasm.Branch, err error) {
 	case errors.Is(err, ack.ErrEvicted):
 		g.task.evicted += rows
 	case errors.Is(err, failure.CodeGuestReset):
-		if lost > 0 {
+		if lost > 0 || rows > 0 && g.task.env.Replayed {
 			g.tell(report.Warning, err, rows, lost)
 		}
 		return
@@ -214,6 +217,7 @@ func (g *guestProcessor) fail(b *wasm.Branch, err error) {
 func (g *guestProcessor) finish(ctx context.Context) {
 	g.runRoutes(ctx)
 	g.rules.Forget()
+	g.makeRoom(1) // an intake that has paused for memory brings no row that would ask for an instance
 	g.measures.savesShown.Set(float64(g.set.SaveBytes()))
 }
 

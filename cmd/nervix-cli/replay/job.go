@@ -267,7 +267,11 @@ func (r *running) conclude(left []offline.Leftover, feeds []offline.Feed) {
 	}
 	for _, node := range left {
 		if node.Retained > 0 {
-			r.Remark(fmt.Sprintf("%s still holds %d row(s) for windows that more rows would fill", report.Name(node.Node), node.Retained))
+			why := "for windows that more rows would fill"
+			if node.Node.Kind == revision.NodeKindWasmProcessor {
+				why = "that its guest has kept through the last flush"
+			}
+			r.Remark(fmt.Sprintf("%s still holds %d row(s) %s", report.Name(node.Node), node.Retained, why))
 		}
 		if node.Waiting > 0 {
 			r.Remark(fmt.Sprintf("%s still holds %d row(s) that wait for materialized state", report.Name(node.Node), node.Waiting))

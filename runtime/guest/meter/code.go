@@ -37,6 +37,10 @@ const (
 	emptyBlock     = 0x40
 )
 
+// HostCall is the fuel for leaving compiled code, which takes as long as about so many instructions. The engine does that
+// for memory.grow, table.grow and ref.func too.
+const HostCall = 256
+
 // body meters a function.
 //
 // Fuel is taken before every instruction that may leave a run of straight code, and looked at wherever code can be
@@ -55,6 +59,8 @@ func (m *module) body(c *copier) []byte {
 		op := c.readByte()
 		switch op {
 		case opNop, opDrop, opBlock, opLoop, opElse, opEnd:
+		case opMemoryGrow, opFunction:
+			spent += HostCall
 		default:
 			spent++
 		}
@@ -212,6 +218,7 @@ func (m *module) bulk(c *copier) {
 		immediates = 2
 		fallthrough
 	case 15, 17: // table.grow, table.fill
+		m.spend(c, HostCall)
 		m.spendLength(c, ofEntries)
 	case 9, 13, 16: // data.drop, elem.drop, table.size
 	default:

@@ -229,7 +229,7 @@ func (r *Rules) choose(token uint64, fate Fate) (*Input, int32, error) {
 		}
 		in.Fates[row] = fate
 	case fate != Carried || in.Fates[row] != Carried:
-		return nil, 0, errors.New("a token is decided twice")
+		return nil, 0, errors.New("a row is decided twice; it may be emitted many times, or else be acknowledged, refused or failed once")
 	}
 	r.last = in
 	return in, row, nil

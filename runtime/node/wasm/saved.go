@@ -75,7 +75,7 @@ func (s *Set) Capture(whole bool) nodestate.Changes {
 	for _, b := range last.changed {
 		wanted := b.unsaved
 		if whole {
-			wanted = len(b.Save) > 0 || b.Generation > 0 || s.SavesTimers && len(b.Timers) > 0
+			wanted = len(b.Save) > 0 || b.Generation > 0 || s.Reusable && len(b.Timers) > 0
 		}
 		if b.unsaved = false; !wanted {
 			continue
@@ -84,7 +84,7 @@ func (s *Set) Capture(whole bool) nodestate.Changes {
 			table = &capturedSaves{}
 			changes.Named = append(changes.Named, table.table)
 		}
-		table.add(b, s.SavesTimers)
+		table.add(b, s.Reusable)
 		keys = append(keys, b.Key)
 	}
 	branch.Cite(&changes, keys)

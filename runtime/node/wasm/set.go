@@ -55,8 +55,8 @@ const (
 
 // Set is the branches of one processor. Its owner holds one lock around all calls but Describe.
 type Set struct {
-	// SavesTimers tells that timers outlive instances.
-	SavesTimers bool
+	// Reusable tells that the timers of a branch outlive its instance, and so do the rows that its save can name.
+	Reusable bool
 	// Applied is the number of the last reset that users have asked for.
 	Applied uint64
 	// Acknowledged tells that a save has the effect of rows whose sources will not deliver them again.
@@ -167,7 +167,7 @@ func (s *Set) AddTimers(b *Branch, added []guest.Timer) {
 		})
 		b.Timers, b.LastHandle = slices.Insert(b.Timers, at, timer), timer.Handle
 	}
-	if len(added) > 0 && s.SavesTimers {
+	if len(added) > 0 && s.Reusable {
 		s.saved.change(b)
 	}
 }
@@ -175,7 +175,7 @@ func (s *Set) AddTimers(b *Branch, added []guest.Timer) {
 // TakeTimer removes the first timer of a branch.
 func (s *Set) TakeTimer(b *Branch) guest.Timer {
 	first := b.Timers[0]
-	if b.Timers = b.Timers[1:]; s.SavesTimers {
+	if b.Timers = b.Timers[1:]; s.Reusable {
 		s.saved.change(b)
 	}
 	return first
@@ -200,7 +200,8 @@ func (s *Set) Update(b *Branch) {
 		s.due.Disarm(b)
 	}
 	// Rows and timers that no save brings back pin the instance.
-	switch idle := b.Instance != nil && rows == 0 && (len(b.Timers) == 0 || s.SavesTimers); {
+	pinned := !s.Reusable && len(b.Timers) > 0 || rows > 0 && (!s.Reusable || len(b.Save) == 0)
+	switch idle := b.Instance != nil && !pinned; {
 	case idle && b.idle == nil:
 		b.idle = s.idle.PushBack(b)
 	case idle:
@@ -213,6 +214,9 @@ func (s *Set) Update(b *Branch) {
 
 // Idlest returns the branch whose instance can best be spared; nil for none.
 func (s *Set) Idlest() *Branch { return front(&s.idle) }
+
+// Idle counts the instances that can be spared.
+func (s *Set) Idle() int { return s.idle.Len() }
 
 func front(l *list.List) *Branch {
 	if l.Len() == 0 {

@@ -15,10 +15,10 @@ import (
 
 // state saves nothing while it is empty.
 type state struct {
-	Sum      int64
-	Held     []guest.Row
-	Stubborn bool
-	Poisoned bool
+	Sum             int64
+	Held, Lingering []guest.Row // the second end without an output
+	Stubborn        bool
+	Poisoned        bool
 }
 
 var ballast [][]byte
@@ -54,6 +54,9 @@ func (s *state) Process(in *guest.Batch, out *guest.Output) error {
 		case "timer":
 			out.After(time.Duration(n.At(row)) * time.Millisecond)
 			s.Held = append(s.Held, in.Hold(row))
+		case "linger":
+			out.After(time.Duration(n.At(row)) * time.Millisecond)
+			s.Lingering = append(s.Lingering, in.Hold(row))
 		case "keep":
 			s.Stubborn = true
 			fallthrough
@@ -114,7 +117,10 @@ func (s *state) release(out *guest.Output) {
 	for _, row := range s.Held {
 		s.emit(out, row)
 	}
-	s.Held = nil
+	for _, row := range s.Lingering {
+		out.Acknowledge(row)
+	}
+	s.Held, s.Lingering = nil, nil
 }
 
 func (s *state) Timeout(_ guest.Timer, out *guest.Output) error {
@@ -130,7 +136,7 @@ func (s *state) Flush(out *guest.Output) error {
 }
 
 func (s *state) Save() ([]byte, error) {
-	if s.Sum == 0 && s.Held == nil && !s.Poisoned {
+	if s.Sum == 0 && s.Held == nil && s.Lingering == nil && !s.Poisoned {
 		return nil, nil
 	}
 	return json.Marshal(s)

@@ -102,8 +102,8 @@ type totalling struct {
 
 type guestTotal struct{ Tenant, ID, Sum int }
 
-func startTotalling(t *testing.T, config localcluster.Config, changes ...string) *totalling {
-	c := &totalling{running: startCluster(t, config).in(t, "totals"), brokers: startCountingBrokers(t)}
+func startTotalling(t *testing.T, cluster *running, changes ...string) *totalling {
+	c := &totalling{running: cluster.in(t, "totals"), brokers: startCountingBrokers(t)}
 	code := t.TempDir()
 	require.NoError(t, writeGuest(code))
 	require.NoError(t, os.Remove(filepath.Join(code, "plain.wasm")))
@@ -189,7 +189,7 @@ func resetOf(tenant int) string {
 // now and then right after a reset. The results of a tenant must have each count from 1 on once, since its last reset.
 func TestRunningTotalOfAGuestSurvivesKills(t *testing.T) {
 	const tenants, perRound = 3, 600
-	c := startTotalling(t, localcluster.Config{})
+	c := startTotalling(t, startCluster(t, localcluster.Config{}))
 	c.allow(2*patience + time.Duration(*guestKills)*time.Minute)
 	var since [tenants]int // the first id that counts
 	for round := range *guestKills {
@@ -218,7 +218,7 @@ func TestRunningTotalOfAGuestSurvivesKills(t *testing.T) {
 // TestResetOfAGuestSurvivesAKillAtEachStep follows a reset from the log to the disks of its state. Each takes effect
 // once, also when its command is repeated.
 func TestResetOfAGuestSurvivesAKillAtEachStep(t *testing.T) {
-	c := startTotalling(t, localcluster.Config{})
+	c := startTotalling(t, startCluster(t, localcluster.Config{}))
 	c.allow(6 * patience)
 	// logged holds a reset between the log and its owner, and kills a node then.
 	logged := func(victim func(leader, owner *localcluster.Node) *localcluster.Node) func(client.Command) {
@@ -282,7 +282,7 @@ func TestResetOfAGuestSurvivesAKillAtEachStep(t *testing.T) {
 }
 
 func TestStateOfAGuestMovesWithItsStep(t *testing.T) {
-	c := startTotalling(t, steady)
+	c := startTotalling(t, startCluster(t, steady))
 	move := func() { c.run("RELOCATE WASM PROCESSOR total ONTO NODE " + c.Running(c.owner())[0].Name + " IGNORE PREFERENCES;") }
 	require.Equal(t, 1, c.next())
 	move()
@@ -308,7 +308,7 @@ func TestStateOfAGuestMovesWithItsStep(t *testing.T) {
 // TestSpinningGuestDisturbsNoNode spins on the leader for longer than the others would wait for its heartbeat, while
 // that collects garbage.
 func TestSpinningGuestDisturbsNoNode(t *testing.T) {
-	c := startTotalling(t, electing, "MAX FUEL 1000000000", "MAX FUEL 1000000000000000000")
+	c := startTotalling(t, startCluster(t, electing), "MAX FUEL 1000000000", "MAX FUEL 1000000000000000000")
 	leader := c.settle()
 	if c.owner() != leader {
 		c.run("RELOCATE WASM PROCESSOR total ONTO NODE " + leader.Name + " IGNORE PREFERENCES;")

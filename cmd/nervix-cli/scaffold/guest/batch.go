@@ -28,8 +28,8 @@ func (b *Batch) Row(row int) Row {
 	return Row(b.input.First + uint64(row))
 }
 
-// Hold keeps a row for a later callback, which must emit, fail or acknowledge it. Its source waits meanwhile, and
-// delivers it again after a restart. A Row from before that is ignored.
+// Hold keeps a row for a later callback, which must emit, fail or acknowledge it; keep the Row in the saved state.
+// Its source waits meanwhile, and delivers it again after a restart. A Row from before that is ignored.
 func (b *Batch) Hold(row int) Row {
 	b.mentioned[row] = true
 	return b.Row(row)

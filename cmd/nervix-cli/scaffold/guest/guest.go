@@ -11,7 +11,6 @@
 package guest
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"reflect"
@@ -184,7 +183,7 @@ func (i *instance) dump() int32 {
 	if p, has := i.processor.(Saver); has {
 		save, err = p.Save()
 	} else if !i.stateless {
-		save, err = json.Marshal(i.processor)
+		save, err = marshal(i.processor)
 	}
 	if i.buffer = append(i.buffer[:0], save...); err != nil {
 		return i.fail(codeErrorState, err)
@@ -196,5 +195,5 @@ func (i *instance) load(save []byte) int32 {
 	if p, has := i.processor.(Saver); has {
 		return i.fail(codeRefusedSave, p.Load(slices.Clone(save)))
 	}
-	return i.fail(codeRefusedSave, json.Unmarshal(save, i.processor))
+	return i.fail(codeRefusedSave, unmarshal(save, i.processor))
 }

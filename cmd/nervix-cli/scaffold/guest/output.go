@@ -95,7 +95,8 @@ func (*Output) Now() time.Time { return time.Unix(0, domainTime()).UTC() }
 // After sets a timer on the domain clock. It fires once, is saved, and cannot be cancelled.
 func (*Output) After(delay time.Duration) Timer { return Timer(timeoutAfter(int64(max(delay, 0)))) }
 
-// Reset lets the branch begin anew. The output of this callback is dropped, and all its rows come again.
+// Reset lets the branch begin anew. The output of this callback is dropped. Its rows fail as by Retry, and so do
+// those that are held.
 func (*Output) Reset() { requestReset() }
 
 // Route takes rows for one relay. A field has the values that are appended to its column, one for each row. Without a
