@@ -28,21 +28,22 @@ import (
 // configuration is what the settings decide about every part. The live parts of the node are added
 // when it is assembled.
 type configuration struct {
-	listen    addresses
-	advertise addresses // empty ones are derived
-	identity  interconnect.Files
-	transport transport
-	observers int // connections of the observability listener
-	store     store
-	consensus consensus.Config
-	member    cluster.Config
-	intake    intake.Options
-	memory    budget.Config
-	host      execution.Config
-	commands  command.Config
-	sessions  session.Config
-	folders   contentcheck.Folders
-	audit     string // the file of the audit log; empty for none
+	listen      addresses
+	advertise   addresses // empty ones are derived
+	identity    interconnect.Files
+	transport   transport
+	observers   int // connections of the observability listener
+	store       store
+	consensus   consensus.Config
+	member      cluster.Config
+	intake      intake.Options
+	memory      budget.Config
+	guestMemory int64
+	host        execution.Config
+	commands    command.Config
+	sessions    session.Config
+	folders     contentcheck.Folders
+	audit       string // the file of the audit log; empty for none
 	// cluster is the name of the cluster; shutdown and drain are the deadlines of a stop.
 	cluster         string
 	shutdown, drain time.Duration
@@ -97,7 +98,8 @@ func configure(s *setting.Server) configuration {
 			MaximumRecord: int(s.HTTPMaxBodySize), MaximumLines: int64(s.HTTPMaxStreamSize), Connections: s.HTTPMaxConnections,
 			HeaderTimeout: s.HTTPReadTimeout, BodyTimeout: s.HTTPReadTimeout, IdleTimeout: s.HTTPIdleTimeout, DrainTimeout: s.DrainTimeout,
 		},
-		memory: budget.Config{Limit: int64(s.MemoryLimit), High: int64(s.MemoryHighWatermark), Low: int64(s.MemoryLowWatermark)},
+		memory:      budget.Config{Limit: int64(s.MemoryLimit), High: int64(s.MemoryHighWatermark), Low: int64(s.MemoryLowWatermark)},
+		guestMemory: int64(s.GuestMemory),
 		host: execution.Config{
 			Node: s.NodeID, DrainTimeout: s.AlterationDrainTimeout, GateTimeout: s.EntityGateTimeout, BranchScan: s.BranchScanInterval,
 			SaveInterval: s.StateSnapshotInterval, Secrets: content.Secrets(s.SecretsDir),

@@ -247,7 +247,7 @@ func (s *Server) assemble(password string) (err error) {
 	c.host.Connectors, c.host.Store, c.host.Content = s.program.Connectors(table), s.nodes, content
 	c.host.Reporter, c.host.Gather, c.host.Metrics, c.host.Budget = notices, true, s.metrics, s.budget
 	c.host.Guests = guest.NewEngine(guest.Config{
-		Cache: filepath.Join(s.settings.DBPath, "guests"), Memory: cmp.Or(int64(s.settings.GuestMemory), s.budget.Limit()/4), Budget: s.budget,
+		Cache: filepath.Join(s.settings.DBPath, "guests"), Memory: cmp.Or(c.guestMemory, s.budget.Limit()/4), Budget: s.budget,
 	})
 	s.domains = agent.NewDomains(s.state.View, execution.NewHost(c.host), s.metrics, s.log)
 	s.domains.Clients.Connectors = s.program.Checks
