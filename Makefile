@@ -73,6 +73,7 @@ simulation: ## Run seeded clusters, deliveries and replicas with cuts, stalls, r
 	SHARE=4 ./tools/gate/check/worlds ./controlplane/rollout TestStateSurvivesFaults 1 8
 	SHARE=4 ./tools/gate/check/worlds ./controlplane/rollout TestHandoffsSurviveFaults 1 12
 	SHARE=4 ./tools/gate/check/worlds ./controlplane/rollout TestShutdownsSurviveFaults 1 4
+	SHARE=5 ./tools/gate/check/worlds ./controlplane/rollout TestUpgradesSurviveFaults 1 10
 
 mutants: ## Take the invariants of replicas out one by one, and see their simulation fail
 	./tools/gate/check/mutants ./runtime/replica TestCopiesSurviveFaults

@@ -32,6 +32,7 @@ func TestAvailability(t *testing.T) {
 		{"h..", false, true},
 		{"h...", false, false},
 		{"hfx", false, true},
+		{"ffff", false, false},
 	} {
 		p, now := peer{live: c.live, wasLive: true}, time.Unix(0, 0)
 		for _, second := range c.seconds {

@@ -39,6 +39,9 @@ const (
 	sinkStuck     point = "a node stops behind a stuck sink"
 	twoStop       point = "two nodes stop at once"
 	successorGoes point = "the destination of a node that stops stops too"
+
+	unraised point = "every node is upgraded and the release is not raised"
+	raised   point = "the release is raised and no state has its copies"
 )
 
 var (
@@ -254,6 +257,36 @@ func TestShutdownsSurviveFaults(t *testing.T) {
 			w.recover()
 		}
 	})
+}
+
+// State has one copy until after the raise, so its owner keeps its disk and returns in time. Any ten seeds in a row bring
+// each fault that this leaves to the owner and to the leader.
+func TestUpgradesSurviveFaults(t *testing.T) {
+	for seed := *firstSeed; seed < *firstSeed+*seedCount; seed++ {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			simulateFrom(t, seed, 1, true, func(w *world) {
+				dice, owner := rand.New(rand.NewPCG(seed, 0)), next(w.leader.name)
+				w.must("CORDON NODE " + w.leader.name + "; CORDON NODE " + next(owner) + ";")
+				judge := startJudged(w, time.Second)
+				defer judge()
+				w.must("UNCORDON NODE " + w.leader.name + "; UNCORDON NODE " + next(owner) + ";")
+				time.Sleep(10 * time.Second)
+				require.Empty(w, w.scheduled("sums").Replicas)
+
+				_, release := w.catch([]point{unraised, raised}[seed%2], anybody, func() { w.upgrading.Store(false) })
+				victim, away := w.leader.name, outage(dice)
+				if seed%5 < 2 {
+					victim, away = owner, away%unavailability
+				}
+				time.AfterFunc(time.Duration(dice.Int64N(int64(away))), release)
+				w.strike([]string{"kill", "cut", "kill", "cut", "wipe"}[seed%5], victim, away)
+				w.recover()
+				require.True(w, w.machine.View().Raised())
+				w.strike("wipe", owner, failover)
+				w.recover()
+			})
+		})
+	}
 }
 
 // beginToDepart marks a node as terminating, and lets the leader begin its moves.

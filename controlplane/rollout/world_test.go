@@ -124,6 +124,8 @@ type world struct {
 	sinksOverlapped       atomic.Bool
 	// refusedSinks is how many of the next sinks cannot be opened.
 	refusedSinks atomic.Int64
+	// upgrading tells that a member has not shown this build, so the release of the cluster is not raised.
+	upgrading atomic.Bool
 }
 
 // node is one process.
@@ -148,16 +150,26 @@ type node struct {
 func simulate(t *testing.T, seed uint64, test func(*world)) { simulateWith(t, seed, 1, test) }
 
 func simulateWith(t *testing.T, seed uint64, replicas uint32, test func(*world)) {
+	simulateFrom(t, seed, replicas, false, test)
+}
+
+func simulateFrom(t *testing.T, seed uint64, replicas uint32, upgrading bool, test func(*world)) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{
 			T: t, Network: simulation.NewNetwork(seed, simulation.Conditions{Latency: time.Millisecond, Jitter: 2 * time.Millisecond}),
 			log: make(chan struct{}, 1), nodes: map[string]*node{}, silent: map[string]time.Time{}, resign: func() {},
 			disks: map[string]*vfs.MemFS{}, replicas: replicas,
 		}
+		w.upgrading.Store(upgrading)
 		w.ca = simulation.NewAuthority(t, w.Entropy("ca"))
 		var err error
 		w.machine, err = state.Open(vfs.NewMem(), "state")
 		require.NoError(t, err)
+		if upgrading { // only the raise reads the members from the state
+			w.index++
+			_, err = w.machine.Apply(t.Context(), []consensus.Entry{{Position: consensus.Position{Index: w.index}, Kind: consensus.EntryMembership, Membership: membership()}})
+			require.NoError(t, err)
+		}
 		defer func() {
 			w.resign()
 			for _, name := range names {
@@ -195,6 +207,12 @@ func (w *world) Propose(ctx context.Context, proposal []byte) (consensus.Result,
 		if _, is := envelope.Command.(*record.RecordStep); is {
 			w.visit(ctx, unrecorded, "")
 			defer w.visit(ctx, recorded, "")
+		}
+		if _, is := envelope.Command.(*record.RaiseRelease); is {
+			if w.visit(ctx, unraised, ""); ctx.Err() != nil {
+				return consensus.Result{}, ctx.Err()
+			}
+			defer w.visit(ctx, raised, "")
 		}
 	}
 	result, err := w.apply(ctx, proposal)
@@ -362,7 +380,7 @@ func (o overheard) Handle(ctx context.Context, leader string, request agent.Requ
 func (several) Remove(context.Context, string) error { return errors.ErrUnsupported }
 
 func (several) Redirect() error                                { return &failure.NoLeaderAddress{} }
-func (several) Upgraded(consensus.Member) bool                 { return true }
+func (s several) Upgraded(consensus.Member) bool               { return !s.world.upgrading.Load() }
 func (several) Takeover(*state.View) (*record.Takeover, error) { return nil, nil }
 
 func (s several) Distribute(context.Context, *record.ResourceVersion) error {

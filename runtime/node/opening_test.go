@@ -3,6 +3,8 @@ package node
 import (
 	"context"
 	"errors"
+	"os"
+	"path/filepath"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -12,6 +14,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/guest"
 )
 
 // place is a content.Library of one directory; an empty one is missing.
@@ -139,6 +142,19 @@ func TestMissingContentFailsTheBuild(t *testing.T) {
 	require.Equal(t, "resource", step.Step)
 	_, err = openSource(t.Context(), env, &Task{identity: revision.Identity{}}, &ingesting, false)
 	require.ErrorIs(t, err, failure.CodeResourceMissing)
+}
+
+func TestFileThatIsNoModuleFailsTheBuild(t *testing.T) {
+	env, files := mounting(t, connector.System{}), t.TempDir()
+	env.Content, env.Guests = place(files), guest.NewEngine(guest.Config{})
+	require.NoError(t, os.WriteFile(filepath.Join(files, "g.wasm"), []byte("\x00asm"), 0o600))
+	_, err := NewProcessor(env, &revision.Node{Identity: revision.Identity{Name: "g"}}, &revision.Processor{
+		Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.Guest{Path: "g.wasm"},
+	})
+	require.ErrorIs(t, err, failure.CodeGuestInvalid)
+	var step *failure.BuildStep
+	require.ErrorAs(t, err, &step)
+	require.Equal(t, "resource", step.Step)
 }
 
 // An emitter shows from its start on why its sink cannot be used, and opens it with a delivery.

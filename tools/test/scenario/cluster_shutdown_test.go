@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"flag"
@@ -13,6 +14,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/coder/websocket"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/sync/errgroup"
 
@@ -214,4 +216,38 @@ func TestNodesThatStopTogetherKeepWhatTheyHaveAcknowledged(t *testing.T) {
 	c.session(client.Config{})
 	l.run("STOP;")
 	countsOnce(len(answers))
+}
+
+func TestEndpointsOfANodeEndAndReturnWithIt(t *testing.T) {
+	c := startCluster(t, lasting).in(t, "both")
+	leader := c.settle()
+	l, n := c.startLine(acked, leader, leader, leader), c.Running(leader)[0]
+	c.run("CREATE ENDPOINT frames ON site PATH '/frames' TYPE WEBSOCKETS;", clauses.Replace("CREATE INGESTOR frames FROM ENDPOINT frames MODE "+acked+
+		" ON QUIESCE BUFFER MAX SIZE 1MiB DECODE USING json TO rows INHERIT ALL UNBRANCHED $FLUSH ON GENERAL ERROR LOG;"))
+	frame := func(id int) error {
+		conn, _, err := websocket.Dial(c.ctx, "ws://"+n.HTTP+"/frames", nil)
+		if err != nil {
+			return err
+		}
+		defer conn.CloseNow()
+		err = conn.Write(c.ctx, websocket.MessageText, oneRow(id))
+		_, answer, unread := conn.Read(c.ctx)
+		if err = cmp.Or(err, unread); err == nil {
+			require.Contains(t, string(answer), `"settled":1`)
+		}
+		return err
+	}
+	l.send(n, 1, http.StatusOK)
+	c.must(frame(2))
+
+	c.must(n.Stop())
+	_, err := n.Post(c.ctx, l.path(), oneRow(3))
+	require.Error(t, err)
+	require.Error(t, frame(4))
+
+	c.startAll()
+	_, err = (&localcluster.Sender{Nodes: []*localcluster.Node{n}}).Post(c.ctx, l.path(), oneRow(5))
+	c.must(err)
+	c.must(frame(6))
+	require.Equal(t, []int{1, 2, 5, 6}, slices.Sorted(maps.Keys(l.arrived())))
 }

@@ -378,10 +378,16 @@ func TestRemovedNodeStaysOutUntilItStartsAnew(t *testing.T) {
 	drop := "DROP NODE " + removed.Name + ";"
 	others := c.Running(removed)
 	c.sees(leader, removed, "connected")
-	refused(t, c.ctx, c.session(client.Config{}), drop, failure.CodeLiveNode)
+	live, err := c.session(client.Config{}).Execute(c.ctx, drop)
+	c.must(err)
+	require.ErrorIs(t, live.Err(), failure.CodeLiveNode)
+	require.ErrorContains(t, live.Err(), "cannot drop live node '"+removed.Name+"'")
+	require.Equal(t, threeNodes, c.status(leader).Voters)
 	c.must(removed.Freeze())
 	c.sees(leader, removed, "unavailable")
+	require.Contains(t, c.status(leader).Sections["warnings"], "- member '"+removed.Name+"' is unavailable")
 	c.run(drop, createRelay("without"))
+	require.Equal(t, []string{others[0].Name, others[1].Name}, c.status(leader).Voters)
 	for _, n := range others {
 		c.must(n.Kill())
 	}

@@ -184,6 +184,23 @@ func TestPeerWhoseNameIsGoneIsLiveAndUnavailable(t *testing.T) {
 	})
 }
 
+// A cut answers no probe and no gossip. The leader gives the node up by its failed probes, and gossip keeps it out afterwards.
+func TestSilentPeerStaysUnavailableWhenGossipLosesIt(t *testing.T) {
+	trio(t, func(w *world, a, _, c *machine) {
+		w.until("healthy", func() bool { return a.sees(c).Health.Outcome == cluster.Healthy })
+		c.toAll(w.Cut)
+		took := w.until("unavailable", func() bool { return !a.sees(c).Available })
+		require.InDelta(w, 13, took.Seconds(), 3.1)
+		require.True(w, a.sees(c).Live)
+		w.until("its loss from gossip", func() bool {
+			require.False(w, a.sees(c).Available)
+			return !a.sees(c).Live
+		})
+		time.Sleep(time.Minute)
+		require.False(w, a.sees(c).Available)
+	})
+}
+
 func TestOneProbeTellsACrashedPeerFromALateOne(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		w.until("healthy", func() bool {
