@@ -122,3 +122,29 @@ func (s subject) nullTimestamp(t *testing.T) {
 	sink.Store("[3]", "[null]")
 	require.Equal(t, []string{"1|1", "3|0"}, s.Must(t, "SELECT k, count(v) FROM "+name+" GROUP BY k ORDER BY k"))
 }
+
+func (s subject) collapse(t *testing.T) {
+	name := s.Create(t, "k bigint PRIMARY KEY, v bigint")
+	sink := s.Open(t, tabletest.Target{Table: name, Columns: tabletest.Pair, Conflict: &revision.Conflict{Columns: []string{"k"}, Update: true}})
+	for change, warns := range map[string]bool{
+		"x varchar(9) NOT NULL DEFAULT '' UNIQUE":           true,
+		"x int DEFAULT 0 UNIQUE":                            true,
+		"x int UNIQUE":                                      false,
+		"x int AUTO_INCREMENT UNIQUE":                       false,
+		"x varchar(36) NOT NULL DEFAULT (concat(k)) UNIQUE": false,
+		"x int NOT NULL DEFAULT 0, ADD UNIQUE x (x, v)":     false,
+	} {
+		s.Must(t, "DELETE FROM "+name)
+		s.Must(t, "ALTER TABLE "+name+" ADD "+change)
+		sink.Store("[1,2]", "[1,2]")
+		if warns {
+			require.Equal(t, []string{"1"}, s.Must(t, "SELECT count(*) FROM "+name))
+			require.Contains(t, sink.Notices.List()[0].Text, "VALUES names no column of the unique key 'x'")
+		} else {
+			require.Empty(t, sink.Notices.List(), change)
+		}
+		s.Must(t, "ALTER TABLE "+name+" DROP KEY x, DROP x")
+		sink.Store("[3]", "[3]")
+		require.Empty(t, sink.Notices.List(), change)
+	}
+}

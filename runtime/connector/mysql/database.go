@@ -48,6 +48,7 @@ type database struct {
 	user    string
 	plan    *revision.MySQLSink
 	options table.Options
+	notices *connector.Notices
 
 	conn connection
 	// packet is the size of the largest statement that the server takes.
@@ -82,7 +83,7 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 	if err != nil {
 		return nil, settings.Unusable("addr", "cannot be used", err)
 	}
-	d := &database{dialer: dialer, user: checked.User, plan: plan, options: options, statement: newStatement(plan, config.Columns)}
+	d := &database{dialer: dialer, user: checked.User, plan: plan, options: options, notices: config.Notices, statement: newStatement(plan, config.Columns)}
 	return table.NewSink(config, options, plan.Table, plan.MaxBatch, d), nil
 }
 
@@ -153,6 +154,9 @@ func (d *database) describe(ctx context.Context) (transactional bool, err error)
 	}
 	for _, row := range defined {
 		d.statement.define(row[0], row[1], row[2] == "YES")
+	}
+	if err := d.warnOfCollapse(ctx, defined); err != nil {
+		return false, err
 	}
 	space, name := table.Split(d.plan.Table)
 	within := "DATABASE()"
@@ -230,9 +234,8 @@ func (d *database) Keys(ctx context.Context) (keys []int, _ error) {
 	if d.plan.Conflict == nil {
 		return nil, nil
 	}
-	parts, err := d.query(ctx, "SHOW INDEX FROM "+tableName(d.plan.Table)+" WHERE Non_unique = 0")
+	parts, err := d.uniqueParts(ctx)
 	for i, c := range d.statement.columns {
-		// table, non_unique, key, place, column
 		if slices.ContainsFunc(parts, func(part []string) bool { return strings.EqualFold(part[4], c.name) }) {
 			keys = append(keys, i)
 		}

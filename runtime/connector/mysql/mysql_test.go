@@ -33,6 +33,7 @@ func TestAgainstTheServer(t *testing.T) {
 	t.Run("a value fails alone whatever the code", s.unlistedRefusals)
 	t.Run("a fault of the table fails no row", s.faultsOfTheTable)
 	t.Run("a fault of the table fails no row with ON CONFLICT", s.conflicts)
+	t.Run("rows that all replace each other are a warning", s.collapse)
 	t.Run("a row may wait for its partition", s.missingPartition)
 	t.Run("a chunk that is too much gets smaller", s.fullCache)
 	t.Run("a server may lack a mode of MySQL", s.unknownMode)

@@ -1,0 +1,42 @@
+package mysql
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// collapsing is the subject of the warning that all rows replace each other.
+const collapsing = "one key for all rows"
+
+// warnOfCollapse looks for a unique key in which all rows have the same defaults. The server updates on any key, so
+// DO UPDATE then leaves one row, and no statement fails. It is no refusal, because a trigger may fill the columns.
+func (d *database) warnOfCollapse(ctx context.Context, defined [][]string) error {
+	if d.plan.Conflict == nil || !d.plan.Conflict.Update {
+		return nil
+	}
+	parts, err := d.uniqueParts(ctx)
+	if err != nil {
+		return err
+	}
+	varies := func(part []string) bool {
+		return !slices.ContainsFunc(defined, func(column []string) bool { // field, type, null, key, default, extra
+			computed := strings.Contains(column[4], "(") || strings.Contains(column[5], "GENERATED") || strings.Contains(column[5], "auto_increment")
+			return strings.EqualFold(column[0], part[4]) && !d.statement.has(column[0]) && column[4] != fmt.Sprint(nil) && !computed
+		})
+	}
+	warning := ""
+	for _, part := range parts {
+		if !slices.ContainsFunc(parts, func(other []string) bool { return other[2] == part[2] && varies(other) }) {
+			warning = fmt.Sprintf("VALUES names no column of the unique key '%s' of table '%s', so each row replaces the one before, unless a trigger fills them", part[2], d.plan.Table)
+		}
+	}
+	d.notices.Warn(collapsing, warning)
+	return nil
+}
+
+// uniqueParts lists the columns of the unique keys: table, non_unique, key, place, column.
+func (d *database) uniqueParts(ctx context.Context) ([][]string, error) {
+	return d.query(ctx, "SHOW INDEX FROM "+tableName(d.plan.Table)+" WHERE Non_unique = 0")
+}
