@@ -10,7 +10,7 @@ import (
 // Heard keeps the gaps that connectors report. Its zero value is ready.
 type Heard struct {
 	mu   sync.Mutex
-	gaps []connector.Notice
+	told []connector.Notice
 }
 
 // Notices returns those for one more source.
@@ -18,17 +18,20 @@ func (h *Heard) Notices() *connector.Notices {
 	return connector.NewNotices(func(notice connector.Notice) {
 		h.mu.Lock()
 		defer h.mu.Unlock()
-		if notice.Kind == connector.NoticeGap {
-			h.gaps = append(h.gaps, notice)
-		}
+		h.told = append(h.told, notice)
 	})
 }
 
 // Gaps lists them in order.
-func (h *Heard) Gaps() []connector.Notice {
+func (h *Heard) Gaps() []connector.Notice { return h.of(connector.NoticeGap) }
+
+// Warnings lists them in order, also those that have ended.
+func (h *Heard) Warnings() []connector.Notice { return h.of(connector.NoticeWarning) }
+
+func (h *Heard) of(kind connector.NoticeKind) []connector.Notice {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return slices.Clone(h.gaps)
+	return slices.DeleteFunc(slices.Clone(h.told), func(notice connector.Notice) bool { return notice.Kind != kind })
 }
 
 // Standing returns the text of the fact or warning about a subject; empty without one.

@@ -61,6 +61,11 @@ func (s *subscriber) planSessions() error {
 	s.moved = slices.ContainsFunc(s.own(), func(known checkpoint.Session) bool {
 		return slices.ContainsFunc(known.Filters, func(filter string) bool { return unshared(filter) != unshared(s.plan.Topic) })
 	})
+	for _, known := range s.sessions.List() {
+		if known.Ingestor == "" && s.inherits(known) {
+			s.returned = append(s.returned, known.ID)
+		}
+	}
 	if err := s.sessions.Assign(s.inherits, s.ingestor); err != nil {
 		return err
 	}
@@ -131,6 +136,10 @@ func (s *subscriber) resume(ctx context.Context, instance int) (*connection, err
 		if err != nil {
 			return nil, c.close(err)
 		}
+	}
+	if c.resumed && slices.Contains(s.returned, s.ids[instance]) {
+		s.notices.Warn("returned session", "the session of client id '"+s.ids[instance]+"' has gone on collecting since it was left; "+
+			"what another session has read meanwhile comes again")
 	}
 	if instance == 0 && (s.newcomer || s.moved) {
 		if err := s.tellAbandoned(); err != nil {

@@ -156,6 +156,19 @@ func TestTheSessionOfAnEarlierClientIDIsNamedOnce(t *testing.T) {
 	require.Contains(t, n.Gaps()[0].Text, "client id 'old' stays at the broker")
 }
 
+func TestTheReturnToAnEarlierSessionTellsOfItsRepetitions(t *testing.T) {
+	t.Parallel()
+	b, n := mqtttest.New(t), &node{}
+	for _, id := range []string{"old", "new"} {
+		_, stop := n.listen(t, client("addr", b.URL(), "client_id", id), durable("t", 1))
+		stop()
+	}
+	require.Empty(t, n.Warnings())
+	n.listen(t, client("addr", b.URL(), "client_id", "old"), durable("t", 1))
+	require.Len(t, n.Warnings(), 1)
+	require.Contains(t, n.Warnings()[0].Text, "client id 'old' has gone on collecting")
+}
+
 func TestACleanSessionTellsOfItsAbsence(t *testing.T) {
 	t.Parallel()
 	b, n := mqtttest.New(t), &node{}

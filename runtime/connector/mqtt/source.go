@@ -37,6 +37,8 @@ type subscriber struct {
 	asked []bool
 	// newcomer tells that no session of the ingestor was remembered, and moved that one has another filter.
 	newcomer, moved bool
+	// returned are the client ids of sessions that were given up, and are taken again.
+	returned []string
 	// leaving are the sessions of earlier definitions, one for each leaver.
 	leaving []checkpoint.Session
 }
