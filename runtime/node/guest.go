@@ -40,7 +40,7 @@ type guestProcessor struct {
 	turn    guest.Turn
 	// patience is the fuel that any operation may use while the domain stops, and proven the most that one has ended with.
 	patience, proven int64
-	measures guestMeasures
+	measures         guestMeasures
 }
 
 // guestMeasures are safe for concurrent use.

@@ -49,7 +49,7 @@ func TestAHeaderThatNothingProvesIsTold(t *testing.T) {
 		"anna,unknown / bob,2026-03-01":                true,
 		"anna,x / bob,Y":                               true,
 		"anna,berlin":                                  true,
-		"root / Anna / Bob": true,
+		"root / Anna / Bob":                            true,
 		"root,/bin/bash / Anna,/bin/sh / Bob,/bin/zsh": true,
 		"ABCDEF / A1B2C3 / 9F8E7D / 77AA01":            true,
 		"user,shell / Anna,/bin/sh / Bob,/bin/zsh":     false,

@@ -17,9 +17,16 @@ func TestANameBehindATimeIsNoPartOfIt(t *testing.T) {
 	for rest, clock := range map[string]string{
 		"PM2 log:": "10:00", "pm[7]: x": "10:00", "pm=4": "10:00", "UTC-5f3e.1a-LOG: x": "10:00",
 		"PM: x": "22:00", "p.m. x": "22:00", "PM. x": "22:00", "PM-01:00 x": "23:00", "CET[7] x": "09:00", "GMT-2 x": "12:00",
+		"p. m. x": "22:00", "p.\u00a0m. x": "22:00",
 	} {
 		add("2026-03-01 10:00:05 "+rest, clock)
 	}
+	add("2026-03-01 10:00:05:000 PM x", "22:00")
+	add("2026-03-01 10:00:05:000 +0100 x", "09:00")
+	add("2026-03-01 10:00:05:17 x", "10:00")
+	add("2026-03-01 10:00:05\t+0100\tx", "09:00")
+	add("2026-03-01 10:00:05\tPM\tx", "22:00")
+	add("2026-03-01 10:00:05 Pacific Standard Time x", "10:00", "'Pacific Standard Time'", "--zone")
 	add("2026-03-01 10:00:05 EST-DB01 x", "10:00", "'EST'", "--zone")
 	try(t, trials)
 }
@@ -56,6 +63,22 @@ func TestARefusedTimeNamesItsCause(t *testing.T) {
 		trials[value] = trial{"a.csv", "time,n / " + value + ",1", flags("--window", "1m"), 2, "", []string{cause}}
 	}
 	try(t, trials)
+}
+
+func TestATimeThatIsNotReadIsTold(t *testing.T) {
+	const nine = `{"time":"2026-03-01T09:00:00+00:00"}`
+	try(t, map[string]trial{
+		"another spelling": {"a.log", "2026/03/01 09:00:00 a / [GIN] 2026/03/01 - 10:00:05 b", flags("--fields", "time"), 0, nine + " / " + nine, []string{"'10:00:05'", "--time-format"}},
+		"a stack trace":    {"a.log", "2026/03/01 09:00:00 a /   at main.go:10:12: b", flags("--fields", "time"), 0, nine + " / " + nine, nil},
+	})
+}
+
+func TestAMemberThatIsNamedLikeAPathIsTold(t *testing.T) {
+	try(t, map[string]trial{"mixed": {
+		"a.jsonl", `{"id":1,"http":{"status":200}} / {"id":2,"http.status":503}`, flags("--where", "http.status >= 500", "--fields", "id,http.status"), 0,
+		`{"id":2,"http.status":503}`,
+		[]string{"whose own name is 'http.status'"},
+	}})
 }
 
 func TestPatternWithoutAYear(t *testing.T) {

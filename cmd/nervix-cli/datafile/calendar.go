@@ -43,11 +43,16 @@ func (s *speller) blanks() bool {
 	from := s.at
 	for s.take(" ") {
 	}
-	if bytes.HasPrefix(s.text[s.at:], []byte("\u202f")) {
-		s.at += len("\u202f")
+	for _, blank := range [...]string{"\u202f", "\u00a0"} {
+		if bytes.HasPrefix(s.text[s.at:], []byte(blank)) {
+			s.at += len(blank)
+		}
 	}
 	return s.at > from
 }
+
+// gap takes what may stand behind a time of day.
+func (s *speller) gap() bool { return s.blanks() || s.take("\t") }
 
 // number takes up to most digits, and counts them.
 func (s *speller) number(most int) (value, digits int) {
@@ -194,10 +199,12 @@ func (s *speller) clock(t *stamp) bool {
 		s.at, second = end, 0
 	}
 	end := s.at
-	detached := s.blanks()
+	detached := s.gap()
 	half := s.word()
-	if len(half) == 1 && s.take(".") && s.take("mM") && s.take(".") {
-		half = []byte{half[0], 'm'}
+	if len(half) == 1 && s.take(".") {
+		if s.blanks(); s.take("mM") && s.take(".") {
+			half = []byte{half[0], 'm'}
+		}
 	}
 	switch isHalf := len(half) == 2 && half[1]|0x20 == 'm' && hour >= 1 && hour <= 12; {
 	case isHalf && detached && (s.inName() && !s.hasLongOffset() || s.hasProcess() && half[0] >= 'a' || s.isHost(t, half)):
@@ -221,12 +228,13 @@ func (s *speller) hasProcess() bool {
 
 func (s *speller) fraction(t *stamp) {
 	end := s.at
-	if !s.take(".,") {
+	if !s.take(".,:") {
 		return
 	}
 	value, digits := s.number(9)
-	if s.number(9); digits == 0 {
-		s.at = end
+	// Behind a colon, other numbers than those of 3, 6 or 9 digits count frames or lines.
+	if s.number(9); digits == 0 || s.text[end] == ':' && digits%3 != 0 {
+		s.at, value = end, 0
 	}
 	for t.nanoseconds = value; digits < 9; digits++ {
 		t.nanoseconds *= 10

@@ -2,6 +2,7 @@ package datafile
 
 import (
 	"bytes"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -22,6 +23,9 @@ var noZones = strings.Fields("GET PUT POST CRIT INIT EXIT TEST OUT NOT SET HOST 
 // areas begin the names of zones, as in Europe/Berlin.
 var areas = strings.Fields("Africa America Antarctica Arctic Asia Atlantic Australia Canada Etc Europe Indian Pacific US")
 
+// spelledZone is the name of one as Windows and Java write it in full.
+var spelledZone = regexp.MustCompile(`^([A-Z][a-z.]* ){1,3}(Standard|Daylight|Summer) Time\b`)
+
 // zone takes an offset or the name of a zone, which may stand in brackets.
 func (s *speller) zone(t *stamp) {
 	end := s.at
@@ -29,7 +33,7 @@ func (s *speller) zone(t *stamp) {
 		return
 	}
 	s.at = end
-	if !s.plainZone(t, s.blanks()) {
+	if !s.plainZone(t, s.gap()) {
 		s.at = end
 	}
 }
@@ -79,6 +83,9 @@ func (s *speller) plainZone(t *stamp, detached bool) bool {
 		}
 	case len(name) == 1 && name[0]|0x20 == 'z' && (!detached || s.at == len(s.text)):
 		t.zoned = true
+	case !known && name[0] <= 'Z' && s.hasSoon(" Time") && spelledZone.Match(s.text[from:]):
+		t.unclear = spelledZone.Find(s.text[from:])
+		s.at = from + len(t.unclear)
 	case !known && !looksLikeZone(name), detached && s.isHost(t, name):
 		return false
 	case known && hours == 0:
@@ -116,6 +123,11 @@ func (s *speller) fromUTC(t *stamp, from int, detached bool) bool {
 	s.at = end
 	t.zoned = !detached || !s.inName() || t.year > 0 && s.text[end] == '-'
 	return t.zoned
+}
+
+// hasSoon spares most lines a regular expression.
+func (s *speller) hasSoon(text string) bool {
+	return bytes.Contains(s.text[s.at:min(s.at+longestInstant, len(s.text))], []byte(text))
 }
 
 func looksLikeZone(name []byte) bool {

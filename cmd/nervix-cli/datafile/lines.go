@@ -2,6 +2,7 @@ package datafile
 
 import (
 	"bytes"
+	"regexp"
 	"slices"
 	"time"
 
@@ -26,7 +27,9 @@ type plainLines struct {
 	dated, inner bool
 	// unread tells that nothing reads the time.
 	unread bool
-	time   []byte
+	// doubted tells that a notice has named a time that is not read.
+	doubted bool
+	time    []byte
 	// year and month are those of the last date that has no year.
 	year, month int
 	// undated is the text of the instant that was found last, if the pattern has no year.
@@ -83,9 +86,24 @@ func (p *plainLines) scan(text []byte, ended bool, to []cell) ([]cell, int, erro
 	if !p.unread {
 		if found, is := p.find(line, p.inner); is {
 			p.date(&found)
+		} else if p.time != nil && !p.doubted {
+			p.doubt(line)
 		}
 	}
 	return append(to, cell{text: p.time}), size, nil
+}
+
+var timeOfDay = regexp.MustCompile(`(?:^|[^\d:])([0-2]?\d:[0-5]\d:[0-5]\d)(?:$|\D)`)
+
+// doubt tells of a line that takes the time of the one before, although it may have its own.
+func (p *plainLines) doubt(line []byte) {
+	if line = line[:min(len(line), instantWithin)]; bytes.Count(line, []byte(":")) < 2 {
+		return
+	}
+	if found := timeOfDay.FindSubmatch(line); found != nil {
+		p.doubted = true
+		p.in.notice("the line with '%s' has no instant in a known spelling and place, so it takes the time of the line before, as all such lines do; --time-format names a spelling", found[1])
+	}
 }
 
 // finding is an instant in a line.

@@ -29,7 +29,7 @@ type Reshaping struct {
 func (r Reshaping) Objects(in *Input, fields []revision.WireField) (Cutter, error) {
 	all := fields
 	fields = slices.DeleteFunc(slices.Clone(fields), func(f revision.WireField) bool { return slices.Contains(r.Lifted, f.Name) })
-	s := &reshaper{Reshaping: r, options: &in.options}
+	s := &reshaper{Reshaping: r, in: in, options: &in.options}
 	for i, field := range fields {
 		if name, is := strings.CutPrefix(field.Name, Original); is && in.Format == JSON && !in.inFolder(name) {
 			s.originals = append(s.originals, name)
@@ -51,6 +51,7 @@ func (r Reshaping) Objects(in *Input, fields []revision.WireField) (Cutter, erro
 // reshaper changes the objects of one input.
 type reshaper struct {
 	Reshaping
+	in        *Input
 	options   *Options
 	originals []string
 	finder    finder
@@ -67,6 +68,11 @@ func (r *reshaper) append(to, record []byte) []byte {
 		}
 	}
 	for _, path := range r.Lifted {
+		if bytes.Contains(record, []byte(path)) {
+			if literal, _ := r.member(record, path); literal != nil {
+				r.in.notice("a record has a member whose own name is '%s'; it is read as that path, and written only if --fields names it", path)
+			}
+		}
 		add(path, r.finder.path(record, path))
 	}
 	for _, name := range r.originals {

@@ -61,7 +61,9 @@ func CompileReading(text string) (*Pattern, error) {
 }
 
 // HasYear reports whether its texts tell their year.
-func (p *Pattern) HasYear() bool { return p.has(func(verb byte) bool { return verb == 'Y' || verb == 'y' }) }
+func (p *Pattern) HasYear() bool {
+	return p.has(func(verb byte) bool { return verb == 'Y' || verb == 'y' })
+}
 
 func (p *Pattern) has(wanted func(verb byte) bool) bool {
 	for _, part := range p.parts {

@@ -283,7 +283,9 @@ func TestResetOfAGuestSurvivesAKillAtEachStep(t *testing.T) {
 
 func TestStateOfAGuestMovesWithItsStep(t *testing.T) {
 	c := startTotalling(t, startCluster(t, steady))
-	move := func() { c.run("RELOCATE WASM PROCESSOR total ONTO NODE " + c.Running(c.owner())[0].Name + " IGNORE PREFERENCES;") }
+	move := func() {
+		c.run("RELOCATE WASM PROCESSOR total ONTO NODE " + c.Running(c.owner())[0].Name + " IGNORE PREFERENCES;")
+	}
 	require.Equal(t, 1, c.next())
 	move()
 	require.Equal(t, 2, c.next())

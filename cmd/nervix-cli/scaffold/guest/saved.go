@@ -11,7 +11,9 @@ import (
 	"unicode/utf8"
 )
 
-func isSaved(field reflect.StructField) bool { return field.IsExported() && field.Tag.Get("json") != "-" }
+func isSaved(field reflect.StructField) bool {
+	return field.IsExported() && field.Tag.Get("json") != "-"
+}
 
 // checkSaved refuses a processor with state that its save would lack. That works until its instance changes branches,
 // and gives wrong results from then on.
