@@ -102,5 +102,5 @@ func TestContracts(t *testing.T) {
 	require.Len(t, inference.Values, 1)
 	require.Equal(t, "y", inference.Generated.Fields[0].Name)
 	require.Nil(t, resolve(model.KindReingestor, "i").(*contract.Processor).Routes[0].Keys)
-	require.Empty(t, resolve(model.KindWasmProcessor, "w").(*contract.Processor).Routes[0].Construction.Steps)
+	require.Len(t, resolve(model.KindWasmProcessor, "w").(*contract.Processor).Routes[0].Construction.Steps, 2, "each field begins with what the guest has given it")
 }

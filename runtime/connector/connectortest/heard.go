@@ -7,7 +7,7 @@ import (
 	"nervix/runtime/connector"
 )
 
-// Heard keeps the gaps that connectors report. Its zero value is ready.
+// Heard keeps the notices that connectors report. Its zero value is ready.
 type Heard struct {
 	mu   sync.Mutex
 	told []connector.Notice
