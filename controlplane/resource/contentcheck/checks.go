@@ -86,7 +86,7 @@ func (c *Checks) Check(base, graph *registry.Graph, m model.Model, report *viola
 		}
 	case *model.WASMProcessor:
 		// Releases 1 and 2 stored any file. Such a processor must not keep its domain from being changed.
-		if !planner.Step(base, m.ModelKey()).Equal(planner.Step(graph, m.ModelKey())) {
+		if stored, exists := base.Find(m.ModelKey()); !exists || !model.EqualModel(stored, m) || !sameSchemas(base, graph, m.ModelKey()) {
 			c.guest(graph, m, report)
 		}
 	case *model.Inferencer:
@@ -104,6 +104,12 @@ func (c *Checks) Check(base, graph *registry.Graph, m model.Model, report *viola
 		}
 	default:
 	}
+}
+
+// sameSchemas reports whether a step meets the same rows in two graphs. A guest may refuse others when it starts.
+func sameSchemas(base, graph *registry.Graph, key model.Key) bool {
+	before, after := planner.Step(base, key), planner.Step(graph, key)
+	return before != nil && after != nil && slices.EqualFunc(before.Schemas, after.Schemas, func(a, b revision.Schema) bool { return a.Equal(&b) })
 }
 
 // binds reports whether a stored codec has the same files and message, which were judged when it was stored.

@@ -12,6 +12,7 @@ import (
 	"nervix/controlplane/registry/violation"
 	"nervix/controlplane/resource/contentcheck"
 	"nervix/generated/failure"
+	"nervix/runtime/guest"
 )
 
 const scoring = `
@@ -51,4 +52,14 @@ func TestModelsOfInferencers(t *testing.T) {
 	require.NoError(t, err)
 	require.Empty(t, planner.Missing(stored))
 	require.Len(t, planner.Missing(registrytest.Graph(t, scoring+inferencer(2, "x", `'y' DENSE TENSOR<F32>[BATCH, 2048, 2048]`))), 1)
+}
+
+func TestAStoredFileThatIsNoGuestKeepsNothingElseFromChanging(t *testing.T) {
+	checks := &contentcheck.Checks{Library: newShelf(t, map[string]string{"f": "text"}), Guests: guest.NewEngine(guest.Config{})}
+	stored := registrytest.Graph(t, scoring+`CREATE WASM PROCESSOR g FROM rows USING RESOURCE m VERSION 1 FILE 'f' MAX FUEL 5 MAX MEMORY 1MiB UNBRANCHED
+		TO scores ON MESSAGE ERROR LOG ON GLOBAL ERROR LOG;`)
+	_, err := apply(t, stored, checks, false, `ALTER RELAY rows SET CAPACITY 7;`)
+	require.NoError(t, err)
+	_, err = apply(t, stored, checks, false, `ALTER SCHEMA s ADD FIELD b I64 OPTIONAL;`)
+	require.ErrorIs(t, err, failure.CodeGuestInvalid)
 }
