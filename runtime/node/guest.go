@@ -3,6 +3,7 @@ package node
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -81,7 +82,7 @@ func (b *processorBuilder) VisitGuest(plan *revision.Guest) transform {
 	if b.err != nil {
 		return g
 	}
-	if b.env.Replayed {
+	if g.set.Reusable = g.program.Reusable; b.env.Replayed {
 		g.program.Replay()
 	}
 	for i, out := range b.task.outputs {
@@ -114,7 +115,6 @@ func (g *guestProcessor) adopt(next transform) {
 }
 
 func (g *guestProcessor) start() {
-	g.set.Reusable = g.program.Reusable
 	g.measures.set.Store(g.set)
 	g.measures.savesShown.Set(float64(g.set.SaveBytes()))
 }
@@ -152,6 +152,8 @@ func (g *guestProcessor) sift(r *rows, selected []int32) (fresh, repeated []int3
 	c := g.task.writeAhead
 	c.seen.BeginBatch()
 	fresh = make([]int32, 0, len(selected))
+	// A row whose branch has lost its save in the meantime would get a result of an empty state, and count for no later one.
+	evicted := g.set.Acknowledged && slices.ContainsFunc(r.keys.Table, (*branch.Key).Evicted)
 	for _, row := range selected {
 		switch share := r.acks.Row(int(row)); {
 		case !share.Awaited():
@@ -159,6 +161,8 @@ func (g *guestProcessor) sift(r *rows, selected []int32) (fresh, repeated []int3
 		case dismiss(share):
 		case c.failed != nil:
 			share.Resolve(c.failed)
+		case evicted && r.keys.Key(int(row)).Evicted() && g.set.Find(r.keys.Key(int(row))) == nil:
+			share.Resolve(ack.ErrEvicted)
 		case c.seen.Add(share.Position()):
 			fresh = append(fresh, row)
 		default:
@@ -198,8 +202,8 @@ func (g *guestProcessor) feed(ctx context.Context, r *rows, selected []int32) {
 	})
 }
 
-// callback runs one with all that belongs to it. Input is nil unless it is for rows.
-func (g *guestProcessor) callback(ctx context.Context, b *wasm.Branch, now int64, input *batch.Batch, call func(*guest.Instance, *wasm.Input) ([][]byte, error)) {
+// callback runs one with all that belongs to it, and reports whether a stop has cut it short. Input is nil unless it is for rows.
+func (g *guestProcessor) callback(ctx context.Context, b *wasm.Branch, now int64, input *batch.Batch, call func(*guest.Instance, *wasm.Input) ([][]byte, error)) (cut bool) {
 	began := time.Now()
 	g.turn = guest.Turn{Now: now, Pending: len(b.Timers), LastHandle: b.LastHandle, Timers: g.turn.Timers[:0], Halted: func(used int64) bool {
 		return ctx.Err() != nil || g.task.in(Ending) && used > max(g.patience, provenFactor*g.proven)
@@ -242,6 +246,7 @@ func (g *guestProcessor) callback(ctx context.Context, b *wasm.Branch, now int64
 	m.seconds.Add(time.Since(began).Seconds())
 	m.fuel.Add(float64(g.turn.Fuel))
 	m.mostFuel.Store(max(m.mostFuel.Load(), g.turn.MostFuel))
+	return errors.Is(err, failure.CodeExecutionStopped)
 }
 
 // borrow gives a branch an instance that has its save.
@@ -296,6 +301,9 @@ func (g *guestProcessor) close(b *wasm.Branch) {
 }
 
 func (g *guestProcessor) deadline() (int64, bool) {
+	if g.patience == 0 && g.task.in(Ending) {
+		return 0, false // a timer that was cut short is still due
+	}
 	at, pending := g.set.Next()
 	if g.resetDue() || !pending && g.runsOut() && g.set.Unflushed() != nil {
 		return g.task.clock.Now(), true
@@ -313,17 +321,33 @@ func (g *guestProcessor) tick(ctx context.Context, now int64) (more bool) {
 			g.flushBranch(ctx, b, now)
 			continue
 		}
-		timer := g.set.TakeTimer(b)
-		g.set.Fed(b)
-		g.callback(ctx, b, now, nil, func(i *guest.Instance, _ *wasm.Input) ([][]byte, error) {
-			return i.Timeout(&g.turn, timer.Handle)
-		})
+		if g.fire(ctx, b, now) {
+			break
+		}
 	}
 	if _, pending := g.set.Next(); !pending && g.runsOut() {
 		g.flushAll(ctx)
 	}
 	g.finish(ctx)
 	return false
+}
+
+// fire runs the first timer of a branch, and reports whether a stop has cut it short. A saved one then stays, since
+// the save still counts on it.
+func (g *guestProcessor) fire(ctx context.Context, b *wasm.Branch, now int64) (cut bool) {
+	timer, generation := g.set.TakeTimer(b), b.Generation
+	g.set.Fed(b)
+	cut = g.callback(ctx, b, now, nil, func(i *guest.Instance, _ *wasm.Input) ([][]byte, error) {
+		if b.Generation != generation {
+			return nil, nil // it has ended with a rejected save
+		}
+		return i.Timeout(&g.turn, timer.Handle)
+	})
+	if cut && g.program.Reusable && b.Generation == generation {
+		g.set.AddTimers(b, []guest.Timer{timer})
+		g.set.Update(b)
+	}
+	return cut
 }
 
 // addTimers keeps those of a callback.
@@ -340,7 +364,10 @@ func (g *guestProcessor) addTimers(b *wasm.Branch, forRows bool) {
 func (g *guestProcessor) flushBranch(ctx context.Context, b *wasm.Branch, now int64) {
 	// A guest without an instance and a save has nothing.
 	if g.set.Flushed(b) && (b.Instance != nil || len(b.Save) > 0) {
-		g.callback(ctx, b, now, nil, func(i *guest.Instance, _ *wasm.Input) ([][]byte, error) { return i.Flush(&g.turn) })
+		cut := g.callback(ctx, b, now, nil, func(i *guest.Instance, _ *wasm.Input) ([][]byte, error) { return i.Flush(&g.turn) })
+		if cut && ctx.Err() != nil {
+			g.set.Fed(b) // for the successor
+		}
 	}
 	b.FlushAt = nil
 	g.set.Update(b)

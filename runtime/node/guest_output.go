@@ -22,11 +22,16 @@ import (
 // A guest without state whose rows each stand for one input row is like a junction: they take its share along. Otherwise
 // the write-ahead state takes over the rows that were decided, and each counts once. A row that the guest holds stays
 // with its source.
+//
+// Which of the two happens to a row depends on its neighbours, and a result has another position than its input. So no
+// share goes along to state downstream: that would take the repetition of a row for a new one.
 func (g *guestProcessor) commit(ctx context.Context, b *wasm.Branch, in *wasm.Input, d *wasm.Decision, save []byte) {
 	t := g.task
-	stateless := len(save) == 0 && len(b.Save) == 0
-	passes := stateless && d.Single && !t.persisting
-	if !passes && slices.ContainsFunc(d.Touched, func(in *wasm.Input) bool { return in.Acks.Unawaited(in.Rows) < in.Rows }) {
+	stateless := len(save) == 0 && len(b.Save) == 0 && (len(g.turn.Timers) == 0 || !g.program.Reusable)
+	awaited := slices.ContainsFunc(d.Touched, func(in *wasm.Input) bool { return in.Acks.Unawaited(in.Rows) < in.Rows })
+	oneForOne := stateless && d.Single
+	passes := oneForOne && !t.persisting && (!awaited || !t.counted.Load())
+	if !passes && awaited {
 		if !t.persisting {
 			g.runRoutes(ctx) // rows that carry shares must not be stored
 			t.mustPersist()
@@ -44,7 +49,10 @@ func (g *guestProcessor) commit(ctx context.Context, b *wasm.Branch, in *wasm.In
 	}
 	for _, out := range d.Outputs {
 		if out.Keys, out.Columns = keys, append(out.Columns, out.Inputs...); passes {
-			out.Acks, out.Marks = inherit(out.Sources)
+			out.Acks = inherit(out.Sources)
+		}
+		if from := out.Sources; oneForOne && len(from) == 1 {
+			out.Marks = batch.TakeMarks(from[0].Input.Marks, from[0].Rows)
 		}
 		if waiting := g.emitted[out.Route]; len(waiting) > 0 && len(waiting[0].Columns) != len(out.Columns) {
 			g.runRoutes(ctx)
@@ -66,17 +74,17 @@ func (g *guestProcessor) commit(ctx context.Context, b *wasm.Branch, in *wasm.In
 	}
 }
 
-// inherit returns new shares and the marks of input rows.
-func inherit(sources []wasm.Rows) (shares ack.Set, marks []int64) {
+// inherit returns new shares of input rows.
+func inherit(sources []wasm.Rows) ack.Set {
 	sets, counts := make([]ack.Set, len(sources)), make([]int, len(sources))
 	for i, run := range sources {
 		sets[i], counts[i] = run.Input.Acks.Copy(run.Rows), len(run.Rows)
 		sets[i].Fork(1)
 	}
 	if len(sources) == 1 {
-		return sets[0], batch.TakeMarks(sources[0].Input.Marks, sources[0].Rows)
+		return sets[0]
 	}
-	return ack.Concat(sets, counts), nil
+	return ack.Concat(sets, counts)
 }
 
 // forgetPositions takes those of some rows of the last input back, which may be nil: they must count when they come again.

@@ -33,6 +33,9 @@ func (g *guestProcessor) applyResets(ctx context.Context) {
 			if b.Instance != nil || g.program.Reusable {
 				g.flushBranch(ctx, b, g.task.clock.Now())
 			}
+			if ctx.Err() != nil {
+				return // the successor flushes, and then resets
+			}
 			g.reset(b, wasm.ByStatement)
 		}
 		g.set.Applied = asked.Number
@@ -96,7 +99,7 @@ func (k stoppedGuests) size() (size Size) {
 func (k stoppedGuests) passTo(t *Task, _ statename.Carry) bool {
 	g, same := transformOf[*guestProcessor](t)
 	if same {
-		g.set = k.set
+		g.set, k.set.Reusable = k.set, g.program.Reusable
 	}
 	return same
 }

@@ -55,7 +55,8 @@ func (t *Task) namePaths() {
 
 // run constructs the output of the selected rows and takes over their shares.
 func (o *output) run(ctx context.Context, r *rows) {
-	if len(o.task.postponed) > 0 { // no row overtakes them
+	// No row overtakes those that are postponed, unless it must be in the write that acknowledges its source.
+	if len(o.task.postponed) > 0 && (!o.task.staging || !o.task.persisting) {
 		o.task.postponed = append(o.task.postponed, postponed{o, r.fork()})
 		return
 	}

@@ -74,6 +74,7 @@ type Task struct {
 	needs    Needs
 	followed []Source
 	asked    atomic.Uint32
+	counted  atomic.Bool // another task has asked for positions
 	upstream atomic.Pointer[upstream]
 	barriers barriers
 	worked   int // what was taken from the backlog so far

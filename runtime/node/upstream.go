@@ -33,7 +33,7 @@ func (t *Task) Progress() *watermark.Source { return t.progress }
 // Link tells the tasks of a graph what lies upstream and downstream of them. It may be called while they run.
 func Link(tasks []*Task) {
 	publishers := publishersOf(tasks)
-	asked := map[*Task]Needs{}
+	asked, counted := map[*Task]Needs{}, map[*Task]bool{}
 	for _, t := range tasks {
 		if t.needs == 0 {
 			continue
@@ -41,6 +41,7 @@ func Link(tasks []*Task) {
 		found, before := t.findUpstream(publishers), t.upstream.Load()
 		for _, h := range found.hops {
 			asked[h.task] |= t.needs
+			counted[h.task] = counted[h.task] || h.task != t && t.needs&needsPositions != 0
 		}
 		same := func(a, b hop) bool { return a.task == b.task && slices.Equal(a.relays, b.relays) }
 		if !slices.EqualFunc(found.hops, before.hops, same) || !slices.Equal(found.sources, before.sources) {
@@ -49,6 +50,7 @@ func Link(tasks []*Task) {
 		}
 	}
 	for _, t := range tasks {
+		t.counted.Store(counted[t])
 		if t.asked.Store(uint32(asked[t])); t.progress != nil {
 			t.progress.Want(asked[t]&needsProgress != 0)
 		}

@@ -33,7 +33,8 @@ type Rules struct {
 	decision Decision
 	tokens   *Tokens
 	last     *Input
-	bytes    int // of the columns that were made
+	bytes    int      // of the columns that were made
+	dropped  []uint64 // tokens of the rows with a stale source
 }
 
 // Decision is what a callback has emitted. It holds until the next one.
@@ -81,6 +82,13 @@ func (r *Rules) Decide(messages [][]byte, id wire.Identifier, tokens *Tokens, no
 			return nil, err
 		}
 	}
+	// A live row that went into a dropped one must come again too, or it would be acknowledged without its result.
+	for _, token := range r.dropped {
+		if in, row := tokens.find(token, nil); in != nil && in.Fates[row] == Carried {
+			in.Fates[row] = Failed
+			r.decision.Failures = addVerdict(r.decision.Failures, in, row, 0, "it was emitted together with a row of an earlier instance")
+		}
+	}
 	return &r.decision, nil
 }
 
@@ -90,7 +98,7 @@ func (r *Rules) Forget() {
 	clear(d.Outputs)
 	clear(d.Touched)
 	*d = Decision{Outputs: d.Outputs[:0], Touched: d.Touched[:0], Single: true}
-	r.tokens, r.last, r.bytes = nil, nil, 0
+	r.tokens, r.last, r.bytes, r.dropped = nil, nil, 0, nil
 }
 
 func (r *Rules) message(message []byte, id wire.Identifier, now int64) error {
@@ -260,6 +268,9 @@ func (r *Rules) rows(routed *wire.Routed, out *Output, now int64) (kept []int32,
 		case !named:
 			return nil, errors.New("the source token of a row is not among its tokens")
 		case from == nil && source != wire.NoSource, live == 0 && len(tokens) > 0:
+			if live > 0 {
+				r.dropped = append(r.dropped, tokens...)
+			}
 			if r.decision.Stale++; kept == nil {
 				kept = firstRows(out.Rows, count)
 			}
@@ -374,17 +385,21 @@ func (r *Rules) verdicts(to []Verdict, reasons []wire.Reason, route int, fate Fa
 	for _, reason := range reasons {
 		for _, token := range reason.Tokens {
 			in, row, err := r.choose(token, fate)
-			last := len(to) - 1
-			switch {
-			case err != nil:
+			if err != nil {
 				return nil, err
-			case in == nil:
-			case last >= 0 && to[last].Input == in && to[last].Route == route && to[last].Reason == reason.Text:
-				to[last].Rows.Rows = append(to[last].Rows.Rows, row)
-			default:
-				to = append(to, Verdict{Rows{in, []int32{row}}, route, reason.Text})
+			}
+			if in != nil {
+				to = addVerdict(to, in, row, route, reason.Text)
 			}
 		}
 	}
 	return to, nil
+}
+
+func addVerdict(to []Verdict, in *Input, row int32, route int, reason string) []Verdict {
+	if last := len(to) - 1; last >= 0 && to[last].Input == in && to[last].Route == route && to[last].Reason == reason {
+		to[last].Rows.Rows = append(to[last].Rows.Rows, row)
+		return to
+	}
+	return append(to, Verdict{Rows{in, []int32{row}}, route, reason})
 }

@@ -118,6 +118,23 @@ func TestTokensOfAnEarlierInstanceAreDropped(t *testing.T) {
 	require.Equal(t, []any{`["b"]`, 2}, []any{d.Outputs[0].Columns[0].String(), d.Stale})
 }
 
+// The row is made again when both of its inputs have come again.
+func TestLiveTokensOfADroppedRowComeAgain(t *testing.T) {
+	tokens := held("a")
+	later := tokens.inputs[0].Batch
+	tokens.Clear()
+	tokens.Loaded()
+	in := tokens.Add(later)
+	e := carrying()
+	e.Sources, e.Ends, e.Tokens = []uint64{1, 1}, []int32{2, 4}, []uint64{1, 2, 1, 2}
+	d, err := decide(tokens, e)
+	require.NoError(t, err)
+	require.Empty(t, d.Outputs)
+	require.Equal(t, []Fate{Failed}, in.Fates)
+	require.Len(t, d.Failures, 1)
+	require.Equal(t, Rows{in, []int32{0}}, d.Failures[0].Rows)
+}
+
 func TestBrokenRulesAreNamed(t *testing.T) {
 	for _, c := range []struct {
 		rule   string

@@ -55,7 +55,8 @@ const (
 
 // Set is the branches of one processor. Its owner holds one lock around all calls but Describe.
 type Set struct {
-	// Reusable tells that the timers of a branch outlive its instance, and so do the rows that its save can name.
+	// Reusable tells that the timers of a branch outlive its instance, and so do the rows that its save can name. It is set
+	// before the first Capture, which may come before the task starts.
 	Reusable bool
 	// Applied is the number of the last reset that users have asked for.
 	Applied uint64
@@ -165,7 +166,7 @@ func (s *Set) AddTimers(b *Branch, added []guest.Timer) {
 		at, _ := slices.BinarySearchFunc(b.Timers, timer, func(a, b guest.Timer) int {
 			return cmp.Or(cmp.Compare(a.Due, b.Due), cmp.Compare(a.Handle, b.Handle))
 		})
-		b.Timers, b.LastHandle = slices.Insert(b.Timers, at, timer), timer.Handle
+		b.Timers, b.LastHandle = slices.Insert(b.Timers, at, timer), max(b.LastHandle, timer.Handle)
 	}
 	if len(added) > 0 && s.Reusable {
 		s.saved.change(b)

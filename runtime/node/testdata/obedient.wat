@@ -1,0 +1,38 @@
+;; A reusable guest that emits the output message which it finds in its input. The byte before that message is an order:
+;; bit 0 adds 1 to a count, and bit 1 sets a timer of 10 ns, which takes much fuel and adds 100.
+;; The save is the count, and empty for 0. A save of 2 is rejected.
+;; Build with: wat2wasm obedient.wat
+(module
+  (import "env" "nervix_timeout_after_nanos" (func $after (param i64) (result i64)))
+  (memory (export "memory") 1)
+  (global $count (mut i32) (i32.const 0))
+  (global $buffer (mut i32) (i32.const 0))
+  (global $emits (mut i32) (i32.const 0))
+  (func (export "nervix_reusable") (result i32) (i32.const 0))
+  (func (export "nervix_alloc") (param i32) (result i32) (i32.const 0))
+  (func (export "nervix_buffer_ptr") (result i32) (global.get $buffer))
+  (func (export "nervix_init") (param i32 i32) (result i32) (i32.const 0))
+  (func (export "nervix_reset_state") (result i32) (global.set $count (i32.const 0)) (i32.const 0))
+  (func (export "nervix_process_batch") (param $at i32) (param i32) (result i32) (local $order i32)
+    (loop
+      (local.set $at (i32.add (local.get $at) (i32.const 1)))
+      (br_if 0 (i32.ne (i32.load offset=8 (local.get $at)) (i32.const 0x5857564e))))
+    (global.set $buffer (local.get $at))
+    (global.set $emits (i32.add (i32.load (local.get $at)) (i32.const 4)))
+    (local.set $order (i32.load8_u (i32.sub (local.get $at) (i32.const 1))))
+    (global.set $count (i32.add (global.get $count) (i32.and (local.get $order) (i32.const 1))))
+    (if (i32.and (local.get $order) (i32.const 2)) (then (drop (call $after (i64.const 10)))))
+    (i32.const 0))
+  (func (export "nervix_on_timeout") (param i64) (result i32) (local $turns i32)
+    (loop (br_if 0 (i32.ne (local.tee $turns (i32.add (local.get $turns) (i32.const 1))) (i32.const 20000000))))
+    (global.set $count (i32.add (global.get $count) (i32.const 100)))
+    (i32.const 0))
+  (func (export "nervix_flush") (result i32) (i32.const 0))
+  (func (export "nervix_read_emit") (result i32) (global.get $emits) (global.set $emits (i32.const 0)))
+  (func (export "nervix_dump_state") (result i32)
+    (global.set $buffer (i32.const 0))
+    (i32.store8 (i32.const 0) (global.get $count))
+    (i32.ne (global.get $count) (i32.const 0)))
+  (func (export "nervix_load_state") (param i32 i32) (result i32)
+    (global.set $count (i32.load8_u (i32.const 0)))
+    (select (i32.const -8) (i32.const 0) (i32.eq (global.get $count) (i32.const 2)))))
