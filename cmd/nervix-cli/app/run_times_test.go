@@ -68,7 +68,14 @@ func TestARefusedTimeNamesItsCause(t *testing.T) {
 func TestATimeThatIsNotReadIsTold(t *testing.T) {
 	const nine = `{"time":"2026-03-01T09:00:00+00:00"}`
 	try(t, map[string]trial{
-		"another spelling": {"a.log", "2026/03/01 09:00:00 a / [GIN] 2026/03/01 - 10:00:05 b", flags("--fields", "time"), 0, nine + " / " + nine, []string{"'10:00:05'", "--time-format"}},
+		"another spelling":  {"a.log", "2026/03/01 09:00:00 a / [GIN] 2026/03/01 - 10:00:05 b", flags("--fields", "time"), 0, nine + " / " + nine, []string{"'10:00:05'", "--time-format"}},
+		"a message like PM": {"a.log", "2026-03-01 09:00:00 a / 2026-03-01 09:00:00 AM: b", flags("--fields", "time"), 0, nine + " / " + nine, []string{"'AM' is read as a part", "--time-format"}},
+		"an amount like an offset": {
+			"a.log", "2026-03-01 09:00:00 -1000 a / 2026-03-01 09:00:00 250 b", flags("--fields", "time", "--time-format", "%Y-%m-%d %H:%M:%S"), 0, nine + " / " + nine, nil,
+		},
+		"a short offset":   {"a.log", "2026-03-01 09:00:00 +5:30 a", flags("--fields", "time"), 0, nine, []string{"'+5:30' behind the time is not read"}},
+		"behind a bar":     {"a.log", "2026-03-01 09:00:00|+01:00|a", flags("--fields", "time"), 0, nine, []string{"'+01:00' behind the time is not read"}},
+		"another language": {"a.log", "2026-03-01 09:00:00 nachm. a", flags("--fields", "time"), 0, nine, []string{"'nachm.' behind the time is not read"}},
 		"a stack trace":    {"a.log", "2026/03/01 09:00:00 a /   at main.go:10:12: b", flags("--fields", "time"), 0, nine + " / " + nine, nil},
 	})
 }

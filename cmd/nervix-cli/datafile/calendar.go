@@ -22,6 +22,8 @@ type stamp struct {
 	// abbreviation is that of a zone other than UTC, and place a zone that the text names in full.
 	abbreviation []byte
 	place        *Zone
+	// digitsEnd is where the digits of the time of day end in the text.
+	digitsEnd int
 }
 
 // speller reads the spellings of instants that mean the same in every country. A method that fails may have moved it.
@@ -199,6 +201,7 @@ func (s *speller) clock(t *stamp) bool {
 		s.at, second = end, 0
 	}
 	end := s.at
+	t.digitsEnd = end
 	detached := s.gap()
 	half := s.word()
 	if len(half) == 1 && s.take(".") {

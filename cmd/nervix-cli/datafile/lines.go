@@ -2,7 +2,6 @@ package datafile
 
 import (
 	"bytes"
-	"regexp"
 	"slices"
 	"time"
 
@@ -27,6 +26,11 @@ type plainLines struct {
 	dated, inner bool
 	// unread tells that nothing reads the time.
 	unread bool
+	// suffix is what was read behind the digits of the instant that was found last, and rest what was not.
+	suffix, rest []byte
+	// bare tells that some instant had no suffix, and moving is the first that stood apart and has changed one.
+	bare   bool
+	moving string
 	// doubted tells that a notice has named a time that is not read.
 	doubted bool
 	time    []byte
@@ -93,19 +97,6 @@ func (p *plainLines) scan(text []byte, ended bool, to []cell) ([]cell, int, erro
 	return append(to, cell{text: p.time}), size, nil
 }
 
-var timeOfDay = regexp.MustCompile(`(?:^|[^\d:])([0-2]?\d:[0-5]\d:[0-5]\d)(?:$|\D)`)
-
-// doubt tells of a line that takes the time of the one before, although it may have its own.
-func (p *plainLines) doubt(line []byte) {
-	if line = line[:min(len(line), instantWithin)]; bytes.Count(line, []byte(":")) < 2 {
-		return
-	}
-	if found := timeOfDay.FindSubmatch(line); found != nil {
-		p.doubted = true
-		p.in.notice("the line with '%s' has no instant in a known spelling and place, so it takes the time of the line before, as all such lines do; --time-format names a spelling", found[1])
-	}
-}
-
 // finding is an instant in a line.
 type finding struct {
 	stamp
@@ -142,7 +133,11 @@ func (p *plainLines) find(line []byte, inner bool) (finding, bool) {
 func (p *plainLines) read(text []byte) (stamp, bool) {
 	times := &p.in.options.Times
 	if times.Pattern == nil {
-		found, is := (&speller{text: text}).stamp()
+		s := speller{text: text}
+		found, is := s.stamp()
+		if p.suffix, p.rest = nil, nil; is && found.digitsEnd > 0 {
+			p.suffix, p.rest = text[found.digitsEnd:s.at], text[s.at:]
+		}
 		return found, is && found.timed
 	}
 	for end := min(len(text), longestInstant); end > 0; end-- {
@@ -170,6 +165,7 @@ func (p *plainLines) date(found *finding) {
 	if found.unclear != nil && times.Zone == nil && len(p.in.told) < mostNotices {
 		p.in.notice("'%s' behind the time names no zone for certain, and the time is read as UTC; --zone names one, such as Europe/London", found.unclear)
 	}
+	p.doubtSuffix(found)
 	keyed := bytes.TrimRight(found.before, `"`)
 	if p.inner && p.time == nil && !bytes.HasSuffix(keyed, []byte("time=")) && !bytes.HasSuffix(keyed, []byte("ts=")) {
 		p.in.notice("the time of a line is the first instant in it; --time-format names the spelling of another")
