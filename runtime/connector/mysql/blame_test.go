@@ -129,6 +129,7 @@ func (s subject) collapse(t *testing.T) {
 	for change, warns := range map[string]bool{
 		"x varchar(9) NOT NULL DEFAULT '' UNIQUE":           true,
 		"x int DEFAULT 0 UNIQUE":                            true,
+		"x datetime(6) DEFAULT now(6) UNIQUE":               true,
 		"x int UNIQUE":                                      false,
 		"x int AUTO_INCREMENT UNIQUE":                       false,
 		"x varchar(36) NOT NULL DEFAULT (concat(k)) UNIQUE": false,

@@ -3,12 +3,16 @@ package mysql
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 )
 
 // collapsing is the subject of the warning that all rows replace each other.
 const collapsing = "one key for all rows"
+
+// clockDefault is the same for all rows of a statement.
+var clockDefault = regexp.MustCompile(`(?i)^(current_timestamp|now|curdate|curtime|utc_\w+|unix_timestamp)(\(\d?\))?$`)
 
 // warnOfCollapse looks for a unique key in which all rows have the same defaults. The server updates on any key, so
 // DO UPDATE then leaves one row, and no statement fails. It is no refusal, because a trigger may fill the columns.
@@ -23,13 +27,14 @@ func (d *database) warnOfCollapse(ctx context.Context, defined [][]string) error
 	varies := func(part []string) bool {
 		return !slices.ContainsFunc(defined, func(column []string) bool { // field, type, null, key, default, extra
 			computed := strings.Contains(column[4], "(") || strings.Contains(column[5], "GENERATED") || strings.Contains(column[5], "auto_increment")
+			computed = computed && !clockDefault.MatchString(column[4])
 			return strings.EqualFold(column[0], part[4]) && !d.statement.has(column[0]) && column[4] != fmt.Sprint(nil) && !computed
 		})
 	}
 	warning := ""
 	for _, part := range parts {
 		if !slices.ContainsFunc(parts, func(other []string) bool { return other[2] == part[2] && varies(other) }) {
-			warning = fmt.Sprintf("VALUES names no column of the unique key '%s' of table '%s', so each row replaces the one before, unless a trigger fills them", part[2], d.plan.Table)
+			warning = fmt.Sprintf("VALUES names no column of the unique key '%s' of table '%s', so rows replace each other, unless a trigger fills them", part[2], d.plan.Table)
 		}
 	}
 	d.notices.Warn(collapsing, warning)
