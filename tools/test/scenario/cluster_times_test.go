@@ -1,9 +1,12 @@
 package scenario
 
 import (
+	"context"
 	"flag"
 	"fmt"
+	"regexp"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -89,13 +92,14 @@ func TestClusterFailoverTimes(t *testing.T) {
 }
 
 // TestClusterFailoverTimesUnderLoad kills each node in turn, while rows cross all three and the others hold some for it.
+// Each row also passes a deduplicator of that node, whose state has a replica.
 func TestClusterFailoverTimesUnderLoad(t *testing.T) {
 	if *timedFailovers == 0 {
 		t.Skip("a measurement; give -timed-failovers")
 	}
 	c := startCluster(t, localcluster.Config{Settings: map[string]string{"node-unavailability-interval": "3s"}})
 	c.allow(patience + time.Duration(*timedFailovers)*30*time.Second)
-	var posts []time.Duration
+	var commands, posts []time.Duration
 	for round := range *timedFailovers {
 		leader := c.startAll()
 		for _, n := range c.Nodes {
@@ -105,15 +109,26 @@ func TestClusterFailoverTimesUnderLoad(t *testing.T) {
 		}
 		victim := c.Nodes[round%3]
 		l := c.in(t, fmt.Sprint("line", round)).startLine(acked, c.Nodes[0], c.Nodes[1], c.Nodes[2])
-		load := l.startRows(each(c.Running(victim))...)
+		l.on(victim, createRelay("fresh"), clauses.Replace("CREATE DEDUPLICATOR once FROM rows DEDUPLICATE ON input.id MAX TIME 1h UNBRANCHED TO fresh INHERIT ALL $FLUSH;"))
+		l.shows(victim, "a replica of the keys", func(s localcluster.Status) bool {
+			return regexp.MustCompile(`domain=` + l.domain + ` .*name=once .* holders=\S+,\S+`).MatchString(strings.Join(s.Sections["schedule"], "\n"))
+		})
+		load, s := l.startRows(each(c.Running(victim))...), l.session(client.Config{Address: leader.Session})
+		completed(t, c.ctx, s, createRelay("r"))
 		killed := time.Now()
 		c.must(victim.Kill())
-		_, err := (&localcluster.Sender{Nodes: c.Running()}).Post(c.ctx, l.path(), oneRow(-1))
-		c.must(err)
-		posts = append(posts, time.Since(killed))
-		t.Logf("%s (leader: %t): %s", victim.Name, victim == leader, posts[round])
+		posted := c.meanwhile(func(ctx context.Context) error {
+			_, err := (&localcluster.Sender{Nodes: c.Running()}).Post(ctx, l.path(), oneRow(-1))
+			posts = append(posts, time.Since(killed))
+			return err
+		})
+		completed(t, c.ctx, s, "DROP RELAY r;")
+		commands = append(commands, time.Since(killed))
+		posted()
+		t.Logf("%s (leader: %t): a post %s, a change %s", victim.Name, victim == leader, posts[round], commands[round])
 		missing, _ := load.end()
 		require.Empty(t, missing)
 	}
+	t.Logf("kill to the next completed command  %s", spread(commands))
 	t.Logf("kill to the next post answered 200  %s", spread(posts))
 }
