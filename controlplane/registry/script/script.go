@@ -166,6 +166,9 @@ func (c *compiler) entry() {
 	if byRow {
 		advice = "write " + c.heading(values) + " for one row, or " + c.heading(columns) + " for all rows at once"
 	}
+	if m.Returns.Element != nil {
+		advice += "; Roto passes lists on and cannot make one, which an expression function can"
+	}
 	// The name of a UDF is kept in lower case.
 	i, exact := c.declared[m.Name]
 	if !exact {

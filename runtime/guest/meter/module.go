@@ -174,7 +174,8 @@ func (m *module) signature(c *copier) {
 	if c.byte() != 0x60 {
 		c.refuse("has types of the garbage collection, which is not of WebAssembly 2.0")
 	}
-	if c.list(0, c.valueType) > maximumInTuples || c.list(0, c.valueType) > maximumInTuples {
+	parameters := c.list(0, c.valueType)
+	if results := c.list(0, c.valueType); max(parameters, results) > maximumInTuples {
 		c.refuse("has a function with more than %d parameters or results", maximumInTuples)
 	}
 }
