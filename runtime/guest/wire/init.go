@@ -171,14 +171,16 @@ func (b *builder) typeOf(from int, t *Type, id Identifier) {
 	}
 }
 
-// Decode reads a message with the identifier Earlier.
+// Decode reads a message with the identifier Earlier. Those of one instance differ only in the key, so the rest is read once.
 func (m *Init) Decode(message []byte) error {
 	t := open(message, Earlier, tagInit)
-	*m = Init{Domain: string(t.data(0)), Input: readSchema(t.child(3))}
-	if t.field(2) != 0 {
+	if m.Key = ""; t.field(2) != 0 {
 		m.Key = string(t.data(2))
 	}
-	t.children(4, func(schema table) { m.Outputs = append(m.Outputs, readSchema(schema)) })
+	if m.Outputs == nil {
+		m.Domain, m.Input = string(t.data(0)), readSchema(t.child(3))
+		t.children(4, func(schema table) { m.Outputs = append(m.Outputs, readSchema(schema)) })
+	}
 	return t.err()
 }
 

@@ -4,6 +4,7 @@ package main
 import (
 	"bytes"
 	"encoding/binary"
+	"unicode/utf8"
 
 	"nervix/cmd/nervix-cli/scaffold/guest"
 )
@@ -25,11 +26,36 @@ func (f *filter) Process(in *guest.Batch, out *guest.Output) error {
 	for row := range in.Len() {
 		if text := value.Bytes(row); bytes.IndexByte(text, 'x') >= 0 {
 			to.Emit(in.Row(row))
-			upper.AppendBytes(bytes.ToUpper(text))
+			upper.AppendBytes(toUpper(text))
 		}
 	}
 	f.seen += uint64(in.Len())
 	return nil
+}
+
+var (
+	capitals [256]byte
+	buffer   []byte
+)
+
+func init() {
+	for b := range capitals {
+		capitals[b] = byte(b)
+	}
+	copy(capitals['a':], "ABCDEFGHIJKLMNOPQRSTUVWXYZ")
+}
+
+// toUpper is bytes.ToUpper until the next call. That one allocates and branches on each letter, which doubles the time of the row.
+func toUpper(text []byte) []byte {
+	buffer = append(buffer[:0], text...)
+	upper, bits := buffer, byte(0)
+	for i, b := range upper {
+		upper[i], bits = capitals[b], bits|b
+	}
+	if bits >= utf8.RuneSelf {
+		return bytes.ToUpper(text)
+	}
+	return upper
 }
 
 func (f *filter) Save() ([]byte, error) {
