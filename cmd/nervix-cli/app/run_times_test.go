@@ -102,3 +102,14 @@ func TestPatternWithoutAYear(t *testing.T) {
 		"a guessed cell": {"a.csv", "id,time / 1,Mar  1 10:00:05", syslog("--type", "time=DATETIME", "--where", "time < '2020-01-01'"), 0, "", []string{"--year"}},
 	})
 }
+
+func TestDoubtsOfOtherCountriesAreTold(t *testing.T) {
+	berlin := flags("--type", "time=DATETIME", "--where", "time > '2026-01-01'", "--zone", "Europe/Berlin", "--fields", "v")
+	try(t, map[string]trial{
+		"a skipped time":     {"a.csv", "time,v / 2026-03-29 02:30,1", berlin, 0, `{"v":1}`, []string{"the clocks of their zone skip"}},
+		"with a pattern":     {"a.csv", "time,v / 29/03/2026 02:30,1", append(flags("--time-format", "%d/%m/%Y %H:%M"), berlin...), 0, `{"v":1}`, []string{"zone skip"}},
+		"the times around":   {"a.csv", "time,v / 2026-03-29 01:59,1 / 2026-03-29 03:00,2", berlin, 0, `{"v":1} / {"v":2}`, nil},
+		"points and PM":      {"a.csv", "time,v / 03.02.2026 1:00 PM,1", berlin, 0, `{"v":1}`, []string{"with the day first"}},
+		"points in a number": {"a.tsv", "tag\tv / 01.03.2026\t1.500 / 02.03.2026\t999", flags("--where", "v > 100", "--fields", "v"), 0, `{"v":999.0}`, []string{"between thousands"}},
+	})
+}

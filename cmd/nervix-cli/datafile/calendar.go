@@ -22,6 +22,8 @@ type stamp struct {
 	// abbreviation is that of a zone other than UTC, and place a zone that the text names in full.
 	abbreviation []byte
 	place        *Zone
+	// dotted tells of a date such as 03.01.2026, and halved of AM or PM.
+	dotted, halved bool
 	// digitsEnd is where the digits of the time of day end in the text.
 	digitsEnd int
 }
@@ -184,6 +186,7 @@ func (s *speller) date(t *stamp) bool {
 		return mark != " " && s.short(&t.month) && s.take(mark) && s.short(&t.day)
 	case digits == 1 || digits == 2:
 		t.day, t.month = first, s.name(months)
+		t.dotted = t.month == 0
 		return (t.month > 0 || mark == "." && s.short(&t.month)) && s.take(mark) && s.exactly(4, &t.year)
 	}
 	return false
@@ -213,9 +216,9 @@ func (s *speller) clock(t *stamp) bool {
 	case isHalf && detached && (s.inName() && !s.hasLongOffset() || s.hasProcess() && half[0] >= 'a' || s.isHost(t, half)):
 		s.at = end
 	case isHalf && half[0]|0x20 == 'a':
-		hour %= 12
+		hour, t.halved = hour%12, true
 	case isHalf && half[0]|0x20 == 'p':
-		hour = hour%12 + 12
+		hour, t.halved = hour%12+12, true
 	default:
 		s.at = end
 	}

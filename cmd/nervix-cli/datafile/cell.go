@@ -78,7 +78,9 @@ var (
 	decimalComma = regexp.MustCompile(`(?m)(?:^|;) *"?-?(?:[\d.]+,(?:\d\d?|\d{4,})|(?:0|\d{4,}|\d+\.[\d.]+),\d+)"? *(?:;|\r|$)`)
 	// decimalPoint finds a point that cannot.
 	decimalPoint = regexp.MustCompile(`(?m)(?:^|;) *"?-?(?:\d+\.(?:\d\d?|\d{4,})|(?:0|\d{4,})\.\d+)"? *(?:;|\r|$)`)
-	thousands    = regexp.MustCompile(`^[-+]?[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$`)
+	// dottedDate is written in countries that have points between thousands.
+	dottedDate = regexp.MustCompile(`^ *"?\d\d?\.\d\d?\.\d{4}\b`)
+	thousands  = regexp.MustCompile(`^[-+]?[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$`)
 )
 
 // noNumber stands for a cell that the decoder must refuse.

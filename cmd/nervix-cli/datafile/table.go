@@ -121,7 +121,7 @@ func (in *Input) delimitedTable(l *layout, wanted []revision.WireField) *textTab
 			table.doubtful = points || !decimalComma.Match(in.text)
 		}
 	} else {
-		table.doubtful = l.hasCell(decimalComma) && !l.hasCell(decimalPoint)
+		table.doubtful = (l.hasCell(decimalComma) || l.hasCell(dottedDate)) && !l.hasCell(decimalPoint)
 	}
 	in.text, in.lines = in.text[first.end:], in.lines+countLines(in.text[:first.end])
 	return table

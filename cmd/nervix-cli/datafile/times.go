@@ -53,7 +53,14 @@ func (t *Times) tell(doubt string) {
 	}
 }
 
-const repeatedHour = "it has times that the clocks of their zone show twice, and all are read as the earlier ones; only an offset, or an abbreviation such as CET, tells them apart"
+// tellChange tells of an instant that was made of a time in which the clocks of a zone are changed.
+func (t *Times) tellChange(zone *Zone, local, at int64) {
+	if zone.repeats(at) {
+		t.tell("it has times that the clocks of their zone show twice, and all are read as the earlier ones; only an offset, or an abbreviation such as CET, tells them apart")
+	} else if zone.skips(local, at) {
+		t.tell("it has times that the clocks of their zone skip, and they are moved forward by that gap; perhaps the zone is another")
+	}
+}
 
 // tellUnclear reports whether the zone of a stamp is unknown, so that it gives no instant.
 func (t *Times) tellUnclear(written *stamp) bool {
@@ -84,9 +91,9 @@ const leapYearsApart = 8
 
 func (t *Times) patternedIn(text []byte, year int) (int64, bool) {
 	at, outcome := t.Pattern.ParseIn(text, t.zone(), year)
-	if outcome == instant.Parsed && t.Zone.repeats(at) {
+	if outcome == instant.Parsed && t.Zone != nil {
 		if inUTC, _ := t.Pattern.ParseIn(text, instant.Zone{}, year); inUTC != at { // the text has no offset
-			t.tell(repeatedHour)
+			t.tellChange(t.Zone, time.Unix(0, inUTC).Unix(), at)
 		}
 	}
 	return at, outcome == instant.Parsed
@@ -111,6 +118,9 @@ func (t *Times) spelled(text []byte) (int64, bool) {
 
 // of returns the instant of a stamp; false if there is none, or DATETIME cannot hold it.
 func (t *Times) of(written *stamp) (int64, bool) {
+	if written.dotted && written.halved && written.day <= 12 && written.day != written.month {
+		t.tell("its dates with points are read with the day first, although AM and PM often go with the month first; --time-format names the order")
+	}
 	local, exists := written.local()
 	zone := cmp.Or(written.place, t.Zone)
 	offset, own := zone.offsetOf(written.abbreviation, local)
@@ -122,8 +132,8 @@ func (t *Times) of(written *stamp) (int64, bool) {
 		return at, exists && fits
 	}
 	at, fits := zone.Instant(local, int64(written.nanoseconds))
-	if zone.repeats(at) {
-		t.tell(repeatedHour)
+	if fits {
+		t.tellChange(zone, local, at)
 	}
 	return at, exists && fits
 }
@@ -138,9 +148,7 @@ func (t *Times) inZone(local time.Time) time.Time {
 	if !fits {
 		return local
 	}
-	if t.Zone.repeats(at) {
-		t.tell(repeatedHour)
-	}
+	t.tellChange(t.Zone, local.Unix(), at)
 	return time.Unix(0, at)
 }
 

@@ -79,3 +79,10 @@ func (z *Zone) repeats(at int64) bool {
 	_, after := change.Zone()
 	return !change.IsZero() && change.Sub(now) <= time.Duration(before-after)*time.Second
 }
+
+// skips reports whether an instant was made of a time that the clocks never show.
+func (z *Zone) skips(local, at int64) bool {
+	made := time.Unix(0, at).In(z.location)
+	_, offset := made.Zone()
+	return made.Unix()+int64(offset) != local
+}
