@@ -148,4 +148,11 @@ func (s subject) collapse(t *testing.T) {
 		sink.Store("[3]", "[3]")
 		require.Empty(t, sink.Notices.List(), change)
 	}
+	if !mysqltest.IsMySQL() {
+		s.Must(t, "INSTALL SONAME 'ha_blackhole'")
+	}
+	s.Must(t, "ALTER TABLE "+name+" ENGINE = BLACKHOLE")
+	sink = s.Open(t, tabletest.Target{Table: name, Columns: tabletest.Pair})
+	sink.Store("[4]", "[4]")
+	require.Contains(t, sink.Notices.List()[0].Text, "stores none")
 }

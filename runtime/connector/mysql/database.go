@@ -163,8 +163,13 @@ func (d *database) describe(ctx context.Context) (transactional bool, err error)
 	if space != "" {
 		within = string(appendLiteral(nil, []byte(space)))
 	}
-	engines, err := d.query(ctx, "SELECT DISTINCT e.transactions FROM information_schema.tables t JOIN information_schema.engines e "+
+	engines, err := d.query(ctx, "SELECT DISTINCT e.transactions, e.engine FROM information_schema.tables t JOIN information_schema.engines e "+
 		"ON e.engine = t.engine WHERE t.table_schema = "+within+" AND t.table_name = "+string(appendLiteral(nil, []byte(name))))
+	discards := ""
+	if len(engines) == 1 && engines[0][1] == "BLACKHOLE" {
+		discards = "table '" + d.plan.Table + "' has the engine BLACKHOLE, which confirms rows and stores none"
+	}
+	d.notices.Warn("engine", discards)
 	d.defined, d.stale, d.transactional = defined, false, len(engines) == 1 && engines[0][0] == "YES"
 	return d.transactional, err
 }
