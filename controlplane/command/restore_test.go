@@ -3,6 +3,7 @@ package command
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -141,11 +142,15 @@ func TestUnpresentedStepRemovesItsEffect(t *testing.T) {
 // A change that a restart interrupts before its failure is recorded is put back by whoever takes it up
 // (CP-166).
 func TestRestartPutsModelsBack(t *testing.T) {
+	refusing := func(c *Config) {
+		refuse(clusterOf(c).runtime.(*fakeRuntime), "activate d")
+		c.ComingUpTimeout = time.Minute // nobody awaits the domain, which counts as failed until its models are back
+	}
 	n := presenting(t)
 	rebind := n.request("1", "d", `REBIND RESOURCE files TO VERSION 2;`)
 	n.interrupt(rebind)
 	require.Equal(t, uint64(2), n.tls("v"))
-	n.reopen(func(c *Config) { refuse(clusterOf(c).runtime.(*fakeRuntime), "activate d") })
+	n.reopen(refusing)
 	_, err := n.service.Execute(t.Context(), rebind)
 	require.ErrorIs(t, err, failure.CodeCertificateInstallation)
 	require.Equal(t, uint64(1), n.tls("v"))
@@ -154,7 +159,7 @@ func TestRestartPutsModelsBack(t *testing.T) {
 	n.must("1", "d", `REBIND RESOURCE files TO VERSION 2;`)
 	commit := n.request("1", "d", `COMMIT;`)
 	n.interrupt(commit)
-	n.reopen(func(c *Config) { refuse(clusterOf(c).runtime.(*fakeRuntime), "activate d") })
+	n.reopen(refusing)
 	_, err = n.service.Execute(t.Context(), commit)
 	require.ErrorIs(t, err, failure.CodeCertificateInstallation)
 	require.Equal(t, uint64(1), n.tls("v"))

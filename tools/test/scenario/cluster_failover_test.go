@@ -139,6 +139,7 @@ func TestKilledOwnerLosesNothingThatWasAnswered(t *testing.T) {
 	require.Contains(t, c.status(leader).Sections["schedule"],
 		"- domain=hit kind=junction name=first owner="+after["junction first"]+" replicas=-")
 
+	c.sees(leader, victim, "unavailable") // a failover counts from its last answer, and this from its first failed probe
 	c.run("DROP NODE " + victim.Name + ";")
 	require.Equal(t, []string{leader.Name, other.Name}, c.status(leader).Voters)
 	for _, stillHeld := range held {
