@@ -21,12 +21,12 @@ func TestGraphsArePlanned(t *testing.T) {
 	t.Setenv("MQTT_URL", "mqtt://127.0.0.1:1883")
 	t.Setenv("POSTGRES_URL", "postgres://bench@127.0.0.1:5432/bench")
 	t.Setenv("RECEIVER_URL", "http://127.0.0.1:8080")
-	for _, name := range []string{"TOPIC_IN", "TOPIC_OUT", "GROUP"} {
+	for _, name := range []string{"TOPIC_IN", "TOPIC_OUT", "GROUP", "GUEST"} {
 		t.Setenv(name, "name")
 	}
 	graphs, err := filepath.Glob("../peers/graphs/*.nspl")
 	require.NoError(t, err)
-	require.Len(t, graphs, 9)
+	require.Len(t, graphs, 11)
 	for _, graph := range graphs {
 		planned, err := plan(graph)
 		require.NoError(t, err, graph)
