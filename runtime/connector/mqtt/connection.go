@@ -37,7 +37,6 @@ type session struct {
 // connection is one that the broker has accepted. One goroutine reads, and any may write.
 type connection struct {
 	socket  net.Conn
-	raw     gathering // is the socket, or lies below its TLS
 	in      *bufio.Reader
 	version version
 	// What CONNACK told.
@@ -74,7 +73,12 @@ func (d *dialer) dial(ctx context.Context, s session) (c *connection, err error)
 // attempt connects with one version. again tells that the broker may speak another.
 func (d *dialer) attempt(ctx context.Context, s session, v version) (_ *connection, again bool, err error) {
 	c := &connection{version: v, keepAlive: d.keepAlive, window: mostInFlight, maxPacket: d.maxPacket, maxQoS: 2}
-	if err := c.open(ctx, d); err != nil {
+	if d.tls != nil {
+		c.socket, err = (&tls.Dialer{Config: d.tls}).DialContext(ctx, "tcp", d.address)
+	} else {
+		c.socket, err = (&net.Dialer{}).DialContext(ctx, "tcp", d.address)
+	}
+	if err != nil {
 		return nil, false, err
 	}
 	c.in = bufio.NewReaderSize(c, bufferBytes)
@@ -90,25 +94,6 @@ func (d *dialer) attempt(ctx context.Context, s session, v version) (_ *connecti
 	}
 	c.pinger.Go(c.stayAlive)
 	return c, false, nil
-}
-
-// open makes the socket.
-func (c *connection) open(ctx context.Context, d *dialer) (err error) {
-	if c.raw.Conn, err = (&net.Dialer{}).DialContext(ctx, "tcp", d.address); err != nil {
-		return err
-	}
-	if c.socket = &c.raw; d.tls == nil {
-		return nil
-	}
-	config := d.tls.Clone()
-	if config.ServerName == "" {
-		config.ServerName, _, _ = net.SplitHostPort(d.address) // it was dialled
-	}
-	secure := tls.Client(&c.raw, config)
-	if c.socket, err = secure, secure.HandshakeContext(ctx); err != nil {
-		_ = c.raw.Close() // the handshake has failed
-	}
-	return err
 }
 
 func (d *dialer) connectPacket(s session, v version) []byte {
@@ -234,7 +219,11 @@ func (c *connection) stayAlive() {
 // cut ends the connection at once and returns its first failure.
 func (c *connection) cut(cause error) error {
 	c.end(cause)
-	_ = c.raw.Close() // it may be closed already; the farewell of TLS could wait
+	socket := c.socket
+	if secure, is := socket.(*tls.Conn); is {
+		socket = secure.NetConn() // the farewell of TLS could wait
+	}
+	_ = socket.Close() // it may be closed already
 	return context.Cause(c.life)
 }
 

@@ -118,7 +118,6 @@ func (s *subscriber) receive(ctx context.Context, instance int, inbox *pushed.In
 	if r.filter, err = s.offered(c, instance); err != nil {
 		return c.close(err)
 	}
-	c.raw.on = s.plan.QoS == 0 && !c.resumed
 	s.showExpiry(c)
 	before := s.recall(c, s.ids[instance])
 	now := checkpoint.Session{ID: before.ID, Retained: s.readsRetained}
