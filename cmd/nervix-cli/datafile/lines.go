@@ -28,7 +28,7 @@ type plainLines struct {
 	unread bool
 	// suffix is what was read behind the digits of the instant that was found last, and rest what was not.
 	suffix, rest []byte
-	// bare tells that some instant had no suffix, and moving is the first that stood apart and has changed one.
+	// bare tells that some instant had no suffix. moving is the first suffix that stood apart from its instant and may have changed it.
 	bare   bool
 	moving string
 	// doubted tells that a notice has named a time that is not read.

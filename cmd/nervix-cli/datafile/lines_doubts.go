@@ -24,8 +24,8 @@ var (
 	unreadHalf   = regexp.MustCompile(`^\s?(nachm\.|μ\.?μ\.?|下午|午後|오후)`)
 )
 
-// doubtSuffix tells of what may belong to the message and was read as a part of the time, or the other way round. No
-// single line can show which it is, but a log writes all its times alike.
+// doubtSuffix gives a notice when the text behind a time may be misread. PM or -1000 can end the time or begin the message,
+// and one line cannot show which. A log writes all its times alike, so a suffix that only some lines have is doubtful.
 func (p *plainLines) doubtSuffix(found *finding) {
 	if p.in.options.Times.Pattern != nil || len(p.in.told) >= mostNotices {
 		return

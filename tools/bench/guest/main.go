@@ -45,7 +45,8 @@ func init() {
 	copy(capitals['a':], "ABCDEFGHIJKLMNOPQRSTUVWXYZ")
 }
 
-// toUpper is bytes.ToUpper until the next call. That one allocates and branches on each letter, which doubles the time of the row.
+// toUpper returns a text in capitals, in a buffer that the next call overwrites. bytes.ToUpper is slower, because it
+// allocates and branches on each letter.
 func toUpper(text []byte) []byte {
 	buffer = append(buffer[:0], text...)
 	upper, bits := buffer, byte(0)

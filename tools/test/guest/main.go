@@ -16,7 +16,7 @@ import (
 // state saves nothing while it is empty.
 type state struct {
 	Sum             int64
-	Held, Lingering []guest.Row // the second end without an output
+	Held, Lingering []guest.Row // lingering rows are acknowledged without an output
 	Stubborn        bool
 	Poisoned        bool
 }
