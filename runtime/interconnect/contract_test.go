@@ -70,7 +70,8 @@ func (w *world) serveAsLastRelease(requests *atomic.Int32) io.Closer {
 		_ = http.NewResponseController(out).Flush()
 		<-r.Context().Done()
 	})}
-	go func() { _ = server.Serve(tls.NewListener(listener, w.tlsOf(w.bundle("x")))) }()
+	secure := tls.NewListener(listener, w.tlsOf(w.bundle("x")))
+	go func() { _ = server.Serve(secure) }()
 	return server
 }
 

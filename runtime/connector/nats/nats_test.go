@@ -205,7 +205,9 @@ func TestSinkConfirms(t *testing.T) {
 			require.ErrorContains(t, err, "no stream found for given subject")
 			require.False(t, connector.IsRecordError(err))
 		}
-		stream, err := js.CreateStream(context.Background(), jetstream.StreamConfig{Name: "S", Subjects: []string{"out"}, MaxMsgSize: 100})
+		// In memory: the server removes the folder of a deleted stream late, and may take that of the next one with it.
+		config := jetstream.StreamConfig{Name: "S", Subjects: []string{"out"}, MaxMsgSize: 100, Storage: jetstream.MemoryStorage}
+		stream, err := js.CreateStream(context.Background(), config)
 		require.NoError(t, err)
 		outcomes = send(sink, messages("1", strings.Repeat("x", 200), "2", "3", "4", "5"))
 		require.True(t, connector.IsRecordError(outcomes[1]), "%v", outcomes[1])
