@@ -70,13 +70,16 @@ func (a *Alarm) arm(at, wait time.Duration) {
 
 func (a *Alarm) ring(file *os.File) {
 	defer close(a.ended)
-	var expirations [8]byte
-	for {
-		if _, err := file.Read(expirations[:]); err != nil {
-			return // closed
-		}
-		a.again()
+	raw, err := file.SyscallConn()
+	if err != nil {
+		return // closed
 	}
+	// The poller tells of each expiration, and arming the timer resets it. So nothing is read: a system call of which
+	// the scheduler knows would wake its monitor thread as well.
+	_ = raw.Read(func(uintptr) bool { // it ends when the file is closed
+		a.again()
+		return false
+	})
 }
 
 // again arms the alarm for the waits that have not ended.

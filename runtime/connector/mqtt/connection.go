@@ -12,6 +12,8 @@ import (
 	"sync"
 	"sync/atomic"
 	"time"
+
+	"nervix/runtime/net/direct"
 )
 
 const (
@@ -81,6 +83,7 @@ func (d *dialer) attempt(ctx context.Context, s session, v version) (_ *connecti
 	if err != nil {
 		return nil, false, err
 	}
+	c.socket = direct.Conn(c.socket)
 	c.in = bufio.NewReaderSize(c, bufferBytes)
 	c.life, c.end = context.WithCancelCause(context.Background())
 	defer context.AfterFunc(ctx, func() { c.cut(context.Cause(ctx)) })()
