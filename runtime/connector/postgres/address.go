@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"cmp"
+	"context"
 	"crypto/tls"
 	"maps"
 	"net"
@@ -14,6 +15,7 @@ import (
 
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/clienttls"
+	"nervix/runtime/net/direct"
 )
 
 // defaults are the parameters that addr may have. Each has a value, so that neither the environment of the process
@@ -72,6 +74,11 @@ func configure(settings connector.Settings, name string) (*pgconn.Config, error)
 		return nil, settings.Invalid("addr", "has a wrong value for port, connect_timeout, target_session_attrs or channel_binding")
 	}
 	maps.DeleteFunc(config.RuntimeParams, func(_, value string) bool { return value == "" }) // poolers refuse even empty options
+	dial := config.DialFunc
+	config.DialFunc = func(ctx context.Context, network, address string) (net.Conn, error) {
+		conn, err := dial(ctx, network, address)
+		return direct.Conn(conn), err
+	}
 	config.TLSConfig = forHost(secure, config.TLSConfig, config.Host)
 	for _, fallback := range config.Fallbacks {
 		fallback.TLSConfig = forHost(secure, fallback.TLSConfig, fallback.Host)

@@ -13,6 +13,8 @@ import (
 	"net/url"
 	"strings"
 	"time"
+
+	"nervix/runtime/net/direct"
 )
 
 const (
@@ -93,6 +95,7 @@ func (l *link) dial(ctx context.Context, deadline time.Time) (err error) {
 	if l.conn, err = dial(ctx, "tcp", address(l.endpoint)); err != nil {
 		return err
 	}
+	l.conn = direct.Conn(l.conn)
 	l.bound.R = l.conn
 	l.reader, l.writer = bufio.NewReader(&l.bound), bufio.NewWriterSize(l.conn, 32<<10)
 	return nil
