@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nervix/generated/metric"
+	"nervix/runtime/net/direct"
 )
 
 // Config holds the bounds of a Listener.
@@ -43,7 +44,7 @@ func (l *Listener) Accept() (net.Conn, error) {
 	if err != nil {
 		return nil, err
 	}
-	conn := &Conn{Conn: inner, config: &l.config}
+	conn := &Conn{Conn: direct.Conn(inner), config: &l.config}
 	conn.extend()
 	for {
 		var wait time.Duration

@@ -25,14 +25,14 @@ func Conn(plain net.Conn) net.Conn {
 	if err != nil {
 		return plain
 	}
-	c := &conn{Conn: plain}
+	c := &conn{TCPConn: socket}
 	c.reads.prepare("read", syscall.SYS_READ, raw.Read)
 	c.writes.prepare("write", syscall.SYS_WRITE, raw.Write)
 	return c
 }
 
 type conn struct {
-	net.Conn
+	*net.TCPConn
 	reads, writes direction
 }
 
