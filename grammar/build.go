@@ -14,6 +14,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/nspl"
+	"nervix/generated/statement"
 	"nervix/grammar/quantity"
 )
 
@@ -28,6 +29,8 @@ type builder struct {
 	faults []failure.Failure
 	// deep tells that too deep nesting was reported.
 	deep bool
+	// short is nil while the statement implies nothing and leaves nothing open.
+	short *statement.Abbreviation
 }
 
 // part builds what stands at one path of a statement.

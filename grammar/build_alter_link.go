@@ -42,11 +42,11 @@ func (ingestorOperations) VisitDropFilterWhere(nspl.IIngestorOperationContext) s
 }
 
 func (b ingestorOperations) VisitAddRoute(tree nspl.IIngestorOperationContext) statement.Operation {
-	return &statement.AddEntryRoute{Route: b.entryRoute(join(b.path, "route"), tree.EntryRoute())}
+	return &statement.AddEntryRoute{Route: b.entryRoute(join(b.path, "route"), tree.AddedEntryRoute())}
 }
 
 func (b ingestorOperations) VisitReplaceRoute(tree nspl.IIngestorOperationContext) statement.Operation {
-	return &statement.ReplaceEntryRoute{Route: b.entryRoute(join(b.path, "route"), tree.EntryRoute())}
+	return &statement.ReplaceEntryRoute{Route: b.entryRoute(join(b.path, "route"), tree.AddedEntryRoute())}
 }
 
 func (b ingestorOperations) VisitDropRouteTo(tree nspl.IIngestorOperationContext) statement.Operation {
@@ -130,6 +130,9 @@ func (b *builder) writtenMode(path string, tree nspl.IAnySinkModeContext) statem
 type writtenModes part
 
 func (b writtenModes) VisitBrokerMode(mode nspl.IBrokerModeContext) statement.WrittenMode {
+	if ack := mode.AckMode(); ack != nil && ack.AckWindow() == nil && ack.AckTimeout() == nil {
+		return &statement.ModeRequest{Retry: b.retry(join(b.path, "retry"), ack.Retry())}
+	}
 	return &statement.ModeBroker{Mode: b.sinkMode(join(b.path, "mode"), mode.NoAckMode(), mode.AckMode())}
 }
 
@@ -145,8 +148,4 @@ func (b writtenModes) VisitJetstream(tree nspl.IAnySinkModeContext) statement.Wr
 
 func (b writtenModes) VisitSqsSinkMode(mode nspl.ISqsSinkModeContext) statement.WrittenMode {
 	return &statement.ModeSQS{Batch: mode.BATCH() != nil, Retry: b.retry(join(b.path, "retry"), mode.Retry())}
-}
-
-func (b writtenModes) VisitRequestMode(tree nspl.IRequestModeContext) statement.WrittenMode {
-	return &statement.ModeRequest{Retry: b.retry(join(b.path, "retry"), tree.Retry())}
 }

@@ -102,11 +102,11 @@ func (b reingestorOperations) VisitNodeOperation(tree nspl.INodeOperationContext
 }
 
 func (b reingestorOperations) VisitAddRoute(tree nspl.IReingestorOperationContext) statement.Operation {
-	return &statement.AddEntryRoute{Route: b.entryRoute(join(b.path, "route"), tree.EntryRoute())}
+	return &statement.AddEntryRoute{Route: b.entryRoute(join(b.path, "route"), tree.AddedEntryRoute())}
 }
 
 func (b reingestorOperations) VisitReplaceRoute(tree nspl.IReingestorOperationContext) statement.Operation {
-	return &statement.ReplaceEntryRoute{Route: b.entryRoute(join(b.path, "route"), tree.EntryRoute())}
+	return &statement.ReplaceEntryRoute{Route: b.entryRoute(join(b.path, "route"), tree.AddedEntryRoute())}
 }
 
 func (b *builder) processorOperation(path string, tree nspl.IProcessorOperationContext) statement.Operation {
@@ -125,11 +125,11 @@ func (b processorOperations) VisitSet(tree nspl.IProcessorOperationContext) stat
 }
 
 func (b processorOperations) VisitAddRoute(tree nspl.IProcessorOperationContext) statement.Operation {
-	return &statement.AddRoute{Route: b.route(join(b.path, "route"), tree.Route())}
+	return &statement.AddRoute{Route: b.route(join(b.path, "route"), tree.AddedRoute())}
 }
 
 func (b processorOperations) VisitReplaceRoute(tree nspl.IProcessorOperationContext) statement.Operation {
-	return &statement.ReplaceRoute{Route: b.route(join(b.path, "route"), tree.Route())}
+	return &statement.ReplaceRoute{Route: b.route(join(b.path, "route"), tree.AddedRoute())}
 }
 
 func (b *builder) deduplicatorOperation(path string, tree nspl.IDeduplicatorOperationContext) statement.Operation {
@@ -190,11 +190,11 @@ func (b generatorOperations) VisitSetBranching(tree nspl.IGeneratorOperationCont
 }
 
 func (b generatorOperations) VisitAddRoute(tree nspl.IGeneratorOperationContext) statement.Operation {
-	return &statement.AddSetRoute{Route: b.setRoute(join(b.path, "route"), tree.SetRoute())}
+	return &statement.AddSetRoute{Route: b.setRoute(join(b.path, "route"), tree.AddedSetRoute())}
 }
 
 func (b generatorOperations) VisitReplaceRoute(tree nspl.IGeneratorOperationContext) statement.Operation {
-	return &statement.ReplaceSetRoute{Route: b.setRoute(join(b.path, "route"), tree.SetRoute())}
+	return &statement.ReplaceSetRoute{Route: b.setRoute(join(b.path, "route"), tree.AddedSetRoute())}
 }
 
 func (b generatorOperations) VisitDropRouteTo(tree nspl.IGeneratorOperationContext) statement.Operation {

@@ -37,7 +37,7 @@ type namedCreations struct {
 }
 
 func (b namedCreations) of(m model.Model) *statement.CreateModel {
-	return &statement.CreateModel{IfNotExists: b.ifNotExists, Model: m}
+	return &statement.CreateModel{IfNotExists: b.ifNotExists, Model: m, Short: b.short}
 }
 
 func (b namedCreations) VisitCreateDomain(tree nspl.ICreateDomainContext) statement.Statement {

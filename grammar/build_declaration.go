@@ -129,10 +129,11 @@ func (placementPolicies) VisitSuggestSeparation(nspl.IPlacementPolicyContext) mo
 
 func (b *builder) hashMap(tree nspl.ICreateHashMapContext) model.Model {
 	b.markToken("path", tree.QUOTED())
+	name := b.folded("name", tree.FreshName())
 	return &model.HashMap{
-		Name: b.folded("name", tree.FreshName()), KeyField: b.folded("key_field", tree.Field()),
+		Name: name, KeyField: b.folded("key_field", tree.Field()),
 		Resource: b.resource("resource", tree.ResourceBinding()), Path: b.unquoted(tree.QUOTED().GetSymbol()),
-		Codec: b.folded("codec", tree.CodecRef()),
+		Codec: b.decoding(name, tree.Decoding()),
 	}
 }
 

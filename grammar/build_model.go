@@ -14,14 +14,16 @@ import (
 )
 
 func (b *builder) schema(tree nspl.ICreateSchemaContext) model.Model {
-	result := &model.Schema{Name: b.folded("name", tree.FreshName())}
+	return &model.Schema{Name: b.folded("name", tree.FreshName()), Fields: b.schemaFields("", "CREATE SCHEMA", tree.FieldList())}
+}
+
+func (b *builder) schemaFields(path, clause string, tree nspl.IFieldListContext) (fields []model.SchemaField) {
 	seen := map[string]bool{}
 	for i, field := range tree.AllSchemaField() {
-		built := b.schemaField(list("", "fields", i), field)
-		b.distinct("CREATE SCHEMA", seen, built.Name, field.FreshField())
-		result.Fields = append(result.Fields, built)
+		fields = append(fields, b.schemaField(list(path, "fields", i), field))
+		b.distinct(clause, seen, fields[i].Name, field.FreshField())
 	}
-	return result
+	return fields
 }
 
 func (b *builder) schemaField(path string, tree nspl.ISchemaFieldContext) model.SchemaField {
@@ -363,12 +365,17 @@ func isHostName(text string) bool {
 	return true
 }
 
-func (b *builder) endpoint(tree nspl.ICreateEndpointContext) model.Model {
-	path := b.unquoted(tree.Path().QUOTED().GetSymbol())
-	b.mark("path", tree.Path())
+func (b *builder) endpointPath(at string, tree nspl.IPathContext) string {
+	path := b.unquoted(tree.QUOTED().GetSymbol())
+	b.mark(at, tree)
 	if !strings.HasPrefix(path, "/") {
-		b.invalid("path", tree.Path(), errors.New("it must start with '/'"))
+		b.invalid("path", tree, errors.New("it must start with '/'"))
 	}
+	return path
+}
+
+func (b *builder) endpoint(tree nspl.ICreateEndpointContext) model.Model {
+	path := b.endpointPath("path", tree.Path())
 	result := &model.Endpoint{Name: b.folded("name", tree.FreshName()), Vhost: b.folded("vhost", tree.VhostRef()), Path: path}
 	if b.flag("type", tree.WEBSOCKETS()) {
 		result.Type = model.EndpointTypeWebsockets
@@ -383,8 +390,9 @@ func (b *builder) endpoint(tree nspl.ICreateEndpointContext) model.Model {
 }
 
 func (b *builder) branch(tree nspl.ICreateBranchContext) model.Model {
+	name := b.folded("name", tree.FreshName())
 	result := &model.Branch{
-		Name: b.folded("name", tree.FreshName()), Schema: b.folded("schema", tree.SchemaRef()),
+		Name: name, Schema: b.schemaOf(name, "CREATE BRANCH", tree.SchemaRef(), tree.FieldList()),
 		TTL: b.duration("ttl", tree.Duration()),
 	}
 	if limit := tree.BranchLimit(); limit != nil {
@@ -394,8 +402,9 @@ func (b *builder) branch(tree nspl.ICreateBranchContext) model.Model {
 }
 
 func (b *builder) relay(tree nspl.ICreateRelayContext) model.Model {
+	name := b.folded("name", tree.FreshRelay())
 	result := &model.Relay{
-		Name: b.folded("name", tree.FreshRelay()), Schema: b.folded("schema", tree.SchemaRef()),
+		Name: name, Schema: b.schemaOf(name, "CREATE RELAY", tree.SchemaRef(), tree.FieldList()),
 		Branching: b.branching("branching", tree.Branching()), Capacity: 1,
 	}
 	if state := tree.MaterializedState(); state != nil {

@@ -17,7 +17,7 @@ func (b *builder) junction(tree nspl.ICreateJunctionContext, detached bool) mode
 	return &model.Junction{
 		Name: b.folded("name", tree.FreshName()), Detached: detached,
 		Inputs: inputs, Collect: collect, Filter: b.filter(tree.Filter()),
-		Branching: b.branching("branching", tree.Branching()), States: b.states(tree.AllStateDependency()),
+		Branching: b.ownBranching(tree.Branching()), States: b.states(tree.AllStateDependency()),
 		Routes: b.routes(tree.AllRoute()), Unnest: b.unnest(tree.Unnest()),
 	}
 }
@@ -44,7 +44,7 @@ func (b *builder) deduplicator(tree nspl.ICreateDeduplicatorContext, detached bo
 		Inputs: inputs, Collect: collect, Filter: b.filter(tree.Filter()),
 		Keys:      b.exprs("", "keys", tree.DeduplicateOn().AllExpr(), 0),
 		MaxTime:   b.duration("max_time", tree.MaxTime().Duration()),
-		Branching: b.branching("branching", tree.Branching()), States: b.states(tree.AllStateDependency()),
+		Branching: b.ownBranching(tree.Branching()), States: b.states(tree.AllStateDependency()),
 		Routes: b.routes(tree.AllRoute()),
 	}
 }
@@ -56,7 +56,7 @@ func (b *builder) reorderer(tree nspl.ICreateReordererContext, detached bool) mo
 		Inputs: inputs, Collect: collect, Filter: b.filter(tree.Filter()),
 		By:        b.exprs("", "by", tree.OrderBy().AllExpr(), 0),
 		MaxTime:   b.duration("max_time", tree.MaxTime().Duration()),
-		Branching: b.branching("branching", tree.Branching()), States: b.states(tree.AllStateDependency()),
+		Branching: b.ownBranching(tree.Branching()), States: b.states(tree.AllStateDependency()),
 		Routes: b.routes(tree.AllRoute()),
 	}
 }
@@ -69,7 +69,7 @@ func (b *builder) window(tree nspl.ICreateWindowContext, detached bool) model.Mo
 		Inputs: inputs, Collect: collect, Filter: b.filter(tree.Filter()),
 		Width:     b.windowBound("width", extent.WindowBounds(0)),
 		Step:      b.windowBound("step", extent.WindowBounds(1)),
-		Branching: b.branching("branching", tree.Branching()), States: b.states(tree.AllStateDependency()),
+		Branching: b.ownBranching(tree.Branching()), States: b.states(tree.AllStateDependency()),
 	}
 	b.checkStep(result, extent)
 	result.Alignment = b.alignment(extent.WindowAlignment())
@@ -77,7 +77,7 @@ func (b *builder) window(tree nspl.ICreateWindowContext, detached bool) model.Mo
 		at := list("", "routes", i)
 		b.mark(at, route)
 		result.Routes = append(result.Routes, model.WindowRoute{
-			Relay: b.folded(join(at, "relay"), route.RelayRef()),
+			Relay: b.target(at, route),
 			Set:   b.set(at, route.SetClause()), Where: b.where(join(at, "where"), route.WhereClause()),
 			MessageError: b.messageError(join(at, "message_error"), route.MessageError()),
 		})
@@ -145,7 +145,7 @@ func (b *builder) correlator(tree nspl.ICreateCorrelatorContext, detached bool) 
 		Left:  b.correlatorSide("left", tree.Inputs(0), tree.TimeoutAction(0)),
 		Right: b.correlatorSide("right", tree.Inputs(1), tree.TimeoutAction(1)),
 		Where: b.where("where", tree.WhereClause()), MaxTime: b.duration("max_time", tree.MaxTime().Duration()),
-		Branching: b.branching("branching", tree.Branching()), States: b.states(tree.AllStateDependency()),
+		Branching: b.ownBranching(tree.Branching()), States: b.states(tree.AllStateDependency()),
 		Routes: b.setRoutes(tree.AllSetRoute()),
 	}
 	if b.flag("match", tree.LATEST()) {
@@ -173,7 +173,7 @@ func (b *builder) inferencer(tree nspl.ICreateInferencerContext, detached bool) 
 		Name: b.folded("name", tree.FreshName()), Detached: detached,
 		Inputs: inputs, Collect: collect, Filter: b.filter(tree.Filter()),
 		Resource: b.resource("resource", tree.ResourceBinding()), File: b.unquoted(tree.QUOTED().GetSymbol()),
-		Branching: b.branching("branching", tree.Branching()), States: b.states(tree.AllStateDependency()),
+		Branching: b.ownBranching(tree.Branching()), States: b.states(tree.AllStateDependency()),
 		Routes: b.routes(tree.AllRoute()),
 	}
 	for i, input := range tree.AllTensorInput() {
@@ -218,7 +218,7 @@ func (b *builder) tensor(path string, tree nspl.ITensorDeclarationContext) model
 func (b *builder) wasm(tree nspl.ICreateWasmContext, detached bool) model.Model {
 	inputs, collect := b.inputs("", tree.Inputs())
 	b.markToken("file", tree.QUOTED())
-	b.markToken("global_error", tree.GLOBAL())
+	b.flag("global_error", tree.GLOBAL())
 	fuel := b.count("max_fuel", tree.Count())
 	memory := b.byteSize("max_memory", tree.ByteSize())
 	if memory.Text != "" && memory.Bytes == 0 {
@@ -229,7 +229,7 @@ func (b *builder) wasm(tree nspl.ICreateWasmContext, detached bool) model.Model 
 		Inputs: inputs, Collect: collect, Filter: b.filter(tree.Filter()),
 		Resource: b.resource("resource", tree.ResourceBinding()), File: b.unquoted(tree.QUOTED().GetSymbol()),
 		MaxFuel: fuel, MaxMemory: memory.Bytes,
-		Branching: b.branching("branching", tree.Branching()), States: b.states(tree.AllStateDependency()),
+		Branching: b.ownBranching(tree.Branching()), States: b.states(tree.AllStateDependency()),
 		ResetRejected: b.flag("reset_rejected", tree.REJECTED()), GlobalError: errorAction(tree.IGNORE()),
 	}
 	for i, route := range tree.AllWasmRoute() {

@@ -12,6 +12,9 @@ import (
 )
 
 func (b *builder) branching(path string, tree nspl.IBranchingContext) model.Branching {
+	if tree == nil {
+		return model.Branching{}
+	}
 	b.mark(path, tree)
 	if tree.BranchRef() == nil {
 		return model.Branching{}
@@ -182,6 +185,7 @@ func (b *builder) set(path string, tree nspl.ISetClauseContext) []model.Assignme
 }
 
 func (b *builder) flush(path string, tree nspl.IFlushContext) model.Flush {
+	b, tree = filled(b, tree, &nspl.DefaultFlush)
 	b.mark(path, tree)
 	if tree.IMMEDIATE() != nil {
 		return &model.FlushImmediate{}
@@ -193,6 +197,7 @@ func (b *builder) flush(path string, tree nspl.IFlushContext) model.Flush {
 }
 
 func (b *builder) retry(path string, tree nspl.IRetryContext) model.Retry {
+	b, tree = filled(b, tree, &nspl.DefaultRetry)
 	b.mark(path, tree)
 	return model.Retry{
 		Backoff: b.duration(join(path, "backoff"), tree.Duration(0)),
@@ -201,6 +206,7 @@ func (b *builder) retry(path string, tree nspl.IRetryContext) model.Retry {
 }
 
 func (b *builder) messageError(path string, tree nspl.IMessageErrorContext) model.MessageError {
+	b, tree = filled(b, tree, &nspl.DefaultMessageError)
 	b.mark(path, tree)
 	return nspl.VisitMessageError(tree, messageErrors{b, path})
 }
@@ -232,6 +238,7 @@ func (b *builder) errorSets(path string, trees []nspl.IErrorSetContext) (sets []
 }
 
 func (b *builder) generalError(tree nspl.IGeneralErrorContext) model.ErrorAction {
+	b, tree = filled(b, tree, &nspl.DefaultGeneralError)
 	b.mark("general_error", tree)
 	return errorAction(tree.IGNORE())
 }
@@ -244,6 +251,29 @@ func errorAction(ignore antlr.TerminalNode) model.ErrorAction {
 	return model.ErrorActionLog
 }
 
+// These are what the routes of CREATE and of ALTER share.
+type (
+	flushedRoute interface {
+		antlr.ParserRuleContext
+		targeted
+		Flush() nspl.IFlushContext
+		MessageError() nspl.IMessageErrorContext
+	}
+	constructingRoute interface {
+		flushedRoute
+		Construction() nspl.IConstructionContext
+	}
+	enteringRoute interface {
+		constructingRoute
+		EntryBranch() nspl.IEntryBranchContext
+	}
+	settingRoute interface {
+		flushedRoute
+		SetClause() nspl.ISetClauseContext
+		WhereClause() nspl.IWhereClauseContext
+	}
+)
+
 func (b *builder) routes(trees []nspl.IRouteContext) []model.Route {
 	var all []model.Route
 	for i, tree := range trees {
@@ -252,10 +282,10 @@ func (b *builder) routes(trees []nspl.IRouteContext) []model.Route {
 	return all
 }
 
-func (b *builder) route(path string, tree nspl.IRouteContext) model.Route {
+func (b *builder) route(path string, tree constructingRoute) model.Route {
 	b.mark(path, tree)
 	return model.Route{
-		Relay:        b.folded(join(path, "relay"), tree.RelayRef()),
+		Relay:        b.target(path, tree),
 		Construction: b.construction(join(path, "construction"), tree.Construction()),
 		Flush:        b.flush(join(path, "flush"), tree.Flush()),
 		MessageError: b.messageError(join(path, "message_error"), tree.MessageError()),
@@ -270,10 +300,10 @@ func (b *builder) setRoutes(trees []nspl.ISetRouteContext) []model.SetRoute {
 	return all
 }
 
-func (b *builder) setRoute(path string, tree nspl.ISetRouteContext) model.SetRoute {
+func (b *builder) setRoute(path string, tree settingRoute) model.SetRoute {
 	b.mark(path, tree)
 	return model.SetRoute{
-		Relay: b.folded(join(path, "relay"), tree.RelayRef()),
+		Relay: b.target(path, tree),
 		Set:   b.set(path, tree.SetClause()), Where: b.where(join(path, "where"), tree.WhereClause()),
 		Flush:        b.flush(join(path, "flush"), tree.Flush()),
 		MessageError: b.messageError(join(path, "message_error"), tree.MessageError()),
@@ -288,16 +318,23 @@ func (b *builder) entryRoutes(trees []nspl.IEntryRouteContext) []model.EntryRout
 	return all
 }
 
-func (b *builder) entryRoute(path string, tree nspl.IEntryRouteContext) model.EntryRoute {
+func (b *builder) entryRoute(path string, tree enteringRoute) model.EntryRoute {
 	b.mark(path, tree)
 	route := model.EntryRoute{
-		Relay:        b.folded(join(path, "relay"), tree.RelayRef()),
+		Relay:        b.target(path, tree),
 		Construction: b.construction(join(path, "construction"), tree.Construction()),
 		Flush:        b.flush(join(path, "flush"), tree.Flush()),
 		MessageError: b.messageError(join(path, "message_error"), tree.MessageError()),
 	}
 	entry := tree.EntryBranch()
+	if entry == nil {
+		if _, creates := tree.(nspl.IEntryRouteContext); creates {
+			b.openRoute(path).Branch = true
+		}
+		return route
+	}
 	b.mark(join(path, "branching"), entry)
+	b.mark(join(path, "keys"), entry)
 	if entry.BranchRef() != nil {
 		route.Branching.Branch = b.folded(join(path, "branching.branch"), entry.BranchRef())
 	}

@@ -17,13 +17,17 @@ func (b *builder) emitter(tree nspl.ICreateEmitterContext, detached bool) model.
 	result := &model.Emitter{
 		Name: b.folded("name", tree.FreshName()), Detached: detached,
 		Collect: collect, States: b.states(tree.AllStateDependency()),
-		Flush:        b.flush("flush", tree.Flush()),
 		MessageError: b.messageError("message_error", tree.MessageError()),
 		GeneralError: b.generalError(tree.GeneralError()),
 	}
 	for _, input := range inputs {
 		result.Inputs = append(result.Inputs, model.EmitterInput(input))
 	}
+	of, flush := b, tree.Flush()
+	if tree.EmitTarget().RowSink() != nil {
+		of, flush = filled(b, flush, &nspl.DefaultTableFlush)
+	}
+	result.Flush = of.flush("flush", flush)
 	b.emitTarget(result, tree.EmitTarget())
 	return result
 }
@@ -31,8 +35,8 @@ func (b *builder) emitter(tree nspl.ICreateEmitterContext, detached bool) model.
 // emitTarget builds the sink of an emitter with what only some sinks have.
 func (b *builder) emitTarget(result *model.Emitter, tree nspl.IEmitTargetContext) {
 	result.Sink = nspl.VisitEmitTarget(tree, emitTargets{b, result})
-	if codec := tree.CodecRef(); codec != nil {
-		result.Codec = b.folded("codec", codec)
+	if encoding := tree.EmitEncoding(); encoding != nil {
+		result.Codec = b.encoding(result.Name, encoding)
 	}
 	if construction := tree.Construction(); construction != nil {
 		result.Construction = b.construction("construction", construction)
@@ -58,7 +62,7 @@ func (b emitTargets) VisitRowSink(tree nspl.IEmitTargetContext) model.Sink {
 	return sink
 }
 
-func (b emitTargets) VisitHttpSinkEncodeUsing(tree nspl.IEmitTargetContext) model.Sink {
+func (b emitTargets) VisitHttpSinkEmitEncoding(tree nspl.IEmitTargetContext) model.Sink {
 	return b.httpSink("sink", tree.HttpSink())
 }
 
@@ -80,10 +84,9 @@ func (b *builder) codecSink(path string, tree nspl.ICodecSinkContext) model.Sink
 type codecSinks part
 
 func (b codecSinks) VisitKafkaSink(sink nspl.IKafkaSinkContext) model.Sink {
-	mode := sink.BrokerMode()
 	return &model.KafkaSink{
 		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Topic: b.external(join(b.path, "topic"), sink.ExternalName()),
-		Mode: b.sinkMode(join(b.path, "mode"), mode.NoAckMode(), mode.AckMode()),
+		Mode: b.brokerMode(join(b.path, "mode"), sink.BrokerMode()),
 	}
 }
 
@@ -96,18 +99,16 @@ func (b codecSinks) VisitNatsSink(sink nspl.INatsSinkContext) model.Sink {
 }
 
 func (b codecSinks) VisitPulsarSink(sink nspl.IPulsarSinkContext) model.Sink {
-	mode := sink.BrokerMode()
 	return &model.PulsarSink{
 		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Topic: b.external(join(b.path, "topic"), sink.ExternalName()),
-		Mode: b.sinkMode(join(b.path, "mode"), mode.NoAckMode(), mode.AckMode()),
+		Mode: b.brokerMode(join(b.path, "mode"), sink.BrokerMode()),
 	}
 }
 
 func (b codecSinks) VisitRabbitmqSink(sink nspl.IRabbitmqSinkContext) model.Sink {
-	mode := sink.BrokerMode()
 	return &model.RabbitMQSink{
 		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Queue: b.external(join(b.path, "queue"), sink.ExternalName()),
-		Mode: b.sinkMode(join(b.path, "mode"), mode.NoAckMode(), mode.AckMode()),
+		Mode: b.brokerMode(join(b.path, "mode"), sink.BrokerMode()),
 	}
 }
 
@@ -133,7 +134,7 @@ func (b codecSinks) VisitSqsSink(tree nspl.ISqsSinkContext) model.Sink {
 }
 
 func (b codecSinks) VisitSentrySink(sink nspl.ISentrySinkContext) model.Sink {
-	return &model.SentrySink{Client: b.folded(join(b.path, "client"), sink.ClientRef()), Retry: b.retry(join(b.path, "retry"), sink.RequestMode().Retry())}
+	return &model.SentrySink{Client: b.folded(join(b.path, "client"), sink.ClientRef()), Retry: b.requestRetry(b.path, sink.RequestMode())}
 }
 
 func (b codecSinks) VisitSyslogSink(sink nspl.ISyslogSinkContext) model.Sink {
@@ -146,16 +147,29 @@ func (b *builder) sinkMode(path string, noAck nspl.INoAckModeContext, ack nspl.I
 		mode := b.noAckMode(path, noAck)
 		return &mode
 	}
-	b.mark(path, ack)
-	timeout := b.duration(join(path, "timeout"), ack.AckTimeout().Duration())
-	retry := b.retry(join(path, "retry"), ack.Retry())
-	if window := ack.AckWindow(); window.Count() != nil {
-		return &model.SinkAckParallel{Max: b.count(join(path, "max"), window.Count()), Timeout: timeout, Retry: retry}
+	return b.ackMode(path, ack)
+}
+
+func (b *builder) brokerMode(path string, tree nspl.IBrokerModeContext) model.SinkMode {
+	b, tree = filled(b, tree, &nspl.DefaultSinkMode)
+	return b.sinkMode(path, tree.NoAckMode(), tree.AckMode())
+}
+
+func (b *builder) ackMode(path string, tree nspl.IAckModeContext) model.SinkMode {
+	b, tree = filled(b, tree, &nspl.DefaultClientMode)
+	b.mark(path, tree)
+	timeout, retry := b.ackTimeout(path, tree.AckTimeout()), b.retry(join(path, "retry"), tree.Retry())
+	var parallel nspl.IParallelContext
+	if window := tree.AckWindow(); window != nil {
+		if parallel = window.Parallel(); parallel == nil {
+			return &model.SinkAckSequential{Timeout: timeout, Retry: retry}
+		}
 	}
-	return &model.SinkAckSequential{Timeout: timeout, Retry: retry}
+	return &model.SinkAckParallel{Max: b.most(path, parallel), Timeout: timeout, Retry: retry}
 }
 
 func (b *builder) noAckMode(path string, tree nspl.INoAckModeContext) model.SinkNoAck {
+	b, tree = filled(b, tree, &nspl.DefaultPlainMode)
 	b.mark(path, tree)
 	return model.SinkNoAck{Retry: b.retry(join(path, "retry"), tree.Retry())}
 }
@@ -163,10 +177,11 @@ func (b *builder) noAckMode(path string, tree nspl.INoAckModeContext) model.Sink
 // mqttSinkMode builds the fields qo_s and mode below a path. Quality 0 confirms nothing, and the
 // others always do.
 func (b *builder) mqttSinkMode(path string, tree nspl.IMqttSinkModeContext) (uint8, model.SinkMode) {
+	b, tree = filled(b, tree, &nspl.DefaultMQTTSinkMode)
 	at := join(path, "mode")
 	b.mark(at, tree)
 	quality, good := b.quality(join(path, "qo_s"), tree.Unsigned(), 2)
-	if ack := tree.AckMode(); ack != nil {
+	if ack := tree.AckMode(); ack != nil || quality > 0 && tree.Retry() == nil {
 		if good && quality == 0 {
 			b.fault(&failure.InvalidClause{Clause: "QOS 0", Reason: "takes no ACK", Place: b.place(ack)})
 		}
@@ -206,7 +221,10 @@ func (b *builder) sqsQueue(path string, tree nspl.ISqsQueueContext) string {
 // rowSink builds a sink that writes columns.
 func (b *builder) rowSink(path string, tree nspl.IRowSinkContext, mode nspl.IRequestModeContext) model.Sink {
 	b.mark(path, tree)
-	return nspl.VisitRowSink(tree, rowSinks{part{b, path}, b.retry(join(path, "retry"), mode.Retry())})
+	if tree.GetChild(0).(interface{ ValuesMap() nspl.IValuesMapContext }).ValuesMap() == nil {
+		b.abbreviated()
+	}
+	return nspl.VisitRowSink(tree, rowSinks{part{b, path}, b.requestRetry(path, mode)})
 }
 
 // rowSinks builds the sinks that take rows.
@@ -218,7 +236,7 @@ type rowSinks struct {
 func (b rowSinks) VisitClickhouseSink(sink nspl.IClickhouseSinkContext) model.Sink {
 	return &model.ClickhouseSink{
 		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Table: b.external(join(b.path, "table"), sink.ExternalName()),
-		Values: b.values(b.path, sink.ValuesMap()), MaxBatch: b.count(join(b.path, "max_batch"), sink.MaxBatch().Count()), Retry: b.policy,
+		Values: b.values(b.path, sink.ValuesMap()), MaxBatch: b.maxBatch(b.path, sink.MaxBatch()), Retry: b.policy,
 	}
 }
 
@@ -227,14 +245,14 @@ func (b rowSinks) VisitPostgresSink(sink nspl.IPostgresSinkContext) model.Sink {
 	return &model.PostgresSink{
 		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Table: b.external(join(b.path, "table"), sink.ExternalName()), Values: values,
 		Conflict: b.conflict(join(b.path, "conflict"), sink.ConflictTarget(), sink.ConflictAction(), values),
-		MaxBatch: b.count(join(b.path, "max_batch"), sink.MaxBatch().Count()), Retry: b.policy,
+		MaxBatch: b.maxBatch(b.path, sink.MaxBatch()), Retry: b.policy,
 	}
 }
 
 func (b rowSinks) VisitMysqlSink(sink nspl.IMysqlSinkContext) model.Sink {
 	result := &model.MySQLSink{
 		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Table: b.external(join(b.path, "table"), sink.ExternalName()),
-		Values: b.values(b.path, sink.ValuesMap()), MaxBatch: b.count(join(b.path, "max_batch"), sink.MaxBatch().Count()), Retry: b.policy,
+		Values: b.values(b.path, sink.ValuesMap()), MaxBatch: b.maxBatch(b.path, sink.MaxBatch()), Retry: b.policy,
 	}
 	if action := sink.ConflictAction(); action != nil {
 		b.mark(join(b.path, "conflict"), action)
@@ -245,13 +263,13 @@ func (b rowSinks) VisitMysqlSink(sink nspl.IMysqlSinkContext) model.Sink {
 
 func (b rowSinks) VisitMongodbSink(sink nspl.IMongodbSinkContext) model.Sink {
 	values := b.values(b.path, sink.ValuesMap())
-	if target := sink.ConflictTarget(); target != nil {
+	if target := sink.ConflictTarget(); target != nil && values != nil {
 		b.mapped(target, values)
 	}
 	return &model.MongoDBSink{
 		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Collection: b.external(join(b.path, "collection"), sink.ExternalName()), Values: values,
 		Conflict: b.conflict(join(b.path, "conflict"), sink.ConflictTarget(), sink.ConflictAction(), values),
-		MaxBatch: b.count(join(b.path, "max_batch"), sink.MaxBatch().Count()), Retry: b.policy,
+		MaxBatch: b.maxBatch(b.path, sink.MaxBatch()), Retry: b.policy,
 	}
 }
 
@@ -272,6 +290,9 @@ func (b rowSinks) VisitIcebergSink(sink nspl.IIcebergSinkContext) model.Sink {
 }
 
 func (b *builder) values(path string, tree nspl.IValuesMapContext) []model.ColumnValue {
+	if tree == nil {
+		return nil
+	}
 	b.mark(join(path, "values"), tree)
 	var all []model.ColumnValue
 	for i, item := range tree.AllValueItem() {
@@ -306,7 +327,7 @@ func (b *builder) conflict(path string, target nspl.IConflictTargetContext, acti
 	switch {
 	case result.Update && target == nil:
 		refuse("needs the columns that conflict")
-	case result.Update && !anyOther(values, targets):
+	case result.Update && values != nil && !anyOther(values, targets):
 		refuse("needs a column in VALUES that is no conflict target")
 	}
 	return result
@@ -347,10 +368,11 @@ func (b *builder) commitPolicy(path string, tree nspl.ICommitPolicyContext) mode
 
 func (b *builder) httpSink(path string, tree nspl.IHttpSinkContext) model.Sink {
 	b.mark(path, tree)
+	of, method := filled(b, tree.Method(), &nspl.DefaultMethod)
 	return &model.HTTPSink{
 		Client: b.folded(join(path, "client"), tree.ClientRef()),
-		Method: b.expr(join(path, "method"), tree.Expr(0), 0), Path: b.expr(join(path, "path"), tree.Expr(1), 0),
-		Retry: b.retry(join(path, "retry"), tree.RequestMode().Retry()),
+		Method: of.expr(join(path, "method"), method.Expr(), 0), Path: b.expr(join(path, "path"), tree.Expr(), 0),
+		Retry: b.requestRetry(path, tree.RequestMode()),
 	}
 }
 

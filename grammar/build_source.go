@@ -12,20 +12,28 @@ import (
 
 func (b *builder) ingestor(tree nspl.ICreateIngestorContext) model.Model {
 	origin := tree.IngestOrigin()
-	result := &model.Ingestor{
-		Name: b.folded("name", tree.FreshName()), Filter: b.filter(tree.Filter()),
-		Routes: b.entryRoutes(tree.AllEntryRoute()),
+	result := &model.Ingestor{Name: b.folded("name", tree.FreshName()), Filter: b.filter(tree.Filter()), Routes: b.entryRoutes(tree.AllEntryRoute())}
+	if policy := tree.IngestError(); policy != nil {
+		b.mark("general_error", policy)
+		result.GeneralError, result.GeneralRoute = errorAction(policy.IGNORE()), b.generalRoute("general_route", policy.GeneralRoute())
+	} else {
+		result.GeneralError = b.generalError(nil)
 	}
-	policy := tree.IngestError()
-	b.mark("general_error", policy)
-	result.GeneralError, result.GeneralRoute = errorAction(policy.IGNORE()), b.generalRoute("general_route", policy.GeneralRoute())
+	source := origin.GetChild(0)
 	if client := origin.ClientSource(); client != nil {
 		result.Source = b.clientSource("source", client)
+	} else if path := origin.PathSource(); path != nil {
+		result.Source = b.pathSource(result.Name, path)
 	} else {
-		result.Source, result.Codec = b.ingestSource("source", origin.IngestSource()), b.folded("codec", origin.CodecRef())
+		result.Source, source = b.ingestSource("source", origin.IngestSource()), source.GetChild(0)
+	}
+	if decoding := origin.Decoding(); decoding != nil {
+		result.Codec = b.decoding(result.Name, decoding)
 	}
 	if quiesce := origin.Quiesce(); quiesce != nil {
 		result.Quiesce = b.quiesce("quiesce", quiesce.QuiesceMode())
+	} else if !writesMode(source) {
+		result.Quiesce = DefaultQuiesce(result.Source)
 	}
 	if timestamp := tree.Timestamp(); timestamp != nil {
 		result.Timestamp = b.timestamp("timestamp", timestamp)
@@ -84,12 +92,15 @@ func (b sources) VisitNatsSource(source nspl.INatsSourceContext) model.Source {
 }
 
 func (b sources) VisitEndpointSource(tree nspl.IEndpointSourceContext) model.Source {
-	result := &model.EndpointSource{Endpoint: b.folded(join(b.path, "endpoint"), tree.EndpointRef())}
-	if timeout := tree.AckTimeout(); timeout != nil {
-		at := join(b.path, "ack")
-		result.Ack = &model.EndpointAck{Max: b.count(join(at, "max"), tree.Count()), Timeout: b.duration(join(at, "timeout"), timeout.Duration())}
+	return &model.EndpointSource{Endpoint: b.folded(join(b.path, "endpoint"), tree.EndpointRef()), Ack: b.endpointAck(b.path, tree.EndpointMode())}
+}
+
+// endpointAck builds the mode of an endpoint; nil for NO_ACK.
+func (b *builder) endpointAck(path string, tree nspl.IEndpointModeContext) *model.EndpointAck {
+	if b, tree = filled(b, tree, &nspl.DefaultEndpointMode); tree.ACK() == nil {
+		return nil
 	}
-	return result
+	return &model.EndpointAck{Max: b.most(join(path, "ack"), tree.Parallel()), Timeout: b.ackTimeout(join(path, "ack"), tree.AckTimeout())}
 }
 
 func (b sources) VisitHttpSource(source nspl.IHttpSourceContext) model.Source {
@@ -139,13 +150,19 @@ func (b sources) VisitMqttSource(source nspl.IMqttSourceContext) model.Source {
 	if quality := source.Unsigned(); quality != nil {
 		result.QoS, _ = b.quality(join(b.path, "qo_s"), quality, 1)
 	}
-	mode := source.MqttMode()
-	b.mark(join(b.path, "mode"), mode)
-	if log := mode.LogMode(); log != nil {
-		result.Mode = b.sourceMode(join(b.path, "mode"), log)
-		if log.NoAckParallel() == nil && (!result.Persistent || result.QoS != 1) {
-			b.fault(&failure.InvalidClause{Clause: "MODE ACK", Reason: "needs SESSION PERSISTENT and QOS 1", Place: b.place(mode)})
+	var log nspl.ILogModeContext
+	place, reason := b.place(source), "is the default, and needs QOS 1; with QOS 0 write MODE NO_ACK SEQUENTIAL"
+	if mode := source.MqttMode(); mode != nil {
+		b.mark(join(b.path, "mode"), mode)
+		if log, place, reason = mode.LogMode(), b.place(mode), "needs SESSION PERSISTENT and QOS 1"; log == nil {
+			return result
 		}
+	}
+	if result.Mode = b.sourceMode(join(b.path, "mode"), log); log == nil || log.NoAckParallel() == nil {
+		if source.CLEAN() != nil || source.Unsigned() != nil && result.QoS == 0 {
+			b.fault(&failure.InvalidClause{Clause: "MODE ACK", Reason: reason, Place: place})
+		}
+		result.Persistent, result.QoS = true, 1
 	}
 	return result
 }
@@ -186,18 +203,17 @@ func (b *builder) clientSource(path string, tree nspl.IClientSourceContext) mode
 	b.mark(path, tree)
 	result := &model.ClientSource{Schema: b.folded(join(path, "schema"), tree.SchemaRef())}
 	at := join(path, "mode")
-	b.mark(at, tree.AckWindow())
-	timeout := b.duration(join(at, "timeout"), tree.AckTimeout().Duration())
-	retry := b.retry(join(at, "retry"), tree.Retry())
-	if count := tree.AckWindow().Count(); count != nil {
-		result.Mode = &model.AckParallel{Max: b.count(join(at, "max"), count), Timeout: timeout, Retry: retry}
-	} else {
-		result.Mode = &model.AckSequential{Timeout: timeout, Retry: retry}
+	switch mode := b.ackMode(at, tree.AckMode()).(type) {
+	case *model.SinkAckParallel:
+		result.Mode = &model.AckParallel{Max: mode.Max, Timeout: mode.Timeout, Retry: mode.Retry}
+	case *model.SinkAckSequential:
+		result.Mode = &model.AckSequential{Timeout: mode.Timeout, Retry: mode.Retry}
 	}
 	return result
 }
 
 func (b *builder) sourceMode(path string, tree nspl.ILogModeContext) model.SourceMode {
+	b, tree = filled(b, tree, &nspl.DefaultSourceMode)
 	b.mark(path, tree)
 	return nspl.VisitLogMode(tree, logModes{b, path})
 }
@@ -206,11 +222,12 @@ func (b *builder) sourceMode(path string, tree nspl.ILogModeContext) model.Sourc
 type logModes part
 
 func (b logModes) VisitAckParallel(mode nspl.IAckParallelContext) model.SourceMode {
-	batch := b.duration(join(b.path, "batch_timeout"), mode.Duration())
+	of, wait := filled(b.builder, mode.BatchTimeout(), &nspl.DefaultBatchTimeout)
+	batch := of.duration(join(b.path, "batch_timeout"), wait.Duration())
 	return &model.AckParallel{
-		Max:          b.count(join(b.path, "max"), mode.Count()),
+		Max:          b.most(b.path, mode.Parallel()),
 		BatchTimeout: &batch,
-		Timeout:      b.duration(join(b.path, "timeout"), mode.AckTimeout().Duration()),
+		Timeout:      b.ackTimeout(b.path, mode.AckTimeout()),
 		Retry:        b.retry(join(b.path, "retry"), mode.Retry()),
 	}
 }
@@ -224,9 +241,10 @@ func (logModes) VisitNoAckParallel(nspl.INoAckParallelContext) model.SourceMode 
 }
 
 func (b *builder) ackSequential(path string, tree nspl.IAckSequentialContext) *model.AckSequential {
+	b, tree = filled(b, tree, &nspl.DefaultQueueMode)
 	b.mark(path, tree)
 	return &model.AckSequential{
-		Timeout: b.duration(join(path, "timeout"), tree.AckTimeout().Duration()), Retry: b.retry(join(path, "retry"), tree.Retry()),
+		Timeout: b.ackTimeout(path, tree.AckTimeout()), Retry: b.retry(join(path, "retry"), tree.Retry()),
 	}
 }
 
@@ -274,6 +292,6 @@ func (b *builder) generator(tree nspl.ICreateGeneratorContext) model.Model {
 	return &model.Generator{
 		Name: b.folded("name", tree.FreshName()), State: b.folded("state", tree.RelayRef()),
 		Interval:  b.duration("interval", tree.Duration()),
-		Branching: b.branching("branching", tree.Branching()), Routes: b.setRoutes(tree.AllSetRoute()),
+		Branching: b.ownBranching(tree.Branching()), Routes: b.setRoutes(tree.AllSetRoute()),
 	}
 }

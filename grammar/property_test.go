@@ -68,6 +68,10 @@ func expressSource(m *model.Ingestor) {
 		m.Codec = "c"
 	}
 	switch source := m.Source.(type) {
+	case *model.HTTPSource, *model.PrometheusSource:
+		if m.Quiesce == nil { // they have no MODE, so it has a default
+			m.Quiesce = &model.QuiesceSuspend{}
+		}
 	case *model.KafkaSource:
 		expressMode(source.Mode, true)
 	case *model.PulsarSource:

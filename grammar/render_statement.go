@@ -39,8 +39,11 @@ func formatted(format statement.Format) string {
 	return when(format == statement.FormatJson, " FORMAT JSON")
 }
 
-// VisitCreateModel renders the creation of a Model.
+// VisitCreateModel renders the creation of a Model. A short one stays as it was written.
 func (r renderer) VisitCreateModel(s *statement.CreateModel) string {
+	if s.Short != nil {
+		return s.Short.Text
+	}
 	return "CREATE " + ifNotExists(s.IfNotExists) + when(s.OrReplace, "OR REPLACE ") + strings.TrimPrefix(model.VisitModel(s.Model, r), "CREATE ")
 }
 

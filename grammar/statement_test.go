@@ -194,7 +194,7 @@ func expressStatement(t *rapid.T, s statement.Statement) bool {
 	case *statement.CreateToken:
 		return s.Lifetime.Nanoseconds > 0
 	case *statement.CreateModel:
-		s.Entity, s.Model = statement.EntityNone, express(s.Model)
+		s.Entity, s.Model, s.Short = statement.EntityNone, express(s.Model), nil
 		s.OrReplace = s.OrReplace && !s.IfNotExists
 	case *statement.DropModel:
 		s.Entity = statement.EntityNone

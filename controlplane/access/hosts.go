@@ -1,8 +1,10 @@
 package access
 
 import (
+	"iter"
 	"slices"
 
+	"nervix/controlplane/registry"
 	"nervix/controlplane/state"
 	"nervix/generated/model"
 	"nervix/generated/statement"
@@ -16,6 +18,9 @@ func checkHosts(v *state.View, user, domain string, s statement.Statement) error
 		return nil
 	}
 	vhost, is := create.Model.(*model.Vhost)
+	if implied := registry.Hosted(create, modelsOf(v, domain)); len(implied) > 0 {
+		vhost, is = implied[0].Model.(*model.Vhost)
+	}
 	if !is {
 		return nil
 	}
@@ -29,6 +34,20 @@ func checkHosts(v *state.View, user, domain string, s statement.Statement) error
 		}
 	}
 	return nil
+}
+
+func modelsOf(v *state.View, domain string) iter.Seq2[model.Key, model.Model] {
+	return func(yield func(model.Key, model.Model) bool) {
+		d, err := v.Domain(domain)
+		if err != nil {
+			return
+		}
+		for _, m := range d.Schedule.Models {
+			if !yield(m.ModelKey(), m) {
+				return
+			}
+		}
+	}
 }
 
 // takesOver reports whether declaring a host elsewhere could replace a certificate of a domain, or receive the tokens

@@ -30,6 +30,10 @@ func (r *Checker) unreadable(piece grammar.Piece) {
 	d := r.domain(&entry{start: piece.Start, end: piece.End, number: r.counted})
 	at := slices.IndexFunc(words, func(w word) bool { return w.text == "domain" })
 	key, known, plain := named(words)
+	for _, into := range deriving.FindAllStringSubmatch(r.text[piece.Start:piece.End], -1) {
+		d.lose(model.Key{Kind: model.KindRelay, Name: strings.ToLower(into[1])})
+		d.lose(model.Key{Kind: model.KindSchema, Name: strings.ToLower(into[1])})
+	}
 	switch control := controlled(verb); {
 	case inert[verb] && !changing[verb]:
 	case control != "":
@@ -58,6 +62,9 @@ func (r *Checker) unreadable(piece grammar.Piece) {
 
 // renaming finds the new name of a model.
 var renaming = regexp.MustCompile(`(?i)\bRENAME\s+TO\s+([A-Za-z_][A-Za-z0-9_]*)`)
+
+// deriving finds the relays of INTO.
+var deriving = regexp.MustCompile(`(?i)\bINTO\s+([A-Za-z_][A-Za-z0-9_]*)`)
 
 // verbs returns the first words of the statements that leave one of the legacies.
 func verbs(legacies ...statement.Legacy) map[string]bool {

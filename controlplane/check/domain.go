@@ -277,6 +277,7 @@ func (r *Checker) blame(d *domain, run []entry, err error) {
 		r.report(&run[len(run)-1], err)
 		return
 	}
+	defer d.unexpanded(run)
 	tainted := d.tainted()
 	for _, v := range found {
 		if v.Statement > 0 && !changes(run[v.Statement-1]) && !ofStatement(run, v) && !d.isFollowOn(v, tainted) {
@@ -296,6 +297,20 @@ func (r *Checker) blame(d *domain, run []entry, err error) {
 		r.report(d.culprit(run, v), v)
 		if ofStatement(run, v) && changes(run[v.Statement-1]) {
 			d.missed(v)
+		}
+	}
+}
+
+// unexpanded notes the short statements that could not be expanded, so that nothing is blamed for what they were to make.
+func (d *domain) unexpanded(run []entry) {
+	for _, at := range run {
+		if s, creates := at.statement.(*statement.CreateModel); creates {
+			for _, key := range registry.Implied(s) {
+				if _, made := d.graph.Find(key); !made {
+					d.lose(key)
+					d.lose(s.Model.ModelKey())
+				}
+			}
 		}
 	}
 }

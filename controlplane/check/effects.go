@@ -23,8 +23,10 @@ func (e effects) VisitCreateModel(s *statement.CreateModel) error {
 		e.settle()
 		e.d.renew(key)
 		e.alone(e.at)
-	} else if e.transaction || e.creates(e.at, s) {
+	} else if e.transaction || s.Short == nil && e.creates(e.at, s) {
 		e.gather()
+	} else if s.Short != nil && e.creates(e.at, s) {
+		e.alone(e.at) // a server expands it before it sees the next statement
 	}
 	return nil
 }

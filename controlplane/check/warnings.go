@@ -22,14 +22,14 @@ func (r *Checker) Warnings() []Finding { return r.warnings[:min(len(r.warnings),
 type suspect struct {
 	entry
 	domain *domain
-	model  model.Model
+	create *statement.CreateModel
 }
 
 // watch notes a statement for warn.
 func (r *Checker) watch(at *entry) {
 	if create, is := at.statement.(*statement.CreateModel); is {
-		if kind := create.Model.ModelKey().Kind; kind == model.KindClient || kind == model.KindWindowProcessor || kind == model.KindUdf {
-			r.suspects = append(r.suspects, suspect{*at, r.selected, create.Model})
+		if kind := create.Model.ModelKey().Kind; kind == model.KindClient || kind.IsNode() && kind != model.KindRelay || kind == model.KindUdf {
+			r.suspects = append(r.suspects, suspect{*at, r.selected, create})
 		}
 	}
 }
@@ -39,14 +39,18 @@ func (r *Checker) warn() {
 	mistakes := r.findings
 	r.findings = nil
 	for _, s := range r.suspects {
-		r.report(&s.entry, ModelWarnings(s.domain.graph, s.model))
+		r.report(&s.entry, ModelWarnings(s.domain.graph, s.create))
 	}
 	r.findings, r.warnings, r.suspects = mistakes, r.findings, nil
 }
 
-// ModelWarnings returns the warnings about a model in a graph, each with its path; nil for none.
-func ModelWarnings(graph *registry.Graph, m model.Model) error {
-	var all []error
+// ModelWarnings returns the warnings about the model of a statement in a graph, each with its path; nil for none.
+func ModelWarnings(graph *registry.Graph, create *statement.CreateModel) error {
+	m := create.Model
+	if whole, exists := graph.Find(m.ModelKey()); exists && (create.Short != nil || contract.LacksKey(m)) {
+		m = whole
+	}
+	all := unsetFields(graph, m)
 	if client, is := m.(*model.Client); is {
 		for _, warning := range append(clientcheck.Warnings(m), clientcheck.Unread(graph, client)...) {
 			all = append(all, warning)

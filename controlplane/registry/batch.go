@@ -10,6 +10,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"
+	"nervix/grammar"
 )
 
 // batch applies statements and judges their result.
@@ -37,6 +38,9 @@ type batch struct {
 	// last are the models that the last statement touched.
 	last  []model.Key
 	found []error
+	open  openModels
+	// judged is the position of the last statement, the only one that a provisional batch answers for.
+	judged int
 }
 
 // prefixed is an ingestor that a statement names by an entity prefix.
@@ -47,6 +51,7 @@ type prefixed struct {
 }
 
 func (b *batch) apply(s statement.Statement) error {
+	b.closeBefore(s)
 	b.last, b.statement = nil, s
 	b.position++
 	m, mutates := s.(statement.ModelStatement)
@@ -70,8 +75,11 @@ func (b *batch) VisitCreateModel(s *statement.CreateModel) Outcome {
 	b.refuseMasks(s.Model)
 	after := b.stored(s.Model)
 	b.prefix(key, s.Entity)
-	if exists && model.EqualModel(before, after) {
+	switch {
+	case s.Short == nil && exists && model.EqualModel(before, after):
 		return Outcome{Key: key, Replaced: true, Unchanged: true}
+	case s.Short != nil || contract.LacksKey(after):
+		return Outcome{Key: key, Replaced: exists, Implied: b.leaveOpen(s, before, after)}
 	}
 	b.put(key, after)
 	return Outcome{Key: key, Replaced: exists}
@@ -98,6 +106,7 @@ func (b *batch) put(key model.Key, m model.Model) {
 	b.models.set(key, m)
 	b.touched[key] = true
 	b.remember(key)
+	b.open.arrived(key)
 	b.last = append(b.last, key)
 	if !b.listed[key] {
 		b.listed[key] = true
@@ -120,7 +129,7 @@ func (b *batch) stored(m model.Model) model.Model {
 		return m
 	}
 	explicit := ingestor.Clone()
-	explicit.Quiesce = contract.DeriveQuiesce(ingestor.Source)
+	explicit.Quiesce = grammar.DefaultQuiesce(ingestor.Source)
 	return explicit
 }
 
@@ -206,6 +215,7 @@ func (b *batch) VisitDropModel(s *statement.DropModel) Outcome {
 	b.models.remove(s.Key)
 	delete(b.touched, s.Key)
 	b.remember(s.Key)
+	outcome.dropped = m
 	b.dropped = append(b.dropped, s.Key)
 	b.removed = append(b.removed, s.Key)
 	return outcome

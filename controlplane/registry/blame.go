@@ -49,6 +49,9 @@ func (b *batch) attribute(found *violation.Violation) {
 				return
 			}
 		case *statement.CreateModel:
+			if s.Model.ModelKey() != found.Key {
+				found.Failure.Locate(failure.AtPath(b.open.origins[found.Key] + "." + found.Failure.Where().Path))
+			}
 			found.Statement = by.position
 			return
 		default:

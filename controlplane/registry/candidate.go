@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"nervix/controlplane/registry/violation"
+	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"
 )
@@ -58,6 +59,18 @@ type Outcome struct {
 	// Version is what REBIND RESOURCE leads to; Rebound lists the models that it changes.
 	Version uint64
 	Rebound []model.Key
+	// Implied lists the other models that a short statement makes or replaces.
+	Implied []model.Key
+
+	dropped model.Model
+}
+
+// Unused lists the models with the name of a dropped one that nothing in a graph uses any more, such as the implied ones.
+func (o *Outcome) Unused(graph *Graph) []model.Key {
+	if o.dropped == nil {
+		return nil
+	}
+	return graph.leftUnused(o.dropped)
 }
 
 // Candidate is a valid graph that a batch leads to.
@@ -74,15 +87,21 @@ type Candidate struct {
 // again: the base counts as valid. The base stays as it is.
 func (g *Graph) Apply(statements []statement.Statement, options Options) (*Candidate, error) {
 	b := g.batch(options)
+	b.judged = len(statements)
 	for _, s := range statements {
 		if err := b.apply(s); err != nil {
 			return nil, err
 		}
 	}
+	waits := b.closeAll()
 	changed := slices.Concat(b.order, b.removed)
 	candidate := &Candidate{Base: g, Graph: g.with(b.models, changed), Outcomes: b.outcomes}
 	b.graph = candidate.Graph
 	b.validate(b.affected(changed))
+	if waits != nil && len(b.found) == 0 {
+		key := waits.create.Model.ModelKey()
+		b.fail(waits, violated(key, "name", &failure.CircularInto{Owner: violation.Owner(key)}))
+	}
 	if len(b.found) > 0 {
 		return nil, errors.Join(b.found...)
 	}

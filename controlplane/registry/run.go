@@ -36,10 +36,12 @@ func (r Run) Graph() *Graph { return r.b.graph }
 func (r Run) Add(s statement.ModelStatement) (Outcome, []model.Key) {
 	b, removed := r.b, len(r.b.removed)
 	_ = b.apply(s) // It fails for statements of other classes only.
+	b.closeDue()
 	for _, key := range b.last {
 		r.count(b.models.get(key))
 	}
-	changed := slices.Concat(b.last, b.removed[removed:])
+	changed := slices.Concat(b.last, b.open.closed, b.removed[removed:])
+	b.open.closed = nil
 	b.graph = b.graph.with(b.models, changed)
 	b.models = b.graph.models.copied()
 	return b.outcomes[len(b.outcomes)-1], changed
@@ -66,7 +68,7 @@ func (r Run) Valid() bool {
 	if slices.ContainsFunc(b.last, r.mayCollide) {
 		b.collisions()
 	}
-	return len(b.found) == 0
+	return len(b.found) == 0 && len(b.open.byKey) == 0
 }
 
 func (r Run) count(m model.Model) {

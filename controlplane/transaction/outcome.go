@@ -46,12 +46,26 @@ func modelOutcome(graph *registry.Graph, o registry.Outcome) record.Outcome {
 		text = fmt.Sprintf("altered %s '%s' in domain '%s'", kindText(o.Key.Kind), o.Key.Name, domain)
 	}
 	lines := []string{text}
+	if len(o.Implied) > 0 {
+		lines = append(lines, "implied: "+owners(o.Implied))
+	}
+	if unused := o.Unused(graph); len(unused) > 0 {
+		lines = append(lines, "no longer used: "+owners(unused))
+	}
 	if stored, exists := graph.Find(o.Key); exists && !o.Dropped && !o.AlreadyExisted {
 		for _, warning := range clientcheck.Warnings(stored) {
 			lines = append(lines, "warning: "+clientcheck.Text(warning))
 		}
 	}
 	return record.Outcome{Lines: lines, AlreadyExisted: o.AlreadyExisted}
+}
+
+func owners(keys []model.Key) string {
+	names := make([]string, len(keys))
+	for i, key := range keys {
+		names[i] = kindText(key.Kind) + " '" + key.Name + "'"
+	}
+	return strings.Join(names, ", ")
 }
 
 // Summarize tells what a statement does and to what, without any value of it, with the model that it

@@ -53,8 +53,15 @@ func Generate(root string) error {
 	if err := addVisitors(output, source); err != nil {
 		return err
 	}
+	left, err := loadDefaults(source)
+	if err == nil {
+		err = left.add(output)
+	}
+	if err != nil {
+		return err
+	}
 	pages := &spec.Output{Directory: filepath.Join(root, "generated", "reference")}
-	text, err := page(source, &file.Content)
+	text, err := page(source, &file.Content, left)
 	if err != nil {
 		return err
 	}

@@ -38,7 +38,7 @@ var lexical = [][]string{
 }
 
 // page renders the reference page of the language.
-func page(source string, w *words) ([]byte, error) {
+func page(source string, w *words, left *defaults) ([]byte, error) {
 	page := emit.NewPage("The language", "NSPL declares the models of a domain and controls it. This page has every form of it. "+
 		"In the rules, upper-case words are keywords, `[ x ]` may be left out, `{ x }` may be repeated or left out, `|` separates "+
 		"alternatives, and words in angle brackets stand for the tokens below. See also: [models](models.md), "+
@@ -58,6 +58,7 @@ func page(source string, w *words) ([]byte, error) {
 		{list(w.Reserved), "Reserved in expressions: never a field, function or target there."},
 		{list(w.RelayReserved), "Never the name of a relay."},
 	})
+	left.show(page)
 	names(page, w)
 	spelling := w.spellings()
 	home := map[string]string{}

@@ -29,9 +29,9 @@ func TestPage(t *testing.T) {
 		Renamed: map[string]string{"SKIP": "SKIP_WORD"},
 		Slots:   []slot{{Rule: "thingRef", Is: "name", Words: "a thing"}, {Rule: "relayRef", Is: "relayName", Words: "a relay"}},
 	}
-	have, err := page(work, small)
+	have, err := page(work, small, &defaults{})
 	require.NoError(t, err)
-	again, err := page(work, small)
+	again, err := page(work, small, &defaults{})
 	require.NoError(t, err)
 	require.Equal(t, string(have), string(again))
 	golden := filepath.Join("testdata", "language.md.golden")

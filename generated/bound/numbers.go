@@ -253,6 +253,16 @@ func statementSetCommit(v *statement.SetCommit, path string, visit func(Number))
 // statementCreateModel visits the numbers in field order; their paths begin with path.
 func statementCreateModel(v *statement.CreateModel, path string, visit func(Number)) {
 	VisitModel(v.Model, path+"model.", visit)
+	if v.Short != nil {
+		statementAbbreviation(v.Short, path+"short.", visit)
+	}
+}
+
+// statementAbbreviation visits the numbers in field order; their paths begin with path.
+func statementAbbreviation(v *statement.Abbreviation, path string, visit func(Number)) {
+	for i := range v.Implied {
+		VisitModel(v.Implied[i], path+"implied["+strconv.Itoa(i)+"].", visit)
+	}
 }
 
 // statementAlterModel visits the numbers in field order; their paths begin with path.

@@ -436,6 +436,209 @@ func (f *EmptyAggregate) Locate(place Place) {
 	f.Place = place
 }
 
+// EmptyRows reports: a warning: a route TO a relay of optional fields has neither INHERIT nor
+// SET.
+//
+// Code empty_rows, class Validation.
+type EmptyRows struct {
+	Relay string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *EmptyRows) Message() string {
+	return "every field of the rows for relay '" + f.Relay + "' is null"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *EmptyRows) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives empty_rows.
+func (f *EmptyRows) Code() Code {
+	return CodeEmptyRows
+}
+
+// Class gives Validation.
+func (f *EmptyRows) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *EmptyRows) Hint() string {
+	return "write INHERIT ALL or SET; only INTO inherits by itself"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *EmptyRows) Fields() []Field {
+	return []Field{
+		{"Relay", f.Relay},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *EmptyRows) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *EmptyRows) Is(target error) bool {
+	return target == CodeEmptyRows || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *EmptyRows) WithCause(cause error) *EmptyRows {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *EmptyRows) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *EmptyRows) Locate(place Place) {
+	f.Place = place
+}
+
+// EmptyKey reports: a warning: a route of an ingestor names a branch of optional fields without
+// SET.
+//
+// Code empty_key, class Validation.
+type EmptyKey struct {
+	Branch string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *EmptyKey) Message() string {
+	return "all rows get the same key of branch '" + f.Branch + "', whose fields are null"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *EmptyKey) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives empty_key.
+func (f *EmptyKey) Code() Code {
+	return CodeEmptyKey
+}
+
+// Class gives Validation.
+func (f *EmptyKey) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *EmptyKey) Hint() string {
+	return "write SET behind the branch; a key of optional fields has no default"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *EmptyKey) Fields() []Field {
+	return []Field{
+		{"Branch", f.Branch},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *EmptyKey) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *EmptyKey) Is(target error) bool {
+	return target == CodeEmptyKey || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *EmptyKey) WithCause(cause error) *EmptyKey {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *EmptyKey) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *EmptyKey) Locate(place Place) {
+	f.Place = place
+}
+
+// OptionalKey reports: a warning: the whole key of a deduplicator is optional.
+//
+// Code optional_key, class Validation.
+type OptionalKey struct {
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *OptionalKey) Message() string {
+	return "this key may be null, and all rows without it are duplicates of the first"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *OptionalKey) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives optional_key.
+func (f *OptionalKey) Code() Code {
+	return CodeOptionalKey
+}
+
+// Class gives Validation.
+func (f *OptionalKey) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *OptionalKey) Hint() string {
+	return "keep such rows out with WHERE, or give them a key with coalesce"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *OptionalKey) Fields() []Field {
+	return nil
+}
+
+// Unwrap gives the cause, or nil.
+func (f *OptionalKey) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *OptionalKey) Is(target error) bool {
+	return target == CodeOptionalKey || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *OptionalKey) WithCause(cause error) *OptionalKey {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *OptionalKey) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *OptionalKey) Locate(place Place) {
+	f.Place = place
+}
+
 // UnfitClient reports: a source or sink needs something of the settings of its client.
 //
 // Code unfit_client, class Validation.

@@ -78,6 +78,151 @@ func (f *DuplicateModel) Locate(place Place) {
 	f.Place = place
 }
 
+// ImpliedConflict reports: a short statement implies a model that differs from the one of its
+// name.
+//
+// Code implied_conflict, class Exists.
+type ImpliedConflict struct {
+	Kind   string
+	Model  string
+	Advice string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *ImpliedConflict) Message() string {
+	return "this clause implies the " + f.Kind + " '" + f.Model + "', but a different one has that name"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *ImpliedConflict) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives implied_conflict.
+func (f *ImpliedConflict) Code() Code {
+	return CodeImpliedConflict
+}
+
+// Class gives Exists.
+func (f *ImpliedConflict) Class() Class {
+	return ClassExists
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *ImpliedConflict) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *ImpliedConflict) Fields() []Field {
+	return []Field{
+		{"Kind", f.Kind},
+		{"Model", f.Model},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *ImpliedConflict) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *ImpliedConflict) Is(target error) bool {
+	return target == CodeImpliedConflict || target == ClassExists
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *ImpliedConflict) WithCause(cause error) *ImpliedConflict {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *ImpliedConflict) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *ImpliedConflict) Locate(place Place) {
+	f.Place = place
+}
+
+// CircularInto reports: the fields of a relay would depend on themselves.
+//
+// Code circular_into, class Validation.
+type CircularInto struct {
+	// Owner: kind and name of the model.
+	Owner string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *CircularInto) Message() string {
+	return f.Owner + " cannot be expanded, because INTO derives its input from a circle of steps"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *CircularInto) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives circular_into.
+func (f *CircularInto) Code() Code {
+	return CodeCircularInto
+}
+
+// Class gives Validation.
+func (f *CircularInto) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *CircularInto) Hint() string {
+	return "declare one relay of the circle with CREATE RELAY, and write TO"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *CircularInto) Fields() []Field {
+	return []Field{
+		{"Owner", f.Owner},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *CircularInto) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *CircularInto) Is(target error) bool {
+	return target == CodeCircularInto || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *CircularInto) WithCause(cause error) *CircularInto {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *CircularInto) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *CircularInto) Locate(place Place) {
+	f.Place = place
+}
+
 // UnknownModel reports: a statement addresses a model that does not exist.
 //
 // Code unknown_model, class NotFound.

@@ -151,6 +151,9 @@ const (
 	CodeInvalidWireName        Code = "invalid_wire_name"
 	CodeSettingWithoutEffect   Code = "setting_without_effect"
 	CodeEmptyAggregate         Code = "empty_aggregate"
+	CodeEmptyRows              Code = "empty_rows"
+	CodeEmptyKey               Code = "empty_key"
+	CodeOptionalKey            Code = "optional_key"
 	CodeUnfitClient            Code = "unfit_client"
 	CodeUnfitEntity            Code = "unfit_entity"
 	CodeUnfitRequest           Code = "unfit_request"
@@ -257,6 +260,8 @@ const (
 
 	// Area model.
 	CodeDuplicateModel     Code = "duplicate_model"
+	CodeImpliedConflict    Code = "implied_conflict"
+	CodeCircularInto       Code = "circular_into"
 	CodeUnknownModel       Code = "unknown_model"
 	CodeUnknownReference   Code = "unknown_reference"
 	CodeWrongReferenceKind Code = "wrong_reference_kind"
@@ -1941,6 +1946,42 @@ func All() []Description {
 		{
 			Area:    "declaration",
 			Class:   ClassValidation,
+			Code:    CodeEmptyRows,
+			Hint:    "write INHERIT ALL or SET; only INTO inherits by itself",
+			Meaning: "A warning: a route TO a relay of optional fields has neither INHERIT nor SET.",
+			Message: "every field of the rows for relay '{Relay}' is null",
+			Name:    "EmptyRows",
+			New: func() Failure {
+				return &EmptyRows{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeEmptyKey,
+			Hint:    "write SET behind the branch; a key of optional fields has no default",
+			Meaning: "A warning: a route of an ingestor names a branch of optional fields without SET.",
+			Message: "all rows get the same key of branch '{Branch}', whose fields are null",
+			Name:    "EmptyKey",
+			New: func() Failure {
+				return &EmptyKey{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeOptionalKey,
+			Hint:    "keep such rows out with WHERE, or give them a key with coalesce",
+			Meaning: "A warning: the whole key of a deduplicator is optional.",
+			Message: "this key may be null, and all rows without it are duplicates of the first",
+			Name:    "OptionalKey",
+			New: func() Failure {
+				return &OptionalKey{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
 			Code:    CodeUnfitClient,
 			Meaning: "A source or sink needs something of the settings of its client.",
 			Message: "setting '{Setting}' of client '{Client}' {Requirement}",
@@ -2986,6 +3027,30 @@ func All() []Description {
 			Name:    "DuplicateModel",
 			New: func() Failure {
 				return &DuplicateModel{}
+			},
+		},
+		{
+			Area:    "model",
+			Class:   ClassExists,
+			Code:    CodeImpliedConflict,
+			Hint:    "{Advice}",
+			Meaning: "A short statement implies a model that differs from the one of its name.",
+			Message: "this clause implies the {Kind} '{Model}', but a different one has that name",
+			Name:    "ImpliedConflict",
+			New: func() Failure {
+				return &ImpliedConflict{}
+			},
+		},
+		{
+			Area:    "model",
+			Class:   ClassValidation,
+			Code:    CodeCircularInto,
+			Hint:    "declare one relay of the circle with CREATE RELAY, and write TO",
+			Meaning: "The fields of a relay would depend on themselves.",
+			Message: "{Owner} cannot be expanded, because INTO derives its input from a circle of steps",
+			Name:    "CircularInto",
+			New: func() Failure {
+				return &CircularInto{}
 			},
 		},
 		{

@@ -630,9 +630,9 @@ func VisitIngestorOperation[R any](tree IIngestorOperationContext, visitor Inges
 		return visitor.VisitSetFilter(tree)
 	case hasToken(tree, NsplParserDROP) && hasToken(tree, NsplParserFILTER) && hasToken(tree, NsplParserWHERE):
 		return visitor.VisitDropFilterWhere(tree)
-	case hasToken(tree, NsplParserADD) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_entryRoute):
+	case hasToken(tree, NsplParserADD) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_addedEntryRoute):
 		return visitor.VisitAddRoute(tree)
-	case hasToken(tree, NsplParserREPLACE) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_entryRoute):
+	case hasToken(tree, NsplParserREPLACE) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_addedEntryRoute):
 		return visitor.VisitReplaceRoute(tree)
 	case hasToken(tree, NsplParserDROP) && hasToken(tree, NsplParserROUTE) && hasToken(tree, NsplParserTO) && hasRule(tree, NsplParserRULE_relayRef):
 		return visitor.VisitDropRouteTo(tree)
@@ -661,9 +661,9 @@ func VisitReingestorOperation[R any](tree IReingestorOperationContext, visitor R
 	switch {
 	case hasRule(tree, NsplParserRULE_nodeOperation):
 		return visitor.VisitNodeOperation(tree.NodeOperation())
-	case hasToken(tree, NsplParserADD) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_entryRoute):
+	case hasToken(tree, NsplParserADD) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_addedEntryRoute):
 		return visitor.VisitAddRoute(tree)
-	case hasToken(tree, NsplParserREPLACE) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_entryRoute):
+	case hasToken(tree, NsplParserREPLACE) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_addedEntryRoute):
 		return visitor.VisitReplaceRoute(tree)
 	}
 	panic("nspl: incomplete reingestorOperation")
@@ -692,7 +692,7 @@ func VisitEmitterOperation[R any](tree IEmitterOperationContext, visitor Emitter
 		return visitor.VisitInputOperation(tree.InputOperation())
 	case hasToken(tree, NsplParserSET) && hasToken(tree, NsplParserTO) && hasRule(tree, NsplParserRULE_codecSink):
 		return visitor.VisitSetToCodecSink(tree)
-	case hasToken(tree, NsplParserSET) && hasToken(tree, NsplParserTO) && hasRule(tree, NsplParserRULE_rowSink) && hasToken(tree, NsplParserMODE) && hasRule(tree, NsplParserRULE_requestMode):
+	case hasToken(tree, NsplParserSET) && hasToken(tree, NsplParserTO) && hasRule(tree, NsplParserRULE_rowSink):
 		return visitor.VisitSetToRowSink(tree)
 	case hasToken(tree, NsplParserSET) && hasToken(tree, NsplParserTO) && hasRule(tree, NsplParserRULE_httpSink):
 		return visitor.VisitSetToHttpSink(tree)
@@ -796,9 +796,9 @@ func VisitProcessorOperation[R any](tree IProcessorOperationContext, visitor Pro
 		return visitor.VisitNodeOperation(tree.NodeOperation())
 	case hasToken(tree, NsplParserSET) && hasRule(tree, NsplParserRULE_branching):
 		return visitor.VisitSet(tree)
-	case hasToken(tree, NsplParserADD) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_route):
+	case hasToken(tree, NsplParserADD) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_addedRoute):
 		return visitor.VisitAddRoute(tree)
-	case hasToken(tree, NsplParserREPLACE) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_route):
+	case hasToken(tree, NsplParserREPLACE) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_addedRoute):
 		return visitor.VisitReplaceRoute(tree)
 	}
 	panic("nspl: incomplete processorOperation")
@@ -866,9 +866,9 @@ func VisitGeneratorOperation[R any](tree IGeneratorOperationContext, visitor Gen
 		return visitor.VisitSetEach(tree)
 	case hasToken(tree, NsplParserSET) && hasRule(tree, NsplParserRULE_branching):
 		return visitor.VisitSetBranching(tree)
-	case hasToken(tree, NsplParserADD) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_setRoute):
+	case hasToken(tree, NsplParserADD) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_addedSetRoute):
 		return visitor.VisitAddRoute(tree)
-	case hasToken(tree, NsplParserREPLACE) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_setRoute):
+	case hasToken(tree, NsplParserREPLACE) && hasToken(tree, NsplParserROUTE) && hasRule(tree, NsplParserRULE_addedSetRoute):
 		return visitor.VisitReplaceRoute(tree)
 	case hasToken(tree, NsplParserDROP) && hasToken(tree, NsplParserROUTE) && hasToken(tree, NsplParserTO) && hasRule(tree, NsplParserRULE_relayRef):
 		return visitor.VisitDropRouteTo(tree)
@@ -1129,7 +1129,7 @@ func VisitQuiesceMode[R any](tree IQuiesceModeContext, visitor QuiesceModeVisito
 type EmitTargetVisitor[R any] interface {
 	VisitCodecSink(IEmitTargetContext) R
 	VisitRowSink(IEmitTargetContext) R
-	VisitHttpSinkEncodeUsing(IEmitTargetContext) R
+	VisitHttpSinkEmitEncoding(IEmitTargetContext) R
 	VisitHttpSinkWithoutBody(IEmitTargetContext) R
 	VisitClientSink(IEmitTargetContext) R
 }
@@ -1138,12 +1138,12 @@ type EmitTargetVisitor[R any] interface {
 // errors.
 func VisitEmitTarget[R any](tree IEmitTargetContext, visitor EmitTargetVisitor[R]) R {
 	switch {
-	case hasRule(tree, NsplParserRULE_codecSink) && hasToken(tree, NsplParserENCODE) && hasToken(tree, NsplParserUSING) && hasRule(tree, NsplParserRULE_codecRef) && hasRule(tree, NsplParserRULE_construction):
+	case hasRule(tree, NsplParserRULE_codecSink) && hasRule(tree, NsplParserRULE_emitEncoding) && hasRule(tree, NsplParserRULE_construction):
 		return visitor.VisitCodecSink(tree)
-	case hasRule(tree, NsplParserRULE_rowSink) && hasToken(tree, NsplParserMODE) && hasRule(tree, NsplParserRULE_requestMode):
+	case hasRule(tree, NsplParserRULE_rowSink):
 		return visitor.VisitRowSink(tree)
-	case hasRule(tree, NsplParserRULE_httpSink) && hasToken(tree, NsplParserENCODE) && hasToken(tree, NsplParserUSING) && hasRule(tree, NsplParserRULE_codecRef) && hasRule(tree, NsplParserRULE_construction):
-		return visitor.VisitHttpSinkEncodeUsing(tree)
+	case hasRule(tree, NsplParserRULE_httpSink) && hasRule(tree, NsplParserRULE_emitEncoding) && hasRule(tree, NsplParserRULE_construction):
+		return visitor.VisitHttpSinkEmitEncoding(tree)
 	case hasRule(tree, NsplParserRULE_httpSink) && hasToken(tree, NsplParserWITHOUT) && hasToken(tree, NsplParserBODY) && hasRule(tree, NsplParserRULE_construction):
 		return visitor.VisitHttpSinkWithoutBody(tree)
 	case hasRule(tree, NsplParserRULE_clientSink) && hasRule(tree, NsplParserRULE_construction) && hasRule(tree, NsplParserRULE_clientBatch):
@@ -1227,7 +1227,6 @@ type AnySinkModeVisitor[R any] interface {
 	VisitMqttSinkMode(IMqttSinkModeContext) R
 	VisitJetstream(IAnySinkModeContext) R
 	VisitSqsSinkMode(ISqsSinkModeContext) R
-	VisitRequestMode(IRequestModeContext) R
 }
 
 // VisitAnySinkMode calls the method of the tree's alternative. The tree must have parsed without
@@ -1242,8 +1241,6 @@ func VisitAnySinkMode[R any](tree IAnySinkModeContext, visitor AnySinkModeVisito
 		return visitor.VisitJetstream(tree)
 	case hasRule(tree, NsplParserRULE_sqsSinkMode):
 		return visitor.VisitSqsSinkMode(tree.SqsSinkMode())
-	case hasRule(tree, NsplParserRULE_requestMode):
-		return visitor.VisitRequestMode(tree.RequestMode())
 	}
 	panic("nspl: incomplete anySinkMode")
 }

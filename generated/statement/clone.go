@@ -573,6 +573,43 @@ func (v *CreateModel) Clone() *CreateModel {
 	}
 	c := *v
 	c.Model = model.CloneModel(v.Model)
+	c.Short = v.Short.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Abbreviation) Clone() *Abbreviation {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Implied = slices.Clone(v.Implied)
+	for i := range c.Implied {
+		c.Implied[i] = model.CloneModel(v.Implied[i])
+	}
+	c.Routes = slices.Clone(v.Routes)
+	for i := range c.Routes {
+		c.Routes[i] = *v.Routes[i].Clone()
+	}
+	c.Encoding = v.Encoding.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *OpenRoute) Clone() *OpenRoute {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *OpenEncoding) Clone() *OpenEncoding {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 

@@ -1107,6 +1107,9 @@ func (v *CreateModel) WireSize() canonical.Size {
 	if v.OrReplace {
 		size = canonical.Reach(size, canonical.SizeOf(1, 0))
 	}
+	if v.Short != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 2))
+	}
 	return size
 }
 
@@ -1126,6 +1129,63 @@ func DecodeCreateModel(data []byte) (*CreateModel, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *CreateModel) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Abbreviation) Encode() ([]byte, error) {
+	return canonical.Encode("Abbreviation", statementwire.NewRootAbbreviation, v.ToWire)
+}
+
+// DecodeAbbreviation reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeAbbreviation(data []byte) (*Abbreviation, error) {
+	v := new(Abbreviation)
+	if err := canonical.Decode("Abbreviation", data, statementwire.ReadRootAbbreviation, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Abbreviation) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *OpenRoute) Encode() ([]byte, error) {
+	return canonical.Encode("OpenRoute", statementwire.NewRootOpenRoute, v.ToWire)
+}
+
+// DecodeOpenRoute reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeOpenRoute(data []byte) (*OpenRoute, error) {
+	v := new(OpenRoute)
+	if err := canonical.Decode("OpenRoute", data, statementwire.ReadRootOpenRoute, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *OpenRoute) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *OpenEncoding) Encode() ([]byte, error) {
+	return canonical.Encode("OpenEncoding", statementwire.NewRootOpenEncoding, v.ToWire)
+}
+
+// DecodeOpenEncoding reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeOpenEncoding(data []byte) (*OpenEncoding, error) {
+	v := new(OpenEncoding)
+	if err := canonical.Decode("OpenEncoding", data, statementwire.ReadRootOpenEncoding, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *OpenEncoding) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -532,6 +532,33 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*statement.CreateModel).Equal,
 		})
 	})
+	t.Run("Abbreviation", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Abbreviation]{
+			Clone:  (*statement.Abbreviation).Clone,
+			Decode: statement.DecodeAbbreviation,
+			Draw:   statementtest.Abbreviation(),
+			Encode: (*statement.Abbreviation).Encode,
+			Equal:  (*statement.Abbreviation).Equal,
+		})
+	})
+	t.Run("OpenRoute", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.OpenRoute]{
+			Clone:  (*statement.OpenRoute).Clone,
+			Decode: statement.DecodeOpenRoute,
+			Draw:   statementtest.OpenRoute(),
+			Encode: (*statement.OpenRoute).Encode,
+			Equal:  (*statement.OpenRoute).Equal,
+		})
+	})
+	t.Run("OpenEncoding", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.OpenEncoding]{
+			Clone:  (*statement.OpenEncoding).Clone,
+			Decode: statement.DecodeOpenEncoding,
+			Draw:   statementtest.OpenEncoding(),
+			Encode: (*statement.OpenEncoding).Encode,
+			Equal:  (*statement.OpenEncoding).Equal,
+		})
+	})
 	t.Run("AlterModel", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.AlterModel]{
 			Clone:  (*statement.AlterModel).Clone,

@@ -489,7 +489,43 @@ func (a *CreateModel) Equal(b *CreateModel) bool {
 	return a.IfNotExists == b.IfNotExists &&
 		a.Entity == b.Entity &&
 		model.EqualModel(a.Model, b.Model) &&
-		a.OrReplace == b.OrReplace
+		a.OrReplace == b.OrReplace &&
+		a.Short.Equal(b.Short)
+}
+
+// Equal compares all fields deeply.
+func (a *Abbreviation) Equal(b *Abbreviation) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Text == b.Text &&
+		slices.EqualFunc(a.Implied, b.Implied, func(x, y model.Model) bool {
+			return model.EqualModel(x, y)
+		}) &&
+		a.Branch == b.Branch &&
+		slices.EqualFunc(a.Routes, b.Routes, func(x, y OpenRoute) bool {
+			return x.Equal(&y)
+		}) &&
+		a.Encoding.Equal(b.Encoding)
+}
+
+// Equal compares all fields deeply.
+func (a *OpenRoute) Equal(b *OpenRoute) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Path == b.Path &&
+		a.Into == b.Into &&
+		a.Materialized == b.Materialized &&
+		a.Branch == b.Branch
+}
+
+// Equal compares all fields deeply.
+func (a *OpenEncoding) Equal(b *OpenEncoding) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Rest == b.Rest
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "9bf968cfad30e701b7cb6e4fd153de4c13ce8ecf1418ff0c18326703622e8e21"
+const Fingerprint = "84d2ef77411ae4b1096ee2ed10af0ee508830576f9ce4a22fad148867c7352a7"

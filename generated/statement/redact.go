@@ -10,7 +10,7 @@ import (
 
 // String gives the record without its sensitive values.
 func (v CreateModel) String() string {
-	return fmt.Sprintf("CreateModel{IfNotExists:%+v Entity:%+v Model:%+v OrReplace:%+v}", v.IfNotExists, v.Entity, v.Model, v.OrReplace)
+	return fmt.Sprintf("CreateModel{IfNotExists:%+v Entity:%+v Model:%+v OrReplace:%+v Short:%+v}", v.IfNotExists, v.Entity, v.Model, v.OrReplace, v.Short)
 }
 
 // GoString gives the same text as String.
@@ -25,6 +25,26 @@ func (v CreateModel) Format(state fmt.State, _ rune) {
 
 // LogValue logs the text of String.
 func (v CreateModel) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
+// String gives the record without its sensitive values.
+func (v Abbreviation) String() string {
+	return fmt.Sprintf("Abbreviation{Text:%+v Implied:%+v Branch:%+v Routes:%+v Encoding:%+v}", v.Text, v.Implied, v.Branch, v.Routes, v.Encoding)
+}
+
+// GoString gives the same text as String.
+func (v Abbreviation) GoString() string {
+	return v.String()
+}
+
+// Format prints the text of String for every verb.
+func (v Abbreviation) Format(state fmt.State, _ rune) {
+	_, _ = io.WriteString(state, v.String())
+}
+
+// LogValue logs the text of String.
+func (v Abbreviation) LogValue() slog.Value {
 	return slog.StringValue(v.String())
 }
 

@@ -385,6 +385,8 @@ type CreateModel struct {
 	Model model.Model
 	// OrReplace: An existing Model of the key is replaced.
 	OrReplace bool
+	// Short: Absent when the Model is whole and the only one.
+	Short *Abbreviation
 }
 
 // Class tells how this statement is admitted and routed.
@@ -421,6 +423,41 @@ func (s *CreateModel) BesideTransaction() bool {
 // Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
 func (s *CreateModel) Subject() (kind, name string) {
 	return s.Model.ModelKind().String(), s.Model.ModelName()
+}
+
+// Abbreviation: What a short statement implies, and what it leaves to other Models. A row sink
+// without values takes all fields of its input.
+type Abbreviation struct {
+	// Text: The statement as written. Its full form is known only in a domain.
+	Text string
+	// Implied: The Models that the text alone gives. An endpoint without a vhost is on that of
+	// localhost.
+	Implied []model.Model
+	// Branch: The processor has the branch of its first input.
+	Branch bool
+	// Routes: The routes that leave something open in written order.
+	Routes []OpenRoute
+	// Encoding: Present for ENCODE JSON.
+	Encoding *OpenEncoding
+}
+
+// OpenRoute: What one route leaves open.
+type OpenRoute struct {
+	// Path: The route, such as routes[0].
+	Path string
+	// Into: The relay and its schema are derived from the route.
+	Into bool
+	// Materialized: The derived relay keeps its last rows.
+	Materialized bool
+	// Branch: The route of an ingestor or reingestor has the branch of its relay. With INTO, the rows
+	// keep theirs.
+	Branch bool
+}
+
+// OpenEncoding: The codec of an emitter is derived from what it constructs.
+type OpenEncoding struct {
+	// Rest: The JSON field whose members are spread; empty for none.
+	Rest string
 }
 
 // AlterModel: Changes a Model; all operations apply or none.

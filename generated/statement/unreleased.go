@@ -10,6 +10,9 @@ func (v *CreateModel) Unreleased() string {
 	if name := model.UnreleasedModel(v.Model); name != "" {
 		return name
 	}
+	if v.Short != nil {
+		return "CreateModel.Short"
+	}
 	return ""
 }
 

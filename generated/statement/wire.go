@@ -640,6 +640,9 @@ func (v *CreateModel) ToWire(w statementwire.CreateModel, e *canonical.Encoder) 
 	if v.OrReplace {
 		w.SetOrReplace(v.OrReplace)
 	}
+	if v.Short != nil {
+		canonical.PutStruct(e, "short", w.NewShort, v.Short.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -648,6 +651,59 @@ func (v *CreateModel) FromWire(w statementwire.CreateModel, d *canonical.Decoder
 	v.Entity = canonical.Enum[Entity](d, "entity", w.Entity())
 	v.Model = canonical.Union(d, "model", w.Model, model.ModelFromWire)
 	v.OrReplace = w.OrReplace()
+	if w.HasShort() {
+		v.Short = new(Abbreviation)
+		canonical.Struct(d, "short", w.Short, v.Short.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *Abbreviation) ToWire(w statementwire.Abbreviation, e *canonical.Encoder) {
+	e.Text("text", v.Text, w.SetText)
+	canonical.PutUnions(e, "implied", v.Implied, w.NewImplied, model.ModelToWire)
+	w.SetBranch(v.Branch)
+	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*OpenRoute).ToWire)
+	if v.Encoding != nil {
+		canonical.PutStruct(e, "encoding", w.NewEncoding, v.Encoding.ToWire)
+	}
+}
+
+// FromWire reads the wire form of the record.
+func (v *Abbreviation) FromWire(w statementwire.Abbreviation, d *canonical.Decoder) {
+	v.Text = d.Text("text", w.Text)
+	v.Implied = canonical.Unions(d, "implied", w.Implied, model.ModelFromWire)
+	v.Branch = w.Branch()
+	v.Routes = canonical.Structs(d, "routes", w.Routes, (*OpenRoute).FromWire)
+	if w.HasEncoding() {
+		v.Encoding = new(OpenEncoding)
+		canonical.Struct(d, "encoding", w.Encoding, v.Encoding.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *OpenRoute) ToWire(w statementwire.OpenRoute, e *canonical.Encoder) {
+	e.Text("path", v.Path, w.SetPath)
+	w.SetInto(v.Into)
+	w.SetMaterialized(v.Materialized)
+	w.SetBranch(v.Branch)
+}
+
+// FromWire reads the wire form of the record.
+func (v *OpenRoute) FromWire(w statementwire.OpenRoute, d *canonical.Decoder) {
+	v.Path = d.Text("path", w.Path)
+	v.Into = w.Into()
+	v.Materialized = w.Materialized()
+	v.Branch = w.Branch()
+}
+
+// ToWire fills the wire form of the record.
+func (v *OpenEncoding) ToWire(w statementwire.OpenEncoding, e *canonical.Encoder) {
+	e.Text("rest", v.Rest, w.SetRest)
+}
+
+// FromWire reads the wire form of the record.
+func (v *OpenEncoding) FromWire(w statementwire.OpenEncoding, d *canonical.Decoder) {
+	v.Rest = d.Text("rest", w.Rest)
 }
 
 // ToWire fills the wire form of the record.

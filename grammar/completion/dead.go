@@ -51,7 +51,7 @@ func (r *reading) deadQuality(word string) bool {
 // durable reports whether an MQTT source keeps what it has not acknowledged.
 func (r *reading) durable() bool {
 	source, _ := r.in(nspl.NsplParserRULE_mqttSource)
-	return r.follows(source.Start, "session", "persistent") && r.follows(source.Start, "qos", "1")
+	return !r.follows(source.Start, "session", "clean") && !r.follows(source.Start, "qos", "0")
 }
 
 // follows reports whether two words stand one after the other from a token on.
@@ -92,6 +92,9 @@ func (r *reading) updatable() bool {
 	conflict := slices.Index(words, "conflict")
 	if conflict < 0 || conflict+1 >= len(words) || words[conflict+1] != "(" {
 		return false
+	}
+	if !slices.Contains(words[:conflict], "{") {
+		return true
 	}
 	for i := range conflict {
 		column := i+1 < conflict && words[i+1] == "=" && (words[i-1] == "{" || words[i-1] == ",")

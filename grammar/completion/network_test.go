@@ -192,7 +192,9 @@ var contents = map[int]string{
 // fits replaces what the grammar allows and a check behind it refuses.
 var fits = strings.NewReplacer("QOS 1 RETRY", "QOS 0 RETRY", "DURATION STEP 1 MESSAGES", "DURATION STEP 1s DURATION",
 	"MESSAGES STEP 5s DURATION", "MESSAGES STEP 1 MESSAGES",
-	"QUEUE 1 1", "QUEUE 11", "QUEUE 1 w", "QUEUE 1w", "OR REPLACE RESOURCE ", "OR REPLACE VHOST v ")
+	"QUEUE 1 1", "QUEUE 11", "QUEUE 1 w", "QUEUE 1w", "OR REPLACE RESOURCE ", "OR REPLACE VHOST v ",
+	"CLEAN MODE ACK", "CLEAN MODE NO_ACK PARALLEL", "CLEAN QOS 1 MODE ACK", "CLEAN QOS 1 MODE NO_ACK PARALLEL",
+	"ENDPOINT x5 ON QUIESCE SUSPEND", "HTTP x5 EVERY 5s ON QUIESCE SUSPEND")
 
 // starred is a call with a star, which only count takes.
 var starred = regexp.MustCompile(`\w+ \( \* \)`)

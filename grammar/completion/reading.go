@@ -12,6 +12,7 @@ import (
 var (
 	routeRules = []int{
 		nspl.NsplParserRULE_route, nspl.NsplParserRULE_entryRoute, nspl.NsplParserRULE_setRoute,
+		nspl.NsplParserRULE_addedRoute, nspl.NsplParserRULE_addedEntryRoute, nspl.NsplParserRULE_addedSetRoute,
 		nspl.NsplParserRULE_windowRoute, nspl.NsplParserRULE_wasmRoute,
 	}
 	// alteredKinds are the slots that name the node which an ALTER statement changes.

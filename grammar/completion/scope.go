@@ -100,7 +100,8 @@ func ColumnType(field *model.SchemaField) string {
 func (r *reading) input() []Column {
 	switch {
 	case r.within(nspl.NsplParserRULE_createIngestor, nspl.NsplParserRULE_alterIngestor):
-		fields := r.fields(nspl.SlotCodec, r.names(nspl.SlotCodec, nspl.NsplParserRULE_ingestOrigin)...)
+		fields := r.fields(nspl.SlotCodec, r.names(nspl.SlotCodec, nspl.NsplParserRULE_decoding)...)
+		fields = merge(fields, r.decoded())
 		fields = merge(fields, r.fields(nspl.SlotSchema, r.names(nspl.SlotSchema, nspl.NsplParserRULE_clientSource)...))
 		if len(fields) > 0 {
 			return fields
@@ -132,6 +133,16 @@ func (r *reading) input() []Column {
 	return nil
 }
 
+// decoded returns the fields that DECODE declares itself.
+func (r *reading) decoded() (fields []Column) {
+	for _, n := range r.named {
+		if n.Slot.Rule == nspl.NsplParserRULE_freshField && n.Levels[0].Rule == nspl.NsplParserRULE_decodedField {
+			fields = append(fields, Column{r.word(n.Start), strings.ToUpper(r.word(n.Start + 1))})
+		}
+	}
+	return fields
+}
+
 // sided returns the input relays of one side of a correlator.
 func (r *reading) sided(side string) []string {
 	var relays []string
@@ -147,11 +158,17 @@ func (r *reading) sided(side string) []string {
 // output returns the fields of the row that the route or emitter makes.
 func (r *reading) output() []Column {
 	if level, ok := r.in(routeRules...); ok {
+		if r.word(level.Start) == "into" {
+			return r.input()
+		}
 		return r.fields(nspl.SlotRelay, r.target(level))
 	}
 	if level, ok := r.in(nspl.NsplParserRULE_emitTarget); ok {
-		if codec := r.nameIn(nspl.SlotCodec, level); codec != "" {
-			return r.fields(nspl.SlotCodec, codec)
+		if codecs := r.names(nspl.SlotCodec, nspl.NsplParserRULE_emitEncoding); len(codecs) > 0 {
+			return r.fields(nspl.SlotCodec, codecs...)
+		}
+		if r.follows(level.Start, "encode", "json") {
+			return r.input()
 		}
 		return r.fields(nspl.SlotSchema, r.nameIn(nspl.SlotSchema, level))
 	}

@@ -18,6 +18,7 @@ const userPosition = 6
 func veil(text string) string {
 	v := veiler{text: text}
 	for at := 0; ; {
+		at = len(text) - len(strings.TrimLeft(text[at:], " \t\r\n")) // a search is slow over what cannot match
 		found := part.FindStringIndex(text[at:])
 		if found == nil {
 			break

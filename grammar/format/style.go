@@ -94,7 +94,7 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_createPlacement:    {words: []int{nspl.NsplParserFROM, nspl.NsplParserTO}},
 		nspl.NsplParserRULE_nodeMembers:        {group: true, list: true},
 		nspl.NsplParserRULE_placementPolicy:    {clause: true},
-		nspl.NsplParserRULE_createHashMap:      {words: []int{nspl.NsplParserKEY, nspl.NsplParserFROM, nspl.NsplParserPATH, nspl.NsplParserDECODE}},
+		nspl.NsplParserRULE_createHashMap:      {words: []int{nspl.NsplParserKEY, nspl.NsplParserFROM, nspl.NsplParserPATH}},
 		nspl.NsplParserRULE_createUdf:          {words: []int{nspl.NsplParserWITH, nspl.NsplParserARGS, nspl.NsplParserRETURNS, nspl.NsplParserVOLATILE, nspl.NsplParserCODE, nspl.NsplParserAS}},
 		nspl.NsplParserRULE_createSubscription: {words: []int{nspl.NsplParserTO}, clauses: []int{nspl.NsplParserRULE_whereClause}},
 		nspl.NsplParserRULE_sampleRate:         {clause: true},
@@ -106,8 +106,11 @@ var styles = func() map[int]style {
 
 		// Nodes.
 		nspl.NsplParserRULE_createIngestor:     {words: []int{nspl.NsplParserFROM}},
-		nspl.NsplParserRULE_ingestOrigin:       {words: []int{nspl.NsplParserDECODE}},
+		nspl.NsplParserRULE_decoding:           {clause: true, group: true},
+		nspl.NsplParserRULE_emitEncoding:       {clause: true},
+		nspl.NsplParserRULE_method:             {clause: true},
 		nspl.NsplParserRULE_ingestSource:       {group: true},
+		nspl.NsplParserRULE_pathSource:         {group: true, words: []int{nspl.NsplParserMODE}},
 		nspl.NsplParserRULE_clientSource:       {group: true, words: []int{nspl.NsplParserMODE}},
 		nspl.NsplParserRULE_timestamp:          {clause: true},
 		nspl.NsplParserRULE_quiesce:            {clause: true},
@@ -131,10 +134,10 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_createWasm:         {words: []int{nspl.NsplParserFROM, nspl.NsplParserUSING, nspl.NsplParserMAX, nspl.NsplParserON}},
 		nspl.NsplParserRULE_createGenerator:    {words: []int{nspl.NsplParserUSING, nspl.NsplParserEACH}},
 		nspl.NsplParserRULE_createEmitter:      {words: []int{nspl.NsplParserFROM, nspl.NsplParserTO}},
-		nspl.NsplParserRULE_emitTarget:         {words: []int{nspl.NsplParserMODE, nspl.NsplParserENCODE, nspl.NsplParserWITHOUT}, clauses: []int{nspl.NsplParserRULE_whereClause}},
+		nspl.NsplParserRULE_emitTarget:         {words: []int{nspl.NsplParserMODE, nspl.NsplParserWITHOUT}, clauses: []int{nspl.NsplParserRULE_whereClause}},
 		nspl.NsplParserRULE_codecSink:          {group: true},
 		nspl.NsplParserRULE_rowSink:            {group: true},
-		nspl.NsplParserRULE_httpSink:           {group: true, words: []int{nspl.NsplParserMETHOD, nspl.NsplParserPATH, nspl.NsplParserMODE}},
+		nspl.NsplParserRULE_httpSink:           {group: true, words: []int{nspl.NsplParserPATH, nspl.NsplParserMODE}},
 		nspl.NsplParserRULE_clientSink:         {group: true, words: []int{nspl.NsplParserMODE}},
 		nspl.NsplParserRULE_clientBatch:        {clause: true},
 		nspl.NsplParserRULE_sqsSink:            {words: []int{nspl.NsplParserMODE}},
@@ -168,6 +171,7 @@ var styles = func() map[int]style {
 	for _, rule := range []int{
 		nspl.NsplParserRULE_route, nspl.NsplParserRULE_entryRoute, nspl.NsplParserRULE_setRoute,
 		nspl.NsplParserRULE_windowRoute, nspl.NsplParserRULE_wasmRoute,
+		nspl.NsplParserRULE_addedRoute, nspl.NsplParserRULE_addedEntryRoute, nspl.NsplParserRULE_addedSetRoute,
 	} {
 		all[rule] = style{clause: true, group: true, clauses: []int{nspl.NsplParserRULE_whereClause}}
 	}

@@ -62,7 +62,23 @@ enums:
       - {name: CHANGE, doc: "Definitions, transactions, uploads, START and STOP; CONFIG values and sensitive fields."}
       - {name: ADMIN, doc: "GRANT and REVOKE; on the cluster also users, domains, nodes and backups."}
 structs:
-  - {name: CreateModel, doc: Stores a new Model., form: CREATE, class: MODEL, right: CHANGE, leaves: DECLARATION, subject: Model, needs_domain: true, fields: [{name: IfNotExists, type: bool, doc: An existing key is a success.}, {name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Model, type: model.Model, doc: The new Model.}, {name: OrReplace, type: bool, doc: An existing Model of the key is replaced.}]}
+  - {name: CreateModel, doc: Stores a new Model., form: CREATE, class: MODEL, right: CHANGE, leaves: DECLARATION, subject: Model, needs_domain: true, fields: [{name: IfNotExists, type: bool, doc: An existing key is a success.}, {name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Model, type: model.Model, doc: The new Model.}, {name: OrReplace, type: bool, doc: An existing Model of the key is replaced.}, {name: Short, type: "?Abbreviation", doc: Absent when the Model is whole and the only one.}]}
+  - name: Abbreviation
+    doc: What a short statement implies, and what it leaves to other Models. A row sink without values takes all fields of its input.
+    fields:
+      - {name: Text, type: string, doc: The statement as written. Its full form is known only in a domain.}
+      - {name: Implied, type: "[]model.Model", doc: The Models that the text alone gives. An endpoint without a vhost is on that of localhost.}
+      - {name: Branch, type: bool, doc: The processor has the branch of its first input.}
+      - {name: Routes, type: "[]OpenRoute", doc: The routes that leave something open in written order.}
+      - {name: Encoding, type: "?OpenEncoding", doc: Present for ENCODE JSON.}
+  - name: OpenRoute
+    doc: What one route leaves open.
+    fields:
+      - {name: Path, type: string, doc: "The route, such as routes[0]."}
+      - {name: Into, type: bool, doc: The relay and its schema are derived from the route.}
+      - {name: Materialized, type: bool, doc: The derived relay keeps its last rows.}
+      - {name: Branch, type: bool, doc: "The route of an ingestor or reingestor has the branch of its relay. With INTO, the rows keep theirs."}
+  - {name: OpenEncoding, doc: The codec of an emitter is derived from what it constructs., fields: [{name: Rest, type: string, pattern: "(name)?", doc: The JSON field whose members are spread; empty for none.}]}
   - {name: AlterModel, doc: Changes a Model; all operations apply or none., form: ALTER, class: MODEL, right: CHANGE, leaves: CHANGE, subject: Key, needs_domain: true, fields: [{name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Key, type: model.Key, doc: The Model.}, {name: Operations, type: "[]Operation", min: 1, doc: Operations in written order.}, {name: Force, type: bool, doc: An emitter is replaced without draining; its unconfirmed rows go to its successor.}]}
   - {name: DropModel, doc: Removes a Model., form: DROP, class: MODEL, right: CHANGE, leaves: CHANGE, subject: Key, needs_domain: true, fields: [{name: Entity, type: Entity, doc: Entity prefix of an ingestor.}, {name: Key, type: model.Key, doc: The Model.}, {name: IfExists, type: bool, doc: A missing one is a success.}]}
   - {name: RebindResource, doc: Moves users of a resource to another version., form: REBIND RESOURCE, class: MODEL, right: CHANGE, leaves: NOTHING, subject: Resource, subject_kind: RESOURCE, needs_domain: true, fields: [{name: Resource, type: string, pattern: name, doc: The resource.}, {name: Version, type: u64, bound: Compared, doc: The version; 0 is LATEST.}, {name: Users, type: "[]model.Key", doc: The Models to move; all of them when empty.}]}

@@ -2,14 +2,18 @@
 parser grammar NsplLink;
 
 createIngestor
-    : ingestorEntity? INGESTOR freshName FROM ingestOrigin timestamp? filter? entryRoute+ ingestError
+    : ingestorEntity? INGESTOR freshName FROM ingestOrigin timestamp? filter? entryRoute+ ingestError?
     ;
 ingestError : ON GENERAL ERROR ( IGNORE | LOG | generalRoute ) ;
 generalRoute : SEND TO relayRef ( SET errorSet ( ',' errorSet )* )? ;
 ingestOrigin
-    : ingestSource quiesce? DECODE USING codecRef
+    : ( ingestSource | pathSource ) quiesce? decoding
     | clientSource quiesce?
     ;
+// A list of fields implies a schema, a wire schema and a codec with the name of the statement's model.
+decoding : DECODE ( USING codecRef | JSON STRICT? '(' decodedField ( ',' decodedField )* ','? ')' ) ;
+decodedField : freshField nervixType fieldOption* ;
+fieldOption : OPTIONAL | SENSITIVE | named | AS ( RFC3339 | EPOCH | EPOCH_MS ) ;
 timestamp : TIMESTAMP ( NOW | AT field ) ;
 
 ingestSource
@@ -27,33 +31,37 @@ ingestSource
     | websocketsSource
     | syslogSource
     ;
-kafkaSource : KAFKA clientRef TOPIC externalName OFFSET BY kafkaOffset instances? tombstoneRule? MODE logMode ;
+kafkaSource : KAFKA clientRef TOPIC externalName OFFSET BY kafkaOffset instances? tombstoneRule? ( MODE logMode )? ;
 tombstoneRule : ON TOMBSTONE ( SKIP_WORD | KEEP | FAIL ) ;
 kafkaOffset : CONSUMER GROUP externalName | DOMAIN ;
 natsSource
-    : NATS clientRef SUBJECT externalName QUEUE GROUP externalName instances MODE noAckSequential
+    : NATS clientRef SUBJECT externalName QUEUE GROUP externalName instances? ( MODE noAckSequential )?
     ;
-endpointSource : ENDPOINT endpointRef MODE ( noAckSequential | ACK PARALLEL MAX count ackTimeout ) ;
+endpointSource : ENDPOINT endpointRef ( MODE endpointMode )? ;
+// A path implies an HTTP endpoint with the name of the ingestor.
+pathSource : ENDPOINT path ( ON vhostRef )? requirement? ( MODE endpointMode )? ;
+endpointMode : noAckSequential | ACK parallel? ackTimeout? ;
 httpSource : HTTP clientRef EVERY duration ;
 prometheusSource : PROMETHEUS clientRef QUERY QUOTED EVERY duration ;
-pulsarSource : PULSAR clientRef TOPIC externalName SUBSCRIPTION externalName instances? MODE logMode ;
-rabbitmqSource : RABBITMQ clientRef QUEUE externalName instances? MODE ackSequential ;
-sqsSource : SQS clientRef QUEUE externalName instances? MODE ackSequential ;
-redisSource : REDIS PUBSUB clientRef CHANNEL externalName MODE noAckSequential ;
+pulsarSource : PULSAR clientRef TOPIC externalName SUBSCRIPTION externalName instances? ( MODE logMode )? ;
+rabbitmqSource : RABBITMQ clientRef QUEUE externalName instances? ( MODE ackSequential )? ;
+sqsSource : SQS clientRef QUEUE externalName instances? ( MODE ackSequential )? ;
+redisSource : REDIS PUBSUB clientRef CHANNEL externalName ( MODE noAckSequential )? ;
 mqttSource
-    : MQTT clientRef TOPIC externalName instances? ( SESSION ( CLEAN | PERSISTENT ) )?
-      ( QOS unsigned )? MODE mqttMode
+    : MQTT clientRef TOPIC externalName instances?
+      ( ( SESSION PERSISTENT )? ( QOS unsigned )? ( MODE mqttMode )? | SESSION CLEAN ( QOS unsigned )? MODE mqttMode )
     ;
-zeromqSource : ZEROMQ clientRef MODE noAckSequential ;
-websocketsSource : WEBSOCKETS clientRef MODE noAckSequential ;
-syslogSource : SYSLOG clientRef MODE noAckSequential ;
-clientSource : CLIENT SCHEMA schemaRef MODE ACK ackWindow ackTimeout retry ;
+zeromqSource : ZEROMQ clientRef ( MODE noAckSequential )? ;
+websocketsSource : WEBSOCKETS clientRef ( MODE noAckSequential )? ;
+syslogSource : SYSLOG clientRef ( MODE noAckSequential )? ;
+clientSource : CLIENT SCHEMA schemaRef ( MODE ackMode )? ;
 
 instances : INSTANCES count ;
 logMode : ackParallel | ackSequential | noAckParallel ;
 mqttMode : logMode | noAckSequential ;
-ackParallel : ACK PARALLEL MAX count BATCH TIMEOUT duration ackTimeout retry ;
-ackSequential : ACK SEQUENTIAL ackTimeout retry ;
+ackParallel : ACK parallel? batchTimeout? ackTimeout? retry? ;
+batchTimeout : BATCH TIMEOUT duration ;
+ackSequential : ACK SEQUENTIAL ackTimeout? retry? ;
 noAckParallel : NO_ACK PARALLEL ;
 noAckSequential : NO_ACK SEQUENTIAL ;
 
@@ -86,21 +94,23 @@ ingestorOperation
     | DROP TIMESTAMP
     | SET FILTER whereClause
     | DROP FILTER WHERE
-    | ( ADD | REPLACE ) ROUTE entryRoute
+    | ( ADD | REPLACE ) ROUTE addedEntryRoute
     | DROP ROUTE TO relayRef
     | SET GENERAL ERROR ( IGNORE | LOG | generalRoute )
     | SET QUIESCE quiesceMode
     ;
 
 createEmitter
-    : EMITTER freshName FROM inputs stateDependency* TO emitTarget flush messageError generalError
+    : EMITTER freshName FROM inputs stateDependency* TO emitTarget flush? messageError? generalError?
     ;
 emitTarget
-    : codecSink ENCODE USING codecRef construction
-    | rowSink MODE requestMode whereClause?
-    | httpSink ( ENCODE USING codecRef | WITHOUT BODY ) construction clientBatch?
+    : codecSink emitEncoding construction
+    | rowSink ( MODE requestMode )? whereClause?
+    | httpSink ( emitEncoding | WITHOUT BODY ) construction clientBatch?
     | clientSink construction clientBatch
     ;
+// JSON implies a schema, a wire schema and a codec with the name of the emitter.
+emitEncoding : ENCODE ( USING codecRef | JSON ) ;
 
 codecSink
     : kafkaSink
@@ -114,23 +124,23 @@ codecSink
     | sentrySink
     | syslogSink
     ;
-kafkaSink : KAFKA clientRef TOPIC externalName MODE brokerMode ;
+kafkaSink : KAFKA clientRef TOPIC externalName ( MODE brokerMode )? ;
 natsSink : NATS clientRef SUBJECT externalName MODE natsSinkMode ;
-pulsarSink : PULSAR clientRef TOPIC externalName MODE brokerMode ;
-rabbitmqSink : RABBITMQ clientRef QUEUE externalName MODE brokerMode ;
-redisSink : REDIS PUBSUB clientRef CHANNEL externalName MODE noAckMode ;
-mqttSink : MQTT clientRef TOPIC externalName MODE mqttSinkMode ;
-zeromqSink : ZEROMQ clientRef MODE noAckMode ;
+pulsarSink : PULSAR clientRef TOPIC externalName ( MODE brokerMode )? ;
+rabbitmqSink : RABBITMQ clientRef QUEUE externalName ( MODE brokerMode )? ;
+redisSink : REDIS PUBSUB clientRef CHANNEL externalName ( MODE noAckMode )? ;
+mqttSink : MQTT clientRef TOPIC externalName ( MODE mqttSinkMode )? ;
+zeromqSink : ZEROMQ clientRef ( MODE noAckMode )? ;
 sqsSink : SQS clientRef QUEUE sqsQueue fifoGroup? MODE sqsSinkMode ;
 fifoGroup : FIFO GROUP ( FROM BRANCH | expr ) ;
-sqsSinkMode : ( SINGLE | BATCH ) retry ;
+sqsSinkMode : ( SINGLE | BATCH ) retry? ;
 sqsQueue : hostAtom ( '-' hostAtom )* ( '.' FIFO )? | QUOTED ;
-sentrySink : SENTRY clientRef MODE requestMode ;
-syslogSink : SYSLOG clientRef MODE noAckMode ;
-noAckMode : NO_ACK retry ;
-ackMode : ACK ackWindow ackTimeout retry ;
+sentrySink : SENTRY clientRef ( MODE requestMode )? ;
+syslogSink : SYSLOG clientRef ( MODE noAckMode )? ;
+noAckMode : NO_ACK retry? ;
+ackMode : ACK ackWindow? ackTimeout? retry? ;
 brokerMode : noAckMode | ackMode ;
-mqttSinkMode : QOS unsigned ( retry | ackMode ) ;
+mqttSinkMode : QOS unsigned ( retry | ackMode )? ;
 natsSinkMode : noAckMode | JETSTREAM ackMode ;
 
 rowSink
@@ -140,20 +150,20 @@ rowSink
     | mongodbSink
     | icebergSink
     ;
-clickhouseSink : CLICKHOUSE clientRef INSERT TO TABLE externalName valuesMap maxBatch ;
+clickhouseSink : CLICKHOUSE clientRef INSERT TO TABLE externalName valuesMap? maxBatch? ;
 postgresSink
-    : POSTGRES clientRef INSERT TO TABLE externalName valuesMap
-      ( ON CONFLICT conflictTarget? conflictAction )? maxBatch
+    : POSTGRES clientRef INSERT TO TABLE externalName valuesMap?
+      ( ON CONFLICT conflictTarget? conflictAction )? maxBatch?
     ;
 mysqlSink
-    : MYSQL clientRef INSERT TO TABLE externalName valuesMap ( ON CONFLICT conflictAction )? maxBatch
+    : MYSQL clientRef INSERT TO TABLE externalName valuesMap? ( ON CONFLICT conflictAction )? maxBatch?
     ;
 mongodbSink
-    : MONGODB clientRef INSERT TO COLLECTION externalName valuesMap
-      ( ON CONFLICT conflictTarget conflictAction )? maxBatch
+    : MONGODB clientRef INSERT TO COLLECTION externalName valuesMap?
+      ( ON CONFLICT conflictTarget conflictAction )? maxBatch?
     ;
 icebergSink
-    : ICEBERG ON ( S3 | GCS | AZURE_BLOB ) clientRef TABLE externalName valuesMap
+    : ICEBERG ON ( S3 | GCS | AZURE_BLOB ) clientRef TABLE externalName valuesMap?
       LOCATION QUOTED CATALOG clientRef commitPolicy
     ;
 conflictAction : DO ( NOTHING | UPDATE ) ;
@@ -162,15 +172,16 @@ valueItem : QUOTED '=' expr ;
 conflictTarget : '(' QUOTED ( ',' QUOTED )* ','? ')' ;
 maxBatch : WITH MAX BATCH count ;
 commitPolicy : COMMIT EACH duration MAX SIZE byteSize ;
-httpSink : HTTP clientRef METHOD expr PATH expr MODE requestMode ;
-requestMode : ACK retry ;
-clientSink : CLIENT SCHEMA schemaRef MODE ackMode ;
+httpSink : HTTP clientRef method? PATH expr ( MODE requestMode )? ;
+method : METHOD expr ;
+requestMode : ACK retry? ;
+clientSink : CLIENT SCHEMA schemaRef ( MODE ackMode )? ;
 clientBatch : BATCH MAX MESSAGES count MAX SIZE byteSize ;
 
 alterEmitter : EMITTER emitterRef emitterOperation ( ',' emitterOperation )* FORCE? ;
 emitterOperation
     : inputOperation
-    | SET TO ( codecSink | rowSink MODE requestMode | httpSink | clientSink )
+    | SET TO ( codecSink | rowSink ( MODE requestMode )? | httpSink | clientSink )
     | SET MODE anySinkMode
     | SET CLIENT clientRef
     | SET ENCODE USING codecRef
@@ -183,5 +194,4 @@ anySinkMode
     | mqttSinkMode
     | JETSTREAM ackMode
     | sqsSinkMode
-    | requestMode
     ;

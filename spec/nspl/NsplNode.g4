@@ -3,7 +3,7 @@ parser grammar NsplNode;
 
 createReingestor : REINGESTOR freshName FROM inputs filter? stateDependency* entryRoute+ ;
 alterReingestor : REINGESTOR reingestorRef reingestorOperation ( ',' reingestorOperation )* ;
-reingestorOperation : nodeOperation | ( ADD | REPLACE ) ROUTE entryRoute ;
+reingestorOperation : nodeOperation | ( ADD | REPLACE ) ROUTE addedEntryRoute ;
 
 nodeOperation
     : inputOperation
@@ -23,20 +23,20 @@ inputOperation
     | SET attachment
     ;
 
-createJunction : JUNCTION freshName FROM inputs filter? unnest? branching stateDependency* route+ ;
+createJunction : JUNCTION freshName FROM inputs filter? unnest? branching? stateDependency* route+ ;
 unnest : UNNEST unnestedList ( ',' unnestedList )* ;
 unnestedList : field ( AS freshField )? ;
 createDeduplicator
-    : DEDUPLICATOR freshName FROM inputs filter? deduplicateOn maxTime branching stateDependency* route+
+    : DEDUPLICATOR freshName FROM inputs filter? deduplicateOn maxTime branching? stateDependency* route+
     ;
 deduplicateOn : DEDUPLICATE ON expr ( ',' expr )* ;
 maxTime : MAX TIME duration ;
 createReorderer
-    : REORDERER freshName FROM inputs filter? orderBy maxTime branching stateDependency* route+
+    : REORDERER freshName FROM inputs filter? orderBy maxTime branching? stateDependency* route+
     ;
 orderBy : BY expr ( ',' expr )* ;
 
-processorOperation : nodeOperation | SET branching | ( ADD | REPLACE ) ROUTE route ;
+processorOperation : nodeOperation | SET branching | ( ADD | REPLACE ) ROUTE addedRoute ;
 alterJunction : JUNCTION junctionRef processorOperation ( ',' processorOperation )* ;
 alterDeduplicator : DEDUPLICATOR deduplicatorRef deduplicatorOperation ( ',' deduplicatorOperation )* ;
 deduplicatorOperation : processorOperation | SET deduplicateOn | SET maxTime ;
@@ -44,7 +44,7 @@ alterReorderer : REORDERER reordererRef reordererOperation ( ',' reordererOperat
 reordererOperation : processorOperation | SET orderBy | SET maxTime ;
 
 createWindow
-    : WINDOW PROCESSOR freshName FROM inputs filter? windowExtent branching stateDependency*
+    : WINDOW PROCESSOR freshName FROM inputs filter? windowExtent branching? stateDependency*
       windowRoute+
     ;
 windowExtent : WIDTH windowBounds STEP windowBounds windowAlignment? ;
@@ -62,7 +62,7 @@ createCorrelator
     : CORRELATOR freshName LEFT FROM inputs RIGHT FROM inputs CORRELATE whereClause
       MATCH ( EARLIEST | LATEST ) maxTime
       ON CORRELATION TIMEOUT timeoutAction ',' timeoutAction
-      branching stateDependency* setRoute+
+      branching? stateDependency* setRoute+
     ;
 timeoutAction : DROP | SEND TO relayRef ;
 
@@ -70,7 +70,7 @@ createInferencer
     : INFERENCER freshName FROM inputs filter? USING resourceBinding FILE QUOTED
       INPUTS '{' tensorInput ( ',' tensorInput )* ','? '}'
       OUTPUT SCHEMA '{' tensorDeclaration ( ',' tensorDeclaration )* ','? '}'
-      branching stateDependency* route+
+      branching? stateDependency* route+
     ;
 tensorInput : tensorDeclaration '=' expr ;
 tensorDeclaration
@@ -80,8 +80,8 @@ tensorDimension : dimension | DYNAMIC | BATCH ;
 
 createWasm
     : WASM PROCESSOR freshName FROM inputs filter? USING resourceBinding FILE QUOTED
-      MAX FUEL count MAX MEMORY byteSize branching stateDependency* wasmRoute+
-      ( ON REJECTED STATE RESET )? ON GLOBAL ERROR ( IGNORE | LOG )
+      MAX FUEL count MAX MEMORY byteSize branching? stateDependency* wasmRoute+
+      ( ON REJECTED STATE RESET )? ( ON GLOBAL ERROR ( IGNORE | LOG ) )?
     ;
 resetWasm
     : RESET WASM PROCESSOR wasmRef STATE ( IN DOMAIN domainRef )? FOR
@@ -92,13 +92,13 @@ signedLiteral : ( '+' | '-' ) number | literalValue ;
 number : NUMERAL ;
 
 createGenerator
-    : GENERATOR freshName USING MATERIALIZED STATE relayRef EACH duration branching setRoute+
+    : GENERATOR freshName USING MATERIALIZED STATE relayRef EACH duration branching? setRoute+
     ;
 alterGenerator : GENERATOR generatorRef generatorOperation ( ',' generatorOperation )* ;
 generatorOperation
     : SET MATERIALIZED STATE relayRef
     | SET EACH duration
     | SET branching
-    | ( ADD | REPLACE ) ROUTE setRoute
+    | ( ADD | REPLACE ) ROUTE addedSetRoute
     | DROP ROUTE TO relayRef
     ;

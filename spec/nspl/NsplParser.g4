@@ -133,7 +133,8 @@ forUser : FOR userRef ;
 
 // Schemas (3.2)
 
-createSchema : SCHEMA freshName '(' schemaField ( ',' schemaField )* ','? ')' ;
+createSchema : SCHEMA freshName fieldList ;
+fieldList : '(' schemaField ( ',' schemaField )* ','? ')' ;
 schemaField : freshField nervixType fieldModifiers ;
 fieldModifiers
     : OPTIONAL SENSITIVE?
@@ -259,10 +260,10 @@ programs : QUOTED ( ',' QUOTED )* ;
 
 // Branches and relays (3.7)
 
-createBranch : BRANCH freshName SCHEMA schemaRef TTL duration branchLimit? ;
+createBranch : BRANCH freshName ( SCHEMA schemaRef | fieldList ) TTL duration branchLimit? ;
 branchLimit : MAX INSTANCES count EVICT LRU ;
 createRelay
-    : RELAY freshRelay SCHEMA schemaRef branching ( CAPACITY count )? materializedState?
+    : RELAY freshRelay ( SCHEMA schemaRef | fieldList ) branching? ( CAPACITY count )? materializedState?
     ;
 materializedState : WITH MATERIALIZED STATE LAST BY TIMESTAMP ;
 
@@ -302,8 +303,7 @@ placementOperation
     | RENAME TO freshName
     ;
 createHashMap
-    : HASH MAP freshName KEY field FROM resourceBinding PATH QUOTED
-      DECODE USING codecRef
+    : HASH MAP freshName KEY field FROM resourceBinding PATH QUOTED decoding
     ;
 lookup : LOOKUP hashMapRef KEY literalValue ;
 createUdf

@@ -60,17 +60,24 @@ invocation : functionName '(' arguments ')' ;
 flush : FLUSH ( EACH duration MAX BATCH SIZE byteSize | IMMEDIATE ) ;
 retry : RETRY POLICY BACKOFF duration MAX duration ;
 ackTimeout : ACK TIMEOUT duration ;
-ackWindow : SEQUENTIAL | PARALLEL MAX count ;
+ackWindow : SEQUENTIAL | parallel ;
+parallel : PARALLEL ( MAX count )? ;
 messageError : ON MESSAGE ERROR ( IGNORE | LOG | SEND TO relayRef SET errorSet ( ',' errorSet )* ) ;
 errorSet : ident '=' expr ;
 generalError : ON GENERAL ERROR ( IGNORE | LOG ) ;
 
 // Routes (2.5)
 
-route : TO relayRef construction flush messageError ;
-entryRoute : TO relayRef construction entryBranch flush messageError ;
+route : ( TO relayRef | into ) construction flush? messageError? ;
+// INTO derives the relay and its schema from the route.
+into : INTO freshRelay MATERIALIZED? ;
+entryRoute : ( TO relayRef | into ) construction entryBranch? flush? messageError? ;
 entryBranch : BRANCHED BY branchRef ( SET branchSet ( ',' branchSet )* )? | UNBRANCHED ;
 branchSet : ( ident | BRANCH '.' ident ) '=' expr ;
-setRoute : TO relayRef setClause whereClause? flush messageError ;
-windowRoute : TO relayRef setClause whereClause? messageError ;
-wasmRoute : TO relayRef setClause? whereClause? messageError ;
+setRoute : ( TO relayRef | into ) setClause whereClause? flush? messageError? ;
+windowRoute : ( TO relayRef | into ) setClause whereClause? messageError? ;
+wasmRoute : TO relayRef setClause? whereClause? messageError? ;
+// The routes of an ALTER lead to relays that exist.
+addedRoute : TO relayRef construction flush? messageError? ;
+addedEntryRoute : TO relayRef construction entryBranch? flush? messageError? ;
+addedSetRoute : TO relayRef setClause whereClause? flush? messageError? ;

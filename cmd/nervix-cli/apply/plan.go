@@ -48,7 +48,7 @@ func newPlan(f *File, present *domain) (*Plan, error) {
 	}
 	for _, parsed := range f.models {
 		if create, is := parsed.Statement.(*statement.CreateModel); is {
-			warnings := check.ModelWarnings(target, create.Model)
+			warnings := check.ModelWarnings(target, create)
 			parsed.Spans.Resolve(warnings)
 			p.Warnings = append(p.Warnings, failure.Project(warnings)...)
 		}

@@ -27,10 +27,25 @@ func Check(s statement.Statement) error {
 	note := beyond(func(n bound.Number) { faults = append(faults, excess(n)) })
 	if create, is := s.(*statement.CreateModel); is {
 		visitModel(create.Model, note) // the paths of a CREATE are those of its Model
+		faults = append(faults, impliedFaults(create)...)
 	} else {
 		bound.VisitStatement(s, "", note)
 	}
 	return errors.Join(faults...)
+}
+
+// impliedFaults checks the Models that the text of a short statement gives.
+func impliedFaults(s *statement.CreateModel) (faults []error) {
+	if s.Short == nil {
+		return nil
+	}
+	for i, m := range s.Short.Implied {
+		if excess, is := errors.AsType[*failure.OutOfRange](Check(&statement.CreateModel{Model: m})); is {
+			excess.Locate(failure.AtPath(fmt.Sprintf("implied[%d].%s", i, excess.Where().Path)))
+			faults = append(faults, excess)
+		}
+	}
+	return faults
 }
 
 // Lower returns Models with the bound in place of every number beyond it, and a violation for each such number.

@@ -37,6 +37,7 @@ func (s *site) transforms() bool { return s.set.Reads(model.ScopeMessage) == cla
 // construct checks how a route builds its rows: INHERIT, SET, finalisation, WHERE, INVOKE in this
 // order.
 func (r *resolver) construct(path string, m *model.Construction, s *site) Construction {
+	r.site = s
 	built := Construction{Output: s.output}
 	output := typing.NewOutput(s.output, revision.ColumnSourceOutput, "output")
 	around := s.frame

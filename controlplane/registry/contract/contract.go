@@ -253,6 +253,8 @@ type resolver struct {
 	report *violation.Report
 	// incomplete is set when a reference leads nowhere.
 	incomplete bool
+	// site is that of the last construction.
+	site *site
 }
 
 // lookup finds a referenced model of the type that belongs to its kind.

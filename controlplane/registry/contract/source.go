@@ -167,23 +167,6 @@ func offeredQuiesce(use *connector.SourceUse) []connector.Quiesce {
 	return slices.DeleteFunc(slices.Clone(use.Quiesce), func(form connector.Quiesce) bool { return form == connector.QuiesceSuspend })
 }
 
-// DeriveQuiesce returns the ON QUIESCE clause that a source gets when it declares none and the
-// compatibility setting is on; nil without a source.
-func DeriveQuiesce(m model.Source) model.Quiesce {
-	use := connector.UseSource(m)
-	if use == nil {
-		return nil
-	}
-	offered := offeredQuiesce(use)
-	switch {
-	case slices.Contains(offered, connector.QuiesceSuspend):
-		return &model.QuiesceSuspend{}
-	case slices.Contains(offered, connector.QuiesceOverflow):
-		return &model.QuiesceBuffer{MaxSize: model.ByteSize{Text: "16MiB", Bytes: 16 << 20}, Overflow: model.OverflowOldest}
-	}
-	return &model.QuiesceReject{RetryAfter: model.Duration{Text: "1s", Nanoseconds: 1e9}}
-}
-
 // quiesce checks ON QUIESCE against the source.
 func (r *resolver) quiesce(m model.Quiesce, use *connector.SourceUse) {
 	offered := offeredQuiesce(use)

@@ -67,8 +67,13 @@ type (
 )
 
 func (d drafter) VisitCreateModel(s *statement.CreateModel) done {
-	if key := s.Model.ModelKey(); s.OrReplace || !d.Has(key) {
-		d.models[key] = s.Model
+	if !s.OrReplace && d.Has(s.Model.ModelKey()) {
+		return done{}
+	}
+	for _, m := range registry.Expand(s, d.models) {
+		if key := m.ModelKey(); s.OrReplace || !d.Has(key) {
+			d.models[key] = m
+		}
 	}
 	return done{}
 }

@@ -856,6 +856,64 @@ func DrawCreateModel(t *rapid.T, depth int) *statement.CreateModel {
 		Entity:      statement.Entity(rapid.Uint8Range(0, 15).Draw(t, "Entity")),
 		Model:       modeltest.DrawModel(t, depth-1),
 		OrReplace:   rapid.Bool().Draw(t, "OrReplace"),
+		Short: canonicaltest.Maybe(t, "Short", depth > 0, func() *statement.Abbreviation {
+			return DrawAbbreviation(t, depth-1)
+		}),
+	}
+}
+
+// Abbreviation draws values of any shape.
+func Abbreviation() *rapid.Generator[*statement.Abbreviation] {
+	return rapid.Custom(func(t *rapid.T) *statement.Abbreviation {
+		return DrawAbbreviation(t, canonicaltest.Depth)
+	})
+}
+
+// DrawAbbreviation draws a value that nests freely for depth levels.
+func DrawAbbreviation(t *rapid.T, depth int) *statement.Abbreviation {
+	return &statement.Abbreviation{
+		Text: canonicaltest.Text().Draw(t, "Text"),
+		Implied: canonicaltest.List(t, "Implied", 0, max(0, min(3, depth)), func() model.Model {
+			return modeltest.DrawModel(t, depth-1)
+		}),
+		Branch: rapid.Bool().Draw(t, "Branch"),
+		Routes: canonicaltest.List(t, "Routes", 0, max(0, min(3, depth)), func() statement.OpenRoute {
+			return *DrawOpenRoute(t, depth-1)
+		}),
+		Encoding: canonicaltest.Maybe(t, "Encoding", depth > 0, func() *statement.OpenEncoding {
+			return DrawOpenEncoding(t, depth-1)
+		}),
+	}
+}
+
+// OpenRoute draws values of any shape.
+func OpenRoute() *rapid.Generator[*statement.OpenRoute] {
+	return rapid.Custom(func(t *rapid.T) *statement.OpenRoute {
+		return DrawOpenRoute(t, canonicaltest.Depth)
+	})
+}
+
+// DrawOpenRoute draws a value that nests freely for depth levels.
+func DrawOpenRoute(t *rapid.T, _ int) *statement.OpenRoute {
+	return &statement.OpenRoute{
+		Path:         canonicaltest.Text().Draw(t, "Path"),
+		Into:         rapid.Bool().Draw(t, "Into"),
+		Materialized: rapid.Bool().Draw(t, "Materialized"),
+		Branch:       rapid.Bool().Draw(t, "Branch"),
+	}
+}
+
+// OpenEncoding draws values of any shape.
+func OpenEncoding() *rapid.Generator[*statement.OpenEncoding] {
+	return rapid.Custom(func(t *rapid.T) *statement.OpenEncoding {
+		return DrawOpenEncoding(t, canonicaltest.Depth)
+	})
+}
+
+// DrawOpenEncoding draws a value that nests freely for depth levels.
+func DrawOpenEncoding(t *rapid.T, _ int) *statement.OpenEncoding {
+	return &statement.OpenEncoding{
+		Rest: rapid.StringMatching("((?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message))?").Draw(t, "Rest"),
 	}
 }
 

@@ -505,6 +505,42 @@ struct CreateModel {
   # The new Model.
   orReplace @3 :Bool;
   # An existing Model of the key is replaced.
+  short @4 :Abbreviation;
+  # Absent when the Model is whole and the only one.
+}
+
+struct Abbreviation {
+  # What a short statement implies, and what it leaves to other Models. A row sink without values
+  # takes all fields of its input.
+  text @0 :Text;
+  # The statement as written. Its full form is known only in a domain.
+  implied @1 :List(Model.Model);
+  # The Models that the text alone gives. An endpoint without a vhost is on that of localhost.
+  branch @2 :Bool;
+  # The processor has the branch of its first input.
+  routes @3 :List(OpenRoute);
+  # The routes that leave something open in written order.
+  encoding @4 :OpenEncoding;
+  # Present for ENCODE JSON.
+}
+
+struct OpenRoute {
+  # What one route leaves open.
+  path @0 :Text;
+  # The route, such as routes[0].
+  into @1 :Bool;
+  # The relay and its schema are derived from the route.
+  materialized @2 :Bool;
+  # The derived relay keeps its last rows.
+  branch @3 :Bool;
+  # The route of an ingestor or reingestor has the branch of its relay. With INTO, the rows keep
+  # theirs.
+}
+
+struct OpenEncoding {
+  # The codec of an emitter is derived from what it constructs.
+  rest @0 :Text;
+  # The JSON field whose members are spread; empty for none.
 }
 
 struct AlterModel {

@@ -4753,12 +4753,12 @@ type CreateModel capnp.Struct
 const CreateModel_TypeID = 0xd5ebfd9ffdbe4b7a
 
 func NewCreateModel(s *capnp.Segment) (CreateModel, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
 	return CreateModel(st), err
 }
 
 func NewRootCreateModel(s *capnp.Segment) (CreateModel, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
 	return CreateModel(st), err
 }
 
@@ -4837,13 +4837,346 @@ func (s CreateModel) SetOrReplace(v bool) {
 	capnp.Struct(s).SetBit(1, v)
 }
 
+func (s CreateModel) Short() (Abbreviation, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Abbreviation(p.Struct()), err
+}
+
+func (s CreateModel) HasShort() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s CreateModel) SetShort(v Abbreviation) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewShort sets the short field to a newly
+// allocated Abbreviation struct, preferring placement in s's segment.
+func (s CreateModel) NewShort() (Abbreviation, error) {
+	ss, err := NewAbbreviation(capnp.Struct(s).Segment())
+	if err != nil {
+		return Abbreviation{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // CreateModel_List is a list of CreateModel.
 type CreateModel_List = capnp.StructList[CreateModel]
 
 // NewCreateModel creates a new list of CreateModel.
 func NewCreateModel_List(s *capnp.Segment, sz int32) (CreateModel_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
 	return capnp.StructList[CreateModel](l), err
+}
+
+type Abbreviation capnp.Struct
+
+// Abbreviation_TypeID is the unique identifier for the type Abbreviation.
+const Abbreviation_TypeID = 0xdda936323bfc4f1f
+
+func NewAbbreviation(s *capnp.Segment) (Abbreviation, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	return Abbreviation(st), err
+}
+
+func NewRootAbbreviation(s *capnp.Segment) (Abbreviation, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	return Abbreviation(st), err
+}
+
+func ReadRootAbbreviation(msg *capnp.Message) (Abbreviation, error) {
+	root, err := msg.Root()
+	return Abbreviation(root.Struct()), err
+}
+
+func (s Abbreviation) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Abbreviation) DecodeFromPtr(p capnp.Ptr) Abbreviation {
+	return Abbreviation(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Abbreviation) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Abbreviation) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Abbreviation) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Abbreviation) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Abbreviation) Text() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Abbreviation) HasText() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Abbreviation) TextBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Abbreviation) SetText(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Abbreviation) Implied() (modelwire.Model_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return modelwire.Model_List(p.List()), err
+}
+
+func (s Abbreviation) HasImplied() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Abbreviation) SetImplied(v modelwire.Model_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewImplied sets the implied field to a newly
+// allocated modelwire.Model_List, preferring placement in s's segment.
+func (s Abbreviation) NewImplied(n int32) (modelwire.Model_List, error) {
+	l, err := modelwire.NewModel_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return modelwire.Model_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s Abbreviation) Branch() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s Abbreviation) SetBranch(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s Abbreviation) Routes() (OpenRoute_List, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return OpenRoute_List(p.List()), err
+}
+
+func (s Abbreviation) HasRoutes() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Abbreviation) SetRoutes(v OpenRoute_List) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewRoutes sets the routes field to a newly
+// allocated OpenRoute_List, preferring placement in s's segment.
+func (s Abbreviation) NewRoutes(n int32) (OpenRoute_List, error) {
+	l, err := NewOpenRoute_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return OpenRoute_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+func (s Abbreviation) Encoding() (OpenEncoding, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return OpenEncoding(p.Struct()), err
+}
+
+func (s Abbreviation) HasEncoding() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Abbreviation) SetEncoding(v OpenEncoding) error {
+	return capnp.Struct(s).SetPtr(3, capnp.Struct(v).ToPtr())
+}
+
+// NewEncoding sets the encoding field to a newly
+// allocated OpenEncoding struct, preferring placement in s's segment.
+func (s Abbreviation) NewEncoding() (OpenEncoding, error) {
+	ss, err := NewOpenEncoding(capnp.Struct(s).Segment())
+	if err != nil {
+		return OpenEncoding{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// Abbreviation_List is a list of Abbreviation.
+type Abbreviation_List = capnp.StructList[Abbreviation]
+
+// NewAbbreviation creates a new list of Abbreviation.
+func NewAbbreviation_List(s *capnp.Segment, sz int32) (Abbreviation_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
+	return capnp.StructList[Abbreviation](l), err
+}
+
+type OpenRoute capnp.Struct
+
+// OpenRoute_TypeID is the unique identifier for the type OpenRoute.
+const OpenRoute_TypeID = 0x87d423540c3161e6
+
+func NewOpenRoute(s *capnp.Segment) (OpenRoute, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return OpenRoute(st), err
+}
+
+func NewRootOpenRoute(s *capnp.Segment) (OpenRoute, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return OpenRoute(st), err
+}
+
+func ReadRootOpenRoute(msg *capnp.Message) (OpenRoute, error) {
+	root, err := msg.Root()
+	return OpenRoute(root.Struct()), err
+}
+
+func (s OpenRoute) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (OpenRoute) DecodeFromPtr(p capnp.Ptr) OpenRoute {
+	return OpenRoute(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s OpenRoute) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s OpenRoute) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s OpenRoute) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s OpenRoute) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s OpenRoute) Path() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s OpenRoute) HasPath() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s OpenRoute) PathBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s OpenRoute) SetPath(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s OpenRoute) Into() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s OpenRoute) SetInto(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s OpenRoute) Materialized() bool {
+	return capnp.Struct(s).Bit(1)
+}
+
+func (s OpenRoute) SetMaterialized(v bool) {
+	capnp.Struct(s).SetBit(1, v)
+}
+
+func (s OpenRoute) Branch() bool {
+	return capnp.Struct(s).Bit(2)
+}
+
+func (s OpenRoute) SetBranch(v bool) {
+	capnp.Struct(s).SetBit(2, v)
+}
+
+// OpenRoute_List is a list of OpenRoute.
+type OpenRoute_List = capnp.StructList[OpenRoute]
+
+// NewOpenRoute creates a new list of OpenRoute.
+func NewOpenRoute_List(s *capnp.Segment, sz int32) (OpenRoute_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[OpenRoute](l), err
+}
+
+type OpenEncoding capnp.Struct
+
+// OpenEncoding_TypeID is the unique identifier for the type OpenEncoding.
+const OpenEncoding_TypeID = 0xcf2d06a02e10fac8
+
+func NewOpenEncoding(s *capnp.Segment) (OpenEncoding, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return OpenEncoding(st), err
+}
+
+func NewRootOpenEncoding(s *capnp.Segment) (OpenEncoding, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return OpenEncoding(st), err
+}
+
+func ReadRootOpenEncoding(msg *capnp.Message) (OpenEncoding, error) {
+	root, err := msg.Root()
+	return OpenEncoding(root.Struct()), err
+}
+
+func (s OpenEncoding) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (OpenEncoding) DecodeFromPtr(p capnp.Ptr) OpenEncoding {
+	return OpenEncoding(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s OpenEncoding) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s OpenEncoding) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s OpenEncoding) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s OpenEncoding) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s OpenEncoding) Rest() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s OpenEncoding) HasRest() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s OpenEncoding) RestBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s OpenEncoding) SetRest(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// OpenEncoding_List is a list of OpenEncoding.
+type OpenEncoding_List = capnp.StructList[OpenEncoding]
+
+// NewOpenEncoding creates a new list of OpenEncoding.
+func NewOpenEncoding_List(s *capnp.Segment, sz int32) (OpenEncoding_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[OpenEncoding](l), err
 }
 
 type AlterModel capnp.Struct

@@ -1,0 +1,74 @@
+// Code generated from spec/ by go generate. DO NOT EDIT.
+
+package nspl
+
+// Default is what a clause becomes when it is left out.
+type Default[Tree any] struct {
+	Text string
+	Rule func(*NsplParser) Tree
+}
+
+// DefaultSourceMode stands for a missing MODE of a Kafka, Pulsar or MQTT source. With an ACK
+// mode, MQTT also gets SESSION PERSISTENT QOS 1.
+var DefaultSourceMode = Default[ILogModeContext]{"ACK PARALLEL", (*NsplParser).LogMode}
+
+// DefaultEndpointMode stands for a missing MODE of an endpoint.
+var DefaultEndpointMode = Default[IEndpointModeContext]{"ACK PARALLEL", (*NsplParser).EndpointMode}
+
+// DefaultQueueMode stands for a missing MODE of a RabbitMQ or SQS source.
+var DefaultQueueMode = Default[IAckSequentialContext]{"ACK SEQUENTIAL", (*NsplParser).AckSequential}
+
+// DefaultSinkMode stands for a missing MODE of a Kafka, Pulsar or RabbitMQ sink.
+var DefaultSinkMode = Default[IBrokerModeContext]{"ACK PARALLEL", (*NsplParser).BrokerMode}
+
+// DefaultMQTTSinkMode stands for a missing MODE of an MQTT sink.
+var DefaultMQTTSinkMode = Default[IMqttSinkModeContext]{"QOS 1 ACK PARALLEL", (*NsplParser).MqttSinkMode}
+
+// DefaultClientMode stands for a missing MODE of FROM CLIENT and TO CLIENT; the mode behind QOS 1
+// or QOS 2 of a sink.
+var DefaultClientMode = Default[IAckModeContext]{"ACK PARALLEL", (*NsplParser).AckMode}
+
+// DefaultRequestMode stands for a missing MODE of a sink to a table, HTTP or Sentry.
+var DefaultRequestMode = Default[IRequestModeContext]{"ACK", (*NsplParser).RequestMode}
+
+// DefaultPlainMode stands for a missing MODE of a Redis, ZeroMQ or syslog sink.
+var DefaultPlainMode = Default[INoAckModeContext]{"NO_ACK", (*NsplParser).NoAckMode}
+
+// DefaultParallel stands for a missing PARALLEL or its MAX in a mode.
+var DefaultParallel = Default[IParallelContext]{"PARALLEL MAX 1024", (*NsplParser).Parallel}
+
+// DefaultBatchTimeout stands for a missing BATCH TIMEOUT in a mode.
+var DefaultBatchTimeout = Default[IBatchTimeoutContext]{"BATCH TIMEOUT 5ms", (*NsplParser).BatchTimeout}
+
+// DefaultAckTimeout stands for a missing ACK TIMEOUT in a mode.
+var DefaultAckTimeout = Default[IAckTimeoutContext]{"ACK TIMEOUT 30s", (*NsplParser).AckTimeout}
+
+// DefaultRetry stands for a missing RETRY POLICY in a mode.
+var DefaultRetry = Default[IRetryContext]{"RETRY POLICY BACKOFF 100ms MAX 5s", (*NsplParser).Retry}
+
+// DefaultWaitingQuiesce stands for a missing ON QUIESCE and MODE of a source that can wait.
+var DefaultWaitingQuiesce = Default[IQuiesceContext]{"ON QUIESCE SUSPEND", (*NsplParser).Quiesce}
+
+// DefaultEndpointQuiesce stands for a missing ON QUIESCE and MODE of an endpoint.
+var DefaultEndpointQuiesce = Default[IQuiesceContext]{"ON QUIESCE REJECT RETRY AFTER 1s", (*NsplParser).Quiesce}
+
+// DefaultPushedQuiesce stands for a missing ON QUIESCE and MODE of any other source.
+var DefaultPushedQuiesce = Default[IQuiesceContext]{"ON QUIESCE BUFFER MAX SIZE 16MiB ON OVERFLOW DROP OLDEST", (*NsplParser).Quiesce}
+
+// DefaultFlush stands for a missing FLUSH.
+var DefaultFlush = Default[IFlushContext]{"FLUSH IMMEDIATE", (*NsplParser).Flush}
+
+// DefaultTableFlush stands for a missing FLUSH of an emitter to a table.
+var DefaultTableFlush = Default[IFlushContext]{"FLUSH EACH 10ms MAX BATCH SIZE 1MiB", (*NsplParser).Flush}
+
+// DefaultMaxBatch stands for a missing WITH MAX BATCH.
+var DefaultMaxBatch = Default[IMaxBatchContext]{"WITH MAX BATCH 1000", (*NsplParser).MaxBatch}
+
+// DefaultMethod stands for a missing METHOD.
+var DefaultMethod = Default[IMethodContext]{"METHOD 'POST'", (*NsplParser).Method}
+
+// DefaultMessageError stands for a missing ON MESSAGE ERROR.
+var DefaultMessageError = Default[IMessageErrorContext]{"ON MESSAGE ERROR LOG", (*NsplParser).MessageError}
+
+// DefaultGeneralError stands for a missing ON GENERAL ERROR.
+var DefaultGeneralError = Default[IGeneralErrorContext]{"ON GENERAL ERROR LOG", (*NsplParser).GeneralError}
