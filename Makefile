@@ -10,7 +10,7 @@ export GOFLAGS := -ldflags=-w $(filter-out -trimpath -ldflags=-w,$(shell go env 
 BIN := bin
 VERSION ?= $(shell ./tools/pack/version)
 
-.PHONY: build demo cluster-demo test quick simulation mutants scenarios-on-three mysql models race generate toolchain check compat bench bench-cluster microbench soak soak-cluster crowd fuzz clean
+.PHONY: build demo cluster-demo test quick simulation mutants scenarios-on-three mysql models duckdb race generate toolchain check compat bench bench-cluster microbench soak soak-cluster crowd fuzz clean
 
 build: ## Build the server and the command line client into bin/
 	go build -ldflags '-w -X main.version=$(VERSION)' -o $(BIN)/ ./cmd/...
@@ -49,7 +49,7 @@ install: ## Install the programs, completions, manual pages and the systemd unit
 	umask 022 && $(PACK) -destdir '$(DESTDIR)' -prefix '$(patsubst ~/%,$(HOME)/%,$(or $(PREFIX),/))'
 
 # Tests start the programs of `make build`, which are the shipped ones. Their own code checks its invariants.
-test scenarios-on-three mysql compat crowd: export TEST_BINARIES := $(abspath $(BIN))
+test scenarios-on-three mysql duckdb compat crowd: export TEST_BINARIES := $(abspath $(BIN))
 SUITE := go run ./tools/gate/suite
 TEST := $(SUITE) -vet=off -tags=invariants -timeout=40m
 # The packages that mostly wait start first, and have places beside those that compute.
@@ -93,6 +93,12 @@ $(BIN)/onnx:
 models: $(BIN)/onnx ## Run ONNX's own node tests, and check the Python that makes the models of the tests; needs micromamba
 	cd tools/models && PATH=$(abspath $<)/bin:$$PATH && ruff check -n && ruff format -n --check && mypy --cache-dir=/dev/null .
 	ONNX_NODE_TESTS=$(abspath $<)/lib/python3.12/site-packages/onnx/backend/test/data/node $(TEST) -count=1 -run=TestNodeTestsOfONNX ./runtime/onnx
+
+$(BIN)/duckdb:
+	micromamba create -q -y -p $(abspath $@) -c conda-forge duckdb-cli
+
+duckdb: build $(BIN)/duckdb ## Compare expressions and windows with DuckDB on random tables; needs micromamba
+	DUCKDB=$(abspath $(BIN))/duckdb/bin/duckdb $(TEST) -count=1 ./tools/test/duckdb
 
 CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd/*.go' 'controlplane/*.go' 'runtime/*.go' ':!*_test.go')))
 race: ## Run the packages with goroutines of their own under the race detector

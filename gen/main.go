@@ -63,7 +63,7 @@ func main() {
 	}
 	flag.Parse()
 	if *release > 0 {
-		if err := errors.Join(record.Keep(*root, *release), frame.Keep(*root, *release), operation.Keep(*root, *release)); err != nil {
+		if err := errors.Join(record.Keep(*root, *release), frame.Keep(*root, *release), operation.Keep(*root, *release), function.Keep(*root, *release)); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			os.Exit(1)
 		}

@@ -27,6 +27,8 @@ type builder struct {
 	text   string
 	spans  *Spans
 	faults []failure.Failure
+	// lifted holds the trees whose NOT or AS belongs to an expression around them.
+	lifted map[antlr.ParserRuleContext]bool
 	// deep tells that too deep nesting was reported.
 	deep bool
 	// short is nil while the statement implies nothing and leaves nothing open.

@@ -25,6 +25,9 @@ var binaryOperators = map[int]model.BinaryOperator{
 	nspl.NsplParserLESS_OR_EQUAL:    model.BinaryOperatorLessOrEqual,
 	nspl.NsplParserGREATER:          model.BinaryOperatorGreater,
 	nspl.NsplParserGREATER_OR_EQUAL: model.BinaryOperatorGreaterOrEqual,
+	nspl.NsplParserDOUBLE_EQUAL:     model.BinaryOperatorEqual,
+	nspl.NsplParserLESS_OR_GREATER:  model.BinaryOperatorNotEqual,
+	nspl.NsplParserDOUBLE_BAR:       model.BinaryOperatorConcatenate,
 	nspl.NsplParserAND:              model.BinaryOperatorAnd,
 	nspl.NsplParserOR:               model.BinaryOperatorOr,
 }
@@ -44,8 +47,14 @@ func (b *builder) where(path string, clause nspl.IWhereClauseContext) model.Expr
 	return b.expr(path, clause.Expr(), 0)
 }
 
-// expr builds an expression; depth counts the levels above it.
-func (b *builder) expr(path string, tree nspl.IExprContext, depth int) model.Expression {
+// expr builds an expr or a term; depth counts the levels above it.
+func (b *builder) expr(path string, tree antlr.ParserRuleContext, depth int) model.Expression {
+	for b.lifted[tree] {
+		if _, compares := tree.(*nspl.ComparisonExprContext); compares {
+			break
+		}
+		tree = tree.(interface{ Term() nspl.ITermContext }).Term()
+	}
 	if depth >= MaximumDepth {
 		b.tooDeep(tree)
 		return &model.NullLiteral{}
@@ -55,28 +64,39 @@ func (b *builder) expr(path string, tree nspl.IExprContext, depth int) model.Exp
 	}
 	var result model.Expression
 	switch tree := tree.(type) {
-	case *nspl.PrimaryExprContext:
+	case *nspl.TermExprContext:
+		return b.expr(path, tree.Term(), depth)
+	case *nspl.PrimaryTermContext:
 		result = b.primary(path, tree.Primary(), depth)
-	case *nspl.CastExprContext:
-		result = &model.Cast{Operand: b.expr(join(path, "operand"), tree.Expr(), depth+1), Target: castTarget(b.source(tree.CastType()))}
-	case *nspl.UnaryExprContext:
+	case *nspl.CastTermContext:
+		result = &model.Cast{Operand: b.expr(join(path, "operand"), tree.Term(), depth+1), Target: castTarget(b.source(tree.CastType()))}
+	case *nspl.UnaryTermContext:
 		operator := model.UnaryOperatorNot
 		if tree.GetOp().GetTokenType() == nspl.NsplParserMINUS {
 			operator = model.UnaryOperatorNegate
 		}
-		result = &model.Unary{Operator: operator, Operand: b.expr(join(path, "operand"), tree.Expr(), depth+1)}
-	case *nspl.BinaryExprContext:
-		result = &model.Binary{
-			Operator: binaryOperators[tree.GetOp().GetTokenType()],
-			Left:     b.expr(join(path, "left"), tree.Expr(0), depth+1),
-			Right:    b.expr(join(path, "right"), tree.Expr(1), depth+1),
-		}
+		result = &model.Unary{Operator: operator, Operand: b.expr(join(path, "operand"), tree.Term(), depth+1)}
+	case *nspl.BinaryTermContext:
+		result = b.binary(path, binaryOperators[tree.GetOp().GetTokenType()], tree.Term(0), tree.Term(1), depth)
+	case *nspl.LogicalExprContext:
+		result = b.binary(path, binaryOperators[tree.GetOp().GetTokenType()], tree.Expr(0), tree.Expr(1), depth)
+	case *nspl.ComparisonExprContext:
+		return b.comparison(path, tree, depth)
 	}
+	return b.placed(path, tree, result)
+}
+
+// placed records the span of an expression.
+func (b *builder) placed(path string, tree antlr.ParserRuleContext, e model.Expression) model.Expression {
 	b.mark(path, tree)
-	if _, shared := result.(*model.NullLiteral); !shared {
-		b.spans.nodes = append(b.spans.nodes, node{result, b.span(tree)})
+	if _, shared := e.(*model.NullLiteral); !shared {
+		b.spans.nodes = append(b.spans.nodes, node{e, b.span(tree)})
 	}
-	return result
+	return e
+}
+
+func (b *builder) binary(path string, operator model.BinaryOperator, left, right antlr.ParserRuleContext, depth int) model.Expression {
+	return &model.Binary{Operator: operator, Left: b.expr(join(path, "left"), left, depth+1), Right: b.expr(join(path, "right"), right, depth+1)}
 }
 
 // castTarget returns the kind that a cast names; the grammar admits only names of scalar kinds.
@@ -111,6 +131,9 @@ func (b primaries) VisitUdfCall(call nspl.IUdfCallContext) model.Expression {
 }
 
 func (b primaries) VisitCall(call nspl.ICallContext) model.Expression {
+	if cast := b.castCall(call); cast != nil {
+		return cast
+	}
 	built := &model.Call{Function: b.folded(join(b.path, "function"), call.FunctionName())}
 	if star := call.GetStar(); star == nil {
 		built.Arguments = b.exprs(b.path, "arguments", call.Arguments().AllExpr(), b.depth)

@@ -1,6 +1,7 @@
 package grammar
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/antlr4-go/antlr/v4"
@@ -94,6 +95,12 @@ func (s *scanner) signs(at int, in *segment) bool {
 	return answer.Furthest == len(types)
 }
 
+// These are no operators behind two dashes: `a --b is null` has been a comment since release 2, and stays one.
+var (
+	laterWords = []int{nspl.NsplLexerIS, nspl.NsplLexerIN, nspl.NsplLexerLIKE, nspl.NsplLexerILIKE, nspl.NsplLexerBETWEEN}
+	laterMarks = []int{nspl.NsplLexerDOUBLE_EQUAL, nspl.NsplLexerLESS_OR_GREATER, nspl.NsplLexerDOUBLE_BAR}
+)
+
 // restOfLine returns the token types up to the end of the first line, or to its next comment. Ends tells that the
 // statement ends there.
 func restOfLine(text string) (types []int, ends bool) {
@@ -117,6 +124,10 @@ func restOfLine(text string) (types []int, ends bool) {
 			return types, true
 		case strings.HasPrefix(line[token.GetStart():], "--"), strings.HasPrefix(line[token.GetStart():], "/*"):
 			return types, false
+		case slices.Contains(laterWords, kind):
+			types = append(types, nspl.NsplLexerWORD)
+		case slices.Contains(laterMarks, kind):
+			types = append(types, nspl.NsplLexerUNKNOWN)
 		default:
 			types = append(types, kind)
 		}

@@ -15,11 +15,13 @@ import (
 // mostExpected bounds how many continuations a message lists.
 const mostExpected = 16
 
-// operators are the marks that only join two operands; together they are "an operator".
+// operators are the marks and words that only join two operands; together they are "an operator".
 var operators = []int{
 	nspl.NsplLexerSTAR, nspl.NsplLexerSLASH, nspl.NsplLexerPERCENT, nspl.NsplLexerPLUS, nspl.NsplLexerMINUS,
 	nspl.NsplLexerEQUAL, nspl.NsplLexerNOT_EQUAL, nspl.NsplLexerGREATER, nspl.NsplLexerLESS,
 	nspl.NsplLexerGREATER_OR_EQUAL, nspl.NsplLexerLESS_OR_EQUAL, nspl.NsplLexerAND, nspl.NsplLexerOR, nspl.NsplLexerAS,
+	nspl.NsplLexerDOUBLE_EQUAL, nspl.NsplLexerLESS_OR_GREATER, nspl.NsplLexerDOUBLE_BAR,
+	nspl.NsplLexerIS, nspl.NsplLexerIN, nspl.NsplLexerNOT, nspl.NsplLexerBETWEEN, nspl.NsplLexerLIKE, nspl.NsplLexerILIKE,
 }
 
 // expectation words the expected set: slots first, then phrases of keywords, then marks.
@@ -30,7 +32,7 @@ func expectation(items []follow.Item) string {
 			tokens[item.Token] = true
 		}
 	}
-	inExpression := !slices.ContainsFunc(operators, func(token int) bool { return !tokens[token] })
+	inExpression := tokens[nspl.NsplLexerDOUBLE_EQUAL] && tokens[nspl.NsplLexerOR]
 	var slots, words, marks []string
 	for _, item := range items {
 		spelling := nspl.TokenOf(item.Token)

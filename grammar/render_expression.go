@@ -13,7 +13,8 @@ var operatorTexts = map[model.BinaryOperator]string{
 	model.BinaryOperatorEqual: "=", model.BinaryOperatorNotEqual: "!=",
 	model.BinaryOperatorLess: "<", model.BinaryOperatorLessOrEqual: "<=",
 	model.BinaryOperatorGreater: ">", model.BinaryOperatorGreaterOrEqual: ">=",
-	model.BinaryOperatorAnd: "AND", model.BinaryOperatorOr: "OR",
+	model.BinaryOperatorAnd: "AND", model.BinaryOperatorOr: "OR", model.BinaryOperatorConcatenate: "||",
+	model.BinaryOperatorDistinct: "IS DISTINCT FROM", model.BinaryOperatorNotDistinct: "IS NOT DISTINCT FROM",
 }
 
 // VisitIntegerLiteral renders an integer.
@@ -59,7 +60,45 @@ func (renderer) VisitUnary(e *model.Unary) string {
 
 // VisitBinary renders an infix operation in parentheses.
 func (renderer) VisitBinary(e *model.Binary) string {
-	return "(" + RenderExpr(e.Left) + " " + operatorTexts[e.Operator] + " " + RenderExpr(e.Right) + ")"
+	left := RenderExpr
+	if Compared(e) != nil && (e.Operator > model.BinaryOperatorNotEqual || isNumberOrText(e.Right)) {
+		left = compared
+	}
+	return "(" + left(e.Left) + " " + operatorTexts[e.Operator] + " " + RenderExpr(e.Right) + ")"
+}
+
+// compared renders the left side of a comparison that a NOT before it would take as a whole.
+func compared(e model.Expression) string {
+	if unary, is := e.(*model.Unary); is && unary.Operator == model.UnaryOperatorNot {
+		return "(" + RenderExpr(e) + ")"
+	}
+	return RenderExpr(e)
+}
+
+// isNumberOrText reports whether numberOrText holds for the rendering of an expression.
+func isNumberOrText(e model.Expression) bool {
+	switch e := e.(type) {
+	case *model.IntegerLiteral, *model.FloatLiteral, *model.StringLiteral:
+		return true
+	case *model.Unary:
+		return e.Operator == model.UnaryOperatorNegate
+	}
+	return false
+}
+
+// VisitIn renders IN in parentheses.
+func (renderer) VisitIn(e *model.In) string {
+	return "(" + compared(e.Operand) + when(e.Negated, " NOT") + " IN (" + each(e.Items, ", ", RenderExpr) + "))"
+}
+
+// VisitBetween renders BETWEEN in parentheses.
+func (renderer) VisitBetween(e *model.Between) string {
+	return "(" + compared(e.Operand) + when(e.Negated, " NOT") + " BETWEEN " + RenderExpr(e.Low) + " AND " + RenderExpr(e.High) + ")"
+}
+
+// VisitTryCast renders TRY_CAST.
+func (renderer) VisitTryCast(e *model.TryCast) string {
+	return "TRY_CAST(" + RenderExpr(e.Operand) + " AS " + e.Target.String() + ")"
 }
 
 // VisitCast renders a cast in parentheses. A prefix operation is put in parentheses of its own,

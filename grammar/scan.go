@@ -164,7 +164,7 @@ func (s *scanner) unknown(at int) (fault failure.Failure, end int) {
 			return &failure.UnterminatedText{Form: "dollar string " + s.text[at:at+tag+2], Place: failure.AtSpan(at, at+tag+2)}, len(s.text)
 		}
 	}
-	return &failure.LexicalError{Found: strconv.QuoteRune(r), Suggestion: domestic(s.text, at, false), Place: failure.AtSpan(at, at+size)}, at + size
+	return &failure.LexicalError{Found: strconv.QuoteRune(r), Suggestion: domestic(s.text, at), Place: failure.AtSpan(at, at+size)}, at + size
 }
 
 func notTag(r rune) bool {

@@ -62,7 +62,7 @@ func ModelWarnings(graph *registry.Graph, create *statement.CreateModel) error {
 	if function, is := m.(*model.UDF); is && function.Body == nil {
 		all = append(all, script.Warnings(function)...)
 	}
-	return errors.Join(all...)
+	return errors.Join(append(all, constantComparisons(m)...)...)
 }
 
 // emptyAggregates finds the required fields that a window without any value leaves null.

@@ -47,7 +47,9 @@ func write(text *strings.Builder, e typing.Expression) {
 	case *typing.Binary:
 		head = "binary " + e.Operation.String()
 	case *typing.Cast:
-		head = "cast " + typing.TypeText(e.Facts().Type)
+		if head = "cast " + typing.TypeText(e.Facts().Type); e.Try {
+			head = "try " + head
+		}
 	case *typing.Call:
 		head = "call " + e.Function.Name
 	case *typing.UDFCall:

@@ -168,7 +168,7 @@ func (r *region) step(e typing.Expression) revision.Step {
 		if folded := fold(e); folded != nil {
 			return folded
 		}
-		return &revision.CastStep{Operand: r.lower(e.Operand)}
+		return &revision.CastStep{Operand: r.lower(e.Operand), Try: e.Try}
 	case *typing.Call:
 		call := &revision.CallStep{Function: uint32(e.Function.ID)}
 		for _, argument := range e.Arguments {
@@ -275,7 +275,7 @@ func mayFail(e typing.Expression) bool {
 	case *typing.Binary:
 		return e.Operation <= revision.BinaryOperationRemainder
 	case *typing.Cast:
-		return identical(e) == nil && fold(e) == nil
+		return identical(e) == nil && fold(e) == nil && (!e.Try || kindOf(e).Kind == datatype.KindString)
 	case *typing.Call:
 		return e.Function.MayError
 	case *typing.UDFCall:

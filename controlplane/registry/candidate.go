@@ -25,6 +25,8 @@ type Options struct {
 	Forbidden func(domain string) bool
 	// Resources are those of the domain.
 	Resources Resources
+	// Upgrading refuses the functions that a node of the last release lacks.
+	Upgrading bool
 	// Paced tells that the clock of the domain is paced, so that ingestors need event times.
 	Paced bool
 	// ContentCheck judges the content of resources; nil takes it unread.

@@ -90,7 +90,7 @@ func (b *batch) prefixes(entities []prefixed) {
 
 // judge checks one model of the candidate.
 func (b *batch) judge(key model.Key, m model.Model) {
-	report := &violation.Report{Key: key, Provisional: b.options.Provisional}
+	report := &violation.Report{Key: key, Provisional: b.options.Provisional, Upgrading: b.options.Upgrading}
 	if b.touched[key] {
 		checkNames(report, m)
 	}

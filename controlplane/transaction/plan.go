@@ -203,7 +203,7 @@ func joins(s statement.Statement) bool {
 func (s *simulation) options() registry.Options {
 	return registry.Options{
 		DeriveQuiesce: s.in.DeriveQuiesce, Intakes: s.intakes, Resources: s.resources, Paced: s.domain.Pace != nil,
-		ContentCheck: s.in.ContentCheck, Forbidden: s.in.Forbidden,
+		ContentCheck: s.in.ContentCheck, Forbidden: s.in.Forbidden, Upgrading: !s.in.View.Raised(),
 	}
 }
 

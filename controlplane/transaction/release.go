@@ -69,9 +69,6 @@ func unreleased(m model.Model) map[string]bool {
 	}
 	model.Expressions(m, func(path string, whole model.Expression) {
 		model.WalkExpression(path, whole, func(_ string, e model.Expression) bool {
-			if call, is := e.(*model.Call); is && call.Function == "count" && len(call.Arguments) == 0 {
-				features["count(*)"] = true
-			}
 			if field, is := e.(*model.FieldReference); is && newMetadata && field.Scope == model.ScopeMetadata {
 				features["metadata."+field.Field] = true
 			}

@@ -99,7 +99,7 @@ func table(catalogue *catalogue) *jen.File {
 		file.Add(emit.Doc(doc))
 		file.Var().Id(name).Op("=").Map(jen.String()).Id("ID").Values(jen.DictFunc(func(d jen.Dict) {
 			for _, function := range catalogue.all() {
-				if function.Aggregate != aggregate {
+				if function.Aggregate != aggregate || function.Operator != "" {
 					continue
 				}
 				for _, name := range append([]string{function.Name}, function.Aliases...) {
@@ -137,6 +137,7 @@ func entry(group group, function parsed) jen.Code {
 	}
 	for name, flag := range map[string]bool{
 		"MayError": function.MayError, "Aggregate": function.Aggregate, "Headers": function.Headers, "Supported": function.Supported,
+		"Operator": function.Operator != "",
 	} {
 		if flag {
 			values[jen.Id(name)] = jen.True()
@@ -167,6 +168,9 @@ func signatureValue(signature signature) jen.Code {
 	}
 	if signature.optional > 0 {
 		values[jen.Id("Optional")] = jen.Lit(signature.optional)
+	}
+	if signature.unreleased {
+		values[jen.Id("Unreleased")] = jen.True()
 	}
 	if signature.variadic {
 		values[jen.Id("Variadic")] = jen.True()

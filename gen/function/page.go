@@ -1,6 +1,7 @@
 package function
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -13,16 +14,22 @@ func page(catalogue *catalogue) []byte {
 		"`any`, `scalar`, `num` and `int` stand for any type of the set, one occurrence independent of the other; the letters "+
 		"`T` (any), `S` (scalar), `N` (numeric) and `I` (integer) stand for one type throughout the call. `?` marks a parameter "+
 		"that may be left out, `...` one that may be repeated, `const` one that must be a literal.")
-	page.Text("The manual has [examples](../manual/functions.md). The columns Null and Clauses name the [rules](#null-rules) and " +
+	page.Text("In the examples, `numbers` is the list `[3,1,8]`. The manual has [more](../manual/functions.md). The columns Null and Clauses name the [rules](#null-rules) and " +
 		"[clauses](#clauses) at the end of this page.")
 	for _, group := range sections(catalogue.groups) {
 		page.Heading(2, strings.ReplaceAll(group.name, "_", " "))
 		page.Text(group.doc)
-		var rows [][]string
+		var rows, examples [][]string
 		for _, function := range group.functions {
 			rows = append(rows, row(function))
+			for _, example := range function.Examples {
+				examples = append(examples, []string{emit.Ticks(example[0]), emit.Ticks(example[1])})
+			}
 		}
 		page.Table([]string{"Function", "Signatures", "Null", "Volatility", "Behaviour", "Clauses"}, rows)
+		if len(examples) > 0 {
+			page.Table([]string{"Expression", "Gives"}, examples)
+		}
 	}
 	page.Heading(2, "Null rules")
 	page.Table([]string{"Rule", "The result may be null"}, [][]string{
@@ -56,17 +63,18 @@ func page(catalogue *catalogue) []byte {
 	return page.Bytes()
 }
 
-// sections joins the groups of aggregates into the first of them. The spec keeps them apart only because the order
-// of its files numbers the functions.
+// sections joins the groups of one name, and those of aggregates, into the first of them. The spec keeps them apart only
+// because the order of its files numbers the functions.
 func sections(groups []group) (joined []group) {
 	aggregates := func(g group) bool {
 		return !slices.ContainsFunc(g.functions, func(function parsed) bool { return !function.Aggregate })
 	}
-	for _, group := range groups {
-		if first := slices.IndexFunc(joined, aggregates); first >= 0 && aggregates(group) {
-			joined[first].functions = slices.Concat(joined[first].functions, group.functions)
+	for _, next := range groups {
+		alike := func(other group) bool { return other.name == next.name || aggregates(other) && aggregates(next) }
+		if first := slices.IndexFunc(joined, alike); first >= 0 {
+			joined[first].functions = slices.Concat(joined[first].functions, next.functions)
 		} else {
-			joined = append(joined, group)
+			joined = append(joined, next)
 		}
 	}
 	return joined
@@ -75,7 +83,7 @@ func sections(groups []group) (joined []group) {
 func row(function parsed) []string {
 	var names, signatures []string
 	for _, name := range append([]string{function.Name}, function.Aliases...) {
-		names = append(names, emit.Anchor(anchor(function, name))+emit.Ticks(name))
+		names = append(names, emit.Anchor(anchor(function, name))+emit.Ticks(cmp.Or(function.Operator, name)))
 	}
 	for _, signature := range function.signatures {
 		signatures = append(signatures, emit.Ticks(signature.text))

@@ -73,10 +73,10 @@ func TestArity(t *testing.T) {
 }
 
 func TestLookup(t *testing.T) {
-	_, ok := function.Lookup("sin")
+	_, ok := function.Lookup("between")
 	require.False(t, ok)
-	_, ok = function.Lookup("min")
-	require.False(t, ok, "min is no scalar function")
+	_, ok = function.Lookup("avg")
+	require.False(t, ok, "avg is no scalar function")
 	aggregate, ok := function.LookupAggregate("Count")
 	require.True(t, ok)
 	require.Equal(t, function.Count, aggregate.ID)
@@ -146,10 +146,12 @@ func TestBuiltIns(t *testing.T) {
 		"read_headers regexp_like regexp_replace regexp_substr repeat replace reverse right round rpad rtrim split_part sqrt starts_with strpos " +
 		"substr substring sum tan to_hex translate trim upper uuid_v4 uuid_v7 write_header write_key write_key_base64 write_timestamp write_tombstone write_topic write_retain " +
 		"parse_time strptime try_parse_time try_strptime format_time strftime time_floor time_add time_sub time_diff to_epoch to_epoch_ms " +
-		"from_epoch from_epoch_ms url_encode"
+		"from_epoch from_epoch_ms url_encode " +
+		"like ilike trunc sign sin atan2 log2 greatest least clamp is_nan is_finite split join concat_ws url_decode sha256 hmac_sha256 " +
+		"regexp_extract min max mean slice date_part date_trunc date_add"
 	known := map[string]bool{}
 	for _, each := range function.All() {
-		if !each.Aggregate {
+		if !each.Aggregate && !each.Operator {
 			known[each.Name] = true
 			for _, alias := range each.Aliases {
 				known[alias] = true

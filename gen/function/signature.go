@@ -53,6 +53,7 @@ type signature struct {
 	optional   int
 	variadic   bool
 	result     term
+	unreleased bool
 }
 
 func parseSignature(text string) (signature, error) {

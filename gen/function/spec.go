@@ -59,6 +59,7 @@ type Function struct {
 	Name       string   `yaml:"name"`
 	ID         string   `yaml:"id"` // Go name; the name in UpperCamel when empty
 	Aliases    []string `yaml:"aliases"`
+	Operator   string   `yaml:"operator"` // how it is written, if no call names it
 	Signatures []string `yaml:"signatures"`
 	Null       string   `yaml:"null_rule"`
 	Volatility string   `yaml:"volatility"`
@@ -70,6 +71,8 @@ type Function struct {
 	Lowered    bool     `yaml:"lowered"` // calls become steps of their own, so that no engine computes them
 	Doc        string   `yaml:"doc"`
 	Basis      []string `yaml:"basis"`
+	// Examples are expressions with the JSON that they give.
+	Examples [][2]string `yaml:"examples"`
 }
 
 // nulls are the null rules with their emitted constants.
@@ -128,7 +131,7 @@ func load(root string) (*catalogue, error) {
 		check.receivers(file)
 		check.result.onnx = append(check.result.onnx, file.Content.OperatorSets...)
 	}
-	return check.result, errors.Join(check.faults...)
+	return check.result, errors.Join(append(check.faults, check.result.markUnreleased(root))...)
 }
 
 type checker struct {
@@ -195,7 +198,8 @@ func (c *checker) group(file spec.File[File]) {
 	if len(file.Content.Functions) == 0 {
 		return
 	}
-	if !emit.IsSnake(file.Content.Group) || file.Content.Doc == "" {
+	continues := slices.ContainsFunc(c.result.groups, func(g group) bool { return g.name == file.Content.Group })
+	if !emit.IsSnake(file.Content.Group) || file.Content.Doc == "" && !continues {
 		c.fault(file.At("$.group"), "a file with functions needs a snake_case group and a doc")
 	}
 	result := group{name: file.Content.Group, doc: file.Content.Doc}

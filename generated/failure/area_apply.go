@@ -240,3 +240,76 @@ func (f *DomainChanged) WithCause(cause error) *DomainChanged {
 	f.cause = cause
 	return f
 }
+
+// UnfitParameter reports: a parameter of a script has no value, or one of another kind.
+//
+// Code unfit_parameter, class Configuration.
+type UnfitParameter struct {
+	Name   string
+	Reason string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnfitParameter) Message() string {
+	return "parameter '" + f.Name + "' " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnfitParameter) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unfit_parameter.
+func (f *UnfitParameter) Code() Code {
+	return CodeUnfitParameter
+}
+
+// Class gives Configuration.
+func (f *UnfitParameter) Class() Class {
+	return ClassConfiguration
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *UnfitParameter) Hint() string {
+	if f.Name == "" {
+		return ""
+	}
+	return "give its value with --param " + f.Name + "=VALUE, or under parameters in a test file"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnfitParameter) Fields() []Field {
+	return []Field{
+		{"Name", f.Name},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnfitParameter) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnfitParameter) Is(target error) bool {
+	return target == CodeUnfitParameter || target == ClassConfiguration
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnfitParameter) WithCause(cause error) *UnfitParameter {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *UnfitParameter) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *UnfitParameter) Locate(place Place) {
+	f.Place = place
+}

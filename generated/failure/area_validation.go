@@ -679,6 +679,71 @@ func (f *UnsupportedFunction) Locate(place Place) {
 	f.Place = place
 }
 
+// ConstantComparison reports: a warning: a test reads no field.
+//
+// Code constant_comparison, class Validation.
+type ConstantComparison struct {
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *ConstantComparison) Message() string {
+	return "only constants are compared, so the result is the same for every row"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *ConstantComparison) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives constant_comparison.
+func (f *ConstantComparison) Code() Code {
+	return CodeConstantComparison
+}
+
+// Class gives Validation.
+func (f *ConstantComparison) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *ConstantComparison) Hint() string {
+	return "quotes, also double ones, make a text; a field is written without them"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *ConstantComparison) Fields() []Field {
+	return nil
+}
+
+// Unwrap gives the cause, or nil.
+func (f *ConstantComparison) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *ConstantComparison) Is(target error) bool {
+	return target == CodeConstantComparison || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *ConstantComparison) WithCause(cause error) *ConstantComparison {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *ConstantComparison) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *ConstantComparison) Locate(place Place) {
+	f.Place = place
+}
+
 // UnknownFunction reports: no built-in function has the name.
 //
 // Code unknown_function, class Validation.

@@ -27,10 +27,11 @@ const (
 	CodeUnfitSink        Code = "unfit_sink"
 
 	// Area apply.
-	CodeNotApplicable Code = "not_applicable"
-	CodeWouldDiscard  Code = "would_discard"
-	CodeNotConfirmed  Code = "not_confirmed"
-	CodeDomainChanged Code = "domain_changed"
+	CodeNotApplicable  Code = "not_applicable"
+	CodeWouldDiscard   Code = "would_discard"
+	CodeNotConfirmed   Code = "not_confirmed"
+	CodeDomainChanged  Code = "domain_changed"
+	CodeUnfitParameter Code = "unfit_parameter"
 
 	// Area client.
 	CodeUsageError             Code = "usage_error"
@@ -437,6 +438,7 @@ const (
 	CodeUnsupportedBinary          Code = "unsupported_binary"
 	CodeUnsupportedCast            Code = "unsupported_cast"
 	CodeUnsupportedFunction        Code = "unsupported_function"
+	CodeConstantComparison         Code = "constant_comparison"
 	CodeUnknownFunction            Code = "unknown_function"
 	CodeInvalidFunctionArity       Code = "invalid_function_arity"
 	CodeUnsupportedFunctionContext Code = "unsupported_function_context"
@@ -722,6 +724,18 @@ func All() []Description {
 			Name:    "DomainChanged",
 			New: func() Failure {
 				return &DomainChanged{}
+			},
+		},
+		{
+			Area:    "apply",
+			Class:   ClassConfiguration,
+			Code:    CodeUnfitParameter,
+			Hint:    "give its value with --param {Name}=VALUE, or under parameters in a test file",
+			Meaning: "A parameter of a script has no value, or one of another kind.",
+			Message: "parameter '{Name}' {Reason}",
+			Name:    "UnfitParameter",
+			New: func() Failure {
+				return &UnfitParameter{}
 			},
 		},
 		{
@@ -4842,6 +4856,18 @@ func All() []Description {
 			Name:    "UnsupportedFunction",
 			New: func() Failure {
 				return &UnsupportedFunction{}
+			},
+		},
+		{
+			Area:    "validation",
+			Class:   ClassValidation,
+			Code:    CodeConstantComparison,
+			Hint:    "quotes, also double ones, make a text; a field is written without them",
+			Meaning: "A warning: a test reads no field.",
+			Message: "only constants are compared, so the result is the same for every row",
+			Name:    "ConstantComparison",
+			New: func() Failure {
+				return &ConstantComparison{}
 			},
 		},
 		{

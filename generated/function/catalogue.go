@@ -52,7 +52,7 @@ const (
 	LookupHashMap
 	// Coalesce: first argument that is not null; all arguments are evaluated.
 	Coalesce
-	// IsNull: whether the argument is null.
+	// IsNull: whether the argument is null. Also written x IS NULL.
 	IsNull
 	// NullIf: null when both arguments are equal, otherwise the first one.
 	NullIf
@@ -62,7 +62,9 @@ const (
 	Ceil
 	// Floor: largest integral value not above the argument; integers unchanged.
 	Floor
-	// Round: nearest integral value, half away from zero; integers unchanged.
+	// Round: nearest integral value, half away from zero. A second argument keeps so many decimals,
+	// or rounds to tens and so on if it is negative. The stored value counts, and the float 2.675 is
+	// a little less than that.
 	Round
 	// Acos: arc cosine in F64.
 	Acos
@@ -145,7 +147,8 @@ const (
 	URLEncode
 	// MD5: MD5 of the UTF-8 bytes as 32 lower-case hexadecimal digits.
 	MD5
-	// Contains: whether the second text occurs in the first; true for an empty one.
+	// Contains: whether the second text occurs in the first; true for an empty one. Of a list,
+	// whether an element equals the value.
 	Contains
 	// StartsWith: whether the first text starts with the second.
 	StartsWith
@@ -202,6 +205,77 @@ const (
 	WriteTopic
 	// WriteRetain: lets the broker retain the emitted MQTT message when the argument is true.
 	WriteRetain
+	// ListMin: smallest element, as least finds it; null when there is none.
+	ListMin
+	// ListMax: largest element, as greatest finds it; null when there is none.
+	ListMax
+	// ListMean: mean of the elements in F64; null when there is none.
+	ListMean
+	// Slice: so many elements from an index counted from 0, as far as they exist.
+	Slice
+	// Trunc: the number without its fraction; integers unchanged.
+	Trunc
+	// Sign: -1, 0 or 1; fails for NaN.
+	Sign
+	// Sin: sine in F64.
+	Sin
+	// Atan2: angle of the point (x, y) in F64; y comes first.
+	Atan2
+	// Log2: logarithm to base 2 in F64.
+	Log2
+	// Greatest: largest argument that is not null, of any scalar type; NaN is above all numbers.
+	Greatest
+	// Least: smallest argument that is not null, of any scalar type; NaN is above all numbers.
+	Least
+	// Clamp: the first argument, or the nearer bound where it lies outside of them. Fails for NaN,
+	// and if the lower bound is above the upper one.
+	Clamp
+	// IsNaN: whether the number is NaN.
+	IsNaN
+	// IsFinite: whether the number is neither infinite nor NaN.
+	IsFinite
+	// Concatenate: both texts as one. Unlike concat, it is null if either is.
+	Concatenate
+	// In: whether x equals an item; null if x is null, or if no item equals it and one is null.
+	// Constant items are prepared once as a set. NULL itself is no item.
+	In
+	// Between: x >= low AND x <= high, for numbers, texts and instants.
+	Between
+	// IsDistinct: a != b, where null is a value that equals only itself.
+	IsDistinct
+	// Like: also written x LIKE pattern. Whether the whole text fits the pattern, in which % is any
+	// text and _ any character. A backslash makes the next character stand for itself; at the end it
+	// stands for itself.
+	Like
+	// ILike: also written x ILIKE pattern. As like, in any capitals of Unicode.
+	ILike
+	// RegexpExtract: a group of the first match, counted from 1; 0 or none is the whole match. Null
+	// without a match, or if the group has no part in it. Fails if the pattern has no such group.
+	RegexpExtract
+	// Split: the parts of the text between the delimiters; an empty delimiter leaves it whole.
+	Split
+	// Join: the elements with the separator between them.
+	Join
+	// ConcatWS: the further arguments that are not null, with the first between them; null only if
+	// that is.
+	ConcatWS
+	// URLDecode: every % and two hexadecimal digits as that byte; + stays. Fails for any other % and
+	// for bytes that are no UTF-8.
+	URLDecode
+	// SHA256: SHA-256 of the UTF-8 bytes as 64 lower-case hexadecimal digits.
+	SHA256
+	// HMACSHA256: HMAC-SHA256 of the text, in digits as sha256 gives them. It is written
+	// hmac_sha256(secret('name'), text): the key is a [secret](../manual/access.md#secrets), which
+	// the step reads when it starts.
+	HMACSHA256
+	// DatePart: a part of the instant on the clocks of a zone: a unit, or 'dow' (Sunday is 0),
+	// 'isodow' (Sunday is 7), 'doy' or 'isoyear'. 'week' is that of ISO 8601.
+	DatePart
+	// DateTrunc: the start of the unit that holds the instant, in a zone. Weeks begin on Monday.
+	DateTrunc
+	// DateAdd: the instant plus so many units. From 'day' on they keep the time on the clocks of the
+	// zone, and a day that the month lacks becomes its last.
+	DateAdd
 )
 
 // The clauses in which expressions stand.
@@ -301,8 +375,9 @@ var functions = []Function{
 				Text:       "(any) -> I64",
 			},
 			{
-				Result: Result{Kind: datatype.KindI64},
-				Text:   "() -> I64",
+				Result:     Result{Kind: datatype.KindI64},
+				Text:       "() -> I64",
+				Unreleased: true,
 			},
 		},
 		Supported:  true,
@@ -820,6 +895,15 @@ var functions = []Function{
 				}},
 				Result: Result{Variable: 3},
 				Text:   "(N) -> N",
+			},
+			{
+				Parameters: []Parameter{{
+					Set:      SetNumeric,
+					Variable: 3,
+				}, {Set: SetInteger}},
+				Result:     Result{Variable: 3},
+				Text:       "(N, int) -> N",
+				Unreleased: true,
 			},
 		},
 		Supported:  true,
@@ -1457,6 +1541,19 @@ var functions = []Function{
 				Result:     Result{Kind: datatype.KindBool},
 				Text:       "(STRING, STRING) -> BOOL",
 			},
+			{
+				Parameters: []Parameter{{
+					List:     true,
+					Set:      SetScalar,
+					Variable: 2,
+				}, {
+					Set:      SetScalar,
+					Variable: 2,
+				}},
+				Result:     Result{Kind: datatype.KindBool},
+				Text:       "(LIST<S>, S) -> BOOL",
+				Unreleased: true,
+			},
 		},
 		Supported:  true,
 		Volatility: Immutable,
@@ -1881,6 +1978,7 @@ var functions = []Function{
 				Parameters: []Parameter{{Kind: datatype.KindString}},
 				Result:     Result{None: true},
 				Text:       "(STRING) -> none",
+				Unreleased: true,
 			},
 		},
 		Supported:  true,
@@ -1897,10 +1995,640 @@ var functions = []Function{
 				Parameters: []Parameter{{Kind: datatype.KindBool}},
 				Result:     Result{None: true},
 				Text:       "(BOOL) -> none",
+				Unreleased: true,
 			},
 		},
 		Supported:  true,
 		Volatility: Volatile,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "collections",
+		ID:       ListMin,
+		MayError: true,
+		Name:     "min",
+		Null:     NullAlways,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					List:     true,
+					Set:      SetScalar,
+					Variable: 2,
+				}},
+				Result:     Result{Variable: 2},
+				Text:       "(LIST<S>) -> S",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "collections",
+		ID:       ListMax,
+		MayError: true,
+		Name:     "max",
+		Null:     NullAlways,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					List:     true,
+					Set:      SetScalar,
+					Variable: 2,
+				}},
+				Result:     Result{Variable: 2},
+				Text:       "(LIST<S>) -> S",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "collections",
+		ID:       ListMean,
+		MayError: true,
+		Name:     "mean",
+		Null:     NullAlways,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					List: true,
+					Set:  SetNumeric,
+				}},
+				Result:     Result{Kind: datatype.KindF64},
+				Text:       "(LIST<num>) -> F64",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "collections",
+		ID:       Slice,
+		MayError: true,
+		Name:     "slice",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					List:     true,
+					Set:      SetAny,
+					Variable: 1,
+				}, {Set: SetInteger}, {Set: SetInteger}},
+				Result: Result{
+					Variable: 1,
+					Vec:      true,
+				},
+				Text:       "(LIST<T>, int, int) -> VEC<T>",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "numbers",
+		ID:       Trunc,
+		MayError: true,
+		Name:     "trunc",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					Set:      SetNumeric,
+					Variable: 3,
+				}},
+				Result:     Result{Variable: 3},
+				Text:       "(N) -> N",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "numbers",
+		ID:       Sign,
+		MayError: true,
+		Name:     "sign",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					Set:      SetNumeric,
+					Variable: 3,
+				}},
+				Result:     Result{Variable: 3},
+				Text:       "(N) -> N",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "numbers",
+		ID:       Sin,
+		MayError: true,
+		Name:     "sin",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindF64},
+				Text:       "(num) -> F64",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "numbers",
+		ID:       Atan2,
+		MayError: true,
+		Name:     "atan2",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}, {Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindF64},
+				Text:       "(num, num) -> F64",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "numbers",
+		ID:       Log2,
+		MayError: true,
+		Name:     "log2",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindF64},
+				Text:       "(num) -> F64",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "numbers",
+		ID:       Greatest,
+		Name:     "greatest",
+		Null:     NullAll,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					Set:      SetScalar,
+					Variable: 2,
+				}},
+				Result:     Result{Variable: 2},
+				Text:       "(S...) -> S",
+				Unreleased: true,
+				Variadic:   true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "numbers",
+		ID:       Least,
+		Name:     "least",
+		Null:     NullAll,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					Set:      SetScalar,
+					Variable: 2,
+				}},
+				Result:     Result{Variable: 2},
+				Text:       "(S...) -> S",
+				Unreleased: true,
+				Variadic:   true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "numbers",
+		ID:       Clamp,
+		MayError: true,
+		Name:     "clamp",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					Set:      SetNumeric,
+					Variable: 3,
+				}, {
+					Set:      SetNumeric,
+					Variable: 3,
+				}, {
+					Set:      SetNumeric,
+					Variable: 3,
+				}},
+				Result:     Result{Variable: 3},
+				Text:       "(N, N, N) -> N",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "numbers",
+		ID:       IsNaN,
+		Name:     "is_nan",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindBool},
+				Text:       "(num) -> BOOL",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "numbers",
+		ID:       IsFinite,
+		Name:     "is_finite",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetNumeric}},
+				Result:     Result{Kind: datatype.KindBool},
+				Text:       "(num) -> BOOL",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "operators",
+		ID:       Concatenate,
+		MayError: true,
+		Name:     "concatenate",
+		Null:     NullStrict,
+		Operator: true,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}, {Kind: datatype.KindString}},
+				Result:     Result{Kind: datatype.KindString},
+				Text:       "(STRING, STRING) -> STRING",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "operators",
+		ID:       In,
+		Name:     "in",
+		Null:     NullAny,
+		Operator: true,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					Set:      SetScalar,
+					Variable: 2,
+				}, {
+					Set:      SetScalar,
+					Variable: 2,
+				}},
+				Result:     Result{Kind: datatype.KindBool},
+				Text:       "(S, S...) -> BOOL",
+				Unreleased: true,
+				Variadic:   true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "operators",
+		ID:       Between,
+		Name:     "between",
+		Null:     NullAny,
+		Operator: true,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					Set:      SetScalar,
+					Variable: 2,
+				}, {
+					Set:      SetScalar,
+					Variable: 2,
+				}, {
+					Set:      SetScalar,
+					Variable: 2,
+				}},
+				Result:     Result{Kind: datatype.KindBool},
+				Text:       "(S, S, S) -> BOOL",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "operators",
+		ID:       IsDistinct,
+		Name:     "is_distinct",
+		Null:     NullNever,
+		Operator: true,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					Set:      SetScalar,
+					Variable: 2,
+				}, {
+					Set:      SetScalar,
+					Variable: 2,
+				}},
+				Result:     Result{Kind: datatype.KindBool},
+				Text:       "(S, S) -> BOOL",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "operators",
+		ID:       Like,
+		MayError: true,
+		Name:     "like",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}, {Kind: datatype.KindString}},
+				Result:     Result{Kind: datatype.KindBool},
+				Text:       "(STRING, STRING) -> BOOL",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "operators",
+		ID:       ILike,
+		MayError: true,
+		Name:     "ilike",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}, {Kind: datatype.KindString}},
+				Result:     Result{Kind: datatype.KindBool},
+				Text:       "(STRING, STRING) -> BOOL",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "regular_expressions",
+		ID:       RegexpExtract,
+		MayError: true,
+		Name:     "regexp_extract",
+		Null:     NullAlways,
+		Signatures: []Signature{
+			{
+				Optional:   1,
+				Parameters: []Parameter{{Kind: datatype.KindString}, {Kind: datatype.KindString}, {Set: SetInteger}},
+				Result:     Result{Kind: datatype.KindString},
+				Text:       "(STRING, STRING, int?) -> STRING",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "strings",
+		ID:       Split,
+		MayError: true,
+		Name:     "split",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}, {Kind: datatype.KindString}},
+				Result: Result{
+					Kind: datatype.KindString,
+					Vec:  true,
+				},
+				Text:       "(STRING, STRING) -> VEC<STRING>",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "strings",
+		ID:       Join,
+		MayError: true,
+		Name:     "join",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					Kind: datatype.KindString,
+					List: true,
+				}, {Kind: datatype.KindString}},
+				Result:     Result{Kind: datatype.KindString},
+				Text:       "(LIST<STRING>, STRING) -> STRING",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "strings",
+		ID:       ConcatWS,
+		MayError: true,
+		Name:     "concat_ws",
+		Null:     NullAny,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}, {Kind: datatype.KindString}},
+				Result:     Result{Kind: datatype.KindString},
+				Text:       "(STRING, STRING...) -> STRING",
+				Unreleased: true,
+				Variadic:   true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "strings",
+		ID:       URLDecode,
+		MayError: true,
+		Name:     "url_decode",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}},
+				Result:     Result{Kind: datatype.KindString},
+				Text:       "(STRING) -> STRING",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "strings",
+		ID:       SHA256,
+		Name:     "sha256",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}},
+				Result:     Result{Kind: datatype.KindString},
+				Text:       "(STRING) -> STRING",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextErrorSet | ContextGeneralErrorSet,
+		Group:    "strings",
+		ID:       HMACSHA256,
+		Name:     "hmac_sha256",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{
+					Constant: true,
+					Kind:     datatype.KindString,
+				}, {Kind: datatype.KindString}},
+				Result:     Result{Kind: datatype.KindString},
+				Text:       "(const STRING, STRING) -> STRING",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Stable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "time",
+		ID:       DatePart,
+		Name:     "date_part",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Optional: 1,
+				Parameters: []Parameter{{
+					Constant: true,
+					Kind:     datatype.KindString,
+				}, {Kind: datatype.KindDatetime}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}},
+				Result:     Result{Kind: datatype.KindI64},
+				Text:       "(const STRING, DATETIME, const STRING?) -> I64",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "time",
+		ID:       DateTrunc,
+		MayError: true,
+		Name:     "date_trunc",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Optional: 1,
+				Parameters: []Parameter{{
+					Constant: true,
+					Kind:     datatype.KindString,
+				}, {Kind: datatype.KindDatetime}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}},
+				Result:     Result{Kind: datatype.KindDatetime},
+				Text:       "(const STRING, DATETIME, const STRING?) -> DATETIME",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "time",
+		ID:       DateAdd,
+		MayError: true,
+		Name:     "date_add",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Optional: 1,
+				Parameters: []Parameter{{
+					Constant: true,
+					Kind:     datatype.KindString,
+				}, {Set: SetInteger}, {Kind: datatype.KindDatetime}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}},
+				Result:     Result{Kind: datatype.KindDatetime},
+				Text:       "(const STRING, int, DATETIME, const STRING?) -> DATETIME",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
 	},
 }
 
@@ -1911,16 +2639,22 @@ var scalarNames = map[string]ID{
 	"ascii":            ASCII,
 	"asin":             Asin,
 	"atan":             Atan,
+	"atan2":            Atan2,
 	"bit_length":       BitLength,
 	"btrim":            Trim,
 	"ceil":             Ceil,
 	"ceiling":          Ceil,
 	"char_length":      Length,
+	"clamp":            Clamp,
 	"coalesce":         Coalesce,
 	"concat":           Concat,
+	"concat_ws":        ConcatWS,
 	"contains":         Contains,
 	"cos":              Cos,
 	"count":            ListCount,
+	"date_add":         DateAdd,
+	"date_part":        DatePart,
+	"date_trunc":       DateTrunc,
 	"ends_with":        EndsWith,
 	"exp":              Exp,
 	"first":            ListFirst,
@@ -1928,19 +2662,31 @@ var scalarNames = map[string]ID{
 	"format_time":      FormatTime,
 	"from_epoch":       FromEpoch,
 	"from_epoch_ms":    FromEpochMs,
+	"greatest":         Greatest,
+	"hmac_sha256":      HMACSHA256,
+	"ilike":            ILike,
 	"initcap":          InitCap,
+	"is_finite":        IsFinite,
+	"is_nan":           IsNaN,
 	"is_null":          IsNull,
+	"join":             Join,
 	"last":             ListLast,
 	"leak_sensitive":   LeakSensitive,
+	"least":            Least,
 	"left":             Left,
 	"length":           Length,
+	"like":             Like,
 	"ln":               Ln,
 	"log":              Log,
+	"log2":             Log2,
 	"lookup_hash_map":  LookupHashMap,
 	"lower":            Lower,
 	"lpad":             LPad,
 	"ltrim":            LTrim,
+	"max":              ListMax,
 	"md5":              MD5,
+	"mean":             ListMean,
+	"min":              ListMin,
 	"now":              Now,
 	"nth":              ListNth,
 	"nullif":           NullIf,
@@ -1949,6 +2695,7 @@ var scalarNames = map[string]ID{
 	"power":            Pow,
 	"read_header":      ReadHeader,
 	"read_headers":     ReadHeaders,
+	"regexp_extract":   RegexpExtract,
 	"regexp_like":      RegexpLike,
 	"regexp_replace":   RegexpReplace,
 	"regexp_substr":    RegexpSubstr,
@@ -1959,6 +2706,11 @@ var scalarNames = map[string]ID{
 	"round":            Round,
 	"rpad":             RPad,
 	"rtrim":            RTrim,
+	"sha256":           SHA256,
+	"sign":             Sign,
+	"sin":              Sin,
+	"slice":            Slice,
+	"split":            Split,
 	"split_part":       SplitPart,
 	"sqrt":             Sqrt,
 	"starts_with":      StartsWith,
@@ -1978,9 +2730,11 @@ var scalarNames = map[string]ID{
 	"to_hex":           ToHex,
 	"translate":        Translate,
 	"trim":             Trim,
+	"trunc":            Trunc,
 	"try_parse_time":   TryParseTime,
 	"try_strptime":     TryParseTime,
 	"upper":            Upper,
+	"url_decode":       URLDecode,
 	"url_encode":       URLEncode,
 	"uuid_v4":          UUIDV4,
 	"uuid_v7":          UUIDV7,

@@ -33,7 +33,7 @@ type Engine[C any] interface {
 	ReadHeaders(arguments []C) (C, error)
 	// Coalesce: first argument that is not null; all arguments are evaluated.
 	Coalesce(arguments []C) (C, error)
-	// IsNull: whether the argument is null.
+	// IsNull: whether the argument is null. Also written x IS NULL.
 	IsNull(arguments []C) (C, error)
 	// NullIf: null when both arguments are equal, otherwise the first one.
 	NullIf(arguments []C) (C, error)
@@ -43,7 +43,9 @@ type Engine[C any] interface {
 	Ceil(arguments []C) (C, error)
 	// Floor: largest integral value not above the argument; integers unchanged.
 	Floor(arguments []C) (C, error)
-	// Round: nearest integral value, half away from zero; integers unchanged.
+	// Round: nearest integral value, half away from zero. A second argument keeps so many decimals,
+	// or rounds to tens and so on if it is negative. The stored value counts, and the float 2.675 is
+	// a little less than that.
 	Round(arguments []C) (C, error)
 	// Acos: arc cosine in F64.
 	Acos(arguments []C) (C, error)
@@ -126,7 +128,8 @@ type Engine[C any] interface {
 	URLEncode(arguments []C) (C, error)
 	// MD5: MD5 of the UTF-8 bytes as 32 lower-case hexadecimal digits.
 	MD5(arguments []C) (C, error)
-	// Contains: whether the second text occurs in the first; true for an empty one.
+	// Contains: whether the second text occurs in the first; true for an empty one. Of a list,
+	// whether an element equals the value.
 	Contains(arguments []C) (C, error)
 	// StartsWith: whether the first text starts with the second.
 	StartsWith(arguments []C) (C, error)
@@ -158,6 +161,77 @@ type Engine[C any] interface {
 	FromEpoch(arguments []C) (C, error)
 	// FromEpochMs: the instant so many milliseconds after 1970-01-01T00:00Z.
 	FromEpochMs(arguments []C) (C, error)
+	// ListMin: smallest element, as least finds it; null when there is none.
+	ListMin(arguments []C) (C, error)
+	// ListMax: largest element, as greatest finds it; null when there is none.
+	ListMax(arguments []C) (C, error)
+	// ListMean: mean of the elements in F64; null when there is none.
+	ListMean(arguments []C) (C, error)
+	// Slice: so many elements from an index counted from 0, as far as they exist.
+	Slice(arguments []C) (C, error)
+	// Trunc: the number without its fraction; integers unchanged.
+	Trunc(arguments []C) (C, error)
+	// Sign: -1, 0 or 1; fails for NaN.
+	Sign(arguments []C) (C, error)
+	// Sin: sine in F64.
+	Sin(arguments []C) (C, error)
+	// Atan2: angle of the point (x, y) in F64; y comes first.
+	Atan2(arguments []C) (C, error)
+	// Log2: logarithm to base 2 in F64.
+	Log2(arguments []C) (C, error)
+	// Greatest: largest argument that is not null, of any scalar type; NaN is above all numbers.
+	Greatest(arguments []C) (C, error)
+	// Least: smallest argument that is not null, of any scalar type; NaN is above all numbers.
+	Least(arguments []C) (C, error)
+	// Clamp: the first argument, or the nearer bound where it lies outside of them. Fails for NaN,
+	// and if the lower bound is above the upper one.
+	Clamp(arguments []C) (C, error)
+	// IsNaN: whether the number is NaN.
+	IsNaN(arguments []C) (C, error)
+	// IsFinite: whether the number is neither infinite nor NaN.
+	IsFinite(arguments []C) (C, error)
+	// Concatenate: both texts as one. Unlike concat, it is null if either is.
+	Concatenate(arguments []C) (C, error)
+	// In: whether x equals an item; null if x is null, or if no item equals it and one is null.
+	// Constant items are prepared once as a set. NULL itself is no item.
+	In(arguments []C) (C, error)
+	// Between: x >= low AND x <= high, for numbers, texts and instants.
+	Between(arguments []C) (C, error)
+	// IsDistinct: a != b, where null is a value that equals only itself.
+	IsDistinct(arguments []C) (C, error)
+	// Like: also written x LIKE pattern. Whether the whole text fits the pattern, in which % is any
+	// text and _ any character. A backslash makes the next character stand for itself; at the end it
+	// stands for itself.
+	Like(arguments []C) (C, error)
+	// ILike: also written x ILIKE pattern. As like, in any capitals of Unicode.
+	ILike(arguments []C) (C, error)
+	// RegexpExtract: a group of the first match, counted from 1; 0 or none is the whole match. Null
+	// without a match, or if the group has no part in it. Fails if the pattern has no such group.
+	RegexpExtract(arguments []C) (C, error)
+	// Split: the parts of the text between the delimiters; an empty delimiter leaves it whole.
+	Split(arguments []C) (C, error)
+	// Join: the elements with the separator between them.
+	Join(arguments []C) (C, error)
+	// ConcatWS: the further arguments that are not null, with the first between them; null only if
+	// that is.
+	ConcatWS(arguments []C) (C, error)
+	// URLDecode: every % and two hexadecimal digits as that byte; + stays. Fails for any other % and
+	// for bytes that are no UTF-8.
+	URLDecode(arguments []C) (C, error)
+	// SHA256: SHA-256 of the UTF-8 bytes as 64 lower-case hexadecimal digits.
+	SHA256(arguments []C) (C, error)
+	// HMACSHA256: HMAC-SHA256 of the text, in digits as sha256 gives them. It is written
+	// hmac_sha256(secret('name'), text): the key is a [secret](../manual/access.md#secrets), which
+	// the step reads when it starts.
+	HMACSHA256(arguments []C) (C, error)
+	// DatePart: a part of the instant on the clocks of a zone: a unit, or 'dow' (Sunday is 0),
+	// 'isodow' (Sunday is 7), 'doy' or 'isoyear'. 'week' is that of ISO 8601.
+	DatePart(arguments []C) (C, error)
+	// DateTrunc: the start of the unit that holds the instant, in a zone. Weeks begin on Monday.
+	DateTrunc(arguments []C) (C, error)
+	// DateAdd: the instant plus so many units. From 'day' on they keep the time on the clocks of the
+	// zone, and a day that the month lacks becomes its last.
+	DateAdd(arguments []C) (C, error)
 }
 
 // Call evaluates the function of an id. An id that this release does not execute gives false.
@@ -369,6 +443,96 @@ func Call[C any](engine Engine[C], id ID, arguments []C) (result C, known bool, 
 		return result, true, err
 	case FromEpochMs:
 		result, err = engine.FromEpochMs(arguments)
+		return result, true, err
+	case ListMin:
+		result, err = engine.ListMin(arguments)
+		return result, true, err
+	case ListMax:
+		result, err = engine.ListMax(arguments)
+		return result, true, err
+	case ListMean:
+		result, err = engine.ListMean(arguments)
+		return result, true, err
+	case Slice:
+		result, err = engine.Slice(arguments)
+		return result, true, err
+	case Trunc:
+		result, err = engine.Trunc(arguments)
+		return result, true, err
+	case Sign:
+		result, err = engine.Sign(arguments)
+		return result, true, err
+	case Sin:
+		result, err = engine.Sin(arguments)
+		return result, true, err
+	case Atan2:
+		result, err = engine.Atan2(arguments)
+		return result, true, err
+	case Log2:
+		result, err = engine.Log2(arguments)
+		return result, true, err
+	case Greatest:
+		result, err = engine.Greatest(arguments)
+		return result, true, err
+	case Least:
+		result, err = engine.Least(arguments)
+		return result, true, err
+	case Clamp:
+		result, err = engine.Clamp(arguments)
+		return result, true, err
+	case IsNaN:
+		result, err = engine.IsNaN(arguments)
+		return result, true, err
+	case IsFinite:
+		result, err = engine.IsFinite(arguments)
+		return result, true, err
+	case Concatenate:
+		result, err = engine.Concatenate(arguments)
+		return result, true, err
+	case In:
+		result, err = engine.In(arguments)
+		return result, true, err
+	case Between:
+		result, err = engine.Between(arguments)
+		return result, true, err
+	case IsDistinct:
+		result, err = engine.IsDistinct(arguments)
+		return result, true, err
+	case Like:
+		result, err = engine.Like(arguments)
+		return result, true, err
+	case ILike:
+		result, err = engine.ILike(arguments)
+		return result, true, err
+	case RegexpExtract:
+		result, err = engine.RegexpExtract(arguments)
+		return result, true, err
+	case Split:
+		result, err = engine.Split(arguments)
+		return result, true, err
+	case Join:
+		result, err = engine.Join(arguments)
+		return result, true, err
+	case ConcatWS:
+		result, err = engine.ConcatWS(arguments)
+		return result, true, err
+	case URLDecode:
+		result, err = engine.URLDecode(arguments)
+		return result, true, err
+	case SHA256:
+		result, err = engine.SHA256(arguments)
+		return result, true, err
+	case HMACSHA256:
+		result, err = engine.HMACSHA256(arguments)
+		return result, true, err
+	case DatePart:
+		result, err = engine.DatePart(arguments)
+		return result, true, err
+	case DateTrunc:
+		result, err = engine.DateTrunc(arguments)
+		return result, true, err
+	case DateAdd:
+		result, err = engine.DateAdd(arguments)
 		return result, true, err
 	}
 	return result, false, nil

@@ -43,6 +43,8 @@ type Function struct {
 	Contexts Contexts
 	// Supported tells that this release executes the function.
 	Supported bool
+	// Operator tells that the function is written as an operator. No name finds it.
+	Operator bool
 }
 
 // Null is the rule for null results. It decides the static "may be null" of a call.
@@ -164,6 +166,8 @@ type Signature struct {
 	Variadic   bool
 	// Result is the type of the call.
 	Result Result
+	// Unreleased tells that a node of the last release cannot run such a call.
+	Unreleased bool
 }
 
 // Match is the outcome of a resolution.

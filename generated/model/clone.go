@@ -490,6 +490,42 @@ func (v *Cast) Clone() *Cast {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *TryCast) Clone() *TryCast {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Operand = CloneExpression(v.Operand)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *In) Clone() *In {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Operand = CloneExpression(v.Operand)
+	c.Items = slices.Clone(v.Items)
+	for i := range c.Items {
+		c.Items[i] = CloneExpression(v.Items[i])
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Between) Clone() *Between {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Operand = CloneExpression(v.Operand)
+	c.Low = CloneExpression(v.Low)
+	c.High = CloneExpression(v.High)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Call) Clone() *Call {
 	if v == nil {
 		return nil
@@ -1872,6 +1908,12 @@ func CloneExpression(value Expression) Expression {
 	case *If:
 		return v.Clone()
 	case *Case:
+		return v.Clone()
+	case *TryCast:
+		return v.Clone()
+	case *In:
+		return v.Clone()
+	case *Between:
 		return v.Clone()
 	}
 	return nil

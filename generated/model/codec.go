@@ -890,6 +890,63 @@ func (v *Cast) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *TryCast) Encode() ([]byte, error) {
+	return canonical.Encode("TryCast", modelwire.NewRootTryCast, v.ToWire)
+}
+
+// DecodeTryCast reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeTryCast(data []byte) (*TryCast, error) {
+	v := new(TryCast)
+	if err := canonical.Decode("TryCast", data, modelwire.ReadRootTryCast, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *TryCast) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *In) Encode() ([]byte, error) {
+	return canonical.Encode("In", modelwire.NewRootIn, v.ToWire)
+}
+
+// DecodeIn reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeIn(data []byte) (*In, error) {
+	v := new(In)
+	if err := canonical.Decode("In", data, modelwire.ReadRootIn, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *In) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Between) Encode() ([]byte, error) {
+	return canonical.Encode("Between", modelwire.NewRootBetween, v.ToWire)
+}
+
+// DecodeBetween reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeBetween(data []byte) (*Between, error) {
+	v := new(Between)
+	if err := canonical.Decode("Between", data, modelwire.ReadRootBetween, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Between) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Call) Encode() ([]byte, error) {
 	return canonical.Encode("Call", modelwire.NewRootCall, v.ToWire)
 }

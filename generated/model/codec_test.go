@@ -406,6 +406,33 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*model.Cast).Equal,
 		})
 	})
+	t.Run("TryCast", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.TryCast]{
+			Clone:  (*model.TryCast).Clone,
+			Decode: model.DecodeTryCast,
+			Draw:   modeltest.TryCast(),
+			Encode: (*model.TryCast).Encode,
+			Equal:  (*model.TryCast).Equal,
+		})
+	})
+	t.Run("In", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.In]{
+			Clone:  (*model.In).Clone,
+			Decode: model.DecodeIn,
+			Draw:   modeltest.In(),
+			Encode: (*model.In).Encode,
+			Equal:  (*model.In).Equal,
+		})
+	})
+	t.Run("Between", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Between]{
+			Clone:  (*model.Between).Clone,
+			Decode: model.DecodeBetween,
+			Draw:   modeltest.Between(),
+			Encode: (*model.Between).Encode,
+			Equal:  (*model.Between).Equal,
+		})
+	})
 	t.Run("Call", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Call]{
 			Clone:  (*model.Call).Clone,

@@ -292,10 +292,16 @@ const (
 	BinaryOperatorAnd
 	// Kleene disjunction.
 	BinaryOperatorOr
+	// Two texts as one; null if either is.
+	BinaryOperatorConcatenate
+	// Inequality in which null is a value.
+	BinaryOperatorDistinct
+	// Equality in which null is a value.
+	BinaryOperatorNotDistinct
 )
 
 // binaryOperatorTotal is the number of values of BinaryOperator.
-const binaryOperatorTotal = 13
+const binaryOperatorTotal = 16
 
 var binaryOperatorNames = [binaryOperatorTotal]string{
 	"ADD",
@@ -311,6 +317,9 @@ var binaryOperatorNames = [binaryOperatorTotal]string{
 	"GREATER_OR_EQUAL",
 	"AND",
 	"OR",
+	"CONCATENATE",
+	"DISTINCT",
+	"NOT_DISTINCT",
 }
 var binaryOperatorTexts = [binaryOperatorTotal]string{
 	"ADD",
@@ -326,6 +335,9 @@ var binaryOperatorTexts = [binaryOperatorTotal]string{
 	"GREATER_OR_EQUAL",
 	"AND",
 	"OR",
+	"CONCATENATE",
+	"DISTINCT",
+	"NOT_DISTINCT",
 }
 
 // Valid tells whether v is a declared value.

@@ -470,6 +470,38 @@ func (a *Cast) Equal(b *Cast) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *TryCast) Equal(b *TryCast) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return EqualExpression(a.Operand, b.Operand) &&
+		a.Target == b.Target
+}
+
+// Equal compares all fields deeply.
+func (a *In) Equal(b *In) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return EqualExpression(a.Operand, b.Operand) &&
+		slices.EqualFunc(a.Items, b.Items, func(x, y Expression) bool {
+			return EqualExpression(x, y)
+		}) &&
+		a.Negated == b.Negated
+}
+
+// Equal compares all fields deeply.
+func (a *Between) Equal(b *Between) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return EqualExpression(a.Operand, b.Operand) &&
+		EqualExpression(a.Low, b.Low) &&
+		EqualExpression(a.High, b.High) &&
+		a.Negated == b.Negated
+}
+
+// Equal compares all fields deeply.
 func (a *Call) Equal(b *Call) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1760,6 +1792,15 @@ func EqualExpression(a, b Expression) bool {
 		return same && x.Equal(y)
 	case *Case:
 		y, same := b.(*Case)
+		return same && x.Equal(y)
+	case *TryCast:
+		y, same := b.(*TryCast)
+		return same && x.Equal(y)
+	case *In:
+		y, same := b.(*In)
+		return same && x.Equal(y)
+	case *Between:
+		y, same := b.(*Between)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

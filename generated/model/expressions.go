@@ -49,6 +49,35 @@ func (v *Cast) expressions(path string, visit func(path string, e Expression)) {
 	}
 }
 
+func (v *TryCast) expressions(path string, visit func(path string, e Expression)) {
+	if v.Operand != nil {
+		visit(path+"operand", v.Operand)
+	}
+}
+
+func (v *In) expressions(path string, visit func(path string, e Expression)) {
+	if v.Operand != nil {
+		visit(path+"operand", v.Operand)
+	}
+	for i := range v.Items {
+		if v.Items[i] != nil {
+			visit(path+"items["+strconv.Itoa(i)+"]", v.Items[i])
+		}
+	}
+}
+
+func (v *Between) expressions(path string, visit func(path string, e Expression)) {
+	if v.Operand != nil {
+		visit(path+"operand", v.Operand)
+	}
+	if v.Low != nil {
+		visit(path+"low", v.Low)
+	}
+	if v.High != nil {
+		visit(path+"high", v.High)
+	}
+}
+
 func (v *Call) expressions(path string, visit func(path string, e Expression)) {
 	for i := range v.Arguments {
 		if v.Arguments[i] != nil {
@@ -467,6 +496,12 @@ func expressionsExpression(value Expression, path string, visit func(path string
 	case *If:
 		v.expressions(path, visit)
 	case *Case:
+		v.expressions(path, visit)
+	case *TryCast:
+		v.expressions(path, visit)
+	case *In:
+		v.expressions(path, visit)
+	case *Between:
 		v.expressions(path, visit)
 	}
 }

@@ -197,6 +197,23 @@ func (v *Cast) references(path string, visit func(Reference)) {
 	referencesExpression(v.Operand, path+"operand.", visit)
 }
 
+func (v *TryCast) references(path string, visit func(Reference)) {
+	referencesExpression(v.Operand, path+"operand.", visit)
+}
+
+func (v *In) references(path string, visit func(Reference)) {
+	referencesExpression(v.Operand, path+"operand.", visit)
+	for i := range v.Items {
+		referencesExpression(v.Items[i], path+"items["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+func (v *Between) references(path string, visit func(Reference)) {
+	referencesExpression(v.Operand, path+"operand.", visit)
+	referencesExpression(v.Low, path+"low.", visit)
+	referencesExpression(v.High, path+"high.", visit)
+}
+
 func (v *Call) references(path string, visit func(Reference)) {
 	for i := range v.Arguments {
 		referencesExpression(v.Arguments[i], path+"arguments["+strconv.Itoa(i)+"].", visit)
@@ -1020,6 +1037,12 @@ func referencesExpression(value Expression, path string, visit func(Reference)) 
 	case *If:
 		v.references(path, visit)
 	case *Case:
+		v.references(path, visit)
+	case *TryCast:
+		v.references(path, visit)
+	case *In:
+		v.references(path, visit)
+	case *Between:
 		v.references(path, visit)
 	}
 }

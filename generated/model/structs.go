@@ -320,7 +320,7 @@ type ConfigEntry struct {
 type Vhost struct {
 	// Name: Name in the domain.
 	Name string
-	// Hosts: Lower-case host names without port.
+	// Hosts: Lower-case host names without port; a star stands for every name.
 	Hosts []string
 	// TLS: Certificates; plain text when absent.
 	TLS *TLSBinding
@@ -696,6 +696,36 @@ type Cast struct {
 	Operand Expression
 	// Target: A scalar kind.
 	Target datatype.Kind
+}
+
+// TryCast: A conversion that gives null where a Cast fails.
+type TryCast struct {
+	// Operand: The value.
+	Operand Expression
+	// Target: A scalar kind.
+	Target datatype.Kind
+}
+
+// In: Whether a value equals one of a list.
+type In struct {
+	// Operand: The value.
+	Operand Expression
+	// Items: What it is compared with.
+	Items []Expression
+	// Negated: Whether it is NOT IN.
+	Negated bool
+}
+
+// Between: Whether a value lies between two bounds, both included.
+type Between struct {
+	// Operand: The value.
+	Operand Expression
+	// Low: The lower bound.
+	Low Expression
+	// High: The upper bound.
+	High Expression
+	// Negated: Whether it is NOT BETWEEN.
+	Negated bool
 }
 
 // Call: A call of a built-in function.

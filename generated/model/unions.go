@@ -95,6 +95,9 @@ func (*UDFCall) isExpression()        {}
 func (*ArrayLiteral) isExpression()   {}
 func (*If) isExpression()             {}
 func (*Case) isExpression()           {}
+func (*TryCast) isExpression()        {}
+func (*In) isExpression()             {}
+func (*Between) isExpression()        {}
 
 // ExpressionVisitor has one method per variant, so that a new variant fails to compile until
 // every visitor deals with it.
@@ -113,6 +116,9 @@ type ExpressionVisitor[R any] interface {
 	VisitArrayLiteral(*ArrayLiteral) R
 	VisitIf(*If) R
 	VisitCase(*Case) R
+	VisitTryCast(*TryCast) R
+	VisitIn(*In) R
+	VisitBetween(*Between) R
 }
 
 // VisitExpression calls the method of the value's variant; value must not be nil.
@@ -146,6 +152,12 @@ func VisitExpression[R any](value Expression, visitor ExpressionVisitor[R]) R {
 		return visitor.VisitIf(v)
 	case *Case:
 		return visitor.VisitCase(v)
+	case *TryCast:
+		return visitor.VisitTryCast(v)
+	case *In:
+		return visitor.VisitIn(v)
+	case *Between:
+		return visitor.VisitBetween(v)
 	}
 	panic("model: nil Expression")
 }

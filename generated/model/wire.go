@@ -676,6 +676,48 @@ func (v *Cast) FromWire(w modelwire.Cast, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *TryCast) ToWire(w modelwire.TryCast, e *canonical.Encoder) {
+	canonical.PutUnion(e, "operand", v.Operand, w.NewOperand, ExpressionToWire)
+	canonical.PutEnum(e, "target", v.Target, w.SetTarget)
+}
+
+// FromWire reads the wire form of the record.
+func (v *TryCast) FromWire(w modelwire.TryCast, d *canonical.Decoder) {
+	v.Operand = canonical.Union(d, "operand", w.Operand, ExpressionFromWire)
+	v.Target = canonical.Enum[datatype.Kind](d, "target", w.Target())
+}
+
+// ToWire fills the wire form of the record.
+func (v *In) ToWire(w modelwire.In, e *canonical.Encoder) {
+	canonical.PutUnion(e, "operand", v.Operand, w.NewOperand, ExpressionToWire)
+	canonical.PutUnions(e, "items", v.Items, w.NewItems, ExpressionToWire)
+	w.SetNegated(v.Negated)
+}
+
+// FromWire reads the wire form of the record.
+func (v *In) FromWire(w modelwire.In, d *canonical.Decoder) {
+	v.Operand = canonical.Union(d, "operand", w.Operand, ExpressionFromWire)
+	v.Items = canonical.Unions(d, "items", w.Items, ExpressionFromWire)
+	v.Negated = w.Negated()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Between) ToWire(w modelwire.Between, e *canonical.Encoder) {
+	canonical.PutUnion(e, "operand", v.Operand, w.NewOperand, ExpressionToWire)
+	canonical.PutUnion(e, "low", v.Low, w.NewLow, ExpressionToWire)
+	canonical.PutUnion(e, "high", v.High, w.NewHigh, ExpressionToWire)
+	w.SetNegated(v.Negated)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Between) FromWire(w modelwire.Between, d *canonical.Decoder) {
+	v.Operand = canonical.Union(d, "operand", w.Operand, ExpressionFromWire)
+	v.Low = canonical.Union(d, "low", w.Low, ExpressionFromWire)
+	v.High = canonical.Union(d, "high", w.High, ExpressionFromWire)
+	v.Negated = w.Negated()
+}
+
+// ToWire fills the wire form of the record.
 func (v *Call) ToWire(w modelwire.Call, e *canonical.Encoder) {
 	e.Text("function", v.Function, w.SetFunction)
 	canonical.PutUnions(e, "arguments", v.Arguments, w.NewArguments, ExpressionToWire)
@@ -2493,6 +2535,12 @@ func ExpressionToWire(value Expression, w modelwire.Expression, e *canonical.Enc
 		canonical.PutVariant(e, w.NewIf, v.ToWire)
 	case *Case:
 		canonical.PutVariant(e, w.NewCase, v.ToWire)
+	case *TryCast:
+		canonical.PutVariant(e, w.NewTryCast, v.ToWire)
+	case *In:
+		canonical.PutVariant(e, w.NewIn, v.ToWire)
+	case *Between:
+		canonical.PutVariant(e, w.NewBetween, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2556,6 +2604,18 @@ func ExpressionFromWire(w modelwire.Expression, d *canonical.Decoder) Expression
 	case modelwire.Expression_Which_case:
 		v := new(Case)
 		canonical.Variant(d, w.Case, v.FromWire)
+		return v
+	case modelwire.Expression_Which_tryCast:
+		v := new(TryCast)
+		canonical.Variant(d, w.TryCast, v.FromWire)
+		return v
+	case modelwire.Expression_Which_in:
+		v := new(In)
+		canonical.Variant(d, w.In, v.FromWire)
+		return v
+	case modelwire.Expression_Which_between:
+		v := new(Between)
+		canonical.Variant(d, w.Between, v.FromWire)
 		return v
 	}
 	d.Missing()

@@ -340,9 +340,19 @@ func (v *BinaryStep) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *CastStep) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 0)
+	if v.Try {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *CastStep) Encode() ([]byte, error) {
-	return canonical.Encode("CastStep", revisionwire.NewRootCastStep, v.ToWire)
+	return canonical.Encode("CastStep", canonical.Root[revisionwire.CastStep](v.WireSize()), v.ToWire)
 }
 
 // DecodeCastStep reads canonical bytes and refuses any others with a *canonical.Error.

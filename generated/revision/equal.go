@@ -178,7 +178,8 @@ func (a *CastStep) Equal(b *CastStep) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return a.Operand == b.Operand
+	return a.Operand == b.Operand &&
+		a.Try == b.Try
 }
 
 // Equal compares all fields deeply.

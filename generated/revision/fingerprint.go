@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "7702bef72c2e55d3e55b771144989e2ef431a856ac4a090b86c0ed593e3b8f6c"
+const Fingerprint = "d1ee14ccaae28dfd52d221baae95dcbf461f5091af5ae09fc26a8a8949be18d8"

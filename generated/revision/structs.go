@@ -129,6 +129,8 @@ type BinaryStep struct {
 type CastStep struct {
 	// Operand: Register.
 	Operand uint32
+	// Try: Whether a failure gives null instead.
+	Try bool
 }
 
 // CallStep: A call of a built-in function.

@@ -193,11 +193,15 @@ func (v *BinaryStep) FromWire(w revisionwire.BinaryStep, d *canonical.Decoder) {
 // ToWire fills the wire form of the record.
 func (v *CastStep) ToWire(w revisionwire.CastStep, e *canonical.Encoder) {
 	w.SetOperand(v.Operand)
+	if v.Try {
+		w.SetTry(v.Try)
+	}
 }
 
 // FromWire reads the wire form of the record.
 func (v *CastStep) FromWire(w revisionwire.CastStep, d *canonical.Decoder) {
 	v.Operand = w.Operand()
+	v.Try = w.Try()
 }
 
 // ToWire fills the wire form of the record.
@@ -1936,7 +1940,7 @@ func StepToWire(value Step, w revisionwire.Step, e *canonical.Encoder) {
 	case *BinaryStep:
 		canonical.PutVariant(e, w.NewBinaryStep, v.ToWire)
 	case *CastStep:
-		canonical.PutVariant(e, w.NewCastStep, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetCastStep), v.ToWire)
 	case *CallStep:
 		canonical.PutVariant(e, w.NewCallStep, v.ToWire)
 	case *LookupStep:

@@ -108,8 +108,8 @@ type Server struct {
 	// Otherwise a new user has no right. Flag --new-users-are-admins, environment
 	// NERVIX_NEW_USERS_ARE_ADMINS, default false.
 	NewUsersAreAdmins bool
-	// SecretsDir: directory of the secrets that clients name, each in a file DOMAIN/NAME. Flag
-	// --secrets-dir, environment NERVIX_SECRETS_DIR, empty by default.
+	// SecretsDir: directory of the secrets that clients and expressions name, each in a file
+	// DOMAIN/NAME. Flag --secrets-dir, environment NERVIX_SECRETS_DIR, empty by default.
 	SecretsDir string
 	// AuditLog: file to which logins and changes are appended as JSON lines; it may be rotated by
 	// renaming. Empty writes them to standard error, whatever the log level. Flag --audit-log,
@@ -381,7 +381,7 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.StringVarP(&s.SuperuserPassword, "superuser-password", "", s.SuperuserPassword, "Password of the superuser; only its hash is kept. Prefer the file, flags are visible in process lists. Empty keeps the stored password. A superuser that never had one gets in without, which is accepted on a loopback listener only. Environment: NERVIX_SUPERUSER_PASSWORD")
 	flags.StringVarP(&s.SuperuserPasswordFile, "superuser-password-file", "", s.SuperuserPasswordFile, "File whose first line is the password of the superuser. Environment: NERVIX_SUPERUSER_PASSWORD_FILE")
 	flags.BoolVarP(&s.NewUsersAreAdmins, "new-users-are-admins", "", s.NewUsersAreAdmins, "CREATE USER grants ADMIN on the cluster, for scripts that know no GRANT. Otherwise a new user has no right. Environment: NERVIX_NEW_USERS_ARE_ADMINS")
-	flags.StringVarP(&s.SecretsDir, "secrets-dir", "", s.SecretsDir, "Directory of the secrets that clients name, each in a file DOMAIN/NAME. Environment: NERVIX_SECRETS_DIR")
+	flags.StringVarP(&s.SecretsDir, "secrets-dir", "", s.SecretsDir, "Directory of the secrets that clients and expressions name, each in a file DOMAIN/NAME. Environment: NERVIX_SECRETS_DIR")
 	flags.StringVarP(&s.AuditLog, "audit-log", "", s.AuditLog, "File to which logins and changes are appended as JSON lines; it may be rotated by renaming. Empty writes them to standard error, whatever the log level. Environment: NERVIX_AUDIT_LOG")
 	flags.IntVarP(&s.SessionLimit, "session-limit", "", s.SessionLimit, "Sessions one node holds at a time. Environment: NERVIX_SESSION_LIMIT")
 	flags.IntVarP(&s.SessionLoginLimit, "session-login-limit", "", s.SessionLoginLimit, "Connections without a session, and streams that have not authenticated, that one node holds of each. A further one displaces the idlest of the address that holds the most. Environment: NERVIX_SESSION_LOGIN_LIMIT")

@@ -88,7 +88,7 @@ func (c *completer) functions(r *reading) {
 	}
 	signatures := map[string][]string{}
 	for _, f := range function.All() {
-		if f.Contexts.Has(at.Context) {
+		if f.Contexts.Has(at.Context) && !f.Operator {
 			signatures[f.Name] = append(signatures[f.Name], f.Texts()...)
 		}
 	}

@@ -70,14 +70,14 @@ func (o *outliner) rule(tree antlr.ParserRuleContext, in surroundings) {
 	if s.glued {
 		in.glued = len(o.tokens) + 1
 	}
-	chain, chained := tree.(*nspl.BinaryExprContext)
+	chained := strength(tree) != none
 	if !s.group && !chained {
 		o.parts(tree, s, in)
 		return
 	}
 	in.unit = o.open()
 	if chained {
-		o.chain(chain, in)
+		o.chain(tree, in)
 	} else {
 		o.parts(tree, s, in)
 	}
@@ -190,36 +190,40 @@ func (o *outliner) token(from antlr.Token, in surroundings) {
 }
 
 // chain lays out operators that bind equally tight, one after the other: each starts a line.
-func (o *outliner) chain(tree *nspl.BinaryExprContext, in surroundings) {
-	links := []*nspl.BinaryExprContext{tree}
-	for {
-		left, ok := tree.Expr(0).(*nspl.BinaryExprContext)
-		if !ok || strength(left) != strength(tree) {
-			break
-		}
-		tree = left
-		links = append(links, left)
+func (o *outliner) chain(tree antlr.ParserRuleContext, in surroundings) {
+	var links []antlr.ParserRuleContext
+	for tight := strength(tree); strength(tree) == tight; tree = tree.GetChild(0).(antlr.ParserRuleContext) {
+		links = append(links, tree)
 	}
-	o.rule(tree.Expr(0), in)
+	o.rule(tree, in)
 	for _, link := range slices.Backward(links) {
 		o.startLine(in.unit)
-		o.token(link.GetOp(), in)
-		o.rule(link.Expr(1), in)
+		for _, part := range link.GetChildren()[1:] {
+			if below, is := part.(antlr.ParserRuleContext); is {
+				o.rule(below, in)
+			} else {
+				o.token(part.(antlr.TerminalNode).GetSymbol(), in)
+			}
+		}
 	}
 }
 
-// strength tells how tight the operator of an expression binds; operators of one strength may be
+// strength tells how tight the infix operator of a tree binds; none without one. Operators of one strength may be
 // mixed in a chain.
-func strength(tree *nspl.BinaryExprContext) int {
-	switch tree.GetOp().GetTokenType() {
-	case nspl.NsplParserSTAR, nspl.NsplParserSLASH, nspl.NsplParserPERCENT:
-		return 4
-	case nspl.NsplParserPLUS, nspl.NsplParserMINUS:
-		return 3
-	case nspl.NsplParserAND:
+func strength(tree antlr.ParserRuleContext) int {
+	switch tree := tree.(type) {
+	case *nspl.LogicalExprContext:
+		if tree.OR() != nil {
+			return 0
+		}
 		return 1
-	case nspl.NsplParserOR:
-		return 0
+	case *nspl.ComparisonExprContext:
+		return 2
+	case *nspl.BinaryTermContext:
+		if tree.PLUS() != nil || tree.MINUS() != nil || tree.DOUBLE_BAR() != nil {
+			return 3
+		}
+		return 4
 	}
-	return 2
+	return none
 }

@@ -113,6 +113,11 @@ func Lists(dataType arrow.DataType, rows int, validity []byte, items []arrow.Arr
 	return assemble(dataType, rows, validity, buffers, elements.Data()), nil
 }
 
+// Vecs makes a VEC column whose rows the offsets delimit among the elements.
+func Vecs(dataType arrow.DataType, validity []byte, offsets []int32, elements arrow.Array) arrow.Array {
+	return assemble(dataType, len(offsets)-1, validity, []*memory.Buffer{nil, memory.NewBufferBytes(arrow.GetBytes(offsets))}, elements.Data())
+}
+
 // fixedBytes returns the size of a fixed-width value buffer.
 func fixedBytes(dataType arrow.DataType, rows int) int {
 	bits := dataType.(arrow.FixedWidthDataType).BitWidth()

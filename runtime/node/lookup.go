@@ -36,9 +36,10 @@ func (l *Lookup) Count(keys int) {
 	received.arrive(keys, 0)
 }
 
-// library returns the hash maps of the domain, and headers where rows have them, to programs.
+// library returns the hash maps and secrets of the domain, and headers where rows have them, to programs.
 func (b *builder) library() program.Library {
 	made := program.Library{HashMaps: make([]program.HashMap, len(b.env.Lookups)), Headers: b.headers, Caseless: b.caseless}
+	made.Secret = func(name string) (string, error) { return b.env.Secrets.Read(b.env.Revision.Domain, name) }
 	for i, l := range b.env.Lookups {
 		made.HashMaps[i] = program.HashMap{Table: l.Table, Count: l.Count}
 	}

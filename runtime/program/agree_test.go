@@ -310,6 +310,7 @@ func requireEverything(t *testing.T, seen map[string]bool) {
 			need(source.String() + " " + kind.String())
 		}
 	}
+	need("try STRING")
 	need("NOT BOOL")
 	need("array VEC")
 	need("array ARRAY")

@@ -108,6 +108,16 @@ var boolConversions = [datatype.KindF64 + 1]conversionKernel{
 	datatype.KindF32: convertBool[float32], datatype.KindF64: convertBool[float64],
 }
 
+// tried is a cast whose failed rows are only null.
+type tried struct{ cast step }
+
+func (s *tried) run(m *Machine, to *vector) *vector {
+	before := len(m.faults)
+	result := s.cast.run(m, to)
+	m.faults = m.faults[:before]
+	return result
+}
+
 // identity gives its operand.
 type identity struct{ operand uint32 }
 

@@ -19,10 +19,13 @@ type comparison struct {
 }
 
 func (s *comparison) run(m *Machine, to *vector) *vector {
-	left, right := m.registers[s.left], m.registers[s.right]
+	return m.compare(to, &s.kernel, m.registers[s.left], m.registers[s.right])
+}
+
+func (m *Machine) compare(to *vector, kernel *comparisonKernel, left, right *vector) *vector {
 	if m.strict(to, datatype.KindBool, left, right) {
 		to.ownBits()
-		s.kernel.compute(to, left, right)
+		kernel.compute(to, left, right)
 	}
 	return to
 }

@@ -2,6 +2,7 @@ package program
 
 import (
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"math"
 
@@ -74,7 +75,10 @@ func newCompiler(registers uint32, schemas Schemas, library Library, target *Tar
 
 // invalid reports a program that does not compile (EP-143).
 func invalid(name string, err error) error {
-	cause := &failure.InvalidProgram{Program: name, Reason: err.Error()}
+	var cause error = &failure.InvalidProgram{Program: name, Reason: err.Error()}
+	if secret, is := errors.AsType[*failure.SecretUnavailable](err); is {
+		cause = secret
+	}
 	return (&failure.BuildStep{Step: "program", Subject: name}).WithCause(cause)
 }
 
@@ -393,7 +397,11 @@ func (c *stepCompiler) VisitCastStep(s *revision.CastStep) made {
 	if !columnar.IsScalar(from) || !columnar.IsScalar(to) {
 		return failed("no cast from %s to %s", from, to)
 	}
-	return made{step: castOf(s.Operand, from, to), pure: pure}
+	cast := castOf(s.Operand, from, to)
+	if s.Try && to != datatype.KindString { // every value has a text; only room may be lacking
+		cast = &tried{cast}
+	}
+	return made{step: cast, pure: pure}
 }
 
 func (c *stepCompiler) VisitCallStep(s *revision.CallStep) made {

@@ -20,7 +20,7 @@ type expr struct {
 	kind datatype.Kind
 	// list is the type of a collection, whose values are boxed as []any; nil for scalars.
 	list *datatype.Type
-	// op is load, constant, cast, call, array, lookup, choose or an operator.
+	// op is load, constant, cast, try, call, array, lookup, choose or an operator.
 	op        string
 	source    revision.ColumnSource
 	column    uint32
@@ -79,6 +79,9 @@ func infix(left *expr, op string, right *expr) *expr {
 
 func call(name string, args ...*expr) *expr {
 	f, ok := function.Lookup(name)
+	if at := slices.IndexFunc(function.All(), func(f *function.Function) bool { return f.Operator && f.Name == name }); at >= 0 {
+		f, ok = function.ByID(function.ID(at)), true
+	}
 	if !ok {
 		panic("no function " + name)
 	}
@@ -158,6 +161,8 @@ func (l *lowering) step(e *expr, args []uint32) revision.Step {
 		return constantStep(e.value)
 	case "cast":
 		return &revision.CastStep{Operand: args[0]}
+	case "try":
+		return &revision.CastStep{Operand: args[0], Try: true}
 	case "call":
 		return &revision.CallStep{Function: uint32(e.function.ID), Arguments: args}
 	case "lookup":

@@ -56,7 +56,7 @@ var functionBenchmarks = sync.OnceValue(func() map[function.ID]measured {
 		function.IsNull:        {[]*expr{leftOf(kI64)}, nil},
 		function.NullIf:        {[]*expr{rightOf(kI64), i64(3)}, nil},
 	}
-	for _, part := range []map[function.ID]measured{numberBenchmarks(), textBenchmarks(), listBenchmarks(), timeBenchmarks()} {
+	for _, part := range []map[function.ID]measured{numberBenchmarks(), textBenchmarks(), listBenchmarks(), timeBenchmarks(), operatorBenchmarks()} {
 		for id, m := range part {
 			all[id] = m
 		}

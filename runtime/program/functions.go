@@ -92,7 +92,6 @@ func (functions) Abs(a []term) (term, error) {
 
 func (functions) Ceil(a []term) (term, error)  { return checked(a, &ceilings, notFinite("ceil")) }
 func (functions) Floor(a []term) (term, error) { return checked(a, &floors, notFinite("floor")) }
-func (functions) Round(a []term) (term, error) { return checked(a, &roundings, notFinite("round")) }
 
 func elementary(name string, a []term, compute func(float64) float64) (term, error) {
 	return term{step: &elementaryMap{a[0].register, compute, notFinite(name)}}, nil
@@ -106,6 +105,23 @@ func (functions) Tan(a []term) (term, error)  { return elementary("tan", a, math
 func (functions) Exp(a []term) (term, error)  { return elementary("exp", a, exponential) }
 func (functions) Ln(a []term) (term, error)   { return elementary("ln", a, naturalLog) }
 func (functions) Sqrt(a []term) (term, error) { return elementary("sqrt", a, math.Sqrt) }
+
+func (functions) Sin(a []term) (term, error) { return elementary("sin", a, math.Sin) }
+func (functions) Log2(a []term) (term, error) {
+	return elementary("log2", a, func(x float64) float64 { return logarithm(2, x) })
+}
+
+func (functions) Atan2(a []term) (term, error) {
+	return term{step: &elementaryPair{a[0].register, a[1].register, math.Atan2, notFinite("atan2")}}, nil
+}
+
+func (functions) IsNaN(a []term) (term, error) {
+	return term{step: &numberTest{a[0].register, math.IsNaN}}, nil
+}
+
+func (functions) IsFinite(a []term) (term, error) {
+	return term{step: &numberTest{a[0].register, func(x float64) bool { return x-x == 0 }}}, nil
+}
 
 func (functions) Log(a []term) (term, error) {
 	if len(a) == 1 {
@@ -170,6 +186,9 @@ func (functions) StrPos(a []term) (term, error) {
 }
 
 func (functions) Contains(a []term) (term, error) {
+	if a[0].element != nil {
+		return term{step: &listContains{a[0].register, a[1].register, kernelsOf[a[1].kind].holds}}, nil
+	}
 	return term{step: &search{a[0].register, a[1].register, contains}}, nil
 }
 

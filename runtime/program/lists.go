@@ -188,24 +188,24 @@ type listElement struct {
 	// operands are the list and perhaps an index.
 	operands []uint32
 	// pick gives the place of the element in a range, or -1. The index is 0 without an operand.
-	pick func(from, to int32, index int64) int32
+	pick func(elements *vector, from, to int32, index int64) int32
 }
 
-func pickFirst(from, to int32, _ int64) int32 {
+func pickFirst(_ *vector, from, to int32, _ int64) int32 {
 	if from < to {
 		return from
 	}
 	return -1
 }
 
-func pickLast(from, to int32, _ int64) int32 {
+func pickLast(_ *vector, from, to int32, _ int64) int32 {
 	if from < to {
 		return to - 1
 	}
 	return -1
 }
 
-func pickNth(from, to int32, index int64) int32 {
+func pickNth(_ *vector, from, to int32, index int64) int32 {
 	if index >= 0 && index < int64(to-from) {
 		return from + int32(index)
 	}
@@ -232,7 +232,7 @@ func (s *listElement) run(m *Machine, to *vector) *vector {
 			continue
 		}
 		from, until := view.at(row)
-		if at := s.pick(from, until, position.at(row)); at < 0 || elements.isNull(int(at)) {
+		if at := s.pick(elements, from, until, position.at(row)); at < 0 || elements.isNull(int(at)) {
 			to.invalidate(row)
 		} else {
 			m.elements[row] = at

@@ -23,9 +23,12 @@ type connective struct {
 }
 
 func (s *connective) run(m *Machine, to *vector) *vector {
-	left, right := m.registers[s.left], m.registers[s.right]
+	return m.connect(to, m.registers[s.left], m.registers[s.right], s.or)
+}
+
+func (m *Machine) connect(to, left, right *vector, or bool) *vector {
 	flip := byte(0)
-	if s.or {
+	if or {
 		flip = 0xff
 	}
 	if left.constant && right.constant {

@@ -27,6 +27,8 @@ type Library struct {
 	Headers bool
 	// Caseless tells that their names match in any capitals.
 	Caseless bool
+	// Secret reads a secret of the domain, or fails with failure.SecretUnavailable. Without it, no program may name one.
+	Secret func(name string) (string, error)
 }
 
 // lookUp gives a field of the records that a hash map has for a column of keys.

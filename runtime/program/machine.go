@@ -47,6 +47,8 @@ type Machine struct {
 	numbers   [2][]int64
 	random    []byte
 	temporary vector
+	// tests hold the comparisons that an operator combines.
+	tests [2]vector
 	// patterns, matcher and replacement serve regular expressions.
 	patterns    pattern.Cache
 	matcher     pattern.Matcher
@@ -146,6 +148,8 @@ func (m *Machine) end(err *error) {
 	m.frame = nil
 	clear(m.registers)
 	clear(m.outputs)
+	m.tests[0].idle()
+	m.tests[1].idle()
 	for i := range m.loaded {
 		m.loaded[i].reset(0, 0, false)
 	}

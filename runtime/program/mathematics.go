@@ -102,6 +102,28 @@ func (s *elementaryPair) run(m *Machine, to *vector) *vector {
 	return to
 }
 
+// numberTest computes a BOOL from a number in F64.
+type numberTest struct {
+	operand uint32
+	holds   func(float64) bool
+}
+
+func (s *numberTest) run(m *Machine, to *vector) *vector {
+	operand := m.registers[s.operand]
+	if !m.strict(to, datatype.KindBool, operand) {
+		return to
+	}
+	m.temporary.reset(datatype.KindF64, operand.rows, operand.constant)
+	m.temporary.floats(operand)
+	clear(to.ownBits())
+	for row, x := range values[float64](m.temporary.values) {
+		if s.holds(x) {
+			setBit(to.values, row)
+		}
+	}
+	return to
+}
+
 // floats fills the vector, which is of kind F64, with the converted values of a number.
 func (v *vector) floats(from *vector) {
 	v.ownValues(8 * v.rows)

@@ -16,6 +16,9 @@ import (
 
 func (o *oracle) call(e *expr, args []any) any {
 	name := e.function.Name
+	if value, known := o.operator(e, args); known {
+		return value
+	}
 	switch name {
 	case "now":
 		return o.now

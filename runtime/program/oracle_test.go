@@ -74,6 +74,8 @@ func (o *oracle) eval(e *expr) any {
 		return args
 	case e.op == "cast":
 		return o.cast(args[0], e.args[0].kind, e.kind)
+	case e.op == "try":
+		return new(oracle).cast(args[0], e.args[0].kind, e.kind)
 	case e.op == "NOT":
 		return !args[0].(bool)
 	case len(args) == 1:
@@ -386,7 +388,7 @@ func knownRecords(t testing.TB) *records {
 {"f0":"2.5","f2":-9223372036854775808,"f7":[0,0]}
 `
 	table := tableOf(t, every(), lines)
-	k := &records{library: Library{Headers: true, HashMaps: []HashMap{{Table: table}}}, schema: table.Schema(), byKey: map[string][]any{}}
+	k := &records{library: Library{Headers: true, Secret: testSecret, HashMaps: []HashMap{{Table: table}}}, schema: table.Schema(), byKey: map[string][]any{}}
 	for entry := range table.Entries() {
 		var record []any
 		for field := range table.Schema().Fields {

@@ -119,7 +119,9 @@ func (g *generator) expr(kind datatype.Kind, depth int) *expr {
 		}
 	}
 	sub := func(kind datatype.Kind) *expr { return g.expr(kind, depth-1) }
-	switch g.IntN(9) {
+	switch g.IntN(11) {
+	case 9, 10:
+		return g.operator(kind, depth-1)
 	case 0:
 		return g.leaf(kind)
 	case 8:
@@ -156,6 +158,12 @@ func (g *generator) list(t datatype.Type, depth int) *expr {
 	}
 	if t.Kind == datatype.KindVec && t.Element.Kind == kText && g.IntN(3) == 0 {
 		return call("read_headers", g.expr(kText, max(0, depth-1)))
+	}
+	if t.Kind == datatype.KindVec && depth > 0 && g.IntN(3) == 0 {
+		if t.Element.Kind == kText && g.IntN(2) == 0 {
+			return call("split", g.expr(kText, depth-1), g.leaf(kText))
+		}
+		return call("slice", g.list([]datatype.Type{t, arrayOf(*t.Element, 3)}[g.IntN(2)], depth-1), g.count(), g.count())
 	}
 	if depth > 0 && g.IntN(3) == 0 {
 		return call("coalesce", g.list(t, depth-1), g.list(t, depth-1))

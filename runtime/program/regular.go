@@ -138,6 +138,45 @@ func (s *matched) run(m *Machine, to *vector) *vector {
 	return to
 }
 
+// extracted gives a group of the first match of a pattern, null without one.
+type extracted struct{ regular }
+
+var noSuchGroup = &failure.InvalidArgument{Operation: "regexp_extract", Reason: "the pattern has no such group"}
+
+func (f functions) RegexpExtract(a []term) (term, error) {
+	return term{step: &extracted{f.regularOf("regexp_extract", a)}}, nil
+}
+
+func (s *extracted) run(m *Machine, to *vector) *vector {
+	var list [3]*vector
+	operands := m.operands(list[:0], s.operands)
+	if !m.strict(to, datatype.KindString, operands...) {
+		return to
+	}
+	source, from, group := index(operands[0]), index(operands[1]), integers{values: []int64{0}}
+	if len(operands) == 3 {
+		group = m.integers(0, operands[2])
+	}
+	m.writeText(to, func(text []byte, row int) ([]byte, failure.Failure) {
+		found, why := s.pattern(m, from, row)
+		if why != nil {
+			return text, why
+		}
+		if group.at(row) < 0 || group.at(row) >= int64(len(found.Groups())) {
+			return text, noSuchGroup
+		}
+		match, any := found.Group(&m.matcher, source.at(row), int(group.at(row)))
+		if m.matcher.Err() != nil {
+			return text, s.givenUp(m)
+		}
+		if !any {
+			to.invalidate(row)
+		}
+		return append(text, match...), nil
+	})
+	return to
+}
+
 // replaced gives a text with all matches of a pattern replaced.
 type replaced struct{ regular }
 

@@ -133,7 +133,7 @@ func (s *subject) compile(tb testing.TB) *Values {
 	var l lowering
 	source := &revision.Values{Blocks: []revision.Block{l.block(s.value)}}
 	source.Registers = l.registers
-	compiled, err := Library{Headers: true}.CompileValues(s.name, source, Schemas{Input: schema}, OperationValues)
+	compiled, err := Library{Headers: true, Secret: testSecret}.CompileValues(s.name, source, Schemas{Input: schema}, OperationValues)
 	require.NoError(tb, err, "%s/%s", s.family, s.name)
 	return compiled
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"math/bits"
+	"slices"
 	"time"
 
 	"nervix/generated/datatype"
@@ -15,7 +16,7 @@ import (
 // text returns an argument that must be a constant text.
 func (t term) text() (string, error) {
 	if t.known == nil || t.known.isNull(0) {
-		return "", errors.New("a pattern, span or zone is no constant")
+		return "", errors.New("a pattern, span, zone or name is no constant")
 	}
 	return string(t.known.textAt(0)), nil
 }
@@ -155,6 +156,37 @@ func (functions) TimeFloor(a []term) (term, error) {
 	zone, zoneErr := zoneOf(a)
 	floor := func(at, _ int64) (int64, bool) { return zone.Floor(at, span) }
 	return term{step: &timeMap{datatype.KindDatetime, registersOf(a[:1]), floor, beyondTime("time_floor")}}, errors.Join(spanErr, zoneErr)
+}
+
+// part returns a constant part of a date, which is at most last.
+func (t term) part(last instant.Part) (instant.Part, error) {
+	text, err := t.text()
+	at := slices.Index(instant.Parts[:last+1], text)
+	if err == nil && at < 0 {
+		err = fmt.Errorf("%q is no such part of a date", text)
+	}
+	return instant.Part(max(at, 0)), err
+}
+
+func (functions) DatePart(a []term) (term, error) {
+	part, partErr := a[0].part(instant.ISOYear)
+	zone, zoneErr := zoneOf(a)
+	read := func(at, _ int64) (int64, bool) { return int64(zone.Part(at, part)), true }
+	return term{step: &timeMap{kind: datatype.KindI64, operands: registersOf(a[1:2]), compute: read}}, errors.Join(partErr, zoneErr)
+}
+
+func (functions) DateTrunc(a []term) (term, error) {
+	unit, unitErr := a[0].part(instant.Second)
+	zone, zoneErr := zoneOf(a)
+	start := func(at, _ int64) (int64, bool) { return zone.Truncate(at, unit) }
+	return term{step: &timeMap{datatype.KindDatetime, registersOf(a[1:2]), start, beyondTime("date_trunc")}}, errors.Join(unitErr, zoneErr)
+}
+
+func (functions) DateAdd(a []term) (term, error) {
+	unit, unitErr := a[0].part(instant.Second)
+	zone, zoneErr := zoneOf(a[1:])
+	add := func(count, at int64) (int64, bool) { return zone.Add(at, count, unit) }
+	return term{step: &timeMap{datatype.KindDatetime, registersOf(a[1:3]), add, beyondTime("date_add")}}, errors.Join(unitErr, zoneErr)
 }
 
 func (functions) TimeAdd(a []term) (term, error) { return shifted("time_add", a, false) }

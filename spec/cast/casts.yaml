@@ -3,7 +3,8 @@
 intro: |
   What `value AS TYPE` does, what can fail and what is lost. A null stays null, and a cast to the same type changes
   nothing. A cast that fails is a row error, `cast_failed`, which `ON MESSAGE ERROR` handles. ARRAY and VEC have no
-  casts. `AS` binds tighter than any operator: write `(a + b) AS STRING`.
+  casts. `AS` binds tighter than any operator: write `(a + b) AS STRING`, or `CAST(a + b AS STRING)`.
+  `TRY_CAST(value AS TYPE)` gives null where the cast fails.
 
 literals: |
   `41` is an I64 and `1.5` an F64. Where another numeric type is needed, a literal takes that type if it keeps its value

@@ -45,7 +45,7 @@ settings:
   - {flag: superuser-password, type: string, group: Access, secret: true, doc: "Password of the superuser; only its hash is kept. Prefer the file, flags are visible in process lists. Empty keeps the stored password. A superuser that never had one gets in without, which is accepted on a loopback listener only."}
   - {flag: superuser-password-file, type: path, group: Access, doc: "File whose first line is the password of the superuser."}
   - {flag: new-users-are-admins, type: bool, group: Access, default: "false", doc: "CREATE USER grants ADMIN on the cluster, for scripts that know no GRANT. Otherwise a new user has no right."}
-  - {flag: secrets-dir, type: path, group: Access, doc: "Directory of the secrets that clients name, each in a file DOMAIN/NAME."}
+  - {flag: secrets-dir, type: path, group: Access, doc: "Directory of the secrets that clients and expressions name, each in a file DOMAIN/NAME."}
   - {flag: audit-log, type: path, group: Access, doc: "File to which logins and changes are appended as JSON lines; it may be rotated by renaming. Empty writes them to standard error, whatever the log level."}
   - {flag: session-limit, type: int, group: Sessions, default: "1024", minimum: "1", maximum: "65536", doc: "Sessions one node holds at a time."}
   - {flag: session-login-limit, type: int, group: Sessions, default: "1024", minimum: "1", maximum: "65536", doc: "Connections without a session, and streams that have not authenticated, that one node holds of each. A further one displaces the idlest of the address that holds the most."}

@@ -4,7 +4,8 @@ functions:
   - {name: abs, signatures: ["(N) -> N"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Magnitude; fails for the minimum of a signed integer and for non-finite floats."}
   - {name: ceil, aliases: [ceiling], signatures: ["(N) -> N"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Smallest integral value not below the argument; integers unchanged."}
   - {name: floor, signatures: ["(N) -> N"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Largest integral value not above the argument; integers unchanged."}
-  - {name: round, signatures: ["(N) -> N"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Nearest integral value, half away from zero; integers unchanged."}
+  - {name: round, signatures: ["(N) -> N", "(N, int) -> N"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Nearest integral value, half away from zero. A second argument keeps so many decimals, or rounds to tens and so on if it is negative. The stored value counts, and the float 2.675 is a little less than that.",
+     examples: [["round(2.675, 2)", "2.67"], ["round(1250, -2)", "1300"]]}
   - {name: acos, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Arc cosine in F64."}
   - {name: asin, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Arc sine in F64."}
   - {name: atan, signatures: ["(num) -> F64"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, doc: "Arc tangent in F64."}

@@ -27,6 +27,7 @@ functions:
   - {name: to_hex, signatures: ["(int) -> STRING"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "Lower-case hexadecimal digits in two's complement at the width of the argument."}
   - {name: url_encode, id: URLEncode, signatures: ["(STRING) -> STRING"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "Every UTF-8 byte but ASCII letters, digits and -._~ as % and two hexadecimal digits, so that the text is one segment of a path or one value of a query."}
   - {name: md5, id: MD5, signatures: ["(STRING) -> STRING"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "MD5 of the UTF-8 bytes as 32 lower-case hexadecimal digits."}
-  - {name: contains, signatures: ["(STRING, STRING) -> BOOL"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "Whether the second text occurs in the first; true for an empty one."}
+  - {name: contains, signatures: ["(STRING, STRING) -> BOOL", "(LIST<S>, S) -> BOOL"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "Whether the second text occurs in the first; true for an empty one. Of a list, whether an element equals the value.",
+     examples: [["contains(numbers, 8)", "true"]]}
   - {name: starts_with, signatures: ["(STRING, STRING) -> BOOL"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "Whether the first text starts with the second."}
   - {name: ends_with, signatures: ["(STRING, STRING) -> BOOL"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, doc: "Whether the first text ends with the second."}

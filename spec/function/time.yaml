@@ -1,9 +1,11 @@
 group: time
 doc: |
-  Functions about instants. A result outside of DATETIME (1677 to 2262) fails the row. Patterns, spans and zones are
+  Functions about instants. A result outside of DATETIME (1677 to 2262) fails the row. Patterns, spans, units and zones are
   literals, and are checked with the statement.
 
   A **span** is a duration of the language in quotes, such as `'15m'` or `'1d'`. A day is 24 hours.
+
+  A **unit** is `'year'`, `'quarter'`, `'month'`, `'week'`, `'day'`, `'hour'`, `'minute'` or `'second'`.
 
   A **zone** is an IANA name such as `'Europe/Berlin'`; without one, times are in UTC. Of a local time that occurs
   twice, the first counts. One that is skipped moves forward by the length of the gap.

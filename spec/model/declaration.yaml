@@ -124,7 +124,7 @@ structs:
     doc: Host names of the intake listener.
     fields:
       - {name: Name, type: string, key: true, doc: Name in the domain.}
-      - {name: Hosts, type: "[]string", min: 1, pattern: "[a-z]{1,8}[.]example", quiesce: DOMAIN_PAUSE, aspect: hostnames, doc: Lower-case host names without port.}
+      - {name: Hosts, type: "[]string", min: 1, pattern: "[a-z]{1,8}[.]example", quiesce: DOMAIN_PAUSE, aspect: hostnames, doc: Lower-case host names without port; a star stands for every name.}
       - {name: TLS, type: "?TLSBinding", quiesce: NESTED, otherwise: DOMAIN_PAUSE, aspect: TLS, doc: Certificates; plain text when absent.}
   - name: TLSBinding
     doc: The resource version that holds tls.crt, tls.key and optionally ca.crt.

@@ -37,6 +37,9 @@ enums:
       - {name: GREATER_OR_EQUAL, doc: Order or equality.}
       - {name: AND, doc: Kleene conjunction.}
       - {name: OR, doc: Kleene disjunction.}
+      - {name: CONCATENATE, doc: Two texts as one; null if either is.}
+      - {name: DISTINCT, doc: Inequality in which null is a value.}
+      - {name: NOT_DISTINCT, doc: Equality in which null is a value.}
 structs:
   - name: IntegerLiteral
     doc: A number without fraction; its type is I64.
@@ -71,6 +74,22 @@ structs:
   - name: Cast
     doc: An explicit conversion to a scalar type. Text becomes a float also as nan, inf or infinity, in any case and with or without a sign.
     fields: [{name: Operand, type: Expression, doc: The value.}, {name: Target, type: datatype.Kind, max: 12, doc: A scalar kind.}]
+  - name: TryCast
+    doc: A conversion that gives null where a Cast fails.
+    fields: [{name: Operand, type: Expression, doc: The value.}, {name: Target, type: datatype.Kind, max: 12, doc: A scalar kind.}]
+  - name: In
+    doc: Whether a value equals one of a list.
+    fields:
+      - {name: Operand, type: Expression, doc: The value.}
+      - {name: Items, type: "[]Expression", min: 1, doc: What it is compared with.}
+      - {name: Negated, type: bool, doc: Whether it is NOT IN.}
+  - name: Between
+    doc: Whether a value lies between two bounds, both included.
+    fields:
+      - {name: Operand, type: Expression, doc: The value.}
+      - {name: Low, type: Expression, doc: The lower bound.}
+      - {name: High, type: Expression, doc: The upper bound.}
+      - {name: Negated, type: bool, doc: Whether it is NOT BETWEEN.}
   - name: Call
     doc: A call of a built-in function.
     fields:
@@ -102,4 +121,4 @@ structs:
 unions:
   - name: Expression
     doc: An NSPL expression.
-    variants: [IntegerLiteral, FloatLiteral, StringLiteral, BoolLiteral, NullLiteral, FieldReference, Unary, Binary, Cast, Call, UDFCall, ArrayLiteral, If, Case]
+    variants: [IntegerLiteral, FloatLiteral, StringLiteral, BoolLiteral, NullLiteral, FieldReference, Unary, Binary, Cast, Call, UDFCall, ArrayLiteral, If, Case, TryCast, In, Between]

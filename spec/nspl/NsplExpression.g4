@@ -3,14 +3,28 @@
 parser grammar NsplExpression;
 
 expr
-    : primary                                         # primaryExpr
-    | expr AS castType                                # castExpr
-    | op = ( '-' | NOT ) expr                         # unaryExpr
-    | expr op = ( '*' | '/' | '%' ) expr              # binaryExpr
-    | expr op = ( '+' | '-' ) expr                    # binaryExpr
-    | expr op = ( '=' | '!=' | '>=' | '<=' | '>' | '<' ) expr # binaryExpr
-    | expr op = AND expr                              # binaryExpr
-    | expr op = OR expr                               # binaryExpr
+    : term                                            # termExpr
+    | expr comparison                                 # comparisonExpr
+    | expr op = AND expr                              # logicalExpr
+    | expr op = OR expr                               # logicalExpr
+    ;
+
+term
+    : primary                                         # primaryTerm
+    | term AS castType                                # castTerm
+    | op = ( '-' | NOT ) term                         # unaryTerm
+    | term op = ( '*' | '/' | '%' ) term              # binaryTerm
+    | term op = ( '+' | '-' | '||' ) term             # binaryTerm
+    ;
+
+// CAST and TRY_CAST are read as calls whose argument ends in AS. So a test that ends in no term takes an AS of its own.
+comparison
+    : op = ( '=' | '==' | '!=' | '<>' | '>=' | '<=' | '>' | '<' ) term
+    | IS NOT? op = DISTINCT FROM term
+    | NOT? op = ( LIKE | ILIKE ) term
+    | NOT? op = BETWEEN term AND term
+    | IS NOT? op = NULL ( AS castType )?
+    | NOT? op = IN '(' expr ( ',' expr )* ','? ')' ( AS castType )?
     ;
 
 primary

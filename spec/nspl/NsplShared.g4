@@ -20,7 +20,8 @@ literalValue : QUOTED | NUMERAL | TRUE | FALSE ;
 resourceBinding : RESOURCE resourceRef versionSelector? ;
 versionSelector : VERSION ( unsigned | LATEST ) ;
 
-hostName : hostLabel ( '.' hostLabel )* | QUOTED ;
+// The star stands for every name, and only in a virtual host.
+hostName : hostLabel ( '.' hostLabel )* | QUOTED | '*' ;
 hostLabel : hostAtom ( '-' hostAtom )* ;
 // The parts of an atom must stand side by side, such as 3com and 01.
 hostAtom : word | NUMERAL+ word? ;

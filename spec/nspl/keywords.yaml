@@ -38,6 +38,7 @@ added: [
   PREFERENCES, QUIESCE, REBIND, REJECT, REJECTED, RELOCATE, RELOCATION, RESET, RESOURCES,
   RESTORE, RESUME, RUN, SOCKET, SOURCE, SUSPEND, SYSLOG, TEXT, TRANSACTION, TRANSACTIONS,
   WITHOUT, ALIGNED, LATENESS, KEEP, TOMBSTONE, UNNEST, EPOCH, EPOCH_MS,
+  BETWEEN, DISTINCT, ILIKE, IS, LIKE,
   ADMIN, CERTIFICATE, CHANGE, EXPIRES, GRANT, GRANTS,
   READ, REVOKE, TOKEN, TOKENS, USERS, MODELS, REBALANCE, ROTO_0_13
 ]
@@ -86,25 +87,18 @@ punctuation:
   - {name: STAR, text: "*"}
   - {name: SLASH, text: "/"}
   - {name: PERCENT, text: "%"}
+  - {name: DOUBLE_EQUAL, text: "=="}
+  - {name: LESS_OR_GREATER, text: "<>"}
+  - {name: DOUBLE_BAR, text: "||"}
 
 # What other languages write and NSPL does not, with what it writes instead. Where one of them cannot
 # stand, the diagnostic asks whether that was meant. A text before another that it begins with.
 foreign:
   - {text: "!==", instead: "!="}
   - {text: "===", instead: "="}
-  - {text: "==", instead: "="}
-  - {text: "<>", instead: "!="}
   - {text: "&&", instead: "AND"}
-  - {text: "||", instead: "OR, or concat(a, b) for texts"}
   - {text: "!", instead: "NOT"}
-  - {text: "IS NOT NULL", instead: "NOT is_null(a)"}
-  - {text: "IS NULL", instead: "is_null(a)"}
-  - {text: "LIKE", instead: "contains(a, b), starts_with(a, b) or regexp_like(a, pattern)"}
-  - {text: "BETWEEN", instead: "(a >= low AND a <= high)"}
-  - {text: "IN", instead: "(a = x OR a = y)"}
-  - {text: "NOT LIKE", instead: "NOT contains(a, b), NOT starts_with(a, b) or NOT regexp_like(a, pattern)"}
-  - {text: "NOT BETWEEN", instead: "(a < low OR a > high)"}
-  - {text: "NOT IN", instead: "(a != x AND a != y)"}
+  - {text: "${", instead: "a value, or a parameter such as ${name} or ${name:number} in a file for apply, check, run or test"}
 
 # Tokens that stand for many texts, with the words that name them in a diagnostic.
 classes:
@@ -118,6 +112,7 @@ classes:
 # groups: completion looks inside, and a diagnostic names the group when its parts are too many.
 slots:
   - {rule: expr, words: an expression, open: true}
+  - {rule: term, words: an expression, open: true}
   - {rule: castType, words: a scalar type, open: true}
   - {rule: statement, words: a statement such as CREATE, open: true}
   - {rule: createNamed, words: something to create such as RELAY, open: true}

@@ -89,7 +89,7 @@ structs:
     fields: [{name: Operation, type: BinaryOperation, doc: The operation.}, {name: Left, type: u32, doc: Register.}, {name: Right, type: u32, doc: Register.}]
   - name: CastStep
     doc: "A conversion from the operand's type to the instruction's type; failure is a row error."
-    fields: [{name: Operand, type: u32, doc: Register.}]
+    fields: [{name: Operand, type: u32, doc: Register.}, {name: Try, type: bool, doc: Whether a failure gives null instead.}]
   - name: CallStep
     doc: A call of a built-in function.
     fields: [{name: Function, type: u32, doc: "function.ID"}, {name: Arguments, type: "[]u32", doc: Registers.}]

@@ -73,6 +73,8 @@ type application struct {
 	printer  *output.Printer
 	// oneRun is the flag --one-run of subscribe.
 	oneRun bool
+	// secrets is the flag --secrets-dir of the commands that run a graph themselves.
+	secrets string
 }
 
 // prepare reads the settings; every command calls it first.

@@ -12,6 +12,7 @@ import (
 	"nervix/cmd/nervix-cli/replay"
 	"nervix/controlplane/check"
 	"nervix/generated/failure"
+	"nervix/runtime/store/content"
 )
 
 const aboutCheck = `Check judges scripts as a server would, without one: every mistake in the text, and every
@@ -34,6 +35,8 @@ Exit codes: 0 all files are valid, 1 there are mistakes, 2 a file cannot be read
 command line is wrong.`
 
 const aboutDerive = "Judges as a server with --derive-quiesce: ingestors need no ON QUIESCE."
+
+const aboutSecrets = "Directory of the secrets that expressions name, each in a file DOMAIN/NAME."
 
 // ended is an exit code that was explained already.
 type ended int
@@ -68,6 +71,7 @@ func (a *application) checkCommand() *cobra.Command {
 	flags.StringArrayVar(&c.catalogue, "catalogue", nil, "Script that says what exists already; may be repeated, each in order.")
 	flags.BoolVar(&c.syntax, "syntax", false, "Checks the text only, without names, types and rules of models.")
 	flags.BoolVar(&c.derive, "derive-quiesce", false, aboutDerive)
+	flags.StringVar(&a.secrets, "secrets-dir", "", aboutSecrets)
 	flags.BoolVar(&c.runs, "run", false, "Counts what run and START would refuse as mistakes, not as warnings.")
 	return command
 }
@@ -132,6 +136,7 @@ func (c *checking) file(r *check.Checker, file string, further func(text string)
 // refusals returns what keeps a script from running, as far as that is a mistake, and warns of the rest.
 func (c *checking) refusals(ctx context.Context, r *check.Checker, file, text string) (found []check.Finding) {
 	graph := replay.Checked(r, filepath.Dir(file))
+	graph.Secrets = content.Secrets(c.secrets)
 	for _, refusal := range graph.Refusals(ctx, c.runs) {
 		// The resources of a catalogue lie on its server.
 		if unsupported := refusal.Failure.Class == failure.ClassUnsupported; c.runs || unsupported && graph.Starts {

@@ -20,6 +20,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/grammar/quantity"
 	"nervix/runtime/guest"
+	"nervix/runtime/store/content"
 )
 
 const aboutReplay = `Run runs a graph on files, in this process. It connects to no server and no broker.
@@ -109,6 +110,7 @@ func (a *application) replayCommand() *cobra.Command {
 	flags.BoolVar(&r.job.LeakSensitive, "leak-sensitive", false, "Writes the sensitive fields of relays unmasked.")
 	flags.BoolVar(&r.job.Formulas, "csv-formulas", false, "Writes texts such as =1+1 to CSV without the apostrophe that keeps spreadsheets from running them.")
 	flags.BoolVar(&r.derive, "derive-quiesce", false, aboutDerive)
+	flags.StringVar(&a.secrets, "secrets-dir", "", aboutSecrets)
 	return a.tellReplaced(command)
 }
 
@@ -166,7 +168,7 @@ func (a *application) graph(file string, options check.Options) (*replay.Graph, 
 	if caches, err := os.UserCacheDir(); err == nil {
 		config.Cache = filepath.Join(caches, "nervix", "guests")
 	}
-	graph.Guests = guest.NewEngine(config)
+	graph.Guests, graph.Secrets = guest.NewEngine(config), content.Secrets(a.secrets)
 	return graph, nil
 }
 

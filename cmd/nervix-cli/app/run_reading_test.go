@@ -244,6 +244,10 @@ func TestHabitsOfSQLInFlags(t *testing.T) {
 		"as a value":      {"a.csv", people, flags("--set", `x = "First Name"`, "--fields", "x"), 0, `{"x":"First Name"}`, []string{"first_name"}},
 		"backticks":       {"a.csv", people, flags("--where", "`First Name` = 'Ann' AND 1 = 1"), 0, ann, nil},
 		"two types":       {"a.csv", "q,p / 2,1.5", flags("--set", "x = q * p, y = p - q / 4.0", "--where", "q > 1.5"), 0, `{"q":2,"p":1.5,"x":3.0,"y":1.0}`, nil},
+		"quotes and IN":   {"a.csv", people, flags("--set", `x = "First Name" IN ('Ann')`), 2, "", []string{"first_name"}},
+		"quotes and LIKE": {"a.csv", people, flags("--where", `n > 0 AND "Frist Name" LIKE 'A%'`), 2, "", []string{"first_name"}},
+		"several types":   {"a.csv", "q,p / 2,1.5", flags("--set", "x = greatest(q, p)", "--where", "q BETWEEN p AND 2.5 AND q IN (2, 0.5)"), 0, `{"q":2,"p":1.5,"x":2.0}`, nil},
+		"zone of a date":  {"a.csv", "t / 2026-03-01T23:30:00Z", flags("--zone", "Asia/Tokyo", "--set", "d = date_part('day', date_add('day', 1, t))", "--fields", "d"), 0, `{"d":3}`, nil},
 		"names":           {"a.csv", foreign, flags("--where", "größe = 2 AND groesse = 2 AND 名前 = 'x' AND column_2 = 'x'"), 0, row, nil},
 		"names of before": {"a.csv", foreign, flags("--where", "gr_e = 2 AND input.field = 'x'", "--fields", "gr_e,field"), 0, row, nil},
 	})

@@ -55,6 +55,7 @@ func (a *application) testCommand() *cobra.Command {
 	flags.StringVar(&t.only, "only", "", "Runs the tests whose names match this regular expression.")
 	flags.StringVar(&t.junit, "junit", "", "Writes a JUnit report to this file.")
 	flags.BoolVar(&t.derive, "derive-quiesce", false, aboutDerive)
+	flags.StringVar(&a.secrets, "secrets-dir", "", aboutSecrets)
 	return a.tellReplaced(command)
 }
 

@@ -111,7 +111,7 @@ func (r *run) run(ctx context.Context, graph *replay.Graph) (err error) {
 // watch returns the configuration that collects all outputs which steps compare.
 func (r *run) watch(steps []Step) (offline.Config, error) {
 	config := offline.Config{
-		Content: r.plan.Content, Guests: r.plan.Guests, Start: start, Report: func(event report.Event) { r.failures = append(r.failures, replay.FailureOf(event)) },
+		Content: r.plan.Content, Secrets: r.plan.Secrets, Guests: r.plan.Guests, Start: start, Report: func(event report.Event) { r.failures = append(r.failures, replay.FailureOf(event)) },
 		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{},
 	}
 	byLabel := map[string]*output{}

@@ -128,7 +128,7 @@ func block(text string) string {
 func describeFunction(called string) string {
 	var lines []string
 	for _, f := range function.All() {
-		if f.Name != called && !slices.Contains(f.Aliases, called) {
+		if f.Operator || f.Name != called && !slices.Contains(f.Aliases, called) {
 			continue
 		}
 		for _, signature := range f.Signatures {

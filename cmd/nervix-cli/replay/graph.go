@@ -18,6 +18,7 @@ import (
 	"nervix/generated/statement"
 	"nervix/runtime/execution/offline"
 	"nervix/runtime/guest"
+	"nervix/runtime/store/content"
 )
 
 // Graph is the domain that a script leaves selected.
@@ -29,6 +30,8 @@ type Graph struct {
 	created map[string]check.Finding
 	// Guests runs the WASM processors; it may be nil.
 	Guests *guest.Engine
+	// Secrets are those that expressions name.
+	Secrets content.Secrets
 	// Starts tells that the script leaves the domain started.
 	Starts bool
 	// amend changes a revision in what NSPL cannot say; it may be nil.
@@ -106,7 +109,7 @@ func (g *Graph) build(ctx context.Context, whole bool) error {
 	if err != nil {
 		return err
 	}
-	replay, err := offline.NewReplay(ctx, planned, offline.Config{Content: g.content, Guests: g.Guests})
+	replay, err := offline.NewReplay(ctx, planned, offline.Config{Content: g.content, Secrets: g.Secrets, Guests: g.Guests})
 	if err == nil {
 		replay.Close()
 	}

@@ -11,6 +11,7 @@ import (
 	"nervix/generated/function"
 	"nervix/generated/model"
 	"nervix/generated/revision"
+	"nervix/grammar"
 	"nervix/runtime/text/instant"
 )
 
@@ -21,13 +22,12 @@ import (
 func (s *scope) judgeQuotes(flag, text string, e model.Expression) (err error) {
 	quoted := textOrPath.FindAllString(text, -1)
 	model.WalkExpression("", e, func(path string, part model.Expression) bool {
-		binary, _ := part.(*model.Binary)
-		compares := binary != nil && slices.Contains(comparisons, binary.Operator)
-		constant := (compares || path == "" && flag == "--where") && len(fieldsOf(part)) == 0
+		compared := grammar.Compared(part)
+		constant := (len(compared) > 0 || path == "" && flag == "--where") && len(fieldsOf(part)) == 0
 		if _, isText := part.(*model.StringLiteral); !constant && !isText {
 			return err == nil
 		}
-		model.WalkExpression("", part, func(inner string, part model.Expression) bool {
+		model.WalkExpression("", part, func(_ string, part model.Expression) bool {
 			literal, is := part.(*model.StringLiteral)
 			if !is || err != nil {
 				return true
@@ -36,10 +36,10 @@ func (s *scope) judgeQuotes(flag, text string, e model.Expression) (err error) {
 			if at, missing := s.drawn.input.field(flag, literal.Value); field == "" && missing == nil {
 				field = s.input[at].Name
 			}
-			switch operand := compares && strings.Count(inner, ".") == 1; {
+			switch {
 			case constant && field != "" && (double || flag == "--where"):
 				err = usage("%s tests only constants: quotes make '%s' a text; write the field as %s", flag, literal.Value, field)
-			case constant && double && operand && flag == "--where" && inner == ".left":
+			case constant && double && flag == "--where" && len(compared) > 0 && part == compared[0]:
 				_, err = s.drawn.input.field("--where compares two constants, because double quotes make a text; it also", literal.Value)
 			case field != "" && double:
 				s.drawn.remark(`"%s" in double quotes is a text; the field is written %s`, literal.Value, field)
@@ -51,10 +51,7 @@ func (s *scope) judgeQuotes(flag, text string, e model.Expression) (err error) {
 	return err
 }
 
-var (
-	orderings   = []model.BinaryOperator{model.BinaryOperatorLess, model.BinaryOperatorLessOrEqual, model.BinaryOperatorGreater, model.BinaryOperatorGreaterOrEqual}
-	comparisons = append([]model.BinaryOperator{model.BinaryOperatorEqual, model.BinaryOperatorNotEqual}, orderings...)
-)
+var orderings = []model.BinaryOperator{model.BinaryOperatorLess, model.BinaryOperatorLessOrEqual, model.BinaryOperatorGreater, model.BinaryOperatorGreaterOrEqual}
 
 func fieldsOf(e model.Expression) (fields []*model.FieldReference) {
 	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
@@ -99,8 +96,10 @@ func (s *scope) noteOrder(e model.Expression) {
 			if slices.Contains(orderings, part.Operator) {
 				operands = []model.Expression{part.Left, part.Right}
 			}
+		case *model.Between:
+			operands = grammar.Compared(part)
 		case *model.Call:
-			if part.Function == "min" || part.Function == "max" {
+			if slices.Contains([]string{"min", "max", "least", "greatest"}, part.Function) {
 				operands = part.Arguments
 			}
 		}
@@ -155,12 +154,12 @@ func (s *scope) noteDivisions(e model.Expression, env *typing.Environment) {
 func (s *scope) guessedIntegers(e model.Expression) (names []string) {
 	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
 		switch part := part.(type) {
-		case *model.Cast:
+		case *model.Cast, *model.TryCast, *model.In, *model.Between:
 			return false
 		case *model.Call:
 			return part.Function != "count"
 		case *model.Binary:
-			return !slices.Contains(comparisons, part.Operator)
+			return grammar.Compared(part) == nil
 		case *model.FieldReference:
 			found, assigned := s.guessed[part.Field]
 			if part.Scope != model.ScopeOutput || !assigned {
@@ -180,15 +179,15 @@ func (s *scope) guessedIntegers(e model.Expression) (names []string) {
 	return names
 }
 
-// zoned are the functions whose third argument is a zone.
-var zoned = strings.Fields("parse_time try_parse_time format_time time_floor")
+// zoned has the index of the zone among the arguments of the functions that take one.
+var zoned = map[string]int{"parse_time": 2, "try_parse_time": 2, "format_time": 2, "time_floor": 2, "date_part": 2, "date_trunc": 2, "date_add": 3}
 
 // addZone gives the zone of --zone to the calls that name none.
 func (s *scope) addZone(e model.Expression) {
 	zone := s.drawn.short.Times.Zone
 	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
-		if call, is := part.(*model.Call); is && zone != nil && len(call.Arguments) == 2 {
-			if called, known := function.Lookup(call.Function); known && slices.Contains(zoned, called.Name) {
+		if call, is := part.(*model.Call); is && zone != nil && len(call.Arguments) > 0 {
+			if called, known := function.Lookup(call.Function); known && len(call.Arguments) == zoned[called.Name] {
 				call.Arguments = append(call.Arguments, &model.StringLiteral{Value: zone.Name()})
 			}
 		}
@@ -197,7 +196,7 @@ func (s *scope) addZone(e model.Expression) {
 }
 
 // textFunctions give a text that may still have the numbers of their argument.
-var textFunctions = strings.Fields("lower upper replace regexp_replace regexp_substr split_part substr substring left right ltrim rtrim concat nullif")
+var textFunctions = strings.Fields("lower upper replace regexp_replace regexp_substr regexp_extract split_part substr substring left right ltrim rtrim concat nullif")
 
 // columnsOf returns the indexes of the columns whose values expressions may have as they are, or through some functions.
 func (s *scope) columnsOf(expressions []model.Expression, through ...string) (columns []int) {
@@ -218,9 +217,9 @@ func (s *scope) columnsOf(expressions []model.Expression, through ...string) (co
 
 // readInstant makes an instant of a text that is compared with one, as in at > '2026-02-01'. A column with years that
 // DATETIME cannot hold is rather compared as text, which fails no row.
-func (s *scope) readInstant(binary *model.Binary) bool {
-	wide := slices.ContainsFunc(s.columnsOf([]model.Expression{binary.Left, binary.Right}), func(at int) bool { return s.drawn.short.columns[at].Wide() })
-	for _, side := range []*model.Expression{&binary.Left, &binary.Right} {
+func (s *scope) readInstant(sides []*model.Expression) bool {
+	wide := slices.ContainsFunc(s.columnsOf(valuesAt(sides)), func(at int) bool { return s.drawn.short.columns[at].Wide() })
+	for _, side := range sides {
 		if literal, is := (*side).(*model.StringLiteral); is && !wide {
 			if at, is := s.drawn.short.Times.Literal(literal.Value); is {
 				*side = &model.Cast{Operand: &model.StringLiteral{Value: string(instant.Append(nil, at))}, Target: datatype.KindDatetime}
@@ -243,30 +242,64 @@ func (s *scope) widen(e model.Expression, check func(*violation.Report)) {
 		return mismatch, failure.Project(report.Violations()[0].Failure)[0].Place.Path
 	}
 	for mismatch, path := first(); mismatch != nil; mismatch, path = first() {
-		var binary *model.Binary
+		var sides []*model.Expression
 		model.WalkExpression("", e, func(at string, part model.Expression) bool {
 			if at == path {
-				binary, _ = part.(*model.Binary)
+				sides = sidesOf(part)
 			}
 			return true
 		})
 		expected, known := datatype.ParseKind(mismatch.Expected)
 		found, other := datatype.ParseKind(mismatch.Found)
-		if binary != nil && known && other && (expected == datatype.KindDatetime || found == datatype.KindDatetime) && s.readInstant(binary) {
+		if known && other && (expected == datatype.KindDatetime || found == datatype.KindDatetime) && s.readInstant(sides) {
 			continue
 		}
-		if binary == nil || !known || !other || max(expected, found) > datatype.KindF64 {
+		if sides == nil || !known || !other || max(expected, found) > datatype.KindF64 {
 			return
 		}
-		wider, written := typing.Wider(typing.Scalar(expected), typing.Scalar(found)).Kind, *binary
-		left, right := &model.Cast{Operand: binary.Left, Target: wider}, &model.Cast{Operand: binary.Right, Target: wider}
-		if !slices.ContainsFunc([][2]model.Expression{{left, written.Right}, {written.Left, right}, {left, right}}, func(sides [2]model.Expression) bool {
-			binary.Left, binary.Right = sides[0], sides[1]
+		wider, written := typing.Wider(typing.Scalar(expected), typing.Scalar(found)).Kind, valuesAt(sides)
+		// The fewest casts come first: that of the first side, of the second, and of all.
+		if !slices.ContainsFunc([][2]int{{0, 1}, {1, 2}, {0, len(sides)}}, func(cast [2]int) bool {
+			for i, side := range sides {
+				if *side = written[i]; i >= cast[0] && i < cast[1] {
+					*side = &model.Cast{Operand: written[i], Target: wider}
+				}
+			}
 			still, at := first()
 			return still == nil || at != path
 		}) {
-			*binary = written
+			for i, side := range sides {
+				*side = written[i]
+			}
 			return
 		}
 	}
+}
+
+// sidesOf returns the places of the operands that must have one type.
+func sidesOf(e model.Expression) (sides []*model.Expression) {
+	var list []model.Expression
+	switch e := e.(type) {
+	case *model.Binary:
+		sides = []*model.Expression{&e.Left, &e.Right}
+	case *model.Between:
+		sides = []*model.Expression{&e.Operand, &e.Low, &e.High}
+	case *model.In:
+		sides, list = []*model.Expression{&e.Operand}, e.Items
+	case *model.Call:
+		if e.Function == "greatest" || e.Function == "least" || e.Function == "clamp" {
+			list = e.Arguments
+		}
+	}
+	for i := range list {
+		sides = append(sides, &list[i])
+	}
+	return sides
+}
+
+func valuesAt(sides []*model.Expression) (values []model.Expression) {
+	for _, side := range sides {
+		values = append(values, *side)
+	}
+	return values
 }

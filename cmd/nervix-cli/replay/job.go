@@ -88,7 +88,7 @@ func (j *Job) Run(ctx context.Context, graph *Graph) (err error) {
 		return err
 	}
 	r.config = offline.Config{
-		Content: r.plan.Content, Guests: r.plan.Guests, Start: j.Start, Report: func(event report.Event) { j.Failed(FailureOf(event)) },
+		Content: r.plan.Content, Secrets: r.plan.Secrets, Guests: r.plan.Guests, Start: j.Start, Report: func(event report.Event) { j.Failed(FailureOf(event)) },
 		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{},
 	}
 	defer func() {

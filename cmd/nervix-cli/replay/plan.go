@@ -21,6 +21,7 @@ import (
 type Plan struct {
 	Revision *revision.ExecutionRevision
 	Content  content.Library
+	Secrets  content.Secrets
 	Guests   *guest.Engine
 	graph    *Graph
 	entries  map[string][]Entry
@@ -64,7 +65,7 @@ func usage(format string, arguments ...any) error {
 
 // Plan prepares the graph for inputs.
 func (g *Graph) Plan(selection Selection) (*Plan, error) {
-	p := &Plan{Content: g.content, Guests: g.Guests, graph: g, entries: map[string][]Entry{}}
+	p := &Plan{Content: g.content, Secrets: g.Secrets, Guests: g.Guests, graph: g, entries: map[string][]Entry{}}
 	whole, err := g.revise(g.models)
 	if err != nil {
 		return nil, err

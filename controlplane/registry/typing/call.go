@@ -8,6 +8,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/function"
 	"nervix/generated/model"
+	"nervix/runtime/store/content"
 )
 
 // VisitCall types a call of a built-in. In window routes the names of aggregates denote
@@ -36,7 +37,16 @@ func (v *visitor) VisitCall(e *model.Call) Expression {
 	if called.ID == function.LookupHashMap {
 		return v.lookupHashMap(e, called)
 	}
+	if called.ID == function.HMACSHA256 && len(e.Arguments) > 0 {
+		if e = v.keyed(e, called); e == nil {
+			return nil
+		}
+	}
 	arguments, ok := v.arguments(e.Arguments)
+	if ok && (called.ID == function.ListMin || called.ID == function.ListMax) && (len(arguments) != 1 || !IsCollection(arguments[0].Facts().Type)) {
+		v.report.Add(v.path, &failure.UnknownFunction{Function: e.Function, Advice: advice(e.Function) + ". least and greatest compare values of one row"})
+		return nil
+	}
 	if !ok || !v.fitArguments(called, arguments) || !v.constants(called, arguments) {
 		return nil
 	}
@@ -50,6 +60,23 @@ func (v *visitor) VisitCall(e *model.Call) Expression {
 		return &Leak{facts: facts{value}, Operand: arguments[0]}
 	}
 	return &Call{facts: facts{value}, Function: called, Arguments: arguments}
+}
+
+// keyed returns a call whose first argument is the name in secret('name'); nil after recording a violation. No
+// expression has the value of a secret, so none can show it.
+func (v *visitor) keyed(e *model.Call, called *function.Function) *model.Call {
+	requirement := "secret('name'), so that no key stands in a definition"
+	if secret, is := e.Arguments[0].(*model.Call); is && secret.Function == "secret" && len(secret.Arguments) == 1 {
+		if name, is := secret.Arguments[0].(*model.StringLiteral); is {
+			fault := content.SecretNameFault(name.Value)
+			if fault == "" {
+				return &model.Call{Function: e.Function, Arguments: append([]model.Expression{name}, e.Arguments[1:]...)}
+			}
+			requirement = "a possible secret: " + fault
+		}
+	}
+	v.report.Add(indexed(v.path, "arguments", 0), &failure.ConstantArgument{Function: called.Name, Position: "1", Requirement: requirement})
+	return nil
 }
 
 // allowed reports whether a function may stand at the place.
@@ -96,13 +123,17 @@ func (v *visitor) resolve(called *function.Function, arguments []Expression) (da
 	for i, argument := range arguments {
 		types[i] = argument.Facts().Type
 	}
-	_, result, match := called.Resolve(types)
+	signature, result, match := called.Resolve(types)
 	switch match {
 	case function.WrongArity:
 		v.report.Add(v.path, &failure.InvalidFunctionArity{Function: called.Name, Expected: called.Arity(), Found: len(arguments)})
 	case function.WrongTypes:
 		v.report.Add(v.path, &failure.UnsupportedFunction{Function: called.Name, Arguments: typeTexts(arguments), Signatures: called.Texts()})
 	case function.Matched:
+		if signature.Unreleased && v.report.Upgrading {
+			v.report.Add(v.path, &failure.ReleasePending{Feature: called.Name + signature.Text})
+			break
+		}
 		return result, true
 	}
 	return datatype.Type{}, false
@@ -122,14 +153,19 @@ func advice(name string) string {
 		return strings.ToUpper(name) + " is an aggregate; only SET of a window processor may use it"
 	}
 	if name == "cast" || name == "try_cast" || name == "convert" {
-		return "a cast is written without a function, as in (n AS STRING) or ((a + b) AS STRING)"
+		return "a cast is written n AS STRING, CAST(a + b AS STRING) or TRY_CAST(text AS I64)"
+	}
+	if name == "secret" {
+		return "secret('name') stands only as the first argument of hmac_sha256"
 	}
 	if name == "percentile" {
 		return "use PERCENTILE_LINEAR_HISTOGRAM"
 	}
 	var names []string
 	for _, candidate := range function.All() {
-		names = append(names, candidate.Name)
+		if !candidate.Operator {
+			names = append(names, candidate.Name)
+		}
 	}
 	if near := Nearest(name, names); near != "" {
 		return "did you mean '" + near + "'?"

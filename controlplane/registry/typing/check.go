@@ -258,7 +258,7 @@ func (v *visitor) VisitUnary(e *model.Unary) Expression {
 			return &Unary{facts: facts{known}, Operation: revision.UnaryOperationNot, Operand: operand}
 		}
 		v.report.Add(v.path, &failure.UnsupportedUnary{
-			Operator: "NOT", Type: TypeText(known.Type), Advice: "NOT binds tighter than a comparison, which needs brackets: NOT (n = 2)",
+			Operator: "NOT", Type: TypeText(known.Type), Advice: "NOT binds tighter than = and != between fields, which need brackets: NOT (a = b)",
 		})
 	case model.UnaryOperatorNegate:
 		if IsNumeric(known.Type) && !isUnsigned(known.Type) {
@@ -278,6 +278,12 @@ func isUnsigned(t datatype.Type) bool {
 }
 
 func (v *visitor) VisitBinary(e *model.Binary) Expression {
+	switch e.Operator {
+	case model.BinaryOperatorConcatenate:
+		return v.concatenation(e)
+	case model.BinaryOperatorDistinct, model.BinaryOperatorNotDistinct:
+		return v.distinction(e)
+	}
 	left, right := v.check(v.path+".left", e.Left), v.check(v.path+".right", e.Right)
 	if left == nil || right == nil {
 		return nil

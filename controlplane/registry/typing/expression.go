@@ -60,6 +60,8 @@ type Binary struct {
 type Cast struct {
 	facts
 	Operand Expression
+	// Try tells that a value which cannot be converted gives null.
+	Try bool
 	// implied tells that nobody wrote the cast: it gives literals the type of their place.
 	implied bool
 }

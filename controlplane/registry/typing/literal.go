@@ -216,6 +216,18 @@ func (v *visitor) operands(e *model.Binary, left, right Expression) (_, _ Expres
 // reports false after recording a literal that does not fit.
 func (v *visitor) fitArguments(called *function.Function, arguments []Expression) bool {
 	signature := &called.Signatures[0]
+	switch {
+	case called.ID == function.Greatest, called.ID == function.Least, called.ID == function.Clamp:
+		return v.alike(arguments)
+	case called.ID == function.Contains && len(arguments) == 2 && IsCollection(arguments[0].Facts().Type):
+		fitted, refused := fit(arguments[1], *arguments[0].Facts().Type.Element)
+		if arguments[1] = fitted; refused != nil {
+			v.report.Add(indexed(v.path, "arguments", 1), refused)
+		}
+		return refused == nil
+	case len(arguments) > len(signature.Parameters):
+		signature = &called.Signatures[len(called.Signatures)-1]
+	}
 	if len(signature.Parameters) == 0 {
 		return true
 	}

@@ -99,8 +99,8 @@ func TestNoHelpLeadsToAWrongAnswer(t *testing.T) {
 		"fstring < fdatetime":  "; convert the text with AS DATETIME",
 		"fdatetime > 86400":    "; from_epoch(n) makes an instant of seconds since 1970",
 		"fi64 > fdatetime":     "; to_epoch(t) gives the seconds since 1970",
-		"NOT fi64 = 2":         "NOT (n = 2)",
-		"CAST(fi64 AS STRING)": "as in (n AS STRING) or ((a + b) AS STRING)",
+		"NOT fi64 = fi64": "NOT (a = b)",
+		"convert(fi64)": "CAST(a + b AS STRING) or TRY_CAST(text AS I64)",
 
 		"IF fbool THEN fi64 ELSE ff64 END": "; I64 has no fractions; use F64 in its place",
 	} {

@@ -1,7 +1,9 @@
 package typing
 
 import (
+	"slices"
 	"strconv"
+	"strings"
 
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
@@ -14,7 +16,7 @@ import (
 type constantRule func(text string) (judged, requirement string)
 
 // constantRules are those of the functions about time, by the index of the argument.
-var constantRules = map[function.ID][3]constantRule{
+var constantRules = map[function.ID][4]constantRule{
 	function.ParseTime:    {1: patternRule(instant.CompileReading), 2: zoneRule},
 	function.TryParseTime: {1: patternRule(instant.CompileReading), 2: zoneRule},
 	function.FormatTime:   {1: patternRule(instant.CompileWriting), 2: zoneRule},
@@ -22,6 +24,18 @@ var constantRules = map[function.ID][3]constantRule{
 	function.TimeAdd:      {1: spanRule},
 	function.TimeSub:      {1: spanRule},
 	function.TimeDiff:     {2: spanRule},
+	function.DatePart:     {0: partRule(instant.Parts), 2: zoneRule},
+	function.DateTrunc:    {0: partRule(instant.Parts[:instant.Second+1]), 2: zoneRule},
+	function.DateAdd:      {0: partRule(instant.Parts[:instant.Second+1]), 3: zoneRule},
+}
+
+func partRule(names []string) constantRule {
+	return func(text string) (string, string) {
+		if text = strings.ToLower(text); !slices.Contains(names, text) {
+			return "", "one of '" + strings.Join(names, "', '") + "'"
+		}
+		return text, ""
+	}
 }
 
 func patternRule(compile func(string) (*instant.Pattern, error)) constantRule {
@@ -51,7 +65,7 @@ func spanRule(text string) (string, string) {
 		return "", "a span above zero in quotes, such as '30s', '15m' or '1d'"
 	}
 	if quantity.IsCalendar(text) {
-		return "", "a span of a fixed length, which months and years do not have; format_time with '%Y-%m' names a month"
+		return "", "a span of a fixed length, which months and years do not have; date_trunc and date_add take them"
 	}
 	return strconv.FormatInt(span.Nanoseconds, 10) + "ns", ""
 }

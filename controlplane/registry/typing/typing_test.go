@@ -85,7 +85,7 @@ func TestOperators(t *testing.T) {
 			for right := datatype.KindU8; right <= datatype.KindDatetime; right++ {
 				typed := check(&model.Binary{Operator: operator, Left: field(left), Right: field(right)})
 				require.Equal(t, left == right && accepts(operator, left), typed != nil, "%s %s %s", left, operator, right)
-				if typed != nil && operator > model.BinaryOperatorRemainder {
+				if typed != nil && operator > model.BinaryOperatorRemainder && operator != model.BinaryOperatorConcatenate {
 					require.Equal(t, datatype.KindBool, typed.Facts().Type.Kind)
 				}
 			}
@@ -108,7 +108,9 @@ func accepts(operator model.BinaryOperator, k datatype.Kind) bool {
 	switch {
 	case operator <= model.BinaryOperatorRemainder:
 		return numeric
-	case operator <= model.BinaryOperatorNotEqual:
+	case operator == model.BinaryOperatorConcatenate:
+		return k == datatype.KindString
+	case operator <= model.BinaryOperatorNotEqual, operator > model.BinaryOperatorConcatenate:
 		return true
 	case operator <= model.BinaryOperatorGreaterOrEqual:
 		return numeric || k == datatype.KindString || k == datatype.KindDatetime

@@ -51,7 +51,9 @@ type Report struct {
 	Key model.Key
 	// Provisional tells that later statements of a transaction may still change the other models.
 	Provisional bool
-	found       []*Violation
+	// Upgrading tells that a node of the cluster may still run the last release.
+	Upgrading bool
+	found     []*Violation
 }
 
 // Add records a failure at the path in the model.

@@ -774,7 +774,7 @@ func Binary() *rapid.Generator[*model.Binary] {
 // DrawBinary draws a value that nests freely for depth levels.
 func DrawBinary(t *rapid.T, depth int) *model.Binary {
 	return &model.Binary{
-		Operator: model.BinaryOperator(rapid.Uint8Range(0, 12).Draw(t, "Operator")),
+		Operator: model.BinaryOperator(rapid.Uint8Range(0, 15).Draw(t, "Operator")),
 		Left:     DrawExpression(t, depth-1),
 		Right:    DrawExpression(t, depth-1),
 	}
@@ -792,6 +792,56 @@ func DrawCast(t *rapid.T, depth int) *model.Cast {
 	return &model.Cast{
 		Operand: DrawExpression(t, depth-1),
 		Target:  datatype.Kind(rapid.Uint8Range(0, 12).Draw(t, "Target")),
+	}
+}
+
+// TryCast draws values of any shape.
+func TryCast() *rapid.Generator[*model.TryCast] {
+	return rapid.Custom(func(t *rapid.T) *model.TryCast {
+		return DrawTryCast(t, canonicaltest.Depth)
+	})
+}
+
+// DrawTryCast draws a value that nests freely for depth levels.
+func DrawTryCast(t *rapid.T, depth int) *model.TryCast {
+	return &model.TryCast{
+		Operand: DrawExpression(t, depth-1),
+		Target:  datatype.Kind(rapid.Uint8Range(0, 12).Draw(t, "Target")),
+	}
+}
+
+// In draws values of any shape.
+func In() *rapid.Generator[*model.In] {
+	return rapid.Custom(func(t *rapid.T) *model.In {
+		return DrawIn(t, canonicaltest.Depth)
+	})
+}
+
+// DrawIn draws a value that nests freely for depth levels.
+func DrawIn(t *rapid.T, depth int) *model.In {
+	return &model.In{
+		Operand: DrawExpression(t, depth-1),
+		Items: canonicaltest.List(t, "Items", 1, max(1, min(3, depth)), func() model.Expression {
+			return DrawExpression(t, depth-1)
+		}),
+		Negated: rapid.Bool().Draw(t, "Negated"),
+	}
+}
+
+// Between draws values of any shape.
+func Between() *rapid.Generator[*model.Between] {
+	return rapid.Custom(func(t *rapid.T) *model.Between {
+		return DrawBetween(t, canonicaltest.Depth)
+	})
+}
+
+// DrawBetween draws a value that nests freely for depth levels.
+func DrawBetween(t *rapid.T, depth int) *model.Between {
+	return &model.Between{
+		Operand: DrawExpression(t, depth-1),
+		Low:     DrawExpression(t, depth-1),
+		High:    DrawExpression(t, depth-1),
+		Negated: rapid.Bool().Draw(t, "Negated"),
 	}
 }
 
@@ -2818,7 +2868,7 @@ func Expression() *rapid.Generator[model.Expression] {
 
 // DrawExpression draws a value that nests freely for depth levels.
 func DrawExpression(t *rapid.T, depth int) model.Expression {
-	variants := 14
+	variants := 17
 	if depth <= 0 {
 		variants = 8
 	}
@@ -2849,6 +2899,12 @@ func DrawExpression(t *rapid.T, depth int) model.Expression {
 		return DrawArrayLiteral(t, depth-1)
 	case 12:
 		return DrawIf(t, depth-1)
+	case 13:
+		return DrawTryCast(t, depth-1)
+	case 14:
+		return DrawIn(t, depth-1)
+	case 15:
+		return DrawBetween(t, depth-1)
 	default:
 		return DrawCase(t, depth-1)
 	}

@@ -89,6 +89,12 @@ enum BinaryOperator {
   # Kleene conjunction.
   or @12;
   # Kleene disjunction.
+  concatenate @13;
+  # Two texts as one; null if either is.
+  distinct @14;
+  # Inequality in which null is a value.
+  notDistinct @15;
+  # Equality in which null is a value.
 }
 
 enum Kind {
@@ -594,7 +600,7 @@ struct Vhost {
   name @0 :Text;
   # Name in the domain.
   hosts @1 :List(Text);
-  # Lower-case host names without port.
+  # Lower-case host names without port; a star stands for every name.
   tls @2 :TLSBinding;
   # Certificates; plain text when absent.
 }
@@ -828,6 +834,36 @@ struct Cast {
   # The value.
   target @1 :Datatype.Kind;
   # A scalar kind.
+}
+
+struct TryCast {
+  # A conversion that gives null where a Cast fails.
+  operand @0 :Expression;
+  # The value.
+  target @1 :Datatype.Kind;
+  # A scalar kind.
+}
+
+struct In {
+  # Whether a value equals one of a list.
+  operand @0 :Expression;
+  # The value.
+  items @1 :List(Expression);
+  # What it is compared with.
+  negated @2 :Bool;
+  # Whether it is NOT IN.
+}
+
+struct Between {
+  # Whether a value lies between two bounds, both included.
+  operand @0 :Expression;
+  # The value.
+  low @1 :Expression;
+  # The lower bound.
+  high @2 :Expression;
+  # The upper bound.
+  negated @3 :Bool;
+  # Whether it is NOT BETWEEN.
 }
 
 struct Call {
@@ -1988,6 +2024,9 @@ struct Expression {
     arrayLiteral @12 :ArrayLiteral;
     if @13 :If;
     case @14 :Case;
+    tryCast @15 :TryCast;
+    in @16 :In;
+    between @17 :Between;
   }
 }
 

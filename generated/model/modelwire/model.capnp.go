@@ -255,6 +255,9 @@ const (
 	BinaryOperator_greaterOrEqual BinaryOperator = 10
 	BinaryOperator_and            BinaryOperator = 11
 	BinaryOperator_or             BinaryOperator = 12
+	BinaryOperator_concatenate    BinaryOperator = 13
+	BinaryOperator_distinct       BinaryOperator = 14
+	BinaryOperator_notDistinct    BinaryOperator = 15
 )
 
 // String returns the enum's constant name.
@@ -286,6 +289,12 @@ func (c BinaryOperator) String() string {
 		return "and"
 	case BinaryOperator_or:
 		return "or"
+	case BinaryOperator_concatenate:
+		return "concatenate"
+	case BinaryOperator_distinct:
+		return "distinct"
+	case BinaryOperator_notDistinct:
+		return "notDistinct"
 
 	default:
 		return ""
@@ -322,6 +331,12 @@ func BinaryOperatorFromString(c string) BinaryOperator {
 		return BinaryOperator_and
 	case "or":
 		return BinaryOperator_or
+	case "concatenate":
+		return BinaryOperator_concatenate
+	case "distinct":
+		return BinaryOperator_distinct
+	case "notDistinct":
+		return BinaryOperator_notDistinct
 
 	default:
 		return 0
@@ -5950,6 +5965,326 @@ type Cast_List = capnp.StructList[Cast]
 func NewCast_List(s *capnp.Segment, sz int32) (Cast_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
 	return capnp.StructList[Cast](l), err
+}
+
+type TryCast capnp.Struct
+
+// TryCast_TypeID is the unique identifier for the type TryCast.
+const TryCast_TypeID = 0x95e6e8aca54bc7ec
+
+func NewTryCast(s *capnp.Segment) (TryCast, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return TryCast(st), err
+}
+
+func NewRootTryCast(s *capnp.Segment) (TryCast, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return TryCast(st), err
+}
+
+func ReadRootTryCast(msg *capnp.Message) (TryCast, error) {
+	root, err := msg.Root()
+	return TryCast(root.Struct()), err
+}
+
+func (s TryCast) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (TryCast) DecodeFromPtr(p capnp.Ptr) TryCast {
+	return TryCast(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s TryCast) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s TryCast) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s TryCast) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s TryCast) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s TryCast) Operand() (Expression, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Expression(p.Struct()), err
+}
+
+func (s TryCast) HasOperand() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s TryCast) SetOperand(v Expression) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewOperand sets the operand field to a newly
+// allocated Expression struct, preferring placement in s's segment.
+func (s TryCast) NewOperand() (Expression, error) {
+	ss, err := NewExpression(capnp.Struct(s).Segment())
+	if err != nil {
+		return Expression{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s TryCast) Target() datatypewire.Kind {
+	return datatypewire.Kind(capnp.Struct(s).Uint16(0))
+}
+
+func (s TryCast) SetTarget(v datatypewire.Kind) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+// TryCast_List is a list of TryCast.
+type TryCast_List = capnp.StructList[TryCast]
+
+// NewTryCast creates a new list of TryCast.
+func NewTryCast_List(s *capnp.Segment, sz int32) (TryCast_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[TryCast](l), err
+}
+
+type In capnp.Struct
+
+// In_TypeID is the unique identifier for the type In.
+const In_TypeID = 0xad29385eed14e04a
+
+func NewIn(s *capnp.Segment) (In, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return In(st), err
+}
+
+func NewRootIn(s *capnp.Segment) (In, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return In(st), err
+}
+
+func ReadRootIn(msg *capnp.Message) (In, error) {
+	root, err := msg.Root()
+	return In(root.Struct()), err
+}
+
+func (s In) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (In) DecodeFromPtr(p capnp.Ptr) In {
+	return In(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s In) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s In) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s In) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s In) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s In) Operand() (Expression, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Expression(p.Struct()), err
+}
+
+func (s In) HasOperand() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s In) SetOperand(v Expression) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewOperand sets the operand field to a newly
+// allocated Expression struct, preferring placement in s's segment.
+func (s In) NewOperand() (Expression, error) {
+	ss, err := NewExpression(capnp.Struct(s).Segment())
+	if err != nil {
+		return Expression{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s In) Items() (Expression_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Expression_List(p.List()), err
+}
+
+func (s In) HasItems() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s In) SetItems(v Expression_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewItems sets the items field to a newly
+// allocated Expression_List, preferring placement in s's segment.
+func (s In) NewItems(n int32) (Expression_List, error) {
+	l, err := NewExpression_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Expression_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s In) Negated() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s In) SetNegated(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+// In_List is a list of In.
+type In_List = capnp.StructList[In]
+
+// NewIn creates a new list of In.
+func NewIn_List(s *capnp.Segment, sz int32) (In_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[In](l), err
+}
+
+type Between capnp.Struct
+
+// Between_TypeID is the unique identifier for the type Between.
+const Between_TypeID = 0xd0a97d9ea89657e3
+
+func NewBetween(s *capnp.Segment) (Between, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return Between(st), err
+}
+
+func NewRootBetween(s *capnp.Segment) (Between, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return Between(st), err
+}
+
+func ReadRootBetween(msg *capnp.Message) (Between, error) {
+	root, err := msg.Root()
+	return Between(root.Struct()), err
+}
+
+func (s Between) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Between) DecodeFromPtr(p capnp.Ptr) Between {
+	return Between(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Between) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Between) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Between) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Between) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Between) Operand() (Expression, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Expression(p.Struct()), err
+}
+
+func (s Between) HasOperand() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Between) SetOperand(v Expression) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewOperand sets the operand field to a newly
+// allocated Expression struct, preferring placement in s's segment.
+func (s Between) NewOperand() (Expression, error) {
+	ss, err := NewExpression(capnp.Struct(s).Segment())
+	if err != nil {
+		return Expression{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Between) Low() (Expression, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Expression(p.Struct()), err
+}
+
+func (s Between) HasLow() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Between) SetLow(v Expression) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewLow sets the low field to a newly
+// allocated Expression struct, preferring placement in s's segment.
+func (s Between) NewLow() (Expression, error) {
+	ss, err := NewExpression(capnp.Struct(s).Segment())
+	if err != nil {
+		return Expression{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Between) High() (Expression, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Expression(p.Struct()), err
+}
+
+func (s Between) HasHigh() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Between) SetHigh(v Expression) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewHigh sets the high field to a newly
+// allocated Expression struct, preferring placement in s's segment.
+func (s Between) NewHigh() (Expression, error) {
+	ss, err := NewExpression(capnp.Struct(s).Segment())
+	if err != nil {
+		return Expression{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Between) Negated() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s Between) SetNegated(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+// Between_List is a list of Between.
+type Between_List = capnp.StructList[Between]
+
+// NewBetween creates a new list of Between.
+func NewBetween_List(s *capnp.Segment, sz int32) (Between_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
+	return capnp.StructList[Between](l), err
 }
 
 type Call capnp.Struct
@@ -18643,10 +18978,13 @@ const (
 	Expression_Which_arrayLiteral   Expression_Which = 12
 	Expression_Which_if             Expression_Which = 13
 	Expression_Which_case           Expression_Which = 14
+	Expression_Which_tryCast        Expression_Which = 15
+	Expression_Which_in             Expression_Which = 16
+	Expression_Which_between        Expression_Which = 17
 )
 
 func (w Expression_Which) String() string {
-	const s = "noneintegerLiteralfloatLiteralstringLiteralboolLiteralnullLiteralfieldReferenceunarybinarycastcalludfCallarrayLiteralifcase"
+	const s = "noneintegerLiteralfloatLiteralstringLiteralboolLiteralnullLiteralfieldReferenceunarybinarycastcalludfCallarrayLiteralifcasetryCastinbetween"
 	switch w {
 	case Expression_Which_none:
 		return s[0:4]
@@ -18678,6 +19016,12 @@ func (w Expression_Which) String() string {
 		return s[117:119]
 	case Expression_Which_case:
 		return s[119:123]
+	case Expression_Which_tryCast:
+		return s[123:130]
+	case Expression_Which_in:
+		return s[130:132]
+	case Expression_Which_between:
+		return s[132:139]
 
 	}
 	return "Expression_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -19175,6 +19519,102 @@ func (s Expression) NewCase() (Case, error) {
 	ss, err := NewCase(capnp.Struct(s).Segment())
 	if err != nil {
 		return Case{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Expression) TryCast() (TryCast, error) {
+	if capnp.Struct(s).Uint16(0) != 15 {
+		panic("Which() != tryCast")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return TryCast(p.Struct()), err
+}
+
+func (s Expression) HasTryCast() bool {
+	if capnp.Struct(s).Uint16(0) != 15 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Expression) SetTryCast(v TryCast) error {
+	capnp.Struct(s).SetUint16(0, 15)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewTryCast sets the tryCast field to a newly
+// allocated TryCast struct, preferring placement in s's segment.
+func (s Expression) NewTryCast() (TryCast, error) {
+	capnp.Struct(s).SetUint16(0, 15)
+	ss, err := NewTryCast(capnp.Struct(s).Segment())
+	if err != nil {
+		return TryCast{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Expression) In() (In, error) {
+	if capnp.Struct(s).Uint16(0) != 16 {
+		panic("Which() != in")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return In(p.Struct()), err
+}
+
+func (s Expression) HasIn() bool {
+	if capnp.Struct(s).Uint16(0) != 16 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Expression) SetIn(v In) error {
+	capnp.Struct(s).SetUint16(0, 16)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewIn sets the in field to a newly
+// allocated In struct, preferring placement in s's segment.
+func (s Expression) NewIn() (In, error) {
+	capnp.Struct(s).SetUint16(0, 16)
+	ss, err := NewIn(capnp.Struct(s).Segment())
+	if err != nil {
+		return In{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Expression) Between() (Between, error) {
+	if capnp.Struct(s).Uint16(0) != 17 {
+		panic("Which() != between")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return Between(p.Struct()), err
+}
+
+func (s Expression) HasBetween() bool {
+	if capnp.Struct(s).Uint16(0) != 17 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Expression) SetBetween(v Between) error {
+	capnp.Struct(s).SetUint16(0, 17)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewBetween sets the between field to a newly
+// allocated Between struct, preferring placement in s's segment.
+func (s Expression) NewBetween() (Between, error) {
+	capnp.Struct(s).SetUint16(0, 17)
+	ss, err := NewBetween(capnp.Struct(s).Segment())
+	if err != nil {
+		return Between{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -273,6 +273,7 @@ func CastStep() *rapid.Generator[*revision.CastStep] {
 func DrawCastStep(t *rapid.T, _ int) *revision.CastStep {
 	return &revision.CastStep{
 		Operand: rapid.Uint32().Draw(t, "Operand"),
+		Try:     rapid.Bool().Draw(t, "Try"),
 	}
 }
 

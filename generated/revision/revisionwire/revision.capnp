@@ -458,6 +458,8 @@ struct CastStep {
   # A conversion from the operand's type to the instruction's type; failure is a row error.
   operand @0 :UInt32;
   # Register.
+  try @1 :Bool;
+  # Whether a failure gives null instead.
 }
 
 struct CallStep {

@@ -2592,6 +2592,14 @@ func (s CastStep) SetOperand(v uint32) {
 	capnp.Struct(s).SetUint32(0, v)
 }
 
+func (s CastStep) Try() bool {
+	return capnp.Struct(s).Bit(32)
+}
+
+func (s CastStep) SetTry(v bool) {
+	capnp.Struct(s).SetBit(32, v)
+}
+
 // CastStep_List is a list of CastStep.
 type CastStep_List = capnp.StructList[CastStep]
 

@@ -28,6 +28,7 @@ import (
 // Config is what a replay runs with. All functions are called on the goroutine of its owner.
 type Config struct {
 	Content content.Library
+	Secrets content.Secrets
 	// Guests runs WASM processors; it may be nil.
 	Guests *guest.Engine
 	// Report gets the failures of rows and steps.
@@ -87,7 +88,7 @@ func NewReplay(ctx context.Context, desired *revision.ExecutionRevision, config 
 		local.Clients[i].Name = desired.Clients[i].Name
 	}
 	r.domain, err = execution.Offline(ctx, &local, execution.Config{
-		Connectors: r.connectors(&local), Content: config.Content, Guests: config.Guests, Reporter: replayReporter{r}, Metrics: families,
+		Connectors: r.connectors(&local), Content: config.Content, Secrets: config.Secrets, Guests: config.Guests, Reporter: replayReporter{r}, Metrics: families,
 		DrainTimeout: time.Hour, Wall: r.clock.Wall(),
 	})
 	if err != nil {

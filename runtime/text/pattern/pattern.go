@@ -161,6 +161,14 @@ func (p *Pattern) Find(m *Matcher, text []byte) (match []byte, found bool) {
 	return text[m.matched[0]:m.matched[1]], true
 }
 
+// Group returns a group of the first match, and whether there is one in which the group has a part.
+func (p *Pattern) Group(m *Matcher, text []byte, group int) (match []byte, found bool) {
+	if m.begin(); !m.search(p, text, 0, 2*group+2) || m.matched[2*group] < 0 {
+		return nil, false
+	}
+	return text[m.matched[2*group]:m.matched[2*group+1]], true
+}
+
 // All yields the positions of the groups of every match, two for each and -1 for none. They are valid until the next.
 // An empty match counts right after another match too.
 func (p *Pattern) All(m *Matcher, text []byte) iter.Seq[[]int] {

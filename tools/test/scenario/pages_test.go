@@ -59,12 +59,12 @@ func TestPages(t *testing.T) {
 	sources, err := filepath.Glob(filepath.Join(repository, "spec/manual/*.md"))
 	require.NoError(t, err)
 	require.NotEmpty(t, sources)
-	paths := []string{"README.md"}
+	paths := []string{"README.md", "generated/reference/functions.md"}
 	for _, source := range sources {
 		paths = append(paths, "generated/manual/"+filepath.Base(source))
 	}
 	for _, path := range paths {
-		t.Run(filepath.Base(path), func(t *testing.T) {
+		t.Run(strings.TrimPrefix(path, "generated/manual/"), func(t *testing.T) {
 			t.Parallel()
 			follow(t, textOf(t, path))
 		})
@@ -117,14 +117,14 @@ func follow(t *testing.T, page string) {
 
 // evaluate computes the expressions of a table in one run, and compares each with the JSON beside it.
 func (r *reader) evaluate(table string) {
-	r.save("one.jsonl", `{"unused":0}`)
+	r.save("one.jsonl", `{"numbers":[3,1,8]}`)
 	command := r.shell(r.t.Context(), `exec nervix-cli run one.jsonl "$@"`)
 	command.Args = append(command.Args, "sh")
 	var rows [][]string
 	for line := range strings.Lines(table) {
 		row := expressionPattern.FindStringSubmatch(line)
 		require.NotNil(r.t, row, "the line has no expression with a value: %s", line)
-		command.Args = append(command.Args, "--set", fmt.Sprintf("v%d = %s", len(rows), row[1]))
+		command.Args = append(command.Args, "--set", fmt.Sprintf("v%d = %s", len(rows), strings.ReplaceAll(row[1], `\|`, "|")))
 		rows = append(rows, row)
 	}
 	output, err := command.CombinedOutput()
