@@ -309,7 +309,11 @@ func (b *builder) vhost(tree nspl.ICreateVhostContext) model.Model {
 	result := &model.Vhost{Name: b.folded("name", tree.FreshName())}
 	for i, host := range tree.AllHostName() {
 		b.mark(list("", "hosts", i), host)
-		result.Hosts = append(result.Hosts, b.hostName(host))
+		if text := b.source(host); text == everyHost || host.QUOTED() != nil && b.unquoted(host.GetStart()) == everyHost {
+			result.Hosts = append(result.Hosts, everyHost)
+		} else {
+			result.Hosts = append(result.Hosts, b.hostName(host))
+		}
 	}
 	if tls := tree.WithTls(); tls != nil {
 		b.mark("tls", tls)
@@ -344,6 +348,9 @@ func (b *builder) atoms(form string, trees []nspl.IHostAtomContext) {
 		}
 	}
 }
+
+// everyHost stands for every name in a virtual host.
+const everyHost = "*"
 
 // longestHost is the longest host name in bytes.
 const longestHost = 253

@@ -70,6 +70,8 @@ type scanner struct {
 	rule, budget int
 	// commented hears of each comment that the lexer does not skip itself.
 	commented func(Span)
+	// parameters collects those of the text; without it, they are mistakes.
+	parameters *[]Parameter
 }
 
 // byteOrderMark is what some editors write before the first character of a UTF-8 file.
@@ -111,6 +113,9 @@ func (s *scanner) next() (result segment, more bool) {
 		case nspl.NsplLexerSEMICOLON:
 			return s.finish(result, token.GetStart()), true
 		case nspl.NsplLexerUNKNOWN:
+			if s.parameter(token.GetStart(), &result) {
+				continue
+			}
 			fault, end := s.unknown(token.GetStart())
 			if result.fault == nil {
 				result.fault = fault

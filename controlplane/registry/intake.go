@@ -107,8 +107,12 @@ func (b *batch) pathCollisions(m *model.Endpoint, taken map[[2]string]bool) {
 }
 
 // takes reports whether a route would take requests that it must leave to one of another domain. Routes that only
-// overlap may be added by a user who may change both domains, and stay once they are stored.
+// overlap may be added by a user who may change both domains, and stay once they are stored. A path of a host for every
+// name is never shared: it would get the posts of the other domain whenever that has no ingestor for them.
 func (b *batch) takes(own, foreign Intake) bool {
+	if own.Host == connector.EveryHost || foreign.Host == connector.EveryHost {
+		return connector.CanonicalPath(own.Path) == connector.CanonicalPath(foreign.Path)
+	}
 	if own.Host == foreign.Host && own.Path == foreign.Path {
 		return true
 	}

@@ -28,3 +28,9 @@ func TestNewFunctionsWaitUntilEveryNodeIsUpgraded(t *testing.T) {
 		require.NoError(t, err, condition)
 	}
 }
+
+// A node of release 2 would answer 404.
+func TestAHostForEveryNameWaitsUntilEveryNodeIsUpgraded(t *testing.T) {
+	_, err := Compute(inputs(view(t, "CREATE VHOST named a.example;"), false), "d", registrytest.Statements(t, "CREATE VHOST v *;"))
+	require.ErrorIs(t, err, failure.CodeReleasePending)
+}

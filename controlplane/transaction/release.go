@@ -6,6 +6,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/model"
+	"nervix/runtime/connector"
 )
 
 // What this build has added to the language without a new shape. The last release stores such a definition, and then
@@ -54,6 +55,10 @@ func unreleased(m model.Model) map[string]bool {
 			if slices.Contains(unreleasedSettings[m.Type], entry.Key) {
 				features["the setting '"+entry.Key+"'"] = true
 			}
+		}
+	case *model.Vhost:
+		if slices.Contains(m.Hosts, connector.EveryHost) {
+			features["a host for every name"] = true
 		}
 	case *model.Emitter:
 		for _, call := range m.Construction.Invoke {

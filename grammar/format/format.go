@@ -2,8 +2,10 @@ package format
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
+	"nervix/generated/failure"
 	"nervix/grammar"
 	"nervix/grammar/linebreak"
 )
@@ -22,12 +24,16 @@ const longestReport = 100
 //
 // A statement that fits stands on one line; a longer one has a line per clause, and a clause that
 // is still too long a line per item. Words of the language are in upper case, names in lower case;
-// strings, durations and sizes stay as written. Comments stay where they are: at the end of a line
+// strings, durations, sizes and parameters stay as written. Comments stay where they are: at the end of a line
 // or on lines of their own. Empty lines between statements become one.
 func Text(text string) (string, error) {
 	w := &writer{text: text}
 	var faults []error
-	for piece := range grammar.Each(text) {
+	masked, parameters := grammar.Masked(text)
+	for piece := range grammar.Each(masked) {
+		if piece.Tree != nil && slices.ContainsFunc(parameters, func(p grammar.Parameter) bool { return p.Start >= piece.Start && p.Start < piece.End }) {
+			piece.Faults = slices.DeleteFunc(piece.Faults, func(fault error) bool { return !errors.Is(fault, failure.CodeMissingSemicolon) })
+		}
 		if faults = append(faults, piece.Faults...); len(faults) >= longestReport {
 			break
 		}

@@ -57,6 +57,9 @@ type Position struct {
 	Log *ack.Log
 }
 
+// NoPartition marks a position that is only a topic.
+const NoPartition = -1
+
 // Attempt is one try to bring a group of records through the graph.
 type Attempt interface {
 	// Len is the number of records in the group.

@@ -6,6 +6,9 @@ import (
 	"strings"
 )
 
+// EveryHost is the name of a virtual host that takes the requests which no other name takes.
+const EveryHost = "*"
+
 // IsLoopback reports whether a host is this machine. It also holds for the unspecified address: a server that listens on it prints it.
 func IsLoopback(host string) bool {
 	if host == "localhost" {

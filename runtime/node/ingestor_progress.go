@@ -43,7 +43,7 @@ func (n *ingestor) observe(r *rows, positions []connector.Position) {
 	if !progress.Wanted() {
 		return
 	}
-	if len(positions) > 0 && positions[0].Partition == noPartition {
+	if len(positions) > 0 && positions[0].Partition == connector.NoPartition {
 		positions = nil
 	}
 	if marked {

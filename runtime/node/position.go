@@ -15,9 +15,6 @@ import (
 	"nervix/runtime/connector"
 )
 
-// noPartition marks a position that is only a topic.
-const noPartition = -1
-
 // position returns what is known of the place of a record. One from a file, or from the backlog of another system,
 // has the topic that the ingestor names.
 func (n *ingestor) position(payloads *connector.Payloads, record int) connector.Position {
@@ -25,9 +22,9 @@ func (n *ingestor) position(payloads *connector.Payloads, record int) connector.
 	case payloads.Positions != nil:
 		return payloads.Positions[record]
 	case payloads.Topics != nil:
-		return connector.Position{Topic: payloads.Topics[record], Partition: noPartition}
+		return connector.Position{Topic: payloads.Topics[record], Partition: connector.NoPartition}
 	}
-	return connector.Position{Topic: n.topic, Partition: noPartition}
+	return connector.Position{Topic: n.topic, Partition: connector.NoPartition}
 }
 
 // positionColumns returns the METADATA source of records.

@@ -35,7 +35,7 @@ type Environment struct {
 
 // Run runs one command line and returns the exit code. Everything that went wrong was shown.
 func Run(ctx context.Context, environment Environment) int {
-	a := &application{Environment: environment, settings: setting.NewCLI()}
+	a := &application{Environment: environment, settings: setting.NewCLI(), parameters: parameters{}}
 	a.printer = output.New(a.Out, a.Err, output.Options{})
 	root := a.root()
 	root.SetArgs(environment.Arguments)
@@ -75,6 +75,8 @@ type application struct {
 	oneRun bool
 	// secrets is the flag --secrets-dir of the commands that run a graph themselves.
 	secrets string
+	// parameters are the values of --param.
+	parameters parameters
 }
 
 // prepare reads the settings; every command calls it first.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"strings"
 	"time"
 
@@ -28,52 +27,61 @@ domain, such as a broker that refuses connections.
 The domain is the one that the file creates or uses, or else that of --domain. The file -
 is standard input. Without a terminal nothing is changed unless --yes is given.
 
-The exit code is 0 when the domain is as the file describes it, and after --dry-run.
-Otherwise it is that of the failure; see nervix-cli --help.`
+Several files describe one domain together. A parameter such as ${broker}, ${limit:number},
+${domain:name}, ${width:duration} or ${batch:size} stands for one value, which --param gives.
+
+The exit code is 0 when the domain is as the file describes it, and after --dry-run. With
+--exit-code, a dry run that finds a difference ends with 7. Otherwise it is that of the
+failure; see nervix-cli --help.`
+
+// exitDiffers ends a dry run that has found a difference, with --exit-code. No failure has it.
+const exitDiffers = ended(7)
 
 // applying is one run of apply.
 type applying struct {
 	*application
-	yes, dryRun, keepState bool
+	yes, dryRun, keepState, exitCode bool
 }
 
 func (a *application) applyCommand() *cobra.Command {
 	r := &applying{application: a}
 	command := &cobra.Command{
-		Use: "apply FILE", Short: "Bring a domain to what a file describes", Args: cobra.ExactArgs(1), Long: aboutApply,
-		Example: "  nervix-cli apply graph.nspl\n  nervix-cli apply --dry-run graph.nspl\n  nervix-cli --output json apply --yes graph.nspl",
-		RunE:    func(c *cobra.Command, files []string) error { return r.run(c.Context(), files[0]) },
+		Use: "apply FILE...", Short: "Bring a domain to what files describe", Args: cobra.MinimumNArgs(1), Long: aboutApply,
+		Example: "  nervix-cli apply graph.nspl\n  nervix-cli apply --dry-run --exit-code sources.nspl totals.nspl --param broker=kafka:9092\n  nervix-cli --output json apply --yes graph.nspl",
+		RunE:    func(c *cobra.Command, files []string) error { return r.run(c.Context(), files) },
 	}
 	command.Flags().BoolVarP(&r.yes, "yes", "y", false, "Applies without a question.")
 	command.Flags().BoolVar(&r.dryRun, "dry-run", false, "Shows the difference and changes nothing.")
 	command.Flags().BoolVar(&r.keepState, "keep-state", false, "Refuses a change that discards state of a step or relay.")
+	command.Flags().BoolVar(&r.exitCode, "exit-code", false, "Ends --dry-run with 7 if there is a difference.")
+	a.declareParameters(command.Flags())
 	return command
 }
 
-func (r *applying) run(ctx context.Context, path string) error {
-	text, err := r.read(path)
-	if err != nil {
-		return (&failure.ReadFailed{Path: path}).WithCause(failure.Safe(err))
+func (r *applying) run(ctx context.Context, paths []string) error {
+	if r.exitCode && !r.dryRun {
+		return misuse("--exit-code needs --dry-run")
 	}
-	text = apply.Unified(text)
-	file, err := apply.Read(text, strings.ToLower(r.settings.Domain))
+	files, err := r.scripts(paths, r.parameters, apply.Unified)
+	if err != nil {
+		return err
+	}
+	text := files.Text()
+	file, err := apply.Read(text, strings.ToLower(r.settings.Domain), files.Folder)
 	if err == nil {
-		file.Beside(filepath.Dir(path))
 		r.settings.Domain = "" // It may not exist yet.
 		ctx, stop := r.Interruptible(ctx)
 		defer stop()
 		err = r.connected(ctx, func(ctx context.Context, c *client.Client, _ *runner.Runner) error {
 			return r.apply(ctx, &apply.Session{Client: c, Wait: r.settings.WaitTimeout}, file, func(warning failure.Projection) {
-				r.printer.Warning(named(path), text, warning)
+				r.warning(files, warning)
 			})
 		})
 	}
-	if _, explained := errors.AsType[*output.Problem](err); err == nil || explained {
+	if _, explained := errors.AsType[*output.Problem](err); err == nil || explained || errors.Is(err, exitDiffers) {
 		return err
 	}
-	problem := output.Because(text, err)
-	problem.File = named(path)
-	return problem
+	return r.show(files, output.Because(text, err))
 }
 
 func (r *applying) apply(ctx context.Context, session *apply.Session, file *apply.File, warn func(failure.Projection)) error {
@@ -96,6 +104,9 @@ func (r *applying) apply(ctx context.Context, session *apply.Session, file *appl
 	}
 	if replaced := plan.Difference.Replaced; r.keepState && len(replaced) > 0 {
 		return &failure.WouldDiscard{Steps: "a column or argument of " + output.Joined(replaced)}
+	}
+	if r.exitCode && len(plan.Difference.Changes) > 0 {
+		return exitDiffers
 	}
 	if r.dryRun {
 		return nil

@@ -3,22 +3,24 @@ package app
 import (
 	"context"
 	"fmt"
-	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 
 	"nervix/cmd/connectors"
 	"nervix/cmd/nervix-cli/output"
 	"nervix/cmd/nervix-cli/replay"
+	"nervix/cmd/nervix-cli/script"
 	"nervix/controlplane/check"
 	"nervix/generated/failure"
 	"nervix/runtime/store/content"
 )
 
 const aboutCheck = `Check judges scripts as a server would, without one: every mistake in the text, and every
-name, type and rule of the models. Each file is a script of its own, judged in order; the
-file - is standard input. Mistakes go to standard output: with their place in the text, as
-lines of FILE:LINE:COLUMN with --output plain, as JSON documents with --output json.
+name, type and rule of the models. Each file is a script of its own, or with --together a
+part of one; the file - is standard input. Mistakes go to standard output: with their place
+in the text, as lines of FILE:LINE:COLUMN with --output plain, as JSON documents with
+--output json.
 
 A script is judged against nothing, or against the scripts of --catalogue, such as the
 saved output of SHOW CREATE. A script that selects no domain is judged in an implied one.
@@ -56,6 +58,7 @@ type checking struct {
 	syntax    bool
 	derive    bool
 	runs      bool
+	together  bool
 	// code is the exit code so far.
 	code ended
 }
@@ -72,7 +75,9 @@ func (a *application) checkCommand() *cobra.Command {
 	flags.BoolVar(&c.syntax, "syntax", false, "Checks the text only, without names, types and rules of models.")
 	flags.BoolVar(&c.derive, "derive-quiesce", false, aboutDerive)
 	flags.StringVar(&a.secrets, "secrets-dir", "", aboutSecrets)
+	a.declareParameters(flags)
 	flags.BoolVar(&c.runs, "run", false, "Counts what run and START would refuse as mistakes, not as warnings.")
+	flags.BoolVar(&c.together, "together", false, "Judges the files as one script, as apply and run read them.")
 	return command
 }
 
@@ -80,13 +85,16 @@ func (a *application) checkCommand() *cobra.Command {
 func (c *checking) run(ctx context.Context, files []string) error {
 	base := check.New(check.Options{DeriveQuiesce: c.derive, SyntaxOnly: c.syntax, Connectors: connectors.Checks()})
 	for _, file := range c.catalogue {
-		if err := c.file(base, file, nil); err != nil {
+		if err := c.script(ctx, base, []string{file}, false); err != nil {
 			return err
 		}
 	}
-	for _, file := range files {
-		r := base.Clone()
-		if err := c.file(r, file, func(text string) []check.Finding { return c.refusals(ctx, r, file, text) }); err != nil {
+	each := 1
+	if c.together {
+		each = len(files)
+	}
+	for paths := range slices.Chunk(files, each) {
+		if err := c.script(ctx, base.Clone(), paths, true); err != nil {
 			return err
 		}
 	}
@@ -99,50 +107,63 @@ func (c *checking) run(ctx context.Context, files []string) error {
 	return nil
 }
 
-// file checks one file. further, unless it is nil, judges a script without mistakes. The error is that of the output.
-func (c *checking) file(r *check.Checker, file string, further func(text string) []check.Finding) error {
-	text, err := c.read(file)
+// script checks one script. own tells that it is no catalogue, and so gets warnings and is built. The error is that of the output.
+func (c *checking) script(ctx context.Context, r *check.Checker, paths []string, own bool) error {
+	files, err := c.scripts(paths, c.parameters, nil)
 	if err != nil {
-		c.printer.Problem(output.Because("", (&failure.ReadFailed{Path: file}).WithCause(failure.Safe(err))))
+		c.printer.Problem(output.Because("", err))
 		c.code = exitUnusable
 		return nil
 	}
-	bar := c.reading(file, len(text))
+	text := files.Text()
+	bar := c.reading(paths[0], len(text))
 	found := r.Script(text, bar.to)
 	bar.end()
-	if further != nil {
+	if own {
 		for _, warning := range r.Warnings() {
-			c.printer.Warning(named(file), text, warning.Failure)
+			c.warning(files, warning.Failure)
 		}
 	}
 	if begin, unended := r.Unended(); unended && len(found) == 0 {
 		// It is no mistake, because a further file of the same session may end the transaction.
 		warning := failure.Project(&failure.InputEndsInTransaction{Input: "the script"})[0]
 		warning.Place = begin
-		c.printer.Warning(named(file), text, warning)
+		c.warning(files, warning)
 	}
-	if len(found) == 0 && further != nil && !c.syntax && c.code != exitUnusable {
-		found = further(text)
+	if len(found) == 0 && own && !c.syntax && c.code != exitUnusable {
+		found = c.refusals(ctx, r, files)
 	}
 	if len(found) > 0 {
 		c.code = max(c.code, exitFindings)
 	}
 	if len(found) == check.MaximumFindings {
-		c.printer.Remark(fmt.Sprintf("%s: only the first %d mistakes are reported", named(file), len(found)))
+		c.printer.Remark(fmt.Sprintf("%s: only the first %d mistakes are reported", files[0].Name, len(found)))
 	}
-	return c.printer.Findings(named(file), text, found)
+	for _, file := range files {
+		var its []check.Finding
+		for _, finding := range found {
+			if in, placed := files.Place(finding.Failure); in.Name == file.Name {
+				finding.Failure = placed
+				its = append(its, finding)
+			}
+		}
+		if err := c.printer.Findings(file.Name, file.Text, its); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // refusals returns what keeps a script from running, as far as that is a mistake, and warns of the rest.
-func (c *checking) refusals(ctx context.Context, r *check.Checker, file, text string) (found []check.Finding) {
-	graph := replay.Checked(r, filepath.Dir(file))
+func (c *checking) refusals(ctx context.Context, r *check.Checker, files script.Files) (found []check.Finding) {
+	graph := replay.Checked(r, files)
 	graph.Secrets = content.Secrets(c.secrets)
 	for _, refusal := range graph.Refusals(ctx, c.runs) {
 		// The resources of a catalogue lie on its server.
 		if unsupported := refusal.Failure.Class == failure.ClassUnsupported; c.runs || unsupported && graph.Starts {
 			found = append(found, refusal)
 		} else if unsupported || len(c.catalogue) == 0 {
-			c.printer.Warning(named(file), text, refusal.Failure)
+			c.warning(files, refusal.Failure)
 		}
 	}
 	return found

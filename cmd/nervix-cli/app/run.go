@@ -16,6 +16,7 @@ import (
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/cmd/nervix-cli/output"
 	"nervix/cmd/nervix-cli/replay"
+	"nervix/cmd/nervix-cli/script"
 	"nervix/controlplane/check"
 	"nervix/generated/failure"
 	"nervix/grammar/quantity"
@@ -75,7 +76,7 @@ var shortFlags = []string{"where", "set", "fields", "window", "step", "lateness"
 func (a *application) replayCommand() *cobra.Command {
 	r := &running{application: a, failed: map[failure.Code]int{}}
 	command := &cobra.Command{
-		Use: "run [GRAPH.nspl] [FILE...]", Short: "Run a graph on files, without a server", Long: aboutReplay, Example: replayExamples,
+		Use: "run [GRAPH.nspl...] [FILE...]", Short: "Run a graph on files, without a server", Long: aboutReplay, Example: replayExamples,
 		RunE: func(c *cobra.Command, arguments []string) error {
 			ctx, stop := a.Interruptible(c.Context())
 			defer stop()
@@ -111,6 +112,7 @@ func (a *application) replayCommand() *cobra.Command {
 	flags.BoolVar(&r.job.Formulas, "csv-formulas", false, "Writes texts such as =1+1 to CSV without the apostrophe that keeps spreadsheets from running them.")
 	flags.BoolVar(&r.derive, "derive-quiesce", false, aboutDerive)
 	flags.StringVar(&a.secrets, "secrets-dir", "", aboutSecrets)
+	a.declareParameters(flags)
 	return a.tellReplaced(command)
 }
 
@@ -124,15 +126,22 @@ func misuse(format string, arguments ...any) error {
 
 func (r *running) run(ctx context.Context, arguments []string, given func(flag string) bool) error {
 	var graph *replay.Graph
-	if len(arguments) > 0 && strings.EqualFold(filepath.Ext(arguments[0]), ".nspl") {
+	scripts := 0
+	for scripts < len(arguments) && strings.EqualFold(filepath.Ext(arguments[scripts]), ".nspl") {
+		scripts++
+	}
+	if scripts == 0 && len(r.parameters) > 0 {
+		return misuse("--param needs a graph")
+	}
+	if scripts > 0 {
 		if at := slices.IndexFunc(shortFlags, given); at >= 0 {
 			return misuse("--%s describes a graph, and %s is one already", shortFlags[at], arguments[0])
 		}
 		var err error
-		if graph, err = r.graph(arguments[0], check.Options{DeriveQuiesce: r.derive}); err != nil {
+		if graph, err = r.graph(arguments[:scripts], r.parameters, check.Options{DeriveQuiesce: r.derive}); err != nil {
 			return err
 		}
-		arguments = arguments[1:]
+		arguments = arguments[scripts:]
 	}
 	if err := r.configure(given); err != nil {
 		return err
@@ -155,14 +164,14 @@ func (r *running) run(ctx context.Context, arguments []string, given func(flag s
 }
 
 // graph loads a script. Its mistakes go to standard error, because standard output is for rows.
-func (a *application) graph(file string, options check.Options) (*replay.Graph, error) {
-	text, err := a.read(file)
+func (a *application) graph(paths []string, values parameters, options check.Options) (*replay.Graph, error) {
+	files, err := a.scripts(paths, values, nil)
 	if err != nil {
-		return nil, (&failure.ReadFailed{Path: file}).WithCause(failure.Safe(err))
+		return nil, err
 	}
-	graph, findings := replay.Load(text, filepath.Dir(file), options)
+	graph, findings := replay.Load(files, options)
 	if graph == nil {
-		return nil, a.mistakes(file, text, findings)
+		return nil, a.mistakes(files, findings)
 	}
 	config := guest.Config{Output: a.Err}
 	if caches, err := os.UserCacheDir(); err == nil {
@@ -172,12 +181,12 @@ func (a *application) graph(file string, options check.Options) (*replay.Graph, 
 	return graph, nil
 }
 
-func (a *application) mistakes(file, text string, findings []check.Finding) error {
-	problem := &output.Problem{Text: text, File: file}
+func (a *application) mistakes(files script.Files, findings []check.Finding) error {
+	problem := &output.Problem{}
 	for _, finding := range findings {
 		problem.Failures = append(problem.Failures, finding.Failure)
 	}
-	a.printer.Problem(problem)
+	a.show(files, problem)
 	return exitUnusable
 }
 
@@ -280,7 +289,7 @@ func (r *running) draw(patient bool) (*replay.Graph, error) {
 	inference.Named = drawn.Reads
 	graph, findings := lean.Graph()
 	if graph == nil {
-		return nil, r.mistakes("the graph of the flags", lean.Script, findings)
+		return nil, r.mistakes(script.Files{{Name: "the graph of the flags", Text: lean.Script}}, findings)
 	}
 	return graph, nil
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -56,6 +57,7 @@ func (a *application) testCommand() *cobra.Command {
 	flags.StringVar(&t.junit, "junit", "", "Writes a JUnit report to this file.")
 	flags.BoolVar(&t.derive, "derive-quiesce", false, aboutDerive)
 	flags.StringVar(&a.secrets, "secrets-dir", "", aboutSecrets)
+	a.declareParameters(flags)
 	return a.tellReplaced(command)
 }
 
@@ -93,9 +95,9 @@ func (t *testRun) file(ctx context.Context, file string, only *regexp.Regexp) er
 	if err != nil {
 		return t.note(graphtest.Result{File: file, Name: "the file", Err: err})
 	}
-	graph, err := t.graph(suite.Graph, check.Options{DeriveQuiesce: t.derive})
+	graph, err := t.graph(suite.Graph, t.parameters.over(suite.Parameters), check.Options{DeriveQuiesce: t.derive})
 	if errors.Is(err, exitUnusable) {
-		err = &failure.InvalidTest{Path: file, Reason: "its graph has mistakes, which nervix-cli check " + suite.Graph + " shows"}
+		err = &failure.InvalidTest{Path: file, Reason: "its graph has mistakes, which nervix-cli check " + strings.Join(suite.Graph, " ") + " shows"}
 	}
 	if err != nil {
 		return t.note(graphtest.Result{File: file, Name: "the file", Err: err})

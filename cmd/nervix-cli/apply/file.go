@@ -30,9 +30,9 @@ type File struct {
 	models  []grammar.Parsed
 }
 
-// Read reads a text. Selected is the domain of the command line, if it names one. It fails like grammar.Parse, and
-// with failure.NotApplicable or failure.NoSelectedDomain.
-func Read(text, selected string) (*File, error) {
+// Read reads a text. Selected is the domain of the command line, if it names one. Uploads are also looked for in the
+// folder of their offset. It fails like grammar.Parse, and with failure.NotApplicable or failure.NoSelectedDomain.
+func Read(text, selected string, folder func(offset int) string) (*File, error) {
 	request, err := grammar.Parse(text)
 	if err != nil {
 		return nil, err
@@ -43,7 +43,7 @@ func Read(text, selected string) (*File, error) {
 	}
 	f := &File{Domain: selected, uploads: map[string][]string{}}
 	for _, parsed := range statements {
-		if err := f.take(parsed); err != nil {
+		if err := f.take(parsed, folder(parsed.Start)); err != nil {
 			parsed.Spans.Resolve(err)
 			return nil, err
 		}
@@ -55,15 +55,6 @@ func Read(text, selected string) (*File, error) {
 		return nil, &failure.NoSelectedDomain{}
 	}
 	return f, nil
-}
-
-// Beside lets the uploads of the file be found from its folder too.
-func (f *File) Beside(folder string) {
-	for _, directories := range f.uploads {
-		for i := range directories {
-			directories[i] = script.Locate(directories[i], folder)
-		}
-	}
 }
 
 // Unified returns a text that was saved with CRLF as it is saved with LF, so that its strings of several lines stay the same.
@@ -107,7 +98,7 @@ func refused(at grammar.Parsed, reason string) error {
 	return &failure.NotApplicable{Reason: reason, Place: failure.AtSpan(at.Start, at.End)}
 }
 
-func (f *File) take(parsed grammar.Parsed) error {
+func (f *File) take(parsed grammar.Parsed, folder string) error {
 	if err := bounds.Check(parsed.Statement); err != nil {
 		return err
 	}
@@ -128,7 +119,7 @@ func (f *File) take(parsed grammar.Parsed) error {
 			f.uploads[s.Name] = nil
 		}
 	case *statement.UploadResource:
-		f.uploads[s.Name] = append(f.uploads[s.Name], s.Directory)
+		f.uploads[s.Name] = append(f.uploads[s.Name], script.Locate(s.Directory, folder))
 	case *statement.DropResource:
 		delete(f.uploads, s.Name)
 	default:

@@ -53,6 +53,8 @@ type run struct {
 	outputs     map[string]*output
 	failures    []replay.Failure
 	differences []string
+	// given holds the keys of metadata that a source has taken.
+	given map[*yaml.Node]bool
 }
 
 // output collects what has left a relay or an emitter since it was last compared.
@@ -68,7 +70,7 @@ type output struct {
 // Run runs one test of the suite.
 func (s *Suite) Run(ctx context.Context, graph *replay.Graph, test *Test) Result {
 	began := time.Now()
-	r := &run{Suite: s, test: test, outputs: map[string]*output{}}
+	r := &run{Suite: s, test: test, outputs: map[string]*output{}, given: map[*yaml.Node]bool{}}
 	err := r.run(ctx, graph)
 	if usage, is := errors.AsType[*failure.UsageError](err); is {
 		err = s.invalid(0, "'%s': %s", test.Name, strings.NewReplacer("--in NAME=FILE", "in: {NAME: […]}", "--out NAME=FILE", "out: {NAME: […]}").Replace(usage.Reason))
@@ -101,6 +103,9 @@ func (r *run) run(ctx context.Context, graph *replay.Graph) (err error) {
 		}
 	}
 	if _, err := r.replay.Finish(ctx); err != nil {
+		return err
+	}
+	if err := r.unusedMetadata(steps); err != nil {
 		return err
 	}
 	err = r.compare(&r.test.Out)
@@ -192,6 +197,9 @@ func (r *run) step(ctx context.Context, step *Step) error {
 			feed := entry.Feed(cut, func(err error) {
 				r.failures = append(r.failures, replay.Failure{In: where, Rows: 1, Projection: failure.Project(err)[0]})
 			})
+			if feed, err = r.withMetadata(feed, step, &entry); err != nil {
+				return err
+			}
 			feeds = append(feeds, r.withHeaders(feed, step))
 		}
 	}

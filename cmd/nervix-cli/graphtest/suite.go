@@ -24,33 +24,48 @@ const maximumFile = 16 << 20
 type Suite struct {
 	// Path is that of the file.
 	Path string `yaml:"-"`
-	// Graph is the path of the script.
-	Graph string `yaml:"graph"`
-	Tests []Test `yaml:"tests"`
+	// Graph has the files of the script, and Parameters the values of its parameters.
+	Graph      paths             `yaml:"graph"`
+	Parameters map[string]string `yaml:"parameters"`
+	Tests      []Test            `yaml:"tests"`
+}
+
+// paths are written as one path or as a list.
+type paths []string
+
+// UnmarshalYAML implements yaml.Unmarshaler.
+func (p *paths) UnmarshalYAML(node *yaml.Node) error {
+	if node = resolved(node); node.Kind == yaml.ScalarNode {
+		*p = paths{node.Value}
+		return nil
+	}
+	return node.Decode((*[]string)(p))
 }
 
 // Test is one run of the graph. In comes before the steps, and Out is compared after the end of the input.
 type Test struct {
-	Name    string            `yaml:"name"`
-	Node    string            `yaml:"node"`
-	Time    string            `yaml:"time"`
-	Headers map[string]string `yaml:"headers"`
-	In      yaml.Node         `yaml:"in"`
-	Steps   []Step            `yaml:"steps"`
-	Out     yaml.Node         `yaml:"out"`
-	Errors  []string          `yaml:"errors"`
-	Ignore  []string          `yaml:"ignore"`
-	Ordered bool              `yaml:"ordered"`
+	Name     string            `yaml:"name"`
+	Node     string            `yaml:"node"`
+	Time     string            `yaml:"time"`
+	Headers  map[string]string `yaml:"headers"`
+	Metadata yaml.Node         `yaml:"metadata"`
+	In       yaml.Node         `yaml:"in"`
+	Steps    []Step            `yaml:"steps"`
+	Out      yaml.Node         `yaml:"out"`
+	Errors   []string          `yaml:"errors"`
+	Ignore   []string          `yaml:"ignore"`
+	Ordered  bool              `yaml:"ordered"`
 }
 
 // Step moves the clock, feeds rows and compares what has come out, in this order.
 type Step struct {
 	At    yaml.Node `yaml:"at"`
 	After yaml.Node `yaml:"after"`
-	// Headers are those of every record of In. Without any, it has those of the test.
-	Headers map[string]string `yaml:"headers"`
-	In      yaml.Node         `yaml:"in"`
-	Out     yaml.Node         `yaml:"out"`
+	// Headers and Metadata are those of every record of In. Without any, it has those of the test.
+	Headers  map[string]string `yaml:"headers"`
+	Metadata yaml.Node         `yaml:"metadata"`
+	In       yaml.Node         `yaml:"in"`
+	Out      yaml.Node         `yaml:"out"`
 }
 
 var (
@@ -116,10 +131,12 @@ func Read(path string) (*Suite, error) {
 	if second := new(yaml.Node); decoder.Decode(second) == nil && len(second.Content) > 0 && second.Content[0].Tag != "!!null" {
 		return nil, s.invalid(second.Line, "a test file has one document; list all tests under tests")
 	}
-	if s.Graph == "" {
-		s.Graph = testFile.ReplaceAllString(filepath.Base(path), "") + ".nspl"
+	if len(s.Graph) == 0 || s.Graph[0] == "" {
+		s.Graph = paths{testFile.ReplaceAllString(filepath.Base(path), "") + ".nspl"}
 	}
-	s.Graph = s.beside(s.Graph)
+	for i := range s.Graph {
+		s.Graph[i] = s.beside(s.Graph[i])
+	}
 	return s, s.validate()
 }
 
@@ -139,8 +156,8 @@ var (
 	locatedReason = regexp.MustCompile(`line (\d+): (.*)`)
 	unknownKey    = regexp.MustCompile(`^field (.*) not found in type graphtest\.(\w+)`)
 	keys          = map[string]string{
-		"Suite": "a file has graph and tests", "Step": "a step has at, after, headers, in and out",
-		"Test": "a test has name, node, time, headers, in, steps, out, errors, ignore and ordered",
+		"Suite": "a file has graph, parameters and tests", "Step": "a step has at, after, headers, metadata, in and out",
+		"Test": "a test has name, node, time, headers, metadata, in, steps, out, errors, ignore and ordered",
 	}
 )
 

@@ -12,6 +12,7 @@ import (
 	"nervix/generated/nspl"
 	"nervix/generated/statement"
 	"nervix/grammar"
+	"nervix/grammar/format"
 	"nervix/grammar/linebreak"
 )
 
@@ -36,8 +37,16 @@ func (d *document) judge(c *catalogue) {
 	}
 	d.judged = true
 	d.after = c.after.Clone()
-	d.findings = d.after.Script(d.text, func(int) {})
-	d.index = newIndex(d.uri, d.text)
+	masked, parameters := grammar.Masked(d.text)
+	d.findings = d.after.Script(masked, func(int) {})
+	if len(parameters) > 0 { // Without their values, only the text can be judged.
+		d.findings = nil
+		_, err := format.Text(d.text)
+		for _, mistake := range failure.Project(err) {
+			d.findings = append(d.findings, check.Finding{Failure: mistake})
+		}
+	}
+	d.index = newIndex(d.uri, masked)
 }
 
 // diagnostics returns the mistakes and the warnings of the document.

@@ -35,7 +35,7 @@ func TestRefusalsCostAFractionOfJudging(t *testing.T) {
 	script := long(300)
 	var checker *check.Checker
 	judging := testing.AllocsPerRun(1, func() { checker = judge(t, script) })
-	building := testing.AllocsPerRun(1, func() { require.Empty(t, replay.Checked(checker, "").Refusals(t.Context(), false)) })
+	building := testing.AllocsPerRun(1, func() { require.Empty(t, replay.Checked(checker, nil).Refusals(t.Context(), false)) })
 	require.Less(t, building, judging/5)
 }
 
@@ -43,7 +43,7 @@ func TestDefaultThatCannotBeComputedIsRefused(t *testing.T) {
 	checker := judge(t, long(2)+`CREATE SCHEMA one (n I64); CREATE RELAY state SCHEMA one UNBRANCHED WITH MATERIALIZED STATE LAST BY TIMESTAMP;
 CREATE JUNCTION reader FROM r1 UNBRANCHED USING MATERIALIZED STATE state DEFAULT { n = 9223372036854775807 + length('a') }
   TO to1 INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG;`)
-	graph := replay.Checked(checker, "")
+	graph := replay.Checked(checker, nil)
 	require.NotEmpty(t, graph.Refusals(t.Context(), true))
 	require.Equal(t, graph.Refusals(t.Context(), true), graph.Refusals(t.Context(), false))
 }
@@ -53,6 +53,6 @@ func BenchmarkCheck(b *testing.B) {
 	script := long(2500)
 	b.ReportAllocs()
 	for b.Loop() {
-		require.Empty(b, replay.Checked(judge(b, script), "").Refusals(b.Context(), false))
+		require.Empty(b, replay.Checked(judge(b, script), nil).Refusals(b.Context(), false))
 	}
 }

@@ -43,24 +43,24 @@ type Graph struct {
 	names map[string]revision.WireField
 }
 
-// Load judges a script, which lies in a folder. It returns a graph or mistakes.
-func Load(text, folder string, options check.Options) (*Graph, []check.Finding) {
+// Load judges a script. It returns a graph or mistakes.
+func Load(files script.Files, options check.Options) (*Graph, []check.Finding) {
 	checker := check.New(options)
-	if findings := checker.Script(text, func(int) {}); len(findings) > 0 {
+	if findings := checker.Script(files.Text(), func(int) {}); len(findings) > 0 {
 		return nil, findings
 	}
-	return Checked(checker, folder), nil
+	return Checked(checker, files), nil
 }
 
 // Checked returns the graph of a checker that has found no mistake in a script.
-func Checked(checker *check.Checker, folder string) *Graph {
+func Checked(checker *check.Checker, files script.Files) *Graph {
 	g := &Graph{models: checker.Graph(), resources: checker.Resources(), content: uploads{}, created: map[string]check.Finding{}}
 	for _, read := range checker.Statements() {
 		switch s := read.Statement.(type) {
 		case *statement.CreateModel:
 			g.created[violation.Owner(s.Model.ModelKey())] = check.Finding{Statement: read.Number, Failure: failure.Projection{Place: read.Place}}
 		case *statement.UploadResource:
-			g.content[s.Name] = append(g.content[s.Name], script.Locate(s.Directory, folder))
+			g.content[s.Name] = append(g.content[s.Name], script.Locate(s.Directory, files.Folder(read.Place.Start)))
 		case *statement.StartDomain:
 			g.Starts = true
 		case *statement.StopDomain, *statement.UseDomain:

@@ -17,6 +17,7 @@ import (
 	"pgregory.net/rapid"
 
 	"nervix/cmd/nervix-cli/datafile"
+	"nervix/cmd/nervix-cli/script"
 	"nervix/controlplane/check"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
@@ -267,7 +268,7 @@ func replayed(t require.TestingT, plan *Plan, records []timed, size int) []strin
 }
 
 func planOf(t require.TestingT, text string) *Plan {
-	graph, findings := Load(text, "", check.Options{})
+	graph, findings := Load(script.Files{{Text: text}}, check.Options{})
 	require.Empty(t, findings)
 	plan, err := graph.Plan(Selection{Inputs: []string{"ingestor:events", "ingestor:others"}})
 	require.NoError(t, err)
@@ -367,7 +368,7 @@ func TestRowsThatEndWithTheirBranchAreReported(t *testing.T) {
 func TestAnotherTimeOfArrivalMakesRowsLateHoweverTheFileIsCut(t *testing.T) {
 	text := strings.NewReplacer("at DATETIME", "at DATETIME, came DATETIME", "at STRING", "at STRING, came STRING", "at AS RFC3339", "at AS RFC3339, came AS RFC3339").
 		Replace(graphOf(timedNodes["aligned windows"], settings["plain"]))
-	graph, findings := Load(text, "", check.Options{})
+	graph, findings := Load(script.Files{{Text: text}}, check.Options{})
 	require.Empty(t, findings)
 	plan, err := graph.Plan(Selection{Inputs: []string{"ingestor:events", "ingestor:others"}, Time: "came"})
 	require.NoError(t, err)

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"nervix/cmd/nervix-cli/datafile"
+	"nervix/cmd/nervix-cli/script"
 	"nervix/controlplane/check"
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
@@ -274,7 +275,7 @@ func liftedFrom(name string) func(datafile.Column) bool {
 
 // Graph judges the script. Its mistakes are those that no flag has by itself.
 func (d *Drawn) Graph() (*Graph, []check.Finding) {
-	graph, findings := Load(d.Script, "", check.Options{})
+	graph, findings := Load(script.Files{{Text: d.Script}}, check.Options{})
 	if graph == nil {
 		return nil, findings
 	}

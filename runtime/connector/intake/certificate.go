@@ -10,10 +10,11 @@ import (
 	"sync/atomic"
 
 	"nervix/generated/revision"
+	"nervix/runtime/connector"
 )
 
 // Certificates are what the HTTPS listener presents, by the host name that a client asks for. Only
-// exact names count and none is the default: a handshake for any other name ends with the alert
+// exact names count. A handshake for any other gets the certificate of a host for every name, or ends with the alert
 // unrecognized_name. A client that names no host, as it is for an address, asks for the address that
 // it has connected to.
 type Certificates struct {
@@ -99,7 +100,15 @@ func (c *Certificates) config() *tls.Config {
 
 // choose finds the certificate of a handshake. Nothing makes the library send unrecognized_name.
 func (c *Certificates) choose(hello *tls.ClientHelloInfo) (*tls.Certificate, error) {
-	return (*c.current.Load())[askedHost(hello)], nil
+	return (*c.current.Load())[c.served(hello)], nil
+}
+
+// served returns the name under which a handshake is served.
+func (c *Certificates) served(hello *tls.ClientHelloInfo) string {
+	if name := askedHost(hello); (*c.current.Load())[name] != nil {
+		return name
+	}
+	return connector.EveryHost
 }
 
 func askedHost(hello *tls.ClientHelloInfo) string {

@@ -41,7 +41,7 @@ func (r *routes) index() {
 }
 
 func (r *routes) find(host, path string, secure bool) *entry {
-	if found := r.at(host, path, secure); found != nil || !connector.IsLoopback(host) {
+	if found := r.at(host, path, secure); found != nil {
 		return found
 	}
 	for _, name := range r.loopbacks {
@@ -49,7 +49,7 @@ func (r *routes) find(host, path string, secure bool) *entry {
 			return found
 		}
 	}
-	return nil
+	return r.at(connector.EveryHost, path, secure)
 }
 
 // at returns the entry of a declared host for a path in any spelling.
@@ -74,7 +74,7 @@ func (r *routes) hostsOf(secure bool) []string {
 // pathsOf returns the first paths of a host, as a URL spells them.
 func (r *routes) pathsOf(host string, secure bool) []string {
 	return r.list(func(key target) (string, bool) {
-		return key.path, key.secure == secure && (key.host == host || r.standsFor(host, key.host, secure, r.spelled[key].domain))
+		return key.path, key.secure == secure && (key.host == host || key.host == connector.EveryHost || r.standsFor(host, key.host, secure, r.spelled[key].domain))
 	})
 }
 

@@ -32,11 +32,12 @@ func (s *Senders) Trust(domain string, list []Trusted) { s.trusted.Store(domain,
 
 // asking returns a configuration that asks for a client certificate on the hosts that have use for one. Browsers
 // would prompt on the others. The handshake takes any certificate, because only the path tells which are trusted.
-func (s *Senders) asking(config *tls.Config) *tls.Config {
+func (s *Senders) asking(certificates *Certificates) *tls.Config {
+	config := certificates.config()
 	asks := config.Clone()
 	asks.ClientAuth, asks.NextProtos = tls.RequestClientCert, []string{"h2", "http/1.1"}
 	config.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
-		host := askedHost(hello)
+		host := certificates.served(hello)
 		for _, list := range s.trusted.Range {
 			if slices.ContainsFunc(list.([]Trusted), func(t Trusted) bool { return slices.Contains(t.Hosts, host) }) {
 				return asks, nil

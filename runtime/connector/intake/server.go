@@ -103,7 +103,7 @@ func (s *Server) Serve(ctx context.Context, listener net.Listener) error {
 // ServeTLS is Serve for the HTTPS listener, which speaks HTTP/1.1 and HTTP/2 behind the certificates.
 func (s *Server) ServeTLS(ctx context.Context, listener net.Listener, certificates *Certificates) error {
 	return s.serve(ctx, s.bound(listener, metric.ListenerHTTPS), func(server *http.Server, listener net.Listener) error {
-		server.TLSConfig = s.options.Senders.asking(certificates.config())
+		server.TLSConfig = s.options.Senders.asking(certificates)
 		return server.ServeTLS(listener, "", "")
 	})
 }

@@ -1,0 +1,89 @@
+package app
+
+import (
+	"errors"
+	"maps"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"nervix/cmd/nervix-cli/output"
+	"nervix/cmd/nervix-cli/script"
+	"nervix/generated/failure"
+	"nervix/grammar"
+)
+
+// parameters is the flag --param.
+type parameters map[string]string
+
+func (p parameters) String() string { return "" }
+func (p parameters) Type() string   { return "NAME=VALUE" }
+
+func (p parameters) Set(text string) error {
+	name, value, valued := strings.Cut(text, "=")
+	if _, twice := p[name]; !valued || twice {
+		return errors.New("it takes NAME=VALUE, once for each name")
+	}
+	p[name] = value
+	return nil
+}
+
+func (a *application) declareParameters(flags *pflag.FlagSet) {
+	flags.Var(a.parameters, "param", "Value of the parameter ${NAME} of the script. May be repeated.")
+}
+
+// over returns the parameters with further ones, which count where there are none of their names.
+func (p parameters) over(further map[string]string) parameters {
+	all := parameters{}
+	maps.Copy(all, further)
+	maps.Copy(all, p)
+	return all
+}
+
+// scripts reads files that are one script, and fills their parameters. prepare, unless it is nil, changes each text first.
+func (a *application) scripts(paths []string, values parameters, prepare func(string) string) (files script.Files, _ error) {
+	for i, path := range paths {
+		text, err := a.read(path)
+		if err != nil {
+			return nil, (&failure.ReadFailed{Path: path}).WithCause(failure.Safe(err))
+		}
+		if prepare != nil {
+			text = prepare(text)
+		}
+		file := script.File{Name: named(path)}
+		if file.Text, err = grammar.Fill(text, values); err == nil && i < len(paths)-1 {
+			text, err = file.Text, file.Unclosed()
+		}
+		if err != nil {
+			problem := output.Because(text, err)
+			problem.File = file.Name
+			return nil, problem
+		}
+		files = append(files, file)
+	}
+	return files, nil
+}
+
+// show prints the failures of a script, each in its file, and returns the exit code of the first.
+func (a *application) show(files script.Files, whole *output.Problem) ended {
+	for failures := whole.Failures; len(failures) > 0; {
+		file, _ := files.Place(failures[0])
+		problem := *whole
+		problem.Text, problem.File, problem.Failures = file.Text, file.Name, nil
+		for ; len(failures) > 0; failures = failures[1:] {
+			in, placed := files.Place(failures[0])
+			if in.Name != file.Name {
+				break
+			}
+			problem.Failures = append(problem.Failures, placed)
+		}
+		a.printer.Problem(&problem)
+	}
+	return ended(whole.ExitCode())
+}
+
+// warning prints a warning of a script in its file.
+func (a *application) warning(files script.Files, warning failure.Projection) {
+	file, placed := files.Place(warning)
+	a.printer.Warning(file.Name, file.Text, placed)
+}
