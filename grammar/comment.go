@@ -95,9 +95,9 @@ func (s *scanner) signs(at int, in *segment) bool {
 	return answer.Furthest == len(types)
 }
 
-// These are no operators behind two dashes: `a --b is null` has been a comment since release 2, and stays one.
+// These do not go on with an expression behind two dashes: `a --b is null` has been a comment since release 2, and stays one.
 var (
-	laterWords = []int{nspl.NsplLexerIS, nspl.NsplLexerIN, nspl.NsplLexerLIKE, nspl.NsplLexerILIKE, nspl.NsplLexerBETWEEN}
+	laterWords = []int{nspl.NsplLexerIS, nspl.NsplLexerIN, nspl.NsplLexerLIKE, nspl.NsplLexerILIKE, nspl.NsplLexerBETWEEN, nspl.NsplLexerINTO}
 	laterMarks = []int{nspl.NsplLexerDOUBLE_EQUAL, nspl.NsplLexerLESS_OR_GREATER, nspl.NsplLexerDOUBLE_BAR}
 )
 
