@@ -78,6 +78,7 @@ func exitCodes() string {
 		}
 		classes[class.ExitCode()] = append(classes[class.ExitCode()], class.Error())
 	}
+	classes[int(exitDiffers)] = []string{"apply --dry-run --exit-code found a difference"}
 	codes := []int{}
 	for code := range classes {
 		codes = append(codes, code)

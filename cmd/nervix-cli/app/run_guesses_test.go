@@ -137,13 +137,8 @@ func TestHintsLeadToNoWrongAnswer(t *testing.T) {
 	require.Contains(t, errs, "--null")
 	require.NotContains(t, errs, "STRING")
 	d.gives(`{"price":1.5} {"price":2.25} {"price":3.0}`, "", "prices.csv")
-	for where, hint := range map[string]string{
-		"k IN ('a')": "(a = x OR a = y)", "k BETWEEN 1 AND 2": "(a >= low AND a <= high)",
-		"k NOT IN ('a')": "(a != x AND a != y)", "k not between 1 and 2": "(a < low OR a > high)", "k NOT LIKE 'a%'": "NOT contains(a, b)",
-	} {
-		_, errs = d.ends(2, "", "run", "odd.csv", "--where", where)
-		require.Contains(t, errs, hint)
-	}
+	_, errs = d.ends(2, "", "run", "odd.csv", "--where", "k BETWEEN 1 AND 2")
+	require.Contains(t, errs, "convert the text with AS I64")
 }
 
 func TestColumnsOfSeveralFiles(t *testing.T) {

@@ -24,10 +24,10 @@ type document struct {
 	// lines are the offsets at which the lines begin.
 	lines []int
 
-	judged   bool
-	after    *check.Checker
-	findings []check.Finding
-	index    *index
+	judged             bool
+	after              *check.Checker
+	findings, warnings []check.Finding
+	index              *index
 }
 
 // judge runs the document after the catalogue, once.
@@ -39,8 +39,9 @@ func (d *document) judge(c *catalogue) {
 	d.after = c.after.Clone()
 	masked, parameters := grammar.Masked(d.text)
 	d.findings = d.after.Script(masked, func(int) {})
+	d.warnings = d.after.Warnings()
 	if len(parameters) > 0 { // Without their values, only the text can be judged.
-		d.findings = nil
+		d.findings, d.warnings = nil, nil
 		_, err := format.Text(d.text)
 		for _, mistake := range failure.Project(err) {
 			d.findings = append(d.findings, check.Finding{Failure: mistake})
@@ -52,7 +53,7 @@ func (d *document) judge(c *catalogue) {
 // diagnostics returns the mistakes and the warnings of the document.
 func (d *document) diagnostics(c *catalogue) []diagnostic {
 	d.judge(c)
-	all := slices.Concat(d.findings, d.after.Warnings())
+	all := slices.Concat(d.findings, d.warnings)
 	list := make([]diagnostic, len(all))
 	for i, f := range all {
 		list[i] = diagnostic{

@@ -205,6 +205,12 @@ func TestDiagnostics(t *testing.T) {
 	e.change(here, text)
 	require.Empty(t, e.diagnostics(here))
 
+	// Parameters have no values here.
+	e.change(here, "CREATE DOMAIN ${stage:name}; CREATE CLIENT c TYPE HTTP CONFIG {'timeout_ms' = ${wait}};")
+	require.Empty(t, e.diagnostics(here))
+	e.change(here, "CREATE DOMAIN ${stage:name} wrongly;")
+	require.Len(t, e.diagnostics(here), 1)
+
 	// The range counts UTF-16 units.
 	text = "CREATE USER u WITH PASSWORD '🙂'; CREATE RELAY r SCHEMA missing UNBRANCHED;"
 	e.change(here, text)

@@ -90,17 +90,17 @@ func TestPatternsSpansAndZonesAreJudged(t *testing.T) {
 
 func TestNoHelpLeadsToAWrongAnswer(t *testing.T) {
 	for text, want := range map[string]string{
-		"fi64 * ff64":          "; write fi64 AS F64",
-		"ff64 * fi64":          "; write fi64 AS F64",
-		"(fi64 + 1) < ff32":    "; write (the left side) AS F64 and ff32 AS F64",
-		"fu8 = fi32":           "; write fu8 AS I64 and fi32 AS I64",
-		"fstring >= 500":       "; convert the text with AS I64",
-		"fstring > ff64":       "; convert the text with AS F64",
-		"fstring < fdatetime":  "; convert the text with AS DATETIME",
-		"fdatetime > 86400":    "; from_epoch(n) makes an instant of seconds since 1970",
-		"fi64 > fdatetime":     "; to_epoch(t) gives the seconds since 1970",
-		"NOT fi64 = fi64": "NOT (a = b)",
-		"convert(fi64)": "CAST(a + b AS STRING) or TRY_CAST(text AS I64)",
+		"fi64 * ff64":         "; write fi64 AS F64",
+		"ff64 * fi64":         "; write fi64 AS F64",
+		"(fi64 + 1) < ff32":   "; write (the left side) AS F64 and ff32 AS F64",
+		"fu8 = fi32":          "; write fu8 AS I64 and fi32 AS I64",
+		"fstring >= 500":      "; convert the text with AS I64",
+		"fstring > ff64":      "; convert the text with AS F64",
+		"fstring < fdatetime": "; convert the text with AS DATETIME",
+		"fdatetime > 86400":   "; from_epoch(n) makes an instant of seconds since 1970",
+		"fi64 > fdatetime":    "; to_epoch(t) gives the seconds since 1970",
+		"NOT fi64 = fi64":     "NOT (a = b)",
+		"convert(fi64)":       "CAST(a + b AS STRING) or TRY_CAST(text AS I64)",
 
 		"IF fbool THEN fi64 ELSE ff64 END": "; I64 has no fractions; use F64 in its place",
 	} {
