@@ -1,7 +1,6 @@
 package grammar
 
 import (
-	"fmt"
 	"strings"
 
 	"nervix/generated/model"
@@ -71,13 +70,22 @@ func (b shows) VisitShowGrants(tree nspl.IShowGrantsContext) statement.Statement
 }
 
 // requirement returns what an endpoint asks of its senders.
-func (b *builder) requirement(tree nspl.IRequirementContext) (_ model.Credential, users []string) {
-	b.mark("requires", tree)
-	if tree.TOKEN() == nil {
-		return model.CredentialCertificate, nil
+func (b *builder) requirement(path string, tree nspl.IRequirementContext, endpoint *model.Endpoint) {
+	b.mark(join(path, "requires"), tree)
+	switch signature := tree.Signature(); {
+	case signature != nil:
+		at := join(path, "signature")
+		b.mark(at, signature)
+		b.markToken(join(at, "header"), signature.QUOTED())
+		endpoint.Requires, endpoint.Signature = model.CredentialSignature, &model.EndpointSignature{
+			Header: b.unquoted(signature.QUOTED().GetSymbol()), Secret: b.external(join(at, "secret"), signature.ExternalName()),
+		}
+	case tree.TOKEN() == nil:
+		endpoint.Requires = model.CredentialCertificate
+	default:
+		endpoint.Requires = model.CredentialToken
+		for i, user := range tree.AllUserRef() {
+			endpoint.Users = append(endpoint.Users, b.folded(list(path, "users", i), user))
+		}
 	}
-	for i, user := range tree.AllUserRef() {
-		users = append(users, b.folded(fmt.Sprintf("users[%d]", i), user))
-	}
-	return model.CredentialToken, users
 }

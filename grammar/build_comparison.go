@@ -115,7 +115,7 @@ func numberOrText(term nspl.ITermContext) bool {
 // castCall builds CAST(e AS T) and TRY_CAST(e AS T); nil for any other call.
 func (b primaries) castCall(call nspl.ICallContext) model.Expression {
 	name := strings.ToLower(b.source(call.FunctionName()))
-	if name != "cast" && name != "try_cast" || call.Arguments() == nil || len(call.Arguments().AllExpr()) != 1 {
+	if name != "cast" && name != "try_cast" || call.Arguments() == nil || len(call.Arguments().AllExpr()) != 1 || call.NestedType() != nil {
 		return nil
 	}
 	whole := call.Arguments().Expr(0)

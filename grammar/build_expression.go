@@ -135,6 +135,9 @@ func (b primaries) VisitCall(call nspl.ICallContext) model.Expression {
 		return cast
 	}
 	built := &model.Call{Function: b.folded(join(b.path, "function"), call.FunctionName())}
+	if read := b.jsonValue(built.Function, call); read != nil {
+		return read
+	}
 	if star := call.GetStar(); star == nil {
 		built.Arguments = b.exprs(b.path, "arguments", call.Arguments().AllExpr(), b.depth)
 	} else if built.Function != countFunction {

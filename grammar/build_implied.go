@@ -79,7 +79,7 @@ func (b *builder) pathSource(owner string, tree nspl.IPathSourceContext) model.S
 			endpoint.Vhost = b.folded(join(path, "vhost"), vhost)
 		}
 		if required := tree.Requirement(); required != nil {
-			endpoint.Requires, endpoint.Users = b.requirement(required)
+			b.requirement(path, required, endpoint)
 		}
 		return endpoint
 	})
@@ -185,6 +185,8 @@ func jsonTypeOf(kind datatype.Kind) model.JSONType {
 		return model.JSONTypeNumber
 	case datatype.KindArray, datatype.KindVec:
 		return model.JSONTypeArray
+	case datatype.KindJson:
+		return model.JSONTypeObject
 	default:
 		return model.JSONTypeInteger
 	}

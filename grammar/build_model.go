@@ -42,6 +42,18 @@ func (b *builder) valueType(path string, tree nspl.INervixTypeContext) datatype.
 		kind, _ := datatype.ParseKind(b.words(scalar))
 		return datatype.Type{Kind: kind}
 	}
+	return b.collectionType(path, tree)
+}
+
+// collectionTree is an ARRAY or VEC, in whichever rule it stands.
+type collectionTree interface {
+	antlr.ParserRuleContext
+	VEC() antlr.TerminalNode
+	NervixType() nspl.INervixTypeContext
+	AllDimension() []nspl.IDimensionContext
+}
+
+func (b *builder) collectionType(path string, tree collectionTree) datatype.Type {
 	dimensions := tree.AllDimension()
 	for i, dimension := range dimensions[:min(len(dimensions), MaximumDepth)] {
 		if i > 0 {
@@ -121,10 +133,12 @@ func (b *builder) wireMode(path string, tree nspl.IWireModeContext) model.WireMo
 // jsonField builds a field of a JSON or CBOR wire schema.
 func (b *builder) jsonField(path string, tree nspl.IJsonFieldContext) model.WireJSONField {
 	b.mark(path, tree)
-	return model.WireJSONField{
+	field := model.WireJSONField{
 		Name: b.folded(join(path, "name"), tree.FreshField()), Type: b.jsonType(join(path, "type"), tree.JsonType()),
-		Optional: b.flag(join(path, "optional"), tree.OPTIONAL()), External: b.named(join(path, "external"), tree.Named()),
+		Optional: b.flag(join(path, "optional"), tree.OPTIONAL()),
 	}
+	b.fieldPlace(path, tree.FieldPlace(), &field)
+	return field
 }
 
 func (b *builder) avroField(path string, tree nspl.IAvroFieldContext) model.WireAVROField {
@@ -171,12 +185,7 @@ func (b codecs) of(wire model.CodecWire, schema nspl.ISchemaRefContext, encode n
 	result := &model.Codec{Name: b.name, Wire: wire, Schema: b.folded("schema", schema)}
 	if encode != nil {
 		for _, rule := range encode.AllEncodeRule() {
-			if rule.RFC3339() != nil {
-				result.Encodings = append(result.Encodings, b.folded(list("", "encodings", len(result.Encodings)), rule.Field()))
-				continue
-			}
-			field := b.folded(list("", "epochs", len(result.Epochs))+".field", rule.Field())
-			result.Epochs = append(result.Epochs, model.EpochEncoding{Field: field, Milliseconds: rule.EPOCH_MS() != nil})
+			b.fieldEncoding("", rule.FieldEncoding(), result, func(path string) string { return b.folded(path, rule.Field()) })
 		}
 	}
 	return result
@@ -391,7 +400,7 @@ func (b *builder) endpoint(tree nspl.ICreateEndpointContext) model.Model {
 		result.Signaling = b.folded("signaling", signaling.SignalingRef())
 	}
 	if required := tree.Requirement(); required != nil {
-		result.Requires, result.Users = b.requirement(required)
+		b.requirement("", required, result)
 	}
 	return result
 }

@@ -115,6 +115,9 @@ func (r *reader) describe(tokens []antlr.Token, at int) string {
 			return strings.TrimPrefix(nspl.TokenOf(token.GetTokenType()).Text, "a ")
 		}
 	}
+	if at > 0 && tokens[at-1].GetTokenType() == nspl.NsplLexerPASSWORD && nspl.IsWord(token.GetTokenType()) {
+		return "word" // a password may spell a keyword
+	}
 	return strconv.Quote(clip(r.text[token.GetStart() : token.GetStop()+1]))
 }
 

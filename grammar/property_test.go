@@ -17,6 +17,10 @@ import (
 // one field and is therefore no bound of a single one.
 func express(m model.Model) model.Model {
 	switch m := m.(type) {
+	case *model.WireJSONSchema:
+		expressPlaces(m.Fields)
+	case *model.WireCBORSchema:
+		expressPlaces(m.Fields)
 	case *model.Codec:
 		expressWire(m)
 	case *model.SignalingProtocol:
@@ -45,6 +49,20 @@ func express(m model.Model) model.Model {
 	return m
 }
 
+// expressPlaces leaves each field one of NAMED, PATH and REST.
+func expressPlaces(fields []model.WireJSONField) {
+	for i := range fields {
+		expressPlace(&fields[i])
+	}
+}
+
+func expressPlace(field *model.WireJSONField) {
+	if field.External != nil {
+		field.Path = nil
+	}
+	field.Rest = field.Rest && field.External == nil && field.Path == nil
+}
+
 // expressWire leaves one program in a transformation at least.
 func expressWire(m *model.Codec) {
 	program := "."
@@ -58,7 +76,7 @@ func expressWire(m *model.Codec) {
 			wire.Transformation.Emitting = &program
 		}
 	case *model.WireSyslog:
-		m.Encodings, m.Epochs = nil, nil
+		m.Encodings, m.Epochs, m.Dates, m.Decimals = nil, nil, nil, nil
 	}
 }
 

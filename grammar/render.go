@@ -69,7 +69,7 @@ func wireSchema(format, name string, mode model.WireMode, fields string) string 
 }
 
 func jsonField(f model.WireJSONField) string {
-	return f.Name + " " + f.Type.String() + when(f.Optional, " OPTIONAL") + renderNamed(f.External)
+	return f.Name + " " + f.Type.String() + when(f.Optional, " OPTIONAL") + renderNamed(f.External) + program(" PATH ", f.Path) + when(f.Rest, " REST")
 }
 
 func avroField(f model.WireAVROField) string {
@@ -98,7 +98,11 @@ func (r renderer) VisitCodec(m *model.Codec) string {
 	}
 	encodings := each(m.Encodings, ", ", func(field string) string { return field + " AS RFC3339" })
 	epochs := each(m.Epochs, ", ", func(e model.EpochEncoding) string { return e.Field + " AS EPOCH" + when(e.Milliseconds, "_MS") })
-	encodings += when(encodings != "" && epochs != "", ", ") + epochs
+	dates := each(m.Dates, ", ", func(field string) string { return field + " AS DATE" })
+	decimals := each(m.Decimals, ", ", func(e model.DecimalEncoding) string { return fmt.Sprintf("%s AS DECIMAL %d", e.Field, e.Places) })
+	for _, rules := range []string{epochs, dates, decimals} {
+		encodings += when(encodings != "" && rules != "", ", ") + rules
+	}
 	return "CREATE CODEC " + m.Name + " FROM " + model.VisitCodecWire(m.Wire, r) + " TO SCHEMA " + m.Schema + jaq + prefixed(" ENCODE ", encodings)
 }
 
@@ -126,6 +130,11 @@ func (renderer) VisitWireProtobuf(w *model.WireProtobuf) string {
 
 // VisitWireSyslog renders the wire side of a SYSLOG codec.
 func (renderer) VisitWireSyslog(*model.WireSyslog) string { return "SYSLOG" }
+
+// VisitWireText renders the wire side of a codec of texts.
+func (renderer) VisitWireText(w *model.WireText) string {
+	return w.Format.String() + program(" SEPARATOR ", w.Separator) + when(w.WithoutHeader, " WITHOUT HEADER")
+}
 
 func renderResource(binding model.ResourceBinding) string {
 	return "RESOURCE " + binding.Resource + renderVersion(binding.Version)
@@ -165,7 +174,14 @@ func (renderer) VisitVhost(m *model.Vhost) string {
 func (renderer) VisitEndpoint(m *model.Endpoint) string {
 	return "CREATE ENDPOINT " + m.Name + " ON " + m.Vhost + " PATH " + quote(m.Path) + " TYPE " + m.Type.String() +
 		prefixed(" WITH SIGNALING PROTOCOL ", m.Signaling) +
-		when(m.Requires != model.CredentialNone, " REQUIRE "+m.Requires.Text()) + prefixed(" FROM ", strings.Join(m.Users, ", "))
+		when(m.Requires != model.CredentialNone, " REQUIRE "+m.Requires.Text()) + prefixed(" FROM ", strings.Join(m.Users, ", ")) + renderSignature(m.Signature)
+}
+
+func renderSignature(m *model.EndpointSignature) string {
+	if m == nil {
+		return ""
+	}
+	return " HEADER " + quote(m.Header) + " SECRET " + external(m.Secret)
 }
 
 // VisitSignalingProtocol renders CREATE SIGNALING PROTOCOL.

@@ -145,6 +145,8 @@ func alterations() map[model.Kind][]*rapid.Generator[statement.Operation] {
 // expressOperation makes a drawn operation one that NSPL text can express.
 func expressOperation(operation statement.Operation) {
 	switch o := operation.(type) {
+	case *statement.AddWireField:
+		expressPlace(&o.Field)
 	case *statement.SetSource:
 		expressSource(&model.Ingestor{Source: o.Source})
 	case *statement.SetSink:

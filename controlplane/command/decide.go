@@ -76,6 +76,9 @@ func dropDomain(v *state.View, e *record.Execution) (record.Effect, record.Outco
 }
 
 func namesSecret(m model.Model) bool {
+	if endpoint, is := m.(*model.Endpoint); is {
+		return endpoint.Signature != nil
+	}
 	client, is := m.(*model.Client)
 	return is && slices.ContainsFunc(client.Config, func(entry model.ConfigEntry) bool {
 		return connector.SecretsOf(entry.Value) != connector.NoSecrets

@@ -1,11 +1,13 @@
 package planner
 
 import (
+	"cmp"
 	"path"
 	"strings"
 
 	"nervix/generated/model"
 	"nervix/generated/revision"
+	"nervix/runtime/text/csv"
 )
 
 // wire lowers the external side of a codec.
@@ -29,18 +31,37 @@ func (t *tables) wire(m *model.Codec) revision.CodecWire {
 		return protobufWire(wire)
 	case *model.WireSyslog:
 		return &revision.SyslogWire{}
+	case *model.WireText:
+		return textWire(wire)
 	}
 	return nil
 }
 
-// epochs lowers the fields that are numbers on the wire.
-func (t *tables) epochs(m *model.Codec) (lowered []revision.EpochColumn) {
-	if len(m.Epochs) == 0 {
-		return nil
-	}
+// encodings lowers the rules of ENCODE that no wire field holds.
+func (t *tables) encodings(m *model.Codec, to *revision.Codec) {
 	columns := placesOf(find[*model.Schema](t, model.KindSchema, m.Schema).Fields, func(field model.SchemaField) string { return field.Name })
 	for _, epoch := range m.Epochs {
-		lowered = append(lowered, revision.EpochColumn{Column: uint32(columns[epoch.Field]), Milliseconds: epoch.Milliseconds})
+		to.Epochs = append(to.Epochs, revision.EpochColumn{Column: uint32(columns[epoch.Field]), Milliseconds: epoch.Milliseconds})
+	}
+	for _, field := range m.Dates {
+		to.Dates = append(to.Dates, uint32(columns[field]))
+	}
+	for _, decimal := range m.Decimals {
+		to.Decimals = append(to.Decimals, revision.DecimalColumn{Column: uint32(columns[decimal.Field]), Places: uint8(decimal.Places)})
+	}
+}
+
+func textWire(m *model.WireText) *revision.TextWire {
+	switch m.Format {
+	case model.TextFormatText:
+		return &revision.TextWire{Format: revision.TextFormatText}
+	case model.TextFormatForm:
+		return &revision.TextWire{Format: revision.TextFormatForm}
+	case model.TextFormatCsv:
+	}
+	lowered := &revision.TextWire{Format: revision.TextFormatCsv, Separator: ',', Header: !m.WithoutHeader}
+	if m.Separator != nil {
+		lowered.Separator, _ = csv.SeparatorOf(*m.Separator)
 	}
 	return lowered
 }
@@ -76,7 +97,8 @@ func fieldWire(format revision.FieldFormat, mode model.WireMode, internal *model
 		name := internal.Fields[i].Name
 		field := &external[places[name]]
 		lowered.Fields[i] = revision.WireField{
-			Name: externalName(name, field.External), Type: wireType(field.Type), Optional: field.Optional, RFC3339: encoded[name],
+			Name: externalName(name, cmp.Or(field.Path, field.External)), Type: wireType(field.Type), Optional: field.Optional, RFC3339: encoded[name],
+			Nested: field.Path != nil, Rest: field.Rest,
 		}
 	}
 	return lowered

@@ -51,7 +51,9 @@ func write(text *strings.Builder, e typing.Expression) {
 			head = "try " + head
 		}
 	case *typing.Call:
-		head = "call " + e.Function.Name
+		if head = "call " + e.Function.Name; aboutDocuments(e.Function) {
+			head += " " + typing.TypeText(e.Facts().Type)
+		}
 	case *typing.UDFCall:
 		digest := sha256.Sum256([]byte(definition(e.Function)))
 		head = "udf " + e.Function.Name + " " + hex.EncodeToString(digest[:16])

@@ -139,7 +139,7 @@ func identical(e typing.Expression) typing.Expression {
 func (r *region) assign(kind datatype.Type, nullable bool, step revision.Step) uint32 {
 	register := r.registers
 	r.registers++
-	r.instructions = append(r.instructions, revision.Instruction{Register: register, Type: *kind.Clone(), Nullable: nullable, Step: step})
+	r.instructions = append(r.instructions, revision.Instruction{Register: register, Type: erased(kind), Nullable: nullable, Step: step})
 	return register
 }
 
@@ -149,7 +149,7 @@ func (r *region) step(e typing.Expression) revision.Step {
 	case *typing.Constant:
 		return constant(e)
 	case *typing.Column:
-		return &revision.Load{Source: e.Source, Column: e.Index}
+		return r.load(e)
 	case *typing.Aggregate:
 		accumulator := revision.Accumulator{Aggregate: e.Function}
 		return &revision.Load{Source: revision.ColumnSourceAggregate, Column: r.accumulators.column(e, e.Argument, accumulator)}
@@ -170,6 +170,9 @@ func (r *region) step(e typing.Expression) revision.Step {
 		}
 		return &revision.CastStep{Operand: r.lower(e.Operand), Try: e.Try}
 	case *typing.Call:
+		if aboutDocuments(e.Function) {
+			return r.documentCall(e)
+		}
 		call := &revision.CallStep{Function: uint32(e.Function.ID)}
 		for _, argument := range e.Arguments {
 			call.Arguments = append(call.Arguments, r.lower(argument))

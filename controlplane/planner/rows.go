@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"nervix/controlplane/registry/contract"
+	"nervix/controlplane/registry/typing"
 	"nervix/generated/connector"
 	"nervix/generated/datatype"
 	"nervix/generated/model"
@@ -18,7 +19,7 @@ func (t *tables) rowEmitter(m *contract.Emitter) *revision.Emitter {
 	built := contract.Construction{Where: m.Construction.Where}
 	for i, column := range m.Columns {
 		facts := column.Value.Facts()
-		columns.Fields = append(columns.Fields, revision.Field{Name: column.Name, Type: *facts.Type.Clone(), Nullable: true})
+		columns.Fields = append(columns.Fields, revision.Field{Name: column.Name, Type: erased(facts.Type), Nullable: true, Document: typing.HoldsDocuments(facts.Type)})
 		wire.Fields = append(wire.Fields, shownAs(column.Name, facts.Type.Kind))
 		built.Steps = append(built.Steps, contract.Step{Output: uint32(i), Value: column.Value, Target: "values." + column.Name})
 	}
@@ -46,6 +47,8 @@ func shownAs(name string, kind datatype.Kind) revision.WireField {
 		field.Type = revision.WireTypeBoolean
 	case datatype.KindArray, datatype.KindVec:
 		field.Type = revision.WireTypeArray
+	case datatype.KindJson:
+		field.Type = revision.WireTypeObject
 	default:
 	}
 	return field

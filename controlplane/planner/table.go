@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"nervix/controlplane/registry"
+	"nervix/controlplane/registry/typing"
 	"nervix/generated/model"
 	"nervix/generated/revision"
 )
@@ -62,7 +63,7 @@ func schema(m *model.Schema) revision.Schema {
 	for i := range m.Fields {
 		field := &m.Fields[i]
 		lowered.Fields = append(lowered.Fields, revision.Field{
-			Name: field.Name, Type: *field.Type.Clone(), Nullable: field.Optional, Sensitive: field.Sensitive,
+			Name: field.Name, Type: erased(field.Type), Nullable: field.Optional, Sensitive: field.Sensitive, Document: typing.HoldsDocuments(field.Type),
 		})
 	}
 	return lowered
@@ -101,7 +102,9 @@ func (t *tables) relay(name string) uint32 {
 func (t *tables) codec(name string) uint32 {
 	return t.place(model.KindCodec, name, func() uint32 {
 		m := find[*model.Codec](t, model.KindCodec, name)
-		t.codecs = append(t.codecs, revision.Codec{Name: m.Name, Schema: t.schema(m.Schema), Wire: t.wire(m), Epochs: t.epochs(m)})
+		lowered := revision.Codec{Name: m.Name, Schema: t.schema(m.Schema), Wire: t.wire(m)}
+		t.encodings(m, &lowered)
+		t.codecs = append(t.codecs, lowered)
 		return uint32(len(t.codecs) - 1)
 	})
 }
@@ -152,6 +155,9 @@ func (t *tables) endpoint(name string) uint32 {
 		var senders *revision.Senders
 		if m.Requires != model.CredentialNone {
 			senders = &revision.Senders{Certificate: m.Requires == model.CredentialCertificate, Users: slices.Clone(m.Users)}
+			if m.Signature != nil {
+				senders.Signature = &revision.Signature{Header: m.Signature.Header, Secret: m.Signature.Secret}
+			}
 		}
 		t.endpoints = append(t.endpoints, revision.Endpoint{
 			Name: m.Name, Vhost: vhost.Name, Hosts: slices.Clone(vhost.Hosts), Path: m.Path, Secure: vhost.TLS != nil, Senders: senders,

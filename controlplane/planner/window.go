@@ -80,7 +80,5 @@ func alignment(m *contract.Window) *revision.Alignment {
 	return lowered
 }
 
-func kindOf(e typing.Expression) *datatype.Type {
-	kind := e.Facts().Type
-	return &kind
-}
+// kindOf returns the type that a value has in a revision.
+func kindOf(e typing.Expression) *datatype.Type { return new(erased(e.Facts().Type)) }

@@ -8,6 +8,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 
+	"nervix/runtime/columnar"
 	"nervix/runtime/text/instant"
 )
 
@@ -18,13 +19,15 @@ type Renderer struct {
 	// order lists the columns by name, names their encoded keys with the colon.
 	order []int
 	names []string
+	// documents tells of each column that its texts are JSON, which is written as it is.
+	documents []bool
 }
 
 // NewRenderer prepares a renderer for records of a schema.
 func NewRenderer(schema *arrow.Schema) *Renderer {
 	r := &Renderer{order: make([]int, schema.NumFields()), names: make([]string, schema.NumFields())}
 	for i, field := range schema.Fields() {
-		r.order[i] = i
+		r.order[i], r.documents = i, append(r.documents, columnar.HoldsDocuments(field))
 		r.names[i] = string(appendString(nil, field.Name)) + ":"
 	}
 	sort.Slice(r.order, func(a, b int) bool {
@@ -47,7 +50,7 @@ func (r *Renderer) Append(to []byte, record arrow.RecordBatch, row int) []byte {
 		}
 		first = false
 		to = append(to, r.names[i]...)
-		to = appendValue(to, column, row)
+		to = appendValue(to, column, row, r.documents[i])
 	}
 	return append(to, '}')
 }
@@ -61,7 +64,7 @@ func (r *Renderer) AppendBranched(to []byte, key string, record arrow.RecordBatc
 }
 
 // appendValue writes one value that is not null.
-func appendValue(to []byte, column arrow.Array, row int) []byte {
+func appendValue(to []byte, column arrow.Array, row int, documents bool) []byte {
 	switch column := column.(type) {
 	case *array.Boolean:
 		return strconv.AppendBool(to, column.Value(row))
@@ -86,6 +89,9 @@ func appendValue(to []byte, column arrow.Array, row int) []byte {
 	case *array.Float64:
 		return appendFloat(to, column.Value(row), 64)
 	case *array.String:
+		if documents {
+			return append(to, column.Value(row)...)
+		}
 		return appendString(to, column.Value(row))
 	case *array.Timestamp:
 		to = append(to, '"')
@@ -93,17 +99,17 @@ func appendValue(to []byte, column arrow.Array, row int) []byte {
 		return append(to, '"')
 	case *array.List:
 		start, end := column.ValueOffsets(row)
-		return appendElements(to, column.ListValues(), start, end)
+		return appendElements(to, column.ListValues(), start, end, documents)
 	case *array.FixedSizeList:
 		start, end := column.ValueOffsets(row)
-		return appendElements(to, column.ListValues(), start, end)
+		return appendElements(to, column.ListValues(), start, end, documents)
 	default:
 		// A type that no relay has; show what it is instead of guessing.
 		return appendString(to, column.DataType().Name())
 	}
 }
 
-func appendElements(to []byte, values arrow.Array, start, end int64) []byte {
+func appendElements(to []byte, values arrow.Array, start, end int64, documents bool) []byte {
 	to = append(to, '[')
 	for i := start; i < end; i++ {
 		if i > start {
@@ -113,7 +119,7 @@ func appendElements(to []byte, values arrow.Array, start, end int64) []byte {
 			to = append(to, "null"...)
 			continue
 		}
-		to = appendValue(to, values, int(i))
+		to = appendValue(to, values, int(i), documents)
 	}
 	return append(to, ']')
 }

@@ -23,7 +23,7 @@ import (
 var scalars = map[string]string{
 	"U8": "KindU8", "I8": "KindI8", "U16": "KindU16", "I16": "KindI16", "U32": "KindU32", "I32": "KindI32",
 	"U64": "KindU64", "I64": "KindI64", "F32": "KindF32", "F64": "KindF64", "BOOL": "KindBool",
-	"STRING": "KindString", "DATETIME": "KindDatetime",
+	"STRING": "KindString", "DATETIME": "KindDatetime", "JSON": "KindJson",
 }
 
 // sets are the type sets of the notation with their emitted constants.

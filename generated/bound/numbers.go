@@ -54,6 +54,9 @@ var SourceQuality = Bound{"QOS of a source", "1", 1}
 // SinkQuality bounds QOS of a sink. The highest level of MQTT.
 var SinkQuality = Bound{"QOS of a sink", "2", 2}
 
+// Places bounds the places of DECIMAL. An I64 has no more digits.
+var Places = Bound{"the places of DECIMAL", "18", 18}
+
 // statementWrittenMode visits the numbers in field order; their paths begin with path.
 func statementWrittenMode(v statement.WrittenMode, path string, visit func(Number)) {
 	switch v := v.(type) {
@@ -83,8 +86,20 @@ func statementOperation(v statement.Operation, path string, visit func(Number)) 
 		statementSetSource(v, path, visit)
 	case *statement.SetQuiesce:
 		statementSetQuiesce(v, path, visit)
+	case *statement.SetGeneralError:
+		statementSetGeneralError(v, path, visit)
+	case *statement.AddInput:
+		statementAddInput(v, path, visit)
+	case *statement.SetInputWhere:
+		statementSetInputWhere(v, path, visit)
 	case *statement.SetCollect:
 		statementSetCollect(v, path, visit)
+	case *statement.SetFilter:
+		statementSetFilter(v, path, visit)
+	case *statement.AddState:
+		statementAddState(v, path, visit)
+	case *statement.SetStatePolicy:
+		statementSetStatePolicy(v, path, visit)
 	case *statement.AddRoute:
 		statementAddRoute(v, path, visit)
 	case *statement.ReplaceRoute:
@@ -97,6 +112,10 @@ func statementOperation(v statement.Operation, path string, visit func(Number)) 
 		statementAddSetRoute(v, path, visit)
 	case *statement.ReplaceSetRoute:
 		statementReplaceSetRoute(v, path, visit)
+	case *statement.SetKeys:
+		statementSetKeys(v, path, visit)
+	case *statement.SetOrder:
+		statementSetOrder(v, path, visit)
 	case *statement.SetMaxTime:
 		statementSetMaxTime(v, path, visit)
 	case *statement.SetInterval:
@@ -112,6 +131,14 @@ func statementOperation(v statement.Operation, path string, visit func(Number)) 
 	}
 }
 
+// statementResetScope visits the numbers in field order; their paths begin with path.
+func statementResetScope(v statement.ResetScope, path string, visit func(Number)) {
+	switch v := v.(type) {
+	case *statement.ResetBranch:
+		statementResetBranch(v, path, visit)
+	}
+}
+
 // VisitStatement visits the numbers in field order; their paths begin with path.
 func VisitStatement(v statement.Statement, path string, visit func(Number)) {
 	switch v := v.(type) {
@@ -123,6 +150,12 @@ func VisitStatement(v statement.Statement, path string, visit func(Number)) {
 		statementCreateDomain(v, path, visit)
 	case *statement.StartDomain:
 		statementStartDomain(v, path, visit)
+	case *statement.ResetState:
+		statementResetState(v, path, visit)
+	case *statement.DescribeModel:
+		statementDescribeModel(v, path, visit)
+	case *statement.Lookup:
+		statementLookup(v, path, visit)
 	case *statement.CreateSubscription:
 		statementCreateSubscription(v, path, visit)
 	case *statement.Backup:
@@ -157,11 +190,47 @@ func statementSetQuiesce(v *statement.SetQuiesce, path string, visit func(Number
 	modelQuiesce(v.Quiesce, path+"quiesce.", visit)
 }
 
+// statementSetGeneralError visits the numbers in field order; their paths begin with path.
+func statementSetGeneralError(v *statement.SetGeneralError, path string, visit func(Number)) {
+	if v.Route != nil {
+		modelGeneralRoute(v.Route, path+"route.", visit)
+	}
+}
+
+// statementAddInput visits the numbers in field order; their paths begin with path.
+func statementAddInput(v *statement.AddInput, path string, visit func(Number)) {
+	modelInput(&v.Input, path+"input.", visit)
+}
+
+// statementSetInputWhere visits the numbers in field order; their paths begin with path.
+func statementSetInputWhere(v *statement.SetInputWhere, path string, visit func(Number)) {
+	if v.Where != nil {
+		modelExpression(v.Where, path+"where.", visit)
+	}
+}
+
 // statementSetCollect visits the numbers in field order; their paths begin with path.
 func statementSetCollect(v *statement.SetCollect, path string, visit func(Number)) {
 	if v.Collect != nil {
 		modelCollect(v.Collect, path+"collect.", visit)
 	}
+}
+
+// statementSetFilter visits the numbers in field order; their paths begin with path.
+func statementSetFilter(v *statement.SetFilter, path string, visit func(Number)) {
+	if v.Filter != nil {
+		modelExpression(v.Filter, path+"filter.", visit)
+	}
+}
+
+// statementAddState visits the numbers in field order; their paths begin with path.
+func statementAddState(v *statement.AddState, path string, visit func(Number)) {
+	modelStateDependency(&v.State, path+"state.", visit)
+}
+
+// statementSetStatePolicy visits the numbers in field order; their paths begin with path.
+func statementSetStatePolicy(v *statement.SetStatePolicy, path string, visit func(Number)) {
+	modelStatePolicy(v.Policy, path+"policy.", visit)
 }
 
 // statementAddRoute visits the numbers in field order; their paths begin with path.
@@ -192,6 +261,20 @@ func statementAddSetRoute(v *statement.AddSetRoute, path string, visit func(Numb
 // statementReplaceSetRoute visits the numbers in field order; their paths begin with path.
 func statementReplaceSetRoute(v *statement.ReplaceSetRoute, path string, visit func(Number)) {
 	modelSetRoute(&v.Route, path+"route.", visit)
+}
+
+// statementSetKeys visits the numbers in field order; their paths begin with path.
+func statementSetKeys(v *statement.SetKeys, path string, visit func(Number)) {
+	for i := range v.Keys {
+		modelExpression(v.Keys[i], path+"keys["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// statementSetOrder visits the numbers in field order; their paths begin with path.
+func statementSetOrder(v *statement.SetOrder, path string, visit func(Number)) {
+	for i := range v.By {
+		modelExpression(v.By[i], path+"by["+strconv.Itoa(i)+"].", visit)
+	}
 }
 
 // statementSetMaxTime visits the numbers in field order; their paths begin with path.
@@ -297,10 +380,42 @@ func statementStartDomain(v *statement.StartDomain, path string, visit func(Numb
 	}
 }
 
+// statementResetBranch visits the numbers in field order; their paths begin with path.
+func statementResetBranch(v *statement.ResetBranch, path string, visit func(Number)) {
+	for i := range v.Values {
+		statementBranchBinding(&v.Values[i], path+"values["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// statementResetState visits the numbers in field order; their paths begin with path.
+func statementResetState(v *statement.ResetState, path string, visit func(Number)) {
+	statementResetScope(v.Scope, path+"scope.", visit)
+}
+
+// statementDescribeModel visits the numbers in field order; their paths begin with path.
+func statementDescribeModel(v *statement.DescribeModel, path string, visit func(Number)) {
+	for i := range v.Bindings {
+		statementBranchBinding(&v.Bindings[i], path+"bindings["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// statementLookup visits the numbers in field order; their paths begin with path.
+func statementLookup(v *statement.Lookup, path string, visit func(Number)) {
+	modelExpression(v.Key, path+"key.", visit)
+}
+
+// statementBranchBinding visits the numbers in field order; their paths begin with path.
+func statementBranchBinding(v *statement.BranchBinding, path string, visit func(Number)) {
+	modelExpression(v.Value, path+"value.", visit)
+}
+
 // statementCreateSubscription visits the numbers in field order; their paths begin with path.
 func statementCreateSubscription(v *statement.CreateSubscription, path string, visit func(Number)) {
 	if v.SampleRate != nil {
 		visit(number(SampleRate, path+"sample_rate", v, v.SampleRate))
+	}
+	if v.Where != nil {
+		modelExpression(v.Where, path+"where.", visit)
 	}
 }
 
@@ -365,6 +480,50 @@ func modelQuiesce(v model.Quiesce, path string, visit func(Number)) {
 	}
 }
 
+// modelGeneralRoute visits the numbers in field order; their paths begin with path.
+func modelGeneralRoute(v *model.GeneralRoute, path string, visit func(Number)) {
+	for i := range v.Set {
+		modelAssignment(&v.Set[i], path+"set["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// modelInput visits the numbers in field order; their paths begin with path.
+func modelInput(v *model.Input, path string, visit func(Number)) {
+	if v.Where != nil {
+		modelExpression(v.Where, path+"where.", visit)
+	}
+}
+
+// modelExpression visits the numbers in field order; their paths begin with path.
+func modelExpression(v model.Expression, path string, visit func(Number)) {
+	switch v := v.(type) {
+	case *model.Unary:
+		modelUnary(v, path, visit)
+	case *model.Binary:
+		modelBinary(v, path, visit)
+	case *model.Cast:
+		modelCast(v, path, visit)
+	case *model.Call:
+		modelCall(v, path, visit)
+	case *model.UDFCall:
+		modelUDFCall(v, path, visit)
+	case *model.ArrayLiteral:
+		modelArrayLiteral(v, path, visit)
+	case *model.If:
+		modelIf(v, path, visit)
+	case *model.Case:
+		modelCase(v, path, visit)
+	case *model.TryCast:
+		modelTryCast(v, path, visit)
+	case *model.In:
+		modelIn(v, path, visit)
+	case *model.Between:
+		modelBetween(v, path, visit)
+	case *model.JSONValue:
+		modelJSONValue(v, path, visit)
+	}
+}
+
 // modelCollect visits the numbers in field order; their paths begin with path.
 func modelCollect(v *model.Collect, path string, visit func(Number)) {
 	modelDuration(&v.For, path+"for.", visit)
@@ -373,19 +532,46 @@ func modelCollect(v *model.Collect, path string, visit func(Number)) {
 	}
 }
 
+// modelStateDependency visits the numbers in field order; their paths begin with path.
+func modelStateDependency(v *model.StateDependency, path string, visit func(Number)) {
+	modelStatePolicy(v.Policy, path+"policy.", visit)
+}
+
+// modelStatePolicy visits the numbers in field order; their paths begin with path.
+func modelStatePolicy(v model.StatePolicy, path string, visit func(Number)) {
+	switch v := v.(type) {
+	case *model.DefaultState:
+		modelDefaultState(v, path, visit)
+	}
+}
+
 // modelRoute visits the numbers in field order; their paths begin with path.
 func modelRoute(v *model.Route, path string, visit func(Number)) {
+	modelConstruction(&v.Construction, path+"construction.", visit)
 	modelFlush(v.Flush, path+"flush.", visit)
+	modelMessageError(v.MessageError, path+"message_error.", visit)
 }
 
 // modelEntryRoute visits the numbers in field order; their paths begin with path.
 func modelEntryRoute(v *model.EntryRoute, path string, visit func(Number)) {
+	modelConstruction(&v.Construction, path+"construction.", visit)
+	for i := range v.Keys {
+		modelBranchAssignment(&v.Keys[i], path+"keys["+strconv.Itoa(i)+"].", visit)
+	}
 	modelFlush(v.Flush, path+"flush.", visit)
+	modelMessageError(v.MessageError, path+"message_error.", visit)
 }
 
 // modelSetRoute visits the numbers in field order; their paths begin with path.
 func modelSetRoute(v *model.SetRoute, path string, visit func(Number)) {
+	for i := range v.Set {
+		modelAssignment(&v.Set[i], path+"set["+strconv.Itoa(i)+"].", visit)
+	}
+	if v.Where != nil {
+		modelExpression(v.Where, path+"where.", visit)
+	}
 	modelFlush(v.Flush, path+"flush.", visit)
+	modelMessageError(v.MessageError, path+"message_error.", visit)
 }
 
 // modelDuration visits the numbers in field order; their paths begin with path.
@@ -470,6 +656,8 @@ func VisitModel(v model.Model, path string, visit func(Number)) {
 	switch v := v.(type) {
 	case *model.Schema:
 		modelSchema(v, path, visit)
+	case *model.Codec:
+		modelCodec(v, path, visit)
 	case *model.SignalingProtocol:
 		modelSignalingProtocol(v, path, visit)
 	case *model.Branch:
@@ -571,9 +759,130 @@ func modelQuiesceReject(v *model.QuiesceReject, path string, visit func(Number))
 	modelDuration(&v.RetryAfter, path+"retry_after.", visit)
 }
 
+// modelAssignment visits the numbers in field order; their paths begin with path.
+func modelAssignment(v *model.Assignment, path string, visit func(Number)) {
+	modelExpression(v.Value, path+"value.", visit)
+}
+
+// modelUnary visits the numbers in field order; their paths begin with path.
+func modelUnary(v *model.Unary, path string, visit func(Number)) {
+	modelExpression(v.Operand, path+"operand.", visit)
+}
+
+// modelBinary visits the numbers in field order; their paths begin with path.
+func modelBinary(v *model.Binary, path string, visit func(Number)) {
+	modelExpression(v.Left, path+"left.", visit)
+	modelExpression(v.Right, path+"right.", visit)
+}
+
+// modelCast visits the numbers in field order; their paths begin with path.
+func modelCast(v *model.Cast, path string, visit func(Number)) {
+	modelExpression(v.Operand, path+"operand.", visit)
+}
+
+// modelCall visits the numbers in field order; their paths begin with path.
+func modelCall(v *model.Call, path string, visit func(Number)) {
+	for i := range v.Arguments {
+		modelExpression(v.Arguments[i], path+"arguments["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// modelUDFCall visits the numbers in field order; their paths begin with path.
+func modelUDFCall(v *model.UDFCall, path string, visit func(Number)) {
+	for i := range v.Arguments {
+		modelExpression(v.Arguments[i], path+"arguments["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// modelArrayLiteral visits the numbers in field order; their paths begin with path.
+func modelArrayLiteral(v *model.ArrayLiteral, path string, visit func(Number)) {
+	for i := range v.Items {
+		modelExpression(v.Items[i], path+"items["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// modelIf visits the numbers in field order; their paths begin with path.
+func modelIf(v *model.If, path string, visit func(Number)) {
+	modelExpression(v.Condition, path+"condition.", visit)
+	modelExpression(v.Then, path+"then.", visit)
+	modelExpression(v.Else, path+"else.", visit)
+}
+
+// modelCase visits the numbers in field order; their paths begin with path.
+func modelCase(v *model.Case, path string, visit func(Number)) {
+	if v.Operand != nil {
+		modelExpression(v.Operand, path+"operand.", visit)
+	}
+	for i := range v.Arms {
+		modelCaseArm(&v.Arms[i], path+"arms["+strconv.Itoa(i)+"].", visit)
+	}
+	if v.Else != nil {
+		modelExpression(v.Else, path+"else.", visit)
+	}
+}
+
+// modelTryCast visits the numbers in field order; their paths begin with path.
+func modelTryCast(v *model.TryCast, path string, visit func(Number)) {
+	modelExpression(v.Operand, path+"operand.", visit)
+}
+
+// modelIn visits the numbers in field order; their paths begin with path.
+func modelIn(v *model.In, path string, visit func(Number)) {
+	modelExpression(v.Operand, path+"operand.", visit)
+	for i := range v.Items {
+		modelExpression(v.Items[i], path+"items["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// modelBetween visits the numbers in field order; their paths begin with path.
+func modelBetween(v *model.Between, path string, visit func(Number)) {
+	modelExpression(v.Operand, path+"operand.", visit)
+	modelExpression(v.Low, path+"low.", visit)
+	modelExpression(v.High, path+"high.", visit)
+}
+
+// modelJSONValue visits the numbers in field order; their paths begin with path.
+func modelJSONValue(v *model.JSONValue, path string, visit func(Number)) {
+	modelExpression(v.Document, path+"document.", visit)
+	datatypeType(&v.Type, path+"type.", visit)
+}
+
 // modelByteSize visits the numbers in field order; their paths begin with path.
 func modelByteSize(v *model.ByteSize, path string, visit func(Number)) {
 	visit(number(Size, path+"bytes", v, &v.Bytes))
+}
+
+// modelDefaultState visits the numbers in field order; their paths begin with path.
+func modelDefaultState(v *model.DefaultState, path string, visit func(Number)) {
+	for i := range v.Set {
+		modelDefaultAssignment(&v.Set[i], path+"set["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// modelConstruction visits the numbers in field order; their paths begin with path.
+func modelConstruction(v *model.Construction, path string, visit func(Number)) {
+	for i := range v.Set {
+		modelAssignment(&v.Set[i], path+"set["+strconv.Itoa(i)+"].", visit)
+	}
+	if v.Where != nil {
+		modelExpression(v.Where, path+"where.", visit)
+	}
+	for i := range v.Invoke {
+		modelInvocation(&v.Invoke[i], path+"invoke["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// modelMessageError visits the numbers in field order; their paths begin with path.
+func modelMessageError(v model.MessageError, path string, visit func(Number)) {
+	switch v := v.(type) {
+	case *model.SendError:
+		modelSendError(v, path, visit)
+	}
+}
+
+// modelBranchAssignment visits the numbers in field order; their paths begin with path.
+func modelBranchAssignment(v *model.BranchAssignment, path string, visit func(Number)) {
+	modelExpression(v.Value, path+"value.", visit)
 }
 
 // modelKafkaSink visits the numbers in field order; their paths begin with path.
@@ -614,6 +923,9 @@ func modelZeroMQSink(v *model.ZeroMQSink, path string, visit func(Number)) {
 
 // modelSQSSink visits the numbers in field order; their paths begin with path.
 func modelSQSSink(v *model.SQSSink, path string, visit func(Number)) {
+	if v.Group != nil {
+		modelFIFOGroup(v.Group, path+"group.", visit)
+	}
 	modelRetry(&v.Retry, path+"retry.", visit)
 }
 
@@ -629,36 +941,53 @@ func modelSyslogSink(v *model.SyslogSink, path string, visit func(Number)) {
 
 // modelClickhouseSink visits the numbers in field order; their paths begin with path.
 func modelClickhouseSink(v *model.ClickhouseSink, path string, visit func(Number)) {
+	for i := range v.Values {
+		modelColumnValue(&v.Values[i], path+"values["+strconv.Itoa(i)+"].", visit)
+	}
 	visit(number(Count, path+"max_batch", v, &v.MaxBatch))
 	modelRetry(&v.Retry, path+"retry.", visit)
 }
 
 // modelPostgresSink visits the numbers in field order; their paths begin with path.
 func modelPostgresSink(v *model.PostgresSink, path string, visit func(Number)) {
+	for i := range v.Values {
+		modelColumnValue(&v.Values[i], path+"values["+strconv.Itoa(i)+"].", visit)
+	}
 	visit(number(Count, path+"max_batch", v, &v.MaxBatch))
 	modelRetry(&v.Retry, path+"retry.", visit)
 }
 
 // modelMySQLSink visits the numbers in field order; their paths begin with path.
 func modelMySQLSink(v *model.MySQLSink, path string, visit func(Number)) {
+	for i := range v.Values {
+		modelColumnValue(&v.Values[i], path+"values["+strconv.Itoa(i)+"].", visit)
+	}
 	visit(number(Count, path+"max_batch", v, &v.MaxBatch))
 	modelRetry(&v.Retry, path+"retry.", visit)
 }
 
 // modelMongoDBSink visits the numbers in field order; their paths begin with path.
 func modelMongoDBSink(v *model.MongoDBSink, path string, visit func(Number)) {
+	for i := range v.Values {
+		modelColumnValue(&v.Values[i], path+"values["+strconv.Itoa(i)+"].", visit)
+	}
 	visit(number(Count, path+"max_batch", v, &v.MaxBatch))
 	modelRetry(&v.Retry, path+"retry.", visit)
 }
 
 // modelIcebergSink visits the numbers in field order; their paths begin with path.
 func modelIcebergSink(v *model.IcebergSink, path string, visit func(Number)) {
+	for i := range v.Values {
+		modelColumnValue(&v.Values[i], path+"values["+strconv.Itoa(i)+"].", visit)
+	}
 	modelCommitPolicy(&v.Commit, path+"commit.", visit)
 	modelRetry(&v.Retry, path+"retry.", visit)
 }
 
 // modelHTTPSink visits the numbers in field order; their paths begin with path.
 func modelHTTPSink(v *model.HTTPSink, path string, visit func(Number)) {
+	modelExpression(v.Method, path+"method.", visit)
+	modelExpression(v.Path, path+"path.", visit)
 	modelRetry(&v.Retry, path+"retry.", visit)
 }
 
@@ -698,6 +1027,13 @@ func modelSchema(v *model.Schema, path string, visit func(Number)) {
 	}
 }
 
+// modelCodec visits the numbers in field order; their paths begin with path.
+func modelCodec(v *model.Codec, path string, visit func(Number)) {
+	for i := range v.Decimals {
+		modelDecimalEncoding(&v.Decimals[i], path+"decimals["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
 // modelSignalingProtocol visits the numbers in field order; their paths begin with path.
 func modelSignalingProtocol(v *model.SignalingProtocol, path string, visit func(Number)) {
 	modelDuration(&v.Timeout, path+"timeout.", visit)
@@ -719,6 +1055,9 @@ func modelUDF(v *model.UDF, path string, visit func(Number)) {
 		modelUDFArgument(&v.Arguments[i], path+"arguments["+strconv.Itoa(i)+"].", visit)
 	}
 	datatypeType(&v.Returns, path+"returns.", visit)
+	if v.Body != nil {
+		modelExpression(v.Body, path+"body.", visit)
+	}
 }
 
 // modelIngestor visits the numbers in field order; their paths begin with path.
@@ -727,15 +1066,30 @@ func modelIngestor(v *model.Ingestor, path string, visit func(Number)) {
 	if v.Quiesce != nil {
 		modelQuiesce(v.Quiesce, path+"quiesce.", visit)
 	}
+	if v.Filter != nil {
+		modelExpression(v.Filter, path+"filter.", visit)
+	}
 	for i := range v.Routes {
 		modelEntryRoute(&v.Routes[i], path+"routes["+strconv.Itoa(i)+"].", visit)
+	}
+	if v.GeneralRoute != nil {
+		modelGeneralRoute(v.GeneralRoute, path+"general_route.", visit)
 	}
 }
 
 // modelReingestor visits the numbers in field order; their paths begin with path.
 func modelReingestor(v *model.Reingestor, path string, visit func(Number)) {
+	for i := range v.Inputs {
+		modelInput(&v.Inputs[i], path+"inputs["+strconv.Itoa(i)+"].", visit)
+	}
 	if v.Collect != nil {
 		modelCollect(v.Collect, path+"collect.", visit)
+	}
+	if v.Filter != nil {
+		modelExpression(v.Filter, path+"filter.", visit)
+	}
+	for i := range v.States {
+		modelStateDependency(&v.States[i], path+"states["+strconv.Itoa(i)+"].", visit)
 	}
 	for i := range v.Routes {
 		modelEntryRoute(&v.Routes[i], path+"routes["+strconv.Itoa(i)+"].", visit)
@@ -752,8 +1106,17 @@ func modelGenerator(v *model.Generator, path string, visit func(Number)) {
 
 // modelJunction visits the numbers in field order; their paths begin with path.
 func modelJunction(v *model.Junction, path string, visit func(Number)) {
+	for i := range v.Inputs {
+		modelInput(&v.Inputs[i], path+"inputs["+strconv.Itoa(i)+"].", visit)
+	}
 	if v.Collect != nil {
 		modelCollect(v.Collect, path+"collect.", visit)
+	}
+	if v.Filter != nil {
+		modelExpression(v.Filter, path+"filter.", visit)
+	}
+	for i := range v.States {
+		modelStateDependency(&v.States[i], path+"states["+strconv.Itoa(i)+"].", visit)
 	}
 	for i := range v.Routes {
 		modelRoute(&v.Routes[i], path+"routes["+strconv.Itoa(i)+"].", visit)
@@ -762,10 +1125,22 @@ func modelJunction(v *model.Junction, path string, visit func(Number)) {
 
 // modelDeduplicator visits the numbers in field order; their paths begin with path.
 func modelDeduplicator(v *model.Deduplicator, path string, visit func(Number)) {
+	for i := range v.Inputs {
+		modelInput(&v.Inputs[i], path+"inputs["+strconv.Itoa(i)+"].", visit)
+	}
 	if v.Collect != nil {
 		modelCollect(v.Collect, path+"collect.", visit)
 	}
+	if v.Filter != nil {
+		modelExpression(v.Filter, path+"filter.", visit)
+	}
+	for i := range v.Keys {
+		modelExpression(v.Keys[i], path+"keys["+strconv.Itoa(i)+"].", visit)
+	}
 	modelDuration(&v.MaxTime, path+"max_time.", visit)
+	for i := range v.States {
+		modelStateDependency(&v.States[i], path+"states["+strconv.Itoa(i)+"].", visit)
+	}
 	for i := range v.Routes {
 		modelRoute(&v.Routes[i], path+"routes["+strconv.Itoa(i)+"].", visit)
 	}
@@ -773,10 +1148,22 @@ func modelDeduplicator(v *model.Deduplicator, path string, visit func(Number)) {
 
 // modelReorderer visits the numbers in field order; their paths begin with path.
 func modelReorderer(v *model.Reorderer, path string, visit func(Number)) {
+	for i := range v.Inputs {
+		modelInput(&v.Inputs[i], path+"inputs["+strconv.Itoa(i)+"].", visit)
+	}
 	if v.Collect != nil {
 		modelCollect(v.Collect, path+"collect.", visit)
 	}
+	if v.Filter != nil {
+		modelExpression(v.Filter, path+"filter.", visit)
+	}
+	for i := range v.By {
+		modelExpression(v.By[i], path+"by["+strconv.Itoa(i)+"].", visit)
+	}
 	modelDuration(&v.MaxTime, path+"max_time.", visit)
+	for i := range v.States {
+		modelStateDependency(&v.States[i], path+"states["+strconv.Itoa(i)+"].", visit)
+	}
 	for i := range v.Routes {
 		modelRoute(&v.Routes[i], path+"routes["+strconv.Itoa(i)+"].", visit)
 	}
@@ -784,11 +1171,23 @@ func modelReorderer(v *model.Reorderer, path string, visit func(Number)) {
 
 // modelWindowProcessor visits the numbers in field order; their paths begin with path.
 func modelWindowProcessor(v *model.WindowProcessor, path string, visit func(Number)) {
+	for i := range v.Inputs {
+		modelInput(&v.Inputs[i], path+"inputs["+strconv.Itoa(i)+"].", visit)
+	}
 	if v.Collect != nil {
 		modelCollect(v.Collect, path+"collect.", visit)
 	}
+	if v.Filter != nil {
+		modelExpression(v.Filter, path+"filter.", visit)
+	}
 	modelWindowBound(&v.Width, path+"width.", visit)
 	modelWindowBound(&v.Step, path+"step.", visit)
+	for i := range v.States {
+		modelStateDependency(&v.States[i], path+"states["+strconv.Itoa(i)+"].", visit)
+	}
+	for i := range v.Routes {
+		modelWindowRoute(&v.Routes[i], path+"routes["+strconv.Itoa(i)+"].", visit)
+	}
 	if v.Alignment != nil {
 		modelWindowAlignment(v.Alignment, path+"alignment.", visit)
 	}
@@ -798,7 +1197,11 @@ func modelWindowProcessor(v *model.WindowProcessor, path string, visit func(Numb
 func modelCorrelator(v *model.Correlator, path string, visit func(Number)) {
 	modelCorrelatorSide(&v.Left, path+"left.", visit)
 	modelCorrelatorSide(&v.Right, path+"right.", visit)
+	modelExpression(v.Where, path+"where.", visit)
 	modelDuration(&v.MaxTime, path+"max_time.", visit)
+	for i := range v.States {
+		modelStateDependency(&v.States[i], path+"states["+strconv.Itoa(i)+"].", visit)
+	}
 	for i := range v.Routes {
 		modelSetRoute(&v.Routes[i], path+"routes["+strconv.Itoa(i)+"].", visit)
 	}
@@ -806,14 +1209,23 @@ func modelCorrelator(v *model.Correlator, path string, visit func(Number)) {
 
 // modelInferencer visits the numbers in field order; their paths begin with path.
 func modelInferencer(v *model.Inferencer, path string, visit func(Number)) {
+	for i := range v.Inputs {
+		modelInput(&v.Inputs[i], path+"inputs["+strconv.Itoa(i)+"].", visit)
+	}
 	if v.Collect != nil {
 		modelCollect(v.Collect, path+"collect.", visit)
+	}
+	if v.Filter != nil {
+		modelExpression(v.Filter, path+"filter.", visit)
 	}
 	for i := range v.Tensors {
 		modelTensorInput(&v.Tensors[i], path+"tensors["+strconv.Itoa(i)+"].", visit)
 	}
 	for i := range v.Outputs {
 		modelTensor(&v.Outputs[i], path+"outputs["+strconv.Itoa(i)+"].", visit)
+	}
+	for i := range v.States {
+		modelStateDependency(&v.States[i], path+"states["+strconv.Itoa(i)+"].", visit)
 	}
 	for i := range v.Routes {
 		modelRoute(&v.Routes[i], path+"routes["+strconv.Itoa(i)+"].", visit)
@@ -822,22 +1234,42 @@ func modelInferencer(v *model.Inferencer, path string, visit func(Number)) {
 
 // modelWASMProcessor visits the numbers in field order; their paths begin with path.
 func modelWASMProcessor(v *model.WASMProcessor, path string, visit func(Number)) {
+	for i := range v.Inputs {
+		modelInput(&v.Inputs[i], path+"inputs["+strconv.Itoa(i)+"].", visit)
+	}
 	if v.Collect != nil {
 		modelCollect(v.Collect, path+"collect.", visit)
 	}
+	if v.Filter != nil {
+		modelExpression(v.Filter, path+"filter.", visit)
+	}
 	visit(number(GuestMemory, path+"max_memory", v, &v.MaxMemory))
+	for i := range v.States {
+		modelStateDependency(&v.States[i], path+"states["+strconv.Itoa(i)+"].", visit)
+	}
+	for i := range v.Routes {
+		modelGuestRoute(&v.Routes[i], path+"routes["+strconv.Itoa(i)+"].", visit)
+	}
 }
 
 // modelEmitter visits the numbers in field order; their paths begin with path.
 func modelEmitter(v *model.Emitter, path string, visit func(Number)) {
+	for i := range v.Inputs {
+		modelEmitterInput(&v.Inputs[i], path+"inputs["+strconv.Itoa(i)+"].", visit)
+	}
 	if v.Collect != nil {
 		modelCollect(v.Collect, path+"collect.", visit)
 	}
+	for i := range v.States {
+		modelStateDependency(&v.States[i], path+"states["+strconv.Itoa(i)+"].", visit)
+	}
 	modelSink(v.Sink, path+"sink.", visit)
+	modelConstruction(&v.Construction, path+"construction.", visit)
 	if v.Batch != nil {
 		modelClientBatch(v.Batch, path+"batch.", visit)
 	}
 	modelFlush(v.Flush, path+"flush.", visit)
+	modelMessageError(v.MessageError, path+"message_error.", visit)
 }
 
 // modelEndpointAck visits the numbers in field order; their paths begin with path.
@@ -862,6 +1294,49 @@ func modelAckSequential(v *model.AckSequential, path string, visit func(Number))
 	modelRetry(&v.Retry, path+"retry.", visit)
 }
 
+// modelCaseArm visits the numbers in field order; their paths begin with path.
+func modelCaseArm(v *model.CaseArm, path string, visit func(Number)) {
+	modelExpression(v.When, path+"when.", visit)
+	modelExpression(v.Then, path+"then.", visit)
+}
+
+// modelDefaultAssignment visits the numbers in field order; their paths begin with path.
+func modelDefaultAssignment(v *model.DefaultAssignment, path string, visit func(Number)) {
+	modelExpression(v.Value, path+"value.", visit)
+}
+
+// modelInvocation visits the numbers in field order; their paths begin with path.
+func modelInvocation(v *model.Invocation, path string, visit func(Number)) {
+	for i := range v.Arguments {
+		modelExpression(v.Arguments[i], path+"arguments["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// modelSendError visits the numbers in field order; their paths begin with path.
+func modelSendError(v *model.SendError, path string, visit func(Number)) {
+	for i := range v.Set {
+		modelAssignment(&v.Set[i], path+"set["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// modelFIFOGroup visits the numbers in field order; their paths begin with path.
+func modelFIFOGroup(v model.FIFOGroup, path string, visit func(Number)) {
+	switch v := v.(type) {
+	case *model.FIFOGroupValue:
+		modelFIFOGroupValue(v, path, visit)
+	}
+}
+
+// modelColumnValue visits the numbers in field order; their paths begin with path.
+func modelColumnValue(v *model.ColumnValue, path string, visit func(Number)) {
+	modelExpression(v.Value, path+"value.", visit)
+}
+
+// modelDecimalEncoding visits the numbers in field order; their paths begin with path.
+func modelDecimalEncoding(v *model.DecimalEncoding, path string, visit func(Number)) {
+	visit(number(Places, path+"places", v, &v.Places))
+}
+
 // modelUDFArgument visits the numbers in field order; their paths begin with path.
 func modelUDFArgument(v *model.UDFArgument, path string, visit func(Number)) {
 	datatypeType(&v.Type, path+"type.", visit)
@@ -873,6 +1348,17 @@ func modelWindowBound(v *model.WindowBound, path string, visit func(Number)) {
 	if v.Duration != nil {
 		modelDuration(v.Duration, path+"duration.", visit)
 	}
+}
+
+// modelWindowRoute visits the numbers in field order; their paths begin with path.
+func modelWindowRoute(v *model.WindowRoute, path string, visit func(Number)) {
+	for i := range v.Set {
+		modelAssignment(&v.Set[i], path+"set["+strconv.Itoa(i)+"].", visit)
+	}
+	if v.Where != nil {
+		modelExpression(v.Where, path+"where.", visit)
+	}
+	modelMessageError(v.MessageError, path+"message_error.", visit)
 }
 
 // modelWindowAlignment visits the numbers in field order; their paths begin with path.
@@ -887,6 +1373,9 @@ func modelWindowAlignment(v *model.WindowAlignment, path string, visit func(Numb
 
 // modelCorrelatorSide visits the numbers in field order; their paths begin with path.
 func modelCorrelatorSide(v *model.CorrelatorSide, path string, visit func(Number)) {
+	for i := range v.Inputs {
+		modelInput(&v.Inputs[i], path+"inputs["+strconv.Itoa(i)+"].", visit)
+	}
 	if v.Collect != nil {
 		modelCollect(v.Collect, path+"collect.", visit)
 	}
@@ -895,12 +1384,31 @@ func modelCorrelatorSide(v *model.CorrelatorSide, path string, visit func(Number
 // modelTensorInput visits the numbers in field order; their paths begin with path.
 func modelTensorInput(v *model.TensorInput, path string, visit func(Number)) {
 	modelTensor(&v.Tensor, path+"tensor.", visit)
+	modelExpression(v.Value, path+"value.", visit)
 }
 
 // modelTensor visits the numbers in field order; their paths begin with path.
 func modelTensor(v *model.Tensor, path string, visit func(Number)) {
 	for i := range v.Dimensions {
 		modelTensorDimension(&v.Dimensions[i], path+"dimensions["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+// modelGuestRoute visits the numbers in field order; their paths begin with path.
+func modelGuestRoute(v *model.GuestRoute, path string, visit func(Number)) {
+	for i := range v.Set {
+		modelAssignment(&v.Set[i], path+"set["+strconv.Itoa(i)+"].", visit)
+	}
+	if v.Where != nil {
+		modelExpression(v.Where, path+"where.", visit)
+	}
+	modelMessageError(v.MessageError, path+"message_error.", visit)
+}
+
+// modelEmitterInput visits the numbers in field order; their paths begin with path.
+func modelEmitterInput(v *model.EmitterInput, path string, visit func(Number)) {
+	if v.Where != nil {
+		modelExpression(v.Where, path+"where.", visit)
 	}
 }
 
@@ -918,6 +1426,11 @@ func modelAckParallel(v *model.AckParallel, path string, visit func(Number)) {
 	}
 	modelDuration(&v.Timeout, path+"timeout.", visit)
 	modelRetry(&v.Retry, path+"retry.", visit)
+}
+
+// modelFIFOGroupValue visits the numbers in field order; their paths begin with path.
+func modelFIFOGroupValue(v *model.FIFOGroupValue, path string, visit func(Number)) {
+	modelExpression(v.Value, path+"value.", visit)
 }
 
 // modelTensorDimension visits the numbers in field order; their paths begin with path.

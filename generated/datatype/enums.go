@@ -39,10 +39,12 @@ const (
 	KindArray
 	// Any number of elements of one type.
 	KindVec
+	// Any JSON value, as text without blanks. No revision has it: there it is a STRING.
+	KindJson
 )
 
 // kindTotal is the number of values of Kind.
-const kindTotal = 15
+const kindTotal = 16
 
 var kindNames = [kindTotal]string{
 	"U8",
@@ -60,6 +62,7 @@ var kindNames = [kindTotal]string{
 	"DATETIME",
 	"ARRAY",
 	"VEC",
+	"JSON",
 }
 var kindTexts = [kindTotal]string{
 	"U8",
@@ -77,6 +80,7 @@ var kindTexts = [kindTotal]string{
 	"DATETIME",
 	"ARRAY",
 	"VEC",
+	"JSON",
 }
 
 // Valid tells whether v is a declared value.

@@ -4,4 +4,4 @@ package datatype
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "a614d00f1b7f2023ba35a40d069e7c06ab7c37de5fafa36b131fc334279e27ab"
+const Fingerprint = "766a757390bc75e7c5a27ca6b38c9ab26a14f7b33097c3b42a57cb4942d20d7e"

@@ -808,6 +808,62 @@ func (f *TooManyValues) WithCause(cause error) *TooManyValues {
 	return f
 }
 
+// TooManyRecords reports: a jaq program or a table gives more records than one payload may have.
+//
+// Code too_many_records, class Row.
+type TooManyRecords struct {
+	Limit int
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *TooManyRecords) Message() string {
+	return "the payload has more than " + strconv.Itoa(f.Limit) + " records"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *TooManyRecords) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives too_many_records.
+func (f *TooManyRecords) Code() Code {
+	return CodeTooManyRecords
+}
+
+// Class gives Row.
+func (f *TooManyRecords) Class() Class {
+	return ClassRow
+}
+
+// Hint advises what to do.
+func (f *TooManyRecords) Hint() string {
+	return "split it into smaller payloads"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *TooManyRecords) Fields() []Field {
+	return []Field{
+		{"Limit", strconv.Itoa(f.Limit)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *TooManyRecords) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *TooManyRecords) Is(target error) bool {
+	return target == CodeTooManyRecords || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *TooManyRecords) WithCause(cause error) *TooManyRecords {
+	f.cause = cause
+	return f
+}
+
 // NotRepresentable reports: the value that a jaq program gave cannot be written in the format of
 // its codec.
 //
@@ -867,8 +923,8 @@ func (f *NotRepresentable) WithCause(cause error) *NotRepresentable {
 	return f
 }
 
-// TransformationFailed reports: a jaq program gave no value, several, an error or none within its
-// MAX FUEL. What it said is left out, since it may repeat the record.
+// TransformationFailed reports: a jaq program gave an error, no end within its MAX FUEL, or not
+// the one value that an emitter needs. What it said is left out, since it may repeat the record.
 //
 // Code transformation_failed, class Row.
 type TransformationFailed struct {

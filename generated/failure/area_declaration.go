@@ -290,6 +290,220 @@ func (f *InvalidWireName) Locate(place Place) {
 	f.Place = place
 }
 
+// InvalidJSONPath reports: the path into a JSON value is faulty, or does not fit its place.
+//
+// Code invalid_json_path, class Validation.
+type InvalidJSONPath struct {
+	Path   string
+	Reason string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *InvalidJSONPath) Message() string {
+	return "'" + f.Path + "' is no path that can stand here: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *InvalidJSONPath) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives invalid_json_path.
+func (f *InvalidJSONPath) Code() Code {
+	return CodeInvalidJSONPath
+}
+
+// Class gives Validation.
+func (f *InvalidJSONPath) Class() Class {
+	return ClassValidation
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *InvalidJSONPath) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *InvalidJSONPath) Fields() []Field {
+	return []Field{
+		{"Path", f.Path},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *InvalidJSONPath) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *InvalidJSONPath) Is(target error) bool {
+	return target == CodeInvalidJSONPath || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *InvalidJSONPath) WithCause(cause error) *InvalidJSONPath {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *InvalidJSONPath) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *InvalidJSONPath) Locate(place Place) {
+	f.Place = place
+}
+
+// CoversSensitive reports: a codec reads a sensitive value into a second field, or as a part of a
+// document.
+//
+// Code covers_sensitive, class Validation.
+type CoversSensitive struct {
+	Name      string
+	Sensitive string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *CoversSensitive) Message() string {
+	return "field '" + f.Name + "' would hold the value of the SENSITIVE field '" + f.Sensitive + "'"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *CoversSensitive) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives covers_sensitive.
+func (f *CoversSensitive) Code() Code {
+	return CodeCoversSensitive
+}
+
+// Class gives Validation.
+func (f *CoversSensitive) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *CoversSensitive) Hint() string {
+	if f.Name == "" {
+		return ""
+	}
+	return "declare '" + f.Name + "' SENSITIVE too"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *CoversSensitive) Fields() []Field {
+	return []Field{
+		{"Name", f.Name},
+		{"Sensitive", f.Sensitive},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *CoversSensitive) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *CoversSensitive) Is(target error) bool {
+	return target == CodeCoversSensitive || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *CoversSensitive) WithCause(cause error) *CoversSensitive {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *CoversSensitive) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *CoversSensitive) Locate(place Place) {
+	f.Place = place
+}
+
+// OnlyDecodes reports: an emitter names a codec that only reads.
+//
+// Code only_decodes, class Validation.
+type OnlyDecodes struct {
+	Codec  string
+	Reason string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *OnlyDecodes) Message() string {
+	return "codec '" + f.Codec + "' cannot encode: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *OnlyDecodes) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives only_decodes.
+func (f *OnlyDecodes) Code() Code {
+	return CodeOnlyDecodes
+}
+
+// Class gives Validation.
+func (f *OnlyDecodes) Class() Class {
+	return ClassValidation
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *OnlyDecodes) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *OnlyDecodes) Fields() []Field {
+	return []Field{
+		{"Codec", f.Codec},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *OnlyDecodes) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *OnlyDecodes) Is(target error) bool {
+	return target == CodeOnlyDecodes || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *OnlyDecodes) WithCause(cause error) *OnlyDecodes {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *OnlyDecodes) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *OnlyDecodes) Locate(place Place) {
+	f.Place = place
+}
+
 // SettingWithoutEffect reports: a warning: the client runs as if the setting were absent.
 //
 // Code setting_without_effect, class Validation.

@@ -64,6 +64,7 @@ const (
 	CodePayloadTooLarge      Code = "payload_too_large"
 	CodePayloadTooDeep       Code = "payload_too_deep"
 	CodeTooManyValues        Code = "too_many_values"
+	CodeTooManyRecords       Code = "too_many_records"
 	CodeNotRepresentable     Code = "not_representable"
 	CodeTransformationFailed Code = "transformation_failed"
 	CodeCodecMismatch        Code = "codec_mismatch"
@@ -150,6 +151,9 @@ const (
 	CodeCodecDirection         Code = "codec_direction"
 	CodeSyslogField            Code = "syslog_field"
 	CodeInvalidWireName        Code = "invalid_wire_name"
+	CodeInvalidJSONPath        Code = "invalid_json_path"
+	CodeCoversSensitive        Code = "covers_sensitive"
+	CodeOnlyDecodes            Code = "only_decodes"
 	CodeSettingWithoutEffect   Code = "setting_without_effect"
 	CodeEmptyAggregate         Code = "empty_aggregate"
 	CodeEmptyRows              Code = "empty_rows"
@@ -1059,6 +1063,18 @@ func All() []Description {
 		{
 			Area:    "codec",
 			Class:   ClassRow,
+			Code:    CodeTooManyRecords,
+			Hint:    "split it into smaller payloads",
+			Meaning: "A jaq program or a table gives more records than one payload may have.",
+			Message: "the payload has more than {Limit} records",
+			Name:    "TooManyRecords",
+			New: func() Failure {
+				return &TooManyRecords{}
+			},
+		},
+		{
+			Area:    "codec",
+			Class:   ClassRow,
 			Code:    CodeNotRepresentable,
 			Meaning: "The value that a jaq program gave cannot be written in the format of its codec.",
 			Message: "the value has no {Format} form: {Reason}",
@@ -1071,7 +1087,7 @@ func All() []Description {
 			Area:    "codec",
 			Class:   ClassRow,
 			Code:    CodeTransformationFailed,
-			Meaning: "A jaq program gave no value, several, an error or none within its MAX FUEL. What it said is left out, since it may repeat the record.",
+			Meaning: "A jaq program gave an error, no end within its MAX FUEL, or not the one value that an emitter needs. What it said is left out, since it may repeat the record.",
 			Message: "the jaq program {Reason}",
 			Name:    "TransformationFailed",
 			New: func() Failure {
@@ -1931,6 +1947,40 @@ func All() []Description {
 			Name:    "InvalidWireName",
 			New: func() Failure {
 				return &InvalidWireName{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeInvalidJSONPath,
+			Meaning: "The path into a JSON value is faulty, or does not fit its place.",
+			Message: "'{Path}' is no path that can stand here: {Reason}",
+			Name:    "InvalidJSONPath",
+			New: func() Failure {
+				return &InvalidJSONPath{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeCoversSensitive,
+			Hint:    "declare '{Name}' SENSITIVE too",
+			Meaning: "A codec reads a sensitive value into a second field, or as a part of a document.",
+			Message: "field '{Name}' would hold the value of the SENSITIVE field '{Sensitive}'",
+			Name:    "CoversSensitive",
+			New: func() Failure {
+				return &CoversSensitive{}
+			},
+		},
+		{
+			Area:    "declaration",
+			Class:   ClassValidation,
+			Code:    CodeOnlyDecodes,
+			Meaning: "An emitter names a codec that only reads.",
+			Message: "codec '{Codec}' cannot encode: {Reason}",
+			Name:    "OnlyDecodes",
+			New: func() Failure {
+				return &OnlyDecodes{}
 			},
 		},
 		{

@@ -213,6 +213,26 @@ const (
 	ListMean
 	// Slice: so many elements from an index counted from 0, as far as they exist.
 	Slice
+	// JSONValue: written JSON_VALUE(doc, '$.a.b' AS I64). The value at a path; null where it is
+	// missing or null. A value of another type fails the row, and so does a text that is no JSON.
+	JSONValue
+	// TryJSONValue: like JSON_VALUE, but null where that fails.
+	TryJSONValue
+	// JSONExists: whether the document has a value at a path, even null. A text that is no JSON fails
+	// the row.
+	JSONExists
+	// JSONObject: an object of pairs of a constant name and a value, in their order; nulls are left
+	// out.
+	JSONObject
+	// JSONMerge: the first document patched with the second, as RFC 7396 says: objects are merged, a
+	// member null is removed, and anything else replaces.
+	JSONMerge
+	// ToJSON: the value as a JSON codec writes it; a number that is not finite fails the row.
+	ToJSON
+	// ParseJSON: the document that a text spells; a text that is no JSON fails the row.
+	ParseJSON
+	// JSONText: a string without its quotes and escapes, and any other document as JSON.
+	JSONText
 	// Trunc: the number without its fraction; integers unchanged.
 	Trunc
 	// Sign: -1, 0 or 1; fails for NaN.
@@ -533,6 +553,15 @@ var functions = []Function{
 				Result: Result{Kind: datatype.KindI64},
 				Text:   "(LIST<scalar>) -> I64",
 			},
+			{
+				Parameters: []Parameter{{
+					Kind: datatype.KindJson,
+					List: true,
+				}},
+				Result:     Result{Kind: datatype.KindI64},
+				Text:       "(LIST<JSON>) -> I64",
+				Unreleased: true,
+			},
 		},
 		Supported:  true,
 		Volatility: Immutable,
@@ -575,6 +604,15 @@ var functions = []Function{
 				Result: Result{Variable: 2},
 				Text:   "(LIST<S>) -> S",
 			},
+			{
+				Parameters: []Parameter{{
+					Kind: datatype.KindJson,
+					List: true,
+				}},
+				Result:     Result{Kind: datatype.KindJson},
+				Text:       "(LIST<JSON>) -> JSON",
+				Unreleased: true,
+			},
 		},
 		Supported:  true,
 		Volatility: Immutable,
@@ -596,6 +634,15 @@ var functions = []Function{
 				Result: Result{Variable: 2},
 				Text:   "(LIST<S>) -> S",
 			},
+			{
+				Parameters: []Parameter{{
+					Kind: datatype.KindJson,
+					List: true,
+				}},
+				Result:     Result{Kind: datatype.KindJson},
+				Text:       "(LIST<JSON>) -> JSON",
+				Unreleased: true,
+			},
 		},
 		Supported:  true,
 		Volatility: Immutable,
@@ -616,6 +663,15 @@ var functions = []Function{
 				}, {Set: SetInteger}},
 				Result: Result{Variable: 2},
 				Text:   "(LIST<S>, int) -> S",
+			},
+			{
+				Parameters: []Parameter{{
+					Kind: datatype.KindJson,
+					List: true,
+				}, {Set: SetInteger}},
+				Result:     Result{Kind: datatype.KindJson},
+				Text:       "(LIST<JSON>, int) -> JSON",
+				Unreleased: true,
 			},
 		},
 		Supported:  true,
@@ -2093,6 +2149,193 @@ var functions = []Function{
 	},
 	{
 		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "json",
+		ID:       JSONValue,
+		MayError: true,
+		Name:     "json_value",
+		Null:     NullAlways,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindJson}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}},
+				Result:     Result{Field: true},
+				Text:       "(JSON, const STRING) -> field",
+				Unreleased: true,
+			},
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}},
+				Result:     Result{Field: true},
+				Text:       "(STRING, const STRING) -> field",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "json",
+		ID:       TryJSONValue,
+		Name:     "try_json_value",
+		Null:     NullAlways,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindJson}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}},
+				Result:     Result{Field: true},
+				Text:       "(JSON, const STRING) -> field",
+				Unreleased: true,
+			},
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}},
+				Result:     Result{Field: true},
+				Text:       "(STRING, const STRING) -> field",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "json",
+		ID:       JSONExists,
+		MayError: true,
+		Name:     "json_exists",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindJson}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}},
+				Result:     Result{Kind: datatype.KindBool},
+				Text:       "(JSON, const STRING) -> BOOL",
+				Unreleased: true,
+			},
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}, {
+					Constant: true,
+					Kind:     datatype.KindString,
+				}},
+				Result:     Result{Kind: datatype.KindBool},
+				Text:       "(STRING, const STRING) -> BOOL",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "json",
+		ID:       JSONObject,
+		MayError: true,
+		Name:     "json_object",
+		Null:     NullNever,
+		Signatures: []Signature{
+			{
+				Result:     Result{Kind: datatype.KindJson},
+				Text:       "() -> JSON",
+				Unreleased: true,
+			},
+			{
+				Parameters: []Parameter{{
+					Constant: true,
+					Kind:     datatype.KindString,
+				}, {Set: SetAny}},
+				Result:     Result{Kind: datatype.KindJson},
+				Text:       "(const STRING, any...) -> JSON",
+				Unreleased: true,
+				Variadic:   true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "json",
+		ID:       JSONMerge,
+		MayError: true,
+		Name:     "json_merge",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindJson}, {Kind: datatype.KindJson}},
+				Result:     Result{Kind: datatype.KindJson},
+				Text:       "(JSON, JSON) -> JSON",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "json",
+		ID:       ToJSON,
+		MayError: true,
+		Name:     "to_json",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Set: SetAny}},
+				Result:     Result{Kind: datatype.KindJson},
+				Text:       "(any) -> JSON",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "json",
+		ID:       ParseJSON,
+		MayError: true,
+		Name:     "parse_json",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindString}},
+				Result:     Result{Kind: datatype.KindJson},
+				Text:       "(STRING) -> JSON",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
+		Group:    "json",
+		ID:       JSONText,
+		Name:     "json_text",
+		Null:     NullStrict,
+		Signatures: []Signature{
+			{
+				Parameters: []Parameter{{Kind: datatype.KindJson}},
+				Result:     Result{Kind: datatype.KindString},
+				Text:       "(JSON) -> STRING",
+				Unreleased: true,
+			},
+		},
+		Supported:  true,
+		Volatility: Immutable,
+	},
+	{
+		Contexts: ContextIngestorFilter | ContextIngestorSet | ContextIngestorWhere | ContextIngestorBranch | ContextSourcePredicate | ContextFilter | ContextDeduplicateKey | ContextOrderKey | ContextRouteSet | ContextRouteWhere | ContextReingestorBranch | ContextGeneratorSet | ContextGeneratorWhere | ContextAggregateArgument | ContextWindowSet | ContextWindowWhere | ContextTensorInput | ContextGeneratedSet | ContextGeneratedWhere | ContextLeftPredicate | ContextRightPredicate | ContextCorrelation | ContextCorrelatorSet | ContextCorrelatorWhere | ContextEmitterPredicate | ContextEmitterSet | ContextEmitterWhere | ContextHeaderArgument | ContextRequestPart | ContextValues | ContextDirectWhere | ContextGroupKey | ContextSubscription | ContextErrorSet | ContextGeneralErrorSet | ContextStateDefault | ContextFunctionBody,
 		Group:    "numbers",
 		ID:       Trunc,
 		MayError: true,
@@ -2670,6 +2913,11 @@ var scalarNames = map[string]ID{
 	"is_nan":           IsNaN,
 	"is_null":          IsNull,
 	"join":             Join,
+	"json_exists":      JSONExists,
+	"json_merge":       JSONMerge,
+	"json_object":      JSONObject,
+	"json_text":        JSONText,
+	"json_value":       JSONValue,
 	"last":             ListLast,
 	"leak_sensitive":   LeakSensitive,
 	"least":            Least,
@@ -2690,6 +2938,7 @@ var scalarNames = map[string]ID{
 	"now":              Now,
 	"nth":              ListNth,
 	"nullif":           NullIf,
+	"parse_json":       ParseJSON,
 	"parse_time":       ParseTime,
 	"pow":              Pow,
 	"power":            Pow,
@@ -2728,9 +2977,11 @@ var scalarNames = map[string]ID{
 	"to_epoch":         ToEpoch,
 	"to_epoch_ms":      ToEpochMs,
 	"to_hex":           ToHex,
+	"to_json":          ToJSON,
 	"translate":        Translate,
 	"trim":             Trim,
 	"trunc":            Trunc,
+	"try_json_value":   TryJSONValue,
 	"try_parse_time":   TryParseTime,
 	"try_strptime":     TryParseTime,
 	"upper":            Upper,

@@ -105,7 +105,7 @@ const (
 	SetExact Set = iota
 	// SetAny: every type.
 	SetAny
-	// SetScalar: every type but ARRAY and VEC.
+	// SetScalar: every type but ARRAY, VEC and JSON.
 	SetScalar
 	// SetNumeric: integers and floats.
 	SetNumeric
@@ -120,7 +120,7 @@ func (s Set) has(kind datatype.Kind) bool {
 	case SetAny:
 		return true
 	case SetScalar:
-		return kind != datatype.KindArray && kind != datatype.KindVec
+		return kind <= datatype.KindDatetime
 	case SetNumeric:
 		return integer || kind == datatype.KindF32 || kind == datatype.KindF64
 	case SetInteger:

@@ -68,6 +68,10 @@ func (v *WireJSONField) Clone() *WireJSONField {
 		copied := *v.External
 		c.External = &copied
 	}
+	if v.Path != nil {
+		copied := *v.Path
+		c.Path = &copied
+	}
 	return &c
 }
 
@@ -122,6 +126,20 @@ func (v *Codec) Clone() *Codec {
 	for i := range c.Epochs {
 		c.Epochs[i] = *v.Epochs[i].Clone()
 	}
+	c.Dates = slices.Clone(v.Dates)
+	c.Decimals = slices.Clone(v.Decimals)
+	for i := range c.Decimals {
+		c.Decimals[i] = *v.Decimals[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *DecimalEncoding) Clone() *DecimalEncoding {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 
@@ -213,6 +231,19 @@ func (v *WireSyslog) Clone() *WireSyslog {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *WireText) Clone() *WireText {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	if v.Separator != nil {
+		copied := *v.Separator
+		c.Separator = &copied
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *ResourceBinding) Clone() *ResourceBinding {
 	if v == nil {
 		return nil
@@ -271,6 +302,16 @@ func (v *Endpoint) Clone() *Endpoint {
 	}
 	c := *v
 	c.Users = slices.Clone(v.Users)
+	c.Signature = v.Signature.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *EndpointSignature) Clone() *EndpointSignature {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 
@@ -535,6 +576,17 @@ func (v *Call) Clone() *Call {
 	for i := range c.Arguments {
 		c.Arguments[i] = CloneExpression(v.Arguments[i])
 	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *JSONValue) Clone() *JSONValue {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Document = CloneExpression(v.Document)
+	c.Type = *v.Type.Clone()
 	return &c
 }
 
@@ -1863,6 +1915,8 @@ func CloneCodecWire(value CodecWire) CodecWire {
 		return v.Clone()
 	case *WireSyslog:
 		return v.Clone()
+	case *WireText:
+		return v.Clone()
 	}
 	return nil
 }
@@ -1914,6 +1968,8 @@ func CloneExpression(value Expression) Expression {
 	case *In:
 		return v.Clone()
 	case *Between:
+		return v.Clone()
+	case *JSONValue:
 		return v.Clone()
 	}
 	return nil

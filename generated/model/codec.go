@@ -102,9 +102,22 @@ func (v *WireJSONSchema) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *WireJSONField) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if v.Path != nil {
+		size = canonical.Reach(size, canonical.SizeOf(1, 3))
+	}
+	if v.Rest {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *WireJSONField) Encode() ([]byte, error) {
-	return canonical.Encode("WireJSONField", modelwire.NewRootWireJSONField, v.ToWire)
+	return canonical.Encode("WireJSONField", canonical.Root[modelwire.WireJSONField](v.WireSize()), v.ToWire)
 }
 
 // DecodeWireJSONField reads canonical bytes and refuses any others with a *canonical.Error.
@@ -185,6 +198,12 @@ func (v *Codec) WireSize() canonical.Size {
 	if len(v.Epochs) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 5))
 	}
+	if len(v.Dates) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 6))
+	}
+	if len(v.Decimals) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 7))
+	}
 	return size
 }
 
@@ -204,6 +223,25 @@ func DecodeCodec(data []byte) (*Codec, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Codec) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *DecimalEncoding) Encode() ([]byte, error) {
+	return canonical.Encode("DecimalEncoding", modelwire.NewRootDecimalEncoding, v.ToWire)
+}
+
+// DecodeDecimalEncoding reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeDecimalEncoding(data []byte) (*DecimalEncoding, error) {
+	v := new(DecimalEncoding)
+	if err := canonical.Decode("DecimalEncoding", data, modelwire.ReadRootDecimalEncoding, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *DecimalEncoding) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
@@ -370,6 +408,25 @@ func (v *WireSyslog) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *WireText) Encode() ([]byte, error) {
+	return canonical.Encode("WireText", modelwire.NewRootWireText, v.ToWire)
+}
+
+// DecodeWireText reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeWireText(data []byte) (*WireText, error) {
+	v := new(WireText)
+	if err := canonical.Decode("WireText", data, modelwire.ReadRootWireText, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *WireText) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ResourceBinding) Encode() ([]byte, error) {
 	return canonical.Encode("ResourceBinding", modelwire.NewRootResourceBinding, v.ToWire)
 }
@@ -474,6 +531,9 @@ func (v *Endpoint) WireSize() canonical.Size {
 	if len(v.Users) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 5))
 	}
+	if v.Signature != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 6))
+	}
 	return size
 }
 
@@ -493,6 +553,25 @@ func DecodeEndpoint(data []byte) (*Endpoint, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Endpoint) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *EndpointSignature) Encode() ([]byte, error) {
+	return canonical.Encode("EndpointSignature", modelwire.NewRootEndpointSignature, v.ToWire)
+}
+
+// DecodeEndpointSignature reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeEndpointSignature(data []byte) (*EndpointSignature, error) {
+	v := new(EndpointSignature)
+	if err := canonical.Decode("EndpointSignature", data, modelwire.ReadRootEndpointSignature, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *EndpointSignature) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
@@ -962,6 +1041,25 @@ func DecodeCall(data []byte) (*Call, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Call) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *JSONValue) Encode() ([]byte, error) {
+	return canonical.Encode("JSONValue", modelwire.NewRootJSONValue, v.ToWire)
+}
+
+// DecodeJSONValue reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeJSONValue(data []byte) (*JSONValue, error) {
+	v := new(JSONValue)
+	if err := canonical.Decode("JSONValue", data, modelwire.ReadRootJSONValue, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *JSONValue) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -100,6 +100,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*model.Codec).Equal,
 		})
 	})
+	t.Run("DecimalEncoding", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.DecimalEncoding]{
+			Clone:  (*model.DecimalEncoding).Clone,
+			Decode: model.DecodeDecimalEncoding,
+			Draw:   modeltest.DecimalEncoding(),
+			Encode: (*model.DecimalEncoding).Encode,
+			Equal:  (*model.DecimalEncoding).Equal,
+		})
+	})
 	t.Run("EpochEncoding", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.EpochEncoding]{
 			Clone:  (*model.EpochEncoding).Clone,
@@ -172,6 +181,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*model.WireSyslog).Equal,
 		})
 	})
+	t.Run("WireText", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WireText]{
+			Clone:  (*model.WireText).Clone,
+			Decode: model.DecodeWireText,
+			Draw:   modeltest.WireText(),
+			Encode: (*model.WireText).Encode,
+			Equal:  (*model.WireText).Equal,
+		})
+	})
 	t.Run("ResourceBinding", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.ResourceBinding]{
 			Clone:  (*model.ResourceBinding).Clone,
@@ -224,6 +242,15 @@ func TestRoundTrip(t *testing.T) {
 			Draw:   modeltest.Endpoint(),
 			Encode: (*model.Endpoint).Encode,
 			Equal:  (*model.Endpoint).Equal,
+		})
+	})
+	t.Run("EndpointSignature", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.EndpointSignature]{
+			Clone:  (*model.EndpointSignature).Clone,
+			Decode: model.DecodeEndpointSignature,
+			Draw:   modeltest.EndpointSignature(),
+			Encode: (*model.EndpointSignature).Encode,
+			Equal:  (*model.EndpointSignature).Equal,
 		})
 	})
 	t.Run("SignalingProtocol", func(t *testing.T) {
@@ -440,6 +467,15 @@ func TestRoundTrip(t *testing.T) {
 			Draw:   modeltest.Call(),
 			Encode: (*model.Call).Encode,
 			Equal:  (*model.Call).Equal,
+		})
+	})
+	t.Run("JSONValue", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.JSONValue]{
+			Clone:  (*model.JSONValue).Clone,
+			Decode: model.DecodeJSONValue,
+			Draw:   modeltest.JSONValue(),
+			Encode: (*model.JSONValue).Encode,
+			Equal:  (*model.JSONValue).Equal,
 		})
 	})
 	t.Run("UDFCall", func(t *testing.T) {

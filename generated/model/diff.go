@@ -223,6 +223,22 @@ func (a *Codec) diff(b *Codec, path string, changes []Change) []Change {
 			Path:   path + "epochs",
 		})
 	}
+	if !slices.Equal(a.Dates, b.Dates) {
+		changes = append(changes, Change{
+			Aspect: "definition",
+			Level:  LevelDomainPause,
+			Path:   path + "dates",
+		})
+	}
+	if !slices.EqualFunc(a.Decimals, b.Decimals, func(x, y DecimalEncoding) bool {
+		return x.Equal(&y)
+	}) {
+		changes = append(changes, Change{
+			Aspect: "definition",
+			Level:  LevelDomainPause,
+			Path:   path + "decimals",
+		})
+	}
 	return changes
 }
 
@@ -339,6 +355,13 @@ func (a *Endpoint) diff(b *Endpoint, path string, changes []Change) []Change {
 			Aspect: "definition",
 			Level:  LevelDomainPause,
 			Path:   path + "users",
+		})
+	}
+	if !a.Signature.Equal(b.Signature) {
+		changes = append(changes, Change{
+			Aspect: "definition",
+			Level:  LevelDomainPause,
+			Path:   path + "signature",
 		})
 	}
 	return changes

@@ -117,6 +117,64 @@ func ParseScriptLanguage(name string) (ScriptLanguage, bool) {
 	return 0, false
 }
 
+// TextFormat: Formats whose values are texts without types of their own.
+type TextFormat uint8
+
+// Values of TextFormat.
+const (
+	// Rows of cells.
+	TextFormatCsv TextFormat = iota
+	// One value.
+	TextFormatText
+	// The fields of an HTML form.
+	TextFormatForm
+)
+
+// textFormatTotal is the number of values of TextFormat.
+const textFormatTotal = 3
+
+var textFormatNames = [textFormatTotal]string{
+	"CSV",
+	"TEXT",
+	"FORM",
+}
+var textFormatTexts = [textFormatTotal]string{
+	"CSV",
+	"TEXT",
+	"FORM",
+}
+
+// Valid tells whether v is a declared value.
+func (v TextFormat) Valid() bool {
+	return int(v) < textFormatTotal
+}
+
+// String gives the name in the spec.
+func (v TextFormat) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("TextFormat(%d)", uint8(v))
+	}
+	return textFormatNames[v]
+}
+
+// Text gives the form that people read.
+func (v TextFormat) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("TextFormat(%d)", uint8(v))
+	}
+	return textFormatTexts[v]
+}
+
+// ParseTextFormat finds a value by the name in the spec.
+func ParseTextFormat(name string) (TextFormat, bool) {
+	for i, candidate := range textFormatNames {
+		if candidate == name {
+			return TextFormat(i), true
+		}
+	}
+	return 0, false
+}
+
 // Scope: Where a field reference reads from.
 type Scope uint8
 
@@ -1577,20 +1635,24 @@ const (
 	CredentialToken
 	// A certificate from an authority in client-ca.crt of the vhost.
 	CredentialCertificate
+	// A signature of the body.
+	CredentialSignature
 )
 
 // credentialTotal is the number of values of Credential.
-const credentialTotal = 3
+const credentialTotal = 4
 
 var credentialNames = [credentialTotal]string{
 	"NONE",
 	"TOKEN",
 	"CERTIFICATE",
+	"SIGNATURE",
 }
 var credentialTexts = [credentialTotal]string{
 	"NONE",
 	"TOKEN",
 	"CLIENT CERTIFICATE",
+	"SIGNATURE",
 }
 
 // Valid tells whether v is a declared value.

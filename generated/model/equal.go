@@ -71,7 +71,9 @@ func (a *WireJSONField) Equal(b *WireJSONField) bool {
 	return a.Name == b.Name &&
 		a.Type == b.Type &&
 		a.Optional == b.Optional &&
-		(a.External == nil) == (b.External == nil) && (a.External == nil || *a.External == *b.External)
+		(a.External == nil) == (b.External == nil) && (a.External == nil || *a.External == *b.External) &&
+		(a.Path == nil) == (b.Path == nil) && (a.Path == nil || *a.Path == *b.Path) &&
+		a.Rest == b.Rest
 }
 
 // Equal compares all fields deeply.
@@ -120,7 +122,20 @@ func (a *Codec) Equal(b *Codec) bool {
 		slices.Equal(a.Encodings, b.Encodings) &&
 		slices.EqualFunc(a.Epochs, b.Epochs, func(x, y EpochEncoding) bool {
 			return x.Equal(&y)
+		}) &&
+		slices.Equal(a.Dates, b.Dates) &&
+		slices.EqualFunc(a.Decimals, b.Decimals, func(x, y DecimalEncoding) bool {
+			return x.Equal(&y)
 		})
+}
+
+// Equal compares all fields deeply.
+func (a *DecimalEncoding) Equal(b *DecimalEncoding) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Field == b.Field &&
+		a.Places == b.Places
 }
 
 // Equal compares all fields deeply.
@@ -197,6 +212,16 @@ func (a *WireSyslog) Equal(b *WireSyslog) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *WireText) Equal(b *WireText) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Format == b.Format &&
+		(a.Separator == nil) == (b.Separator == nil) && (a.Separator == nil || *a.Separator == *b.Separator) &&
+		a.WithoutHeader == b.WithoutHeader
+}
+
+// Equal compares all fields deeply.
 func (a *ResourceBinding) Equal(b *ResourceBinding) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -258,7 +283,17 @@ func (a *Endpoint) Equal(b *Endpoint) bool {
 		a.Type == b.Type &&
 		a.Signaling == b.Signaling &&
 		a.Requires == b.Requires &&
-		slices.Equal(a.Users, b.Users)
+		slices.Equal(a.Users, b.Users) &&
+		a.Signature.Equal(b.Signature)
+}
+
+// Equal compares all fields deeply.
+func (a *EndpointSignature) Equal(b *EndpointSignature) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Header == b.Header &&
+		a.Secret == b.Secret
 }
 
 // Equal compares all fields deeply.
@@ -510,6 +545,17 @@ func (a *Call) Equal(b *Call) bool {
 		slices.EqualFunc(a.Arguments, b.Arguments, func(x, y Expression) bool {
 			return EqualExpression(x, y)
 		})
+}
+
+// Equal compares all fields deeply.
+func (a *JSONValue) Equal(b *JSONValue) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return EqualExpression(a.Document, b.Document) &&
+		a.Path == b.Path &&
+		a.Type.Equal(&b.Type) &&
+		a.Try == b.Try
 }
 
 // Equal compares all fields deeply.
@@ -1731,6 +1777,9 @@ func EqualCodecWire(a, b CodecWire) bool {
 	case *WireSyslog:
 		y, same := b.(*WireSyslog)
 		return same && x.Equal(y)
+	case *WireText:
+		y, same := b.(*WireText)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -1801,6 +1850,9 @@ func EqualExpression(a, b Expression) bool {
 		return same && x.Equal(y)
 	case *Between:
 		y, same := b.(*Between)
+		return same && x.Equal(y)
+	case *JSONValue:
+		y, same := b.(*JSONValue)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -86,6 +86,12 @@ func (v *Call) expressions(path string, visit func(path string, e Expression)) {
 	}
 }
 
+func (v *JSONValue) expressions(path string, visit func(path string, e Expression)) {
+	if v.Document != nil {
+		visit(path+"document", v.Document)
+	}
+}
+
 func (v *UDFCall) expressions(path string, visit func(path string, e Expression)) {
 	for i := range v.Arguments {
 		if v.Arguments[i] != nil {
@@ -502,6 +508,8 @@ func expressionsExpression(value Expression, path string, visit func(path string
 	case *In:
 		v.expressions(path, visit)
 	case *Between:
+		v.expressions(path, visit)
+	case *JSONValue:
 		v.expressions(path, visit)
 	}
 }

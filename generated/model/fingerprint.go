@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "742fed3a240c4af8cdada207f4b8fbf709f88df1b03e145b4de8c43c15f8edf6"
+const Fingerprint = "e094c11f529dd1e3622ab3a041be64c76a1256b896fffa285b37948957c31583"

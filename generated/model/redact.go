@@ -10,7 +10,7 @@ import (
 
 // String gives the record without its sensitive values.
 func (v Codec) String() string {
-	return fmt.Sprintf("Codec{Name:%+v Wire:%+v Schema:%+v Encodings:%+v Epochs:%+v}", v.Name, v.Wire, v.Schema, v.Encodings, v.Epochs)
+	return fmt.Sprintf("Codec{Name:%+v Wire:%+v Schema:%+v Encodings:%+v Epochs:%+v Dates:%+v Decimals:%+v}", v.Name, v.Wire, v.Schema, v.Encodings, v.Epochs, v.Dates, v.Decimals)
 }
 
 // GoString gives the same text as String.

@@ -220,6 +220,10 @@ func (v *Call) references(path string, visit func(Reference)) {
 	}
 }
 
+func (v *JSONValue) references(path string, visit func(Reference)) {
+	referencesExpression(v.Document, path+"document.", visit)
+}
+
 func (v *UDFCall) references(path string, visit func(Reference)) {
 	if v.Function != "" {
 		visit(Reference{
@@ -1043,6 +1047,8 @@ func referencesExpression(value Expression, path string, visit func(Reference)) 
 	case *In:
 		v.references(path, visit)
 	case *Between:
+		v.references(path, visit)
+	case *JSONValue:
 		v.references(path, visit)
 	}
 }

@@ -104,6 +104,10 @@ type WireJSONField struct {
 	Optional bool
 	// External: Key in the payload, verbatim; the name when absent.
 	External *string
+	// Path: Place of a nested value, such as $.order.id; absent for a member of the record.
+	Path *string
+	// Rest: Whether it holds the members that no field has as its key.
+	Rest bool
 }
 
 // WireCBORSchema: The CBOR form of a record.
@@ -186,6 +190,10 @@ type Codec struct {
 	Encodings []string
 	// Epochs: DATETIME fields written as numbers; none with a SYSLOG wire.
 	Epochs []EpochEncoding
+	// Dates: DATETIME fields written as their day in UTC.
+	Dates []string
+	// Decimals: Integer fields written with a decimal point.
+	Decimals []DecimalEncoding
 }
 
 // ModelKind gives the kind of this Model.
@@ -204,6 +212,14 @@ func (m *Codec) ModelKey() Key {
 		Kind: KindCodec,
 		Name: m.Name,
 	}
+}
+
+// DecimalEncoding: ENCODE AS DECIMAL: an integer that counts the last place of a decimal number.
+type DecimalEncoding struct {
+	// Field: The field.
+	Field string
+	// Places: Digits behind the point.
+	Places uint64
 }
 
 // EpochEncoding: ENCODE AS EPOCH or EPOCH_MS: a DATETIME as the time since 1970-01-01T00:00Z. An
@@ -267,6 +283,16 @@ type WireProtobuf struct {
 
 // WireSyslog: A codec over RFC 5424 syslog records.
 type WireSyslog struct{}
+
+// WireText: A codec that reads texts as the types of its schema.
+type WireText struct {
+	// Format: The format.
+	Format TextFormat
+	// Separator: Between the cells, as written; a comma when absent.
+	Separator *string
+	// WithoutHeader: Whether the cells are the fields in their order.
+	WithoutHeader bool
+}
 
 // ResourceBinding: One version of an uploaded resource.
 type ResourceBinding struct {
@@ -368,6 +394,8 @@ type Endpoint struct {
 	Requires Credential
 	// Users: Whose tokens count; empty for all who may change the domain.
 	Users []string
+	// Signature: Present exactly for SIGNATURE.
+	Signature *EndpointSignature
 }
 
 // ModelKind gives the kind of this Model.
@@ -386,6 +414,14 @@ func (m *Endpoint) ModelKey() Key {
 		Kind: KindEndpoint,
 		Name: m.Name,
 	}
+}
+
+// EndpointSignature: How senders sign a body with HMAC-SHA256.
+type EndpointSignature struct {
+	// Header: The header that holds the signature.
+	Header string
+	// Secret: Name of the secret that is the key.
+	Secret string
 }
 
 // SignalingProtocol: The handshake of a WebSocket before its data.
@@ -734,6 +770,18 @@ type Call struct {
 	Function string
 	// Arguments: Arguments in written order.
 	Arguments []Expression
+}
+
+// JSONValue: JSON_VALUE or TRY_JSON_VALUE.
+type JSONValue struct {
+	// Document: A JSON, or a STRING that holds one.
+	Document Expression
+	// Path: Place of the value.
+	Path string
+	// Type: Type of the value.
+	Type datatype.Type
+	// Try: Whether it gives null where the row would fail.
+	Try bool
 }
 
 // UDFCall: A call of a user-defined function.

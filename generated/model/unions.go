@@ -15,6 +15,7 @@ func (*WireAVRO) isCodecWire()     {}
 func (*WireNative) isCodecWire()   {}
 func (*WireProtobuf) isCodecWire() {}
 func (*WireSyslog) isCodecWire()   {}
+func (*WireText) isCodecWire()     {}
 
 // CodecWireVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -25,6 +26,7 @@ type CodecWireVisitor[R any] interface {
 	VisitWireNative(*WireNative) R
 	VisitWireProtobuf(*WireProtobuf) R
 	VisitWireSyslog(*WireSyslog) R
+	VisitWireText(*WireText) R
 }
 
 // VisitCodecWire calls the method of the value's variant; value must not be nil.
@@ -42,6 +44,8 @@ func VisitCodecWire[R any](value CodecWire, visitor CodecWireVisitor[R]) R {
 		return visitor.VisitWireProtobuf(v)
 	case *WireSyslog:
 		return visitor.VisitWireSyslog(v)
+	case *WireText:
+		return visitor.VisitWireText(v)
 	}
 	panic("model: nil CodecWire")
 }
@@ -98,6 +102,7 @@ func (*Case) isExpression()           {}
 func (*TryCast) isExpression()        {}
 func (*In) isExpression()             {}
 func (*Between) isExpression()        {}
+func (*JSONValue) isExpression()      {}
 
 // ExpressionVisitor has one method per variant, so that a new variant fails to compile until
 // every visitor deals with it.
@@ -119,6 +124,7 @@ type ExpressionVisitor[R any] interface {
 	VisitTryCast(*TryCast) R
 	VisitIn(*In) R
 	VisitBetween(*Between) R
+	VisitJSONValue(*JSONValue) R
 }
 
 // VisitExpression calls the method of the value's variant; value must not be nil.
@@ -158,6 +164,8 @@ func VisitExpression[R any](value Expression, visitor ExpressionVisitor[R]) R {
 		return visitor.VisitIn(v)
 	case *Between:
 		return visitor.VisitBetween(v)
+	case *JSONValue:
+		return visitor.VisitJSONValue(v)
 	}
 	panic("model: nil Expression")
 }

@@ -13,12 +13,119 @@ func (v BinaryOperator) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v Credential) Unreleased() string {
+	if v >= 3 {
+		return "Credential." + v.String()
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Schema) Unreleased() string {
+	for i := range v.Fields {
+		if name := v.Fields[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *SchemaField) Unreleased() string {
+	if name := v.Type.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *WireJSONSchema) Unreleased() string {
+	for i := range v.Fields {
+		if name := v.Fields[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *WireJSONField) Unreleased() string {
+	if v.Path != nil {
+		return "WireJSONField.Path"
+	}
+	if v.Rest {
+		return "WireJSONField.Rest"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *WireCBORSchema) Unreleased() string {
+	for i := range v.Fields {
+		if name := v.Fields[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Codec) Unreleased() string {
+	if name := UnreleasedCodecWire(v.Wire); name != "" {
+		return name
+	}
+	if len(v.Dates) > 0 {
+		return "Codec.Dates"
+	}
+	if len(v.Decimals) > 0 {
+		return "Codec.Decimals"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Endpoint) Unreleased() string {
+	if name := v.Requires.Unreleased(); name != "" {
+		return name
+	}
+	if v.Signature != nil {
+		return "Endpoint.Signature"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *UDF) Unreleased() string {
+	for i := range v.Arguments {
+		if name := v.Arguments[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	if name := v.Returns.Unreleased(); name != "" {
+		return name
+	}
 	if v.Language != 0 {
 		return "UDF.Language"
 	}
 	if v.Body != nil {
 		return "UDF.Body"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *UDFArgument) Unreleased() string {
+	if name := v.Type.Unreleased(); name != "" {
+		return name
 	}
 	return ""
 }
@@ -51,6 +158,9 @@ func (v *Binary) Unreleased() string {
 // is none.
 func (v *Cast) Unreleased() string {
 	if name := UnreleasedExpression(v.Operand); name != "" {
+		return name
+	}
+	if name := v.Target.Unreleased(); name != "" {
 		return name
 	}
 	return ""
@@ -724,6 +834,16 @@ func (v *Generator) Unreleased() string {
 	return ""
 }
 
+// UnreleasedCodecWire names the first thing in v that the last release cannot decode; it is empty
+// if there is none.
+func UnreleasedCodecWire(v CodecWire) string {
+	switch v.(type) {
+	case *WireText:
+		return "WireText"
+	}
+	return ""
+}
+
 // UnreleasedExpression names the first thing in v that the last release cannot decode; it is
 // empty if there is none.
 func UnreleasedExpression(v Expression) string {
@@ -750,6 +870,8 @@ func UnreleasedExpression(v Expression) string {
 		return "In"
 	case *Between:
 		return "Between"
+	case *JSONValue:
+		return "JSONValue"
 	}
 	return ""
 }
@@ -778,6 +900,16 @@ func UnreleasedStatePolicy(v StatePolicy) string {
 // there is none.
 func UnreleasedModel(v Model) string {
 	switch v := v.(type) {
+	case *Schema:
+		return v.Unreleased()
+	case *WireJSONSchema:
+		return v.Unreleased()
+	case *WireCBORSchema:
+		return v.Unreleased()
+	case *Codec:
+		return v.Unreleased()
+	case *Endpoint:
+		return v.Unreleased()
 	case *UDF:
 		return v.Unreleased()
 	case *Ingestor:

@@ -72,7 +72,7 @@ func (v *SchemaField) FromWire(w modelwire.SchemaField, d *canonical.Decoder) {
 func (v *WireJSONSchema) ToWire(w modelwire.WireJSONSchema, e *canonical.Encoder) {
 	e.Text("name", v.Name, w.SetName)
 	canonical.PutEnum(e, "mode", v.Mode, w.SetMode)
-	canonical.PutStructs(e, "fields", v.Fields, w.NewFields, (*WireJSONField).ToWire)
+	canonical.PutStructs(e, "fields", v.Fields, canonical.SizedList(w.Segment(), v.Fields, (*WireJSONField).WireSize, w.SetFields), (*WireJSONField).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -91,6 +91,13 @@ func (v *WireJSONField) ToWire(w modelwire.WireJSONField, e *canonical.Encoder) 
 		w.SetExternalPresent(true)
 		e.Text("external", *v.External, w.SetExternal)
 	}
+	if v.Path != nil {
+		w.SetPathPresent(true)
+		e.Text("path", *v.Path, w.SetPath)
+	}
+	if v.Rest {
+		w.SetRest(v.Rest)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -102,13 +109,18 @@ func (v *WireJSONField) FromWire(w modelwire.WireJSONField, d *canonical.Decoder
 		value := d.Text("external", w.External)
 		v.External = &value
 	}
+	if w.PathPresent() {
+		value := d.Text("path", w.Path)
+		v.Path = &value
+	}
+	v.Rest = w.Rest()
 }
 
 // ToWire fills the wire form of the record.
 func (v *WireCBORSchema) ToWire(w modelwire.WireCBORSchema, e *canonical.Encoder) {
 	e.Text("name", v.Name, w.SetName)
 	canonical.PutEnum(e, "mode", v.Mode, w.SetMode)
-	canonical.PutStructs(e, "fields", v.Fields, w.NewFields, (*WireJSONField).ToWire)
+	canonical.PutStructs(e, "fields", v.Fields, canonical.SizedList(w.Segment(), v.Fields, (*WireJSONField).WireSize, w.SetFields), (*WireJSONField).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -161,6 +173,8 @@ func (v *Codec) ToWire(w modelwire.Codec, e *canonical.Encoder) {
 	e.Text("schema", v.Schema, w.SetSchema)
 	canonical.PutTexts(e, "encodings", v.Encodings, w.NewEncodings)
 	canonical.PutStructs(e, "epochs", v.Epochs, w.NewEpochs, (*EpochEncoding).ToWire)
+	canonical.PutTexts(e, "dates", v.Dates, w.NewDates)
+	canonical.PutStructs(e, "decimals", v.Decimals, w.NewDecimals, (*DecimalEncoding).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -170,6 +184,20 @@ func (v *Codec) FromWire(w modelwire.Codec, d *canonical.Decoder) {
 	v.Schema = d.Text("schema", w.Schema)
 	v.Encodings = canonical.Texts(d, "encodings", w.Encodings)
 	v.Epochs = canonical.Structs(d, "epochs", w.Epochs, (*EpochEncoding).FromWire)
+	v.Dates = canonical.Texts(d, "dates", w.Dates)
+	v.Decimals = canonical.Structs(d, "decimals", w.Decimals, (*DecimalEncoding).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *DecimalEncoding) ToWire(w modelwire.DecimalEncoding, e *canonical.Encoder) {
+	e.Text("field", v.Field, w.SetField)
+	w.SetPlaces(v.Places)
+}
+
+// FromWire reads the wire form of the record.
+func (v *DecimalEncoding) FromWire(w modelwire.DecimalEncoding, d *canonical.Decoder) {
+	v.Field = d.Text("field", w.Field)
+	v.Places = w.Places()
 }
 
 // ToWire fills the wire form of the record.
@@ -277,6 +305,26 @@ func (*WireSyslog) ToWire(w modelwire.WireSyslog, e *canonical.Encoder) {}
 func (*WireSyslog) FromWire(w modelwire.WireSyslog, d *canonical.Decoder) {}
 
 // ToWire fills the wire form of the record.
+func (v *WireText) ToWire(w modelwire.WireText, e *canonical.Encoder) {
+	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
+	if v.Separator != nil {
+		w.SetSeparatorPresent(true)
+		e.Text("separator", *v.Separator, w.SetSeparator)
+	}
+	w.SetWithoutHeader(v.WithoutHeader)
+}
+
+// FromWire reads the wire form of the record.
+func (v *WireText) FromWire(w modelwire.WireText, d *canonical.Decoder) {
+	v.Format = canonical.Enum[TextFormat](d, "format", w.Format())
+	if w.SeparatorPresent() {
+		value := d.Text("separator", w.Separator)
+		v.Separator = &value
+	}
+	v.WithoutHeader = w.WithoutHeader()
+}
+
+// ToWire fills the wire form of the record.
 func (v *ResourceBinding) ToWire(w modelwire.ResourceBinding, e *canonical.Encoder) {
 	e.Text("resource", v.Resource, w.SetResource)
 	w.SetVersion(v.Version)
@@ -365,6 +413,9 @@ func (v *Endpoint) ToWire(w modelwire.Endpoint, e *canonical.Encoder) {
 		canonical.PutEnum(e, "requires", v.Requires, w.SetRequires)
 	}
 	canonical.PutTexts(e, "users", v.Users, w.NewUsers)
+	if v.Signature != nil {
+		canonical.PutStruct(e, "signature", w.NewSignature, v.Signature.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -376,6 +427,22 @@ func (v *Endpoint) FromWire(w modelwire.Endpoint, d *canonical.Decoder) {
 	v.Signaling = d.Text("signaling", w.Signaling)
 	v.Requires = canonical.Enum[Credential](d, "requires", w.Requires())
 	v.Users = canonical.Texts(d, "users", w.Users)
+	if w.HasSignature() {
+		v.Signature = new(EndpointSignature)
+		canonical.Struct(d, "signature", w.Signature, v.Signature.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *EndpointSignature) ToWire(w modelwire.EndpointSignature, e *canonical.Encoder) {
+	e.Text("header", v.Header, w.SetHeader)
+	e.Text("secret", v.Secret, w.SetSecret)
+}
+
+// FromWire reads the wire form of the record.
+func (v *EndpointSignature) FromWire(w modelwire.EndpointSignature, d *canonical.Decoder) {
+	v.Header = d.Text("header", w.Header)
+	v.Secret = d.Text("secret", w.Secret)
 }
 
 // ToWire fills the wire form of the record.
@@ -727,6 +794,22 @@ func (v *Call) ToWire(w modelwire.Call, e *canonical.Encoder) {
 func (v *Call) FromWire(w modelwire.Call, d *canonical.Decoder) {
 	v.Function = d.Text("function", w.Function)
 	v.Arguments = canonical.Unions(d, "arguments", w.Arguments, ExpressionFromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *JSONValue) ToWire(w modelwire.JSONValue, e *canonical.Encoder) {
+	canonical.PutUnion(e, "document", v.Document, w.NewDocument, ExpressionToWire)
+	e.Text("path", v.Path, w.SetPath)
+	canonical.PutStruct(e, "type", w.NewType, v.Type.ToWire)
+	w.SetTry(v.Try)
+}
+
+// FromWire reads the wire form of the record.
+func (v *JSONValue) FromWire(w modelwire.JSONValue, d *canonical.Decoder) {
+	v.Document = canonical.Union(d, "document", w.Document, ExpressionFromWire)
+	v.Path = d.Text("path", w.Path)
+	canonical.Struct(d, "type", w.Type, v.Type.FromWire)
+	v.Try = w.Try()
 }
 
 // ToWire fills the wire form of the record.
@@ -2439,6 +2522,8 @@ func CodecWireToWire(value CodecWire, w modelwire.CodecWire, e *canonical.Encode
 		canonical.PutVariant(e, w.NewWireProtobuf, v.ToWire)
 	case *WireSyslog:
 		canonical.PutVariant(e, w.NewWireSyslog, v.ToWire)
+	case *WireText:
+		canonical.PutVariant(e, w.NewWireText, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2470,6 +2555,10 @@ func CodecWireFromWire(w modelwire.CodecWire, d *canonical.Decoder) CodecWire {
 	case modelwire.CodecWire_Which_wireSyslog:
 		v := new(WireSyslog)
 		canonical.Variant(d, w.WireSyslog, v.FromWire)
+		return v
+	case modelwire.CodecWire_Which_wireText:
+		v := new(WireText)
+		canonical.Variant(d, w.WireText, v.FromWire)
 		return v
 	}
 	d.Missing()
@@ -2541,6 +2630,8 @@ func ExpressionToWire(value Expression, w modelwire.Expression, e *canonical.Enc
 		canonical.PutVariant(e, w.NewIn, v.ToWire)
 	case *Between:
 		canonical.PutVariant(e, w.NewBetween, v.ToWire)
+	case *JSONValue:
+		canonical.PutVariant(e, w.NewJsonValue, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2616,6 +2707,10 @@ func ExpressionFromWire(w modelwire.Expression, d *canonical.Decoder) Expression
 	case modelwire.Expression_Which_between:
 		v := new(Between)
 		canonical.Variant(d, w.Between, v.FromWire)
+		return v
+	case modelwire.Expression_Which_jsonValue:
+		v := new(JSONValue)
+		canonical.Variant(d, w.JsonValue, v.FromWire)
 		return v
 	}
 	d.Missing()

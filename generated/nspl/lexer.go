@@ -64,10 +64,10 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "", "", "", "", "", "", "", "", "'{'", "'}'", "'['", "']'",
-		"'('", "')'", "','", "';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='",
-		"'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'", "'%'", "'=='", "'<>'",
-		"'||'",
+		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
+		"", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','", "';'",
+		"'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='",
+		"'+'", "'*'", "'/'", "'%'", "'=='", "'<>'", "'||'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -115,17 +115,18 @@ func nspllexerLexerInit() {
 		"ONTO", "OPERATION", "OVERFLOW", "PAUSE", "POLL", "PREFERENCES", "QUIESCE",
 		"REBIND", "REJECT", "REJECTED", "RELOCATE", "RELOCATION", "RESET", "RESOURCES",
 		"RESTORE", "RESUME", "RUN", "SOCKET", "SOURCE", "SUSPEND", "SYSLOG",
-		"TEXT", "TRANSACTION", "TRANSACTIONS", "WITHOUT", "ALIGNED", "LATENESS",
-		"KEEP", "TOMBSTONE", "UNNEST", "EPOCH", "EPOCH_MS", "BETWEEN", "DISTINCT",
-		"ILIKE", "IS", "LIKE", "ADMIN", "CERTIFICATE", "CHANGE", "EXPIRES",
-		"GRANT", "GRANTS", "READ", "REVOKE", "TOKEN", "TOKENS", "USERS", "MODELS",
-		"REBALANCE", "ROTO_0_13", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT",
-		"METADATA", "PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8", "UINT16",
-		"INT16", "UINT32", "INT32", "UINT64", "INT64", "FLOAT32", "FLOAT64",
-		"UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT",
-		"LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS",
-		"RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT",
-		"MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
+		"TEXT", "TRANSACTION", "TRANSACTIONS", "CSV", "DATE", "DECIMAL", "FORM",
+		"HEADER", "REST", "SECRET", "SEPARATOR", "SIGNATURE", "WITHOUT", "ALIGNED",
+		"LATENESS", "KEEP", "TOMBSTONE", "UNNEST", "EPOCH", "EPOCH_MS", "BETWEEN",
+		"DISTINCT", "ILIKE", "IS", "LIKE", "ADMIN", "CERTIFICATE", "CHANGE",
+		"EXPIRES", "GRANT", "GRANTS", "READ", "REVOKE", "TOKEN", "TOKENS", "USERS",
+		"MODELS", "REBALANCE", "ROTO_0_13", "CASE", "WHEN", "THEN", "ELSE",
+		"END", "INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE", "UINT8",
+		"INT8", "UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64", "FLOAT32",
+		"FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE",
+		"COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
+		"LEFT_PARENTHESIS", "RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK",
+		"COLON", "DOT", "MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
 		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL",
 		"LESS_OR_GREATER", "DOUBLE_BAR", "UNKNOWN",
 	}
@@ -139,7 +140,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 410, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 419, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -158,11 +159,11 @@ func nspllexerLexerInit() {
 		18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20, 1, 20, 1, 21, 1, 21, 1, 22, 1, 22,
 		1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1, 24, 1, 25, 1, 25, 1, 26, 1, 26, 1,
 		27, 1, 27, 1, 28, 1, 28, 1, 28, 1, 29, 1, 29, 1, 29, 1, 30, 1, 30, 1, 30,
-		1, 31, 1, 31, 0, 0, 32, 1, 379, 3, 380, 5, 381, 7, 382, 9, 383, 11, 384,
-		13, 385, 15, 386, 17, 387, 19, 388, 21, 389, 23, 390, 25, 391, 27, 392,
-		29, 393, 31, 394, 33, 395, 35, 396, 37, 397, 39, 398, 41, 399, 43, 400,
-		45, 401, 47, 402, 49, 403, 51, 404, 53, 405, 55, 406, 57, 407, 59, 408,
-		61, 409, 63, 410, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
+		1, 31, 1, 31, 0, 0, 32, 1, 388, 3, 389, 5, 390, 7, 391, 9, 392, 11, 393,
+		13, 394, 15, 395, 17, 396, 19, 397, 21, 398, 23, 399, 25, 400, 27, 401,
+		29, 402, 31, 403, 33, 404, 35, 405, 37, 406, 39, 407, 41, 408, 43, 409,
+		45, 410, 47, 411, 49, 412, 51, 413, 53, 414, 55, 415, 57, 416, 59, 417,
+		61, 418, 63, 419, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
 		65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57, 2, 0, 10, 10, 39,
 		39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133, 133, 160, 160, 5760,
 		5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287, 12288, 12288, 2,
@@ -598,85 +599,94 @@ const (
 	NsplLexerTEXT              = 329
 	NsplLexerTRANSACTION       = 330
 	NsplLexerTRANSACTIONS      = 331
-	NsplLexerWITHOUT           = 332
-	NsplLexerALIGNED           = 333
-	NsplLexerLATENESS          = 334
-	NsplLexerKEEP              = 335
-	NsplLexerTOMBSTONE         = 336
-	NsplLexerUNNEST            = 337
-	NsplLexerEPOCH             = 338
-	NsplLexerEPOCH_MS          = 339
-	NsplLexerBETWEEN           = 340
-	NsplLexerDISTINCT          = 341
-	NsplLexerILIKE             = 342
-	NsplLexerIS                = 343
-	NsplLexerLIKE              = 344
-	NsplLexerADMIN             = 345
-	NsplLexerCERTIFICATE       = 346
-	NsplLexerCHANGE            = 347
-	NsplLexerEXPIRES           = 348
-	NsplLexerGRANT             = 349
-	NsplLexerGRANTS            = 350
-	NsplLexerREAD              = 351
-	NsplLexerREVOKE            = 352
-	NsplLexerTOKEN             = 353
-	NsplLexerTOKENS            = 354
-	NsplLexerUSERS             = 355
-	NsplLexerMODELS            = 356
-	NsplLexerREBALANCE         = 357
-	NsplLexerROTO_0_13         = 358
-	NsplLexerCASE              = 359
-	NsplLexerWHEN              = 360
-	NsplLexerTHEN              = 361
-	NsplLexerELSE              = 362
-	NsplLexerEND               = 363
-	NsplLexerINPUT             = 364
-	NsplLexerMETADATA          = 365
-	NsplLexerPARTIAL_OUTPUT    = 366
-	NsplLexerRELAY_STATE       = 367
-	NsplLexerUINT8             = 368
-	NsplLexerINT8              = 369
-	NsplLexerUINT16            = 370
-	NsplLexerINT16             = 371
-	NsplLexerUINT32            = 372
-	NsplLexerINT32             = 373
-	NsplLexerUINT64            = 374
-	NsplLexerINT64             = 375
-	NsplLexerFLOAT32           = 376
-	NsplLexerFLOAT64           = 377
-	NsplLexerUTF8              = 378
-	NsplLexerWORD              = 379
-	NsplLexerNUMERAL           = 380
-	NsplLexerQUOTED            = 381
-	NsplLexerDOLLAR_QUOTED     = 382
-	NsplLexerSPACE             = 383
-	NsplLexerCOMMENT           = 384
-	NsplLexerLEFT_BRACE        = 385
-	NsplLexerRIGHT_BRACE       = 386
-	NsplLexerLEFT_BRACKET      = 387
-	NsplLexerRIGHT_BRACKET     = 388
-	NsplLexerLEFT_PARENTHESIS  = 389
-	NsplLexerRIGHT_PARENTHESIS = 390
-	NsplLexerCOMMA             = 391
-	NsplLexerSEMICOLON         = 392
-	NsplLexerSCOPE_MARK        = 393
-	NsplLexerCOLON             = 394
-	NsplLexerDOT               = 395
-	NsplLexerMINUS             = 396
-	NsplLexerEQUAL             = 397
-	NsplLexerNOT_EQUAL         = 398
-	NsplLexerGREATER           = 399
-	NsplLexerLESS              = 400
-	NsplLexerGREATER_OR_EQUAL  = 401
-	NsplLexerLESS_OR_EQUAL     = 402
-	NsplLexerPLUS              = 403
-	NsplLexerSTAR              = 404
-	NsplLexerSLASH             = 405
-	NsplLexerPERCENT           = 406
-	NsplLexerDOUBLE_EQUAL      = 407
-	NsplLexerLESS_OR_GREATER   = 408
-	NsplLexerDOUBLE_BAR        = 409
-	NsplLexerUNKNOWN           = 410
+	NsplLexerCSV               = 332
+	NsplLexerDATE              = 333
+	NsplLexerDECIMAL           = 334
+	NsplLexerFORM              = 335
+	NsplLexerHEADER            = 336
+	NsplLexerREST              = 337
+	NsplLexerSECRET            = 338
+	NsplLexerSEPARATOR         = 339
+	NsplLexerSIGNATURE         = 340
+	NsplLexerWITHOUT           = 341
+	NsplLexerALIGNED           = 342
+	NsplLexerLATENESS          = 343
+	NsplLexerKEEP              = 344
+	NsplLexerTOMBSTONE         = 345
+	NsplLexerUNNEST            = 346
+	NsplLexerEPOCH             = 347
+	NsplLexerEPOCH_MS          = 348
+	NsplLexerBETWEEN           = 349
+	NsplLexerDISTINCT          = 350
+	NsplLexerILIKE             = 351
+	NsplLexerIS                = 352
+	NsplLexerLIKE              = 353
+	NsplLexerADMIN             = 354
+	NsplLexerCERTIFICATE       = 355
+	NsplLexerCHANGE            = 356
+	NsplLexerEXPIRES           = 357
+	NsplLexerGRANT             = 358
+	NsplLexerGRANTS            = 359
+	NsplLexerREAD              = 360
+	NsplLexerREVOKE            = 361
+	NsplLexerTOKEN             = 362
+	NsplLexerTOKENS            = 363
+	NsplLexerUSERS             = 364
+	NsplLexerMODELS            = 365
+	NsplLexerREBALANCE         = 366
+	NsplLexerROTO_0_13         = 367
+	NsplLexerCASE              = 368
+	NsplLexerWHEN              = 369
+	NsplLexerTHEN              = 370
+	NsplLexerELSE              = 371
+	NsplLexerEND               = 372
+	NsplLexerINPUT             = 373
+	NsplLexerMETADATA          = 374
+	NsplLexerPARTIAL_OUTPUT    = 375
+	NsplLexerRELAY_STATE       = 376
+	NsplLexerUINT8             = 377
+	NsplLexerINT8              = 378
+	NsplLexerUINT16            = 379
+	NsplLexerINT16             = 380
+	NsplLexerUINT32            = 381
+	NsplLexerINT32             = 382
+	NsplLexerUINT64            = 383
+	NsplLexerINT64             = 384
+	NsplLexerFLOAT32           = 385
+	NsplLexerFLOAT64           = 386
+	NsplLexerUTF8              = 387
+	NsplLexerWORD              = 388
+	NsplLexerNUMERAL           = 389
+	NsplLexerQUOTED            = 390
+	NsplLexerDOLLAR_QUOTED     = 391
+	NsplLexerSPACE             = 392
+	NsplLexerCOMMENT           = 393
+	NsplLexerLEFT_BRACE        = 394
+	NsplLexerRIGHT_BRACE       = 395
+	NsplLexerLEFT_BRACKET      = 396
+	NsplLexerRIGHT_BRACKET     = 397
+	NsplLexerLEFT_PARENTHESIS  = 398
+	NsplLexerRIGHT_PARENTHESIS = 399
+	NsplLexerCOMMA             = 400
+	NsplLexerSEMICOLON         = 401
+	NsplLexerSCOPE_MARK        = 402
+	NsplLexerCOLON             = 403
+	NsplLexerDOT               = 404
+	NsplLexerMINUS             = 405
+	NsplLexerEQUAL             = 406
+	NsplLexerNOT_EQUAL         = 407
+	NsplLexerGREATER           = 408
+	NsplLexerLESS              = 409
+	NsplLexerGREATER_OR_EQUAL  = 410
+	NsplLexerLESS_OR_EQUAL     = 411
+	NsplLexerPLUS              = 412
+	NsplLexerSTAR              = 413
+	NsplLexerSLASH             = 414
+	NsplLexerPERCENT           = 415
+	NsplLexerDOUBLE_EQUAL      = 416
+	NsplLexerLESS_OR_GREATER   = 417
+	NsplLexerDOUBLE_BAR        = 418
+	NsplLexerUNKNOWN           = 419
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

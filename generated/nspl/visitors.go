@@ -884,6 +884,7 @@ type CreateCodecVisitor[R any] interface {
 	VisitJaqCodec(ICreateCodecContext) R
 	VisitProtobufCodec(ICreateCodecContext) R
 	VisitSyslogCodec(ICreateCodecContext) R
+	VisitTextCodec(ICreateCodecContext) R
 }
 
 // VisitCreateCodec calls the method of the tree's alternative. The tree must have parsed without
@@ -902,6 +903,8 @@ func VisitCreateCodec[R any](tree ICreateCodecContext, visitor CreateCodecVisito
 		return visitor.VisitProtobufCodec(tree)
 	case hasRule(tree, NsplParserRULE_syslogCodec):
 		return visitor.VisitSyslogCodec(tree)
+	case hasRule(tree, NsplParserRULE_textCodec):
+		return visitor.VisitTextCodec(tree)
 	}
 	panic("nspl: incomplete createCodec")
 }

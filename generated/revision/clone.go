@@ -219,6 +219,17 @@ func (v *LookupStep) Clone() *LookupStep {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *DocumentStep) Clone() *DocumentStep {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Arguments = slices.Clone(v.Arguments)
+	c.Documents = slices.Clone(v.Documents)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *ArrayStep) Clone() *ArrayStep {
 	if v == nil {
 		return nil
@@ -594,6 +605,15 @@ func (v *SyslogWire) Clone() *SyslogWire {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *TextWire) Clone() *TextWire {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Codec) Clone() *Codec {
 	if v == nil {
 		return nil
@@ -604,6 +624,20 @@ func (v *Codec) Clone() *Codec {
 	for i := range c.Epochs {
 		c.Epochs[i] = *v.Epochs[i].Clone()
 	}
+	c.Dates = slices.Clone(v.Dates)
+	c.Decimals = slices.Clone(v.Decimals)
+	for i := range c.Decimals {
+		c.Decimals[i] = *v.Decimals[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *DecimalColumn) Clone() *DecimalColumn {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 
@@ -714,6 +748,16 @@ func (v *Senders) Clone() *Senders {
 	}
 	c := *v
 	c.Users = slices.Clone(v.Users)
+	c.Signature = v.Signature.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Signature) Clone() *Signature {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 
@@ -1391,6 +1435,8 @@ func CloneStep(value Step) Step {
 		return v.Clone()
 	case *ScriptStep:
 		return v.Clone()
+	case *DocumentStep:
+		return v.Clone()
 	}
 	return nil
 }
@@ -1418,6 +1464,8 @@ func CloneCodecWire(value CodecWire) CodecWire {
 	case *ProtobufWire:
 		return v.Clone()
 	case *SyslogWire:
+		return v.Clone()
+	case *TextWire:
 		return v.Clone()
 	}
 	return nil

@@ -408,6 +408,25 @@ func (v *LookupStep) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *DocumentStep) Encode() ([]byte, error) {
+	return canonical.Encode("DocumentStep", revisionwire.NewRootDocumentStep, v.ToWire)
+}
+
+// DecodeDocumentStep reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeDocumentStep(data []byte) (*DocumentStep, error) {
+	v := new(DocumentStep)
+	if err := canonical.Decode("DocumentStep", data, revisionwire.ReadRootDocumentStep, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *DocumentStep) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ArrayStep) Encode() ([]byte, error) {
 	return canonical.Encode("ArrayStep", revisionwire.NewRootArrayStep, v.ToWire)
 }
@@ -769,9 +788,19 @@ func (v *Values) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Field) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if v.Document {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Field) Encode() ([]byte, error) {
-	return canonical.Encode("Field", revisionwire.NewRootField, v.ToWire)
+	return canonical.Encode("Field", canonical.Root[revisionwire.Field](v.WireSize()), v.ToWire)
 }
 
 // DecodeField reads canonical bytes and refuses any others with a *canonical.Error.
@@ -903,9 +932,22 @@ func (v *Branch) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *WireField) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 1)
+	if v.Nested {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	if v.Rest {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *WireField) Encode() ([]byte, error) {
-	return canonical.Encode("WireField", revisionwire.NewRootWireField, v.ToWire)
+	return canonical.Encode("WireField", canonical.Root[revisionwire.WireField](v.WireSize()), v.ToWire)
 }
 
 // DecodeWireField reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1056,12 +1098,37 @@ func (v *SyslogWire) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *TextWire) Encode() ([]byte, error) {
+	return canonical.Encode("TextWire", revisionwire.NewRootTextWire, v.ToWire)
+}
+
+// DecodeTextWire reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeTextWire(data []byte) (*TextWire, error) {
+	v := new(TextWire)
+	if err := canonical.Decode("TextWire", data, revisionwire.ReadRootTextWire, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *TextWire) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
 func (v *Codec) WireSize() canonical.Size {
 	size := canonical.SizeOf(1, 2)
 	if len(v.Epochs) > 0 {
 		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	if len(v.Dates) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	if len(v.Decimals) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
 	}
 	return size
 }
@@ -1082,6 +1149,25 @@ func DecodeCodec(data []byte) (*Codec, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Codec) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *DecimalColumn) Encode() ([]byte, error) {
+	return canonical.Encode("DecimalColumn", revisionwire.NewRootDecimalColumn, v.ToWire)
+}
+
+// DecodeDecimalColumn reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeDecimalColumn(data []byte) (*DecimalColumn, error) {
+	v := new(DecimalColumn)
+	if err := canonical.Decode("DecimalColumn", data, revisionwire.ReadRootDecimalColumn, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *DecimalColumn) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
@@ -1263,9 +1349,19 @@ func (v *SignalingStep) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Senders) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 1)
+	if v.Signature != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 2))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Senders) Encode() ([]byte, error) {
-	return canonical.Encode("Senders", revisionwire.NewRootSenders, v.ToWire)
+	return canonical.Encode("Senders", canonical.Root[revisionwire.Senders](v.WireSize()), v.ToWire)
 }
 
 // DecodeSenders reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1279,6 +1375,25 @@ func DecodeSenders(data []byte) (*Senders, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Senders) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Signature) Encode() ([]byte, error) {
+	return canonical.Encode("Signature", revisionwire.NewRootSignature, v.ToWire)
+}
+
+// DecodeSignature reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSignature(data []byte) (*Signature, error) {
+	v := new(Signature)
+	if err := canonical.Decode("Signature", data, revisionwire.ReadRootSignature, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Signature) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -190,6 +190,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.LookupStep).Equal,
 		})
 	})
+	t.Run("DocumentStep", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.DocumentStep]{
+			Clone:  (*revision.DocumentStep).Clone,
+			Decode: revision.DecodeDocumentStep,
+			Draw:   revisiontest.DocumentStep(),
+			Encode: (*revision.DocumentStep).Encode,
+			Equal:  (*revision.DocumentStep).Equal,
+		})
+	})
 	t.Run("ArrayStep", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ArrayStep]{
 			Clone:  (*revision.ArrayStep).Clone,
@@ -469,6 +478,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.SyslogWire).Equal,
 		})
 	})
+	t.Run("TextWire", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.TextWire]{
+			Clone:  (*revision.TextWire).Clone,
+			Decode: revision.DecodeTextWire,
+			Draw:   revisiontest.TextWire(),
+			Encode: (*revision.TextWire).Encode,
+			Equal:  (*revision.TextWire).Equal,
+		})
+	})
 	t.Run("Codec", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Codec]{
 			Clone:  (*revision.Codec).Clone,
@@ -476,6 +494,15 @@ func TestRoundTrip(t *testing.T) {
 			Draw:   revisiontest.Codec(),
 			Encode: (*revision.Codec).Encode,
 			Equal:  (*revision.Codec).Equal,
+		})
+	})
+	t.Run("DecimalColumn", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.DecimalColumn]{
+			Clone:  (*revision.DecimalColumn).Clone,
+			Decode: revision.DecodeDecimalColumn,
+			Draw:   revisiontest.DecimalColumn(),
+			Encode: (*revision.DecimalColumn).Encode,
+			Equal:  (*revision.DecimalColumn).Equal,
 		})
 	})
 	t.Run("EpochColumn", func(t *testing.T) {
@@ -557,6 +584,15 @@ func TestRoundTrip(t *testing.T) {
 			Draw:   revisiontest.Senders(),
 			Encode: (*revision.Senders).Encode,
 			Equal:  (*revision.Senders).Equal,
+		})
+	})
+	t.Run("Signature", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Signature]{
+			Clone:  (*revision.Signature).Clone,
+			Decode: revision.DecodeSignature,
+			Draw:   revisiontest.Signature(),
+			Encode: (*revision.Signature).Encode,
+			Equal:  (*revision.Signature).Equal,
 		})
 	})
 	t.Run("Certificate", func(t *testing.T) {

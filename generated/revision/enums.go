@@ -924,6 +924,64 @@ func ParseDocumentFormat(name string) (DocumentFormat, bool) {
 	return 0, false
 }
 
+// TextFormat: Formats whose values are texts without types of their own.
+type TextFormat uint8
+
+// Values of TextFormat.
+const (
+	// RFC 4180.
+	TextFormatCsv TextFormat = iota
+	// One value.
+	TextFormatText
+	// application/x-www-form-urlencoded.
+	TextFormatForm
+)
+
+// textFormatTotal is the number of values of TextFormat.
+const textFormatTotal = 3
+
+var textFormatNames = [textFormatTotal]string{
+	"CSV",
+	"TEXT",
+	"FORM",
+}
+var textFormatTexts = [textFormatTotal]string{
+	"CSV",
+	"TEXT",
+	"FORM",
+}
+
+// Valid tells whether v is a declared value.
+func (v TextFormat) Valid() bool {
+	return int(v) < textFormatTotal
+}
+
+// String gives the name in the spec.
+func (v TextFormat) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("TextFormat(%d)", uint8(v))
+	}
+	return textFormatNames[v]
+}
+
+// Text gives the form that people read.
+func (v TextFormat) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("TextFormat(%d)", uint8(v))
+	}
+	return textFormatTexts[v]
+}
+
+// ParseTextFormat finds a value by the name in the spec.
+func ParseTextFormat(name string) (TextFormat, bool) {
+	for i, candidate := range textFormatNames {
+		if candidate == name {
+			return TextFormat(i), true
+		}
+	}
+	return 0, false
+}
+
 // AckMode: How records are taken from a source or given to a sink.
 type AckMode uint8
 

@@ -202,6 +202,17 @@ func (a *LookupStep) Equal(b *LookupStep) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *DocumentStep) Equal(b *DocumentStep) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Function == b.Function &&
+		slices.Equal(a.Arguments, b.Arguments) &&
+		slices.Equal(a.Documents, b.Documents) &&
+		a.Gives == b.Gives
+}
+
+// Equal compares all fields deeply.
 func (a *ArrayStep) Equal(b *ArrayStep) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -408,7 +419,8 @@ func (a *Field) Equal(b *Field) bool {
 	return a.Name == b.Name &&
 		a.Type.Equal(&b.Type) &&
 		a.Nullable == b.Nullable &&
-		a.Sensitive == b.Sensitive
+		a.Sensitive == b.Sensitive &&
+		a.Document == b.Document
 }
 
 // Equal compares all fields deeply.
@@ -473,7 +485,9 @@ func (a *WireField) Equal(b *WireField) bool {
 	return a.Name == b.Name &&
 		a.Type == b.Type &&
 		a.Optional == b.Optional &&
-		a.RFC3339 == b.RFC3339
+		a.RFC3339 == b.RFC3339 &&
+		a.Nested == b.Nested &&
+		a.Rest == b.Rest
 }
 
 // Equal compares all fields deeply.
@@ -545,6 +559,16 @@ func (a *SyslogWire) Equal(b *SyslogWire) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *TextWire) Equal(b *TextWire) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Format == b.Format &&
+		a.Separator == b.Separator &&
+		a.Header == b.Header
+}
+
+// Equal compares all fields deeply.
 func (a *Codec) Equal(b *Codec) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -554,7 +578,20 @@ func (a *Codec) Equal(b *Codec) bool {
 		EqualCodecWire(a.Wire, b.Wire) &&
 		slices.EqualFunc(a.Epochs, b.Epochs, func(x, y EpochColumn) bool {
 			return x.Equal(&y)
+		}) &&
+		slices.Equal(a.Dates, b.Dates) &&
+		slices.EqualFunc(a.Decimals, b.Decimals, func(x, y DecimalColumn) bool {
+			return x.Equal(&y)
 		})
+}
+
+// Equal compares all fields deeply.
+func (a *DecimalColumn) Equal(b *DecimalColumn) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Column == b.Column &&
+		a.Places == b.Places
 }
 
 // Equal compares all fields deeply.
@@ -660,7 +697,17 @@ func (a *Senders) Equal(b *Senders) bool {
 		return a == b
 	}
 	return a.Certificate == b.Certificate &&
-		slices.Equal(a.Users, b.Users)
+		slices.Equal(a.Users, b.Users) &&
+		a.Signature.Equal(b.Signature)
+}
+
+// Equal compares all fields deeply.
+func (a *Signature) Equal(b *Signature) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Header == b.Header &&
+		a.Secret == b.Secret
 }
 
 // Equal compares all fields deeply.
@@ -1334,6 +1381,9 @@ func EqualStep(a, b Step) bool {
 	case *ScriptStep:
 		y, same := b.(*ScriptStep)
 		return same && x.Equal(y)
+	case *DocumentStep:
+		y, same := b.(*DocumentStep)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -1368,6 +1418,9 @@ func EqualCodecWire(a, b CodecWire) bool {
 		return same && x.Equal(y)
 	case *SyslogWire:
 		y, same := b.(*SyslogWire)
+		return same && x.Equal(y)
+	case *TextWire:
+		y, same := b.(*TextWire)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "d1ee14ccaae28dfd52d221baae95dcbf461f5091af5ae09fc26a8a8949be18d8"
+const Fingerprint = "b482936227b0eb16b1d3a28ca60691d16fbf27142a112c58b846456501412f79"

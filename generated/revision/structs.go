@@ -152,6 +152,19 @@ type LookupStep struct {
 	Field uint32
 }
 
+// DocumentStep: A call of a function about JSON. Types do not tell a document from another text,
+// so the step does.
+type DocumentStep struct {
+	// Function: function.ID.
+	Function uint32
+	// Arguments: Registers.
+	Arguments []uint32
+	// Documents: Indexes of the arguments whose texts are documents.
+	Documents []uint32
+	// Gives: Whether the texts of the result are documents.
+	Gives bool
+}
+
 // ArrayStep: Builds an ARRAY or VEC with one element for each item, in order; null where an item
 // is.
 type ArrayStep struct {
@@ -351,6 +364,8 @@ type Field struct {
 	Nullable bool
 	// Sensitive: Whether values must not leave unmasked.
 	Sensitive bool
+	// Document: Whether its texts, also those inside of collections, are valid JSON without blanks.
+	Document bool
 }
 
 // Schema: Columns of a batch.
@@ -420,6 +435,10 @@ type WireField struct {
 	Optional bool
 	// RFC3339: A DATETIME written as text.
 	RFC3339 bool
+	// Nested: Name is the path of a nested value.
+	Nested bool
+	// Rest: It is the object of the members that no field has as its key.
+	Rest bool
 }
 
 // FieldWire: A JSON or CBOR wire schema.
@@ -487,6 +506,16 @@ type ProtobufWire struct {
 // SyslogWire: Syslog messages of RFC 5424, whose parts are fields by their names.
 type SyslogWire struct{}
 
+// TextWire: Texts that are read as the types of the schema.
+type TextWire struct {
+	// Format: The format.
+	Format TextFormat
+	// Separator: Between the cells of CSV.
+	Separator uint8
+	// Header: The first row of CSV names the columns.
+	Header bool
+}
+
 // Codec: A conversion between payloads and rows.
 type Codec struct {
 	// Name: Codec name.
@@ -497,6 +526,18 @@ type Codec struct {
 	Wire CodecWire
 	// Epochs: The DATETIME fields that are numbers on the wire.
 	Epochs []EpochColumn
+	// Dates: The DATETIME fields that are days on the wire.
+	Dates []uint32
+	// Decimals: The integer fields that have a decimal point on the wire.
+	Decimals []DecimalColumn
+}
+
+// DecimalColumn: An integer that counts the last place of a decimal number.
+type DecimalColumn struct {
+	// Column: Index of the schema field.
+	Column uint32
+	// Places: Digits behind the point.
+	Places uint8
 }
 
 // EpochColumn: A DATETIME written as the time since the Unix epoch.
@@ -612,6 +653,16 @@ type Senders struct {
 	Certificate bool
 	// Users: Whose tokens count; empty for all who may change the domain.
 	Users []string
+	// Signature: They sign the body instead.
+	Signature *Signature
+}
+
+// Signature: HMAC-SHA256 of a body.
+type Signature struct {
+	// Header: Holds it.
+	Header string
+	// Secret: Name of the key.
+	Secret string
 }
 
 // Certificate: What the HTTPS listener presents for a virtual host. It is no part of any node, so

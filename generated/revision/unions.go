@@ -71,6 +71,7 @@ func (*LookupStep) isStep()      {}
 func (*ArrayStep) isStep()       {}
 func (*ChooseStep) isStep()      {}
 func (*ScriptStep) isStep()      {}
+func (*DocumentStep) isStep()    {}
 
 // StepVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -89,6 +90,7 @@ type StepVisitor[R any] interface {
 	VisitArrayStep(*ArrayStep) R
 	VisitChooseStep(*ChooseStep) R
 	VisitScriptStep(*ScriptStep) R
+	VisitDocumentStep(*DocumentStep) R
 }
 
 // VisitStep calls the method of the value's variant; value must not be nil.
@@ -122,6 +124,8 @@ func VisitStep[R any](value Step, visitor StepVisitor[R]) R {
 		return visitor.VisitChooseStep(v)
 	case *ScriptStep:
 		return visitor.VisitScriptStep(v)
+	case *DocumentStep:
+		return visitor.VisitDocumentStep(v)
 	}
 	panic("revision: nil Step")
 }
@@ -166,6 +170,7 @@ func (*AvroWire) isCodecWire()     {}
 func (*DocumentWire) isCodecWire() {}
 func (*ProtobufWire) isCodecWire() {}
 func (*SyslogWire) isCodecWire()   {}
+func (*TextWire) isCodecWire()     {}
 
 // CodecWireVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -175,6 +180,7 @@ type CodecWireVisitor[R any] interface {
 	VisitDocumentWire(*DocumentWire) R
 	VisitProtobufWire(*ProtobufWire) R
 	VisitSyslogWire(*SyslogWire) R
+	VisitTextWire(*TextWire) R
 }
 
 // VisitCodecWire calls the method of the value's variant; value must not be nil.
@@ -190,6 +196,8 @@ func VisitCodecWire[R any](value CodecWire, visitor CodecWireVisitor[R]) R {
 		return visitor.VisitProtobufWire(v)
 	case *SyslogWire:
 		return visitor.VisitSyslogWire(v)
+	case *TextWire:
+		return visitor.VisitTextWire(v)
 	}
 	panic("revision: nil CodecWire")
 }

@@ -231,6 +231,22 @@ func (v *LookupStep) FromWire(w revisionwire.LookupStep, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *DocumentStep) ToWire(w revisionwire.DocumentStep, e *canonical.Encoder) {
+	w.SetFunction(v.Function)
+	canonical.PutScalars(e, "arguments", v.Arguments, w.NewArguments)
+	canonical.PutScalars(e, "documents", v.Documents, w.NewDocuments)
+	w.SetGives(v.Gives)
+}
+
+// FromWire reads the wire form of the record.
+func (v *DocumentStep) FromWire(w revisionwire.DocumentStep, d *canonical.Decoder) {
+	v.Function = w.Function()
+	v.Arguments = canonical.Scalars[uint32](d, "arguments", w.Arguments)
+	v.Documents = canonical.Scalars[uint32](d, "documents", w.Documents)
+	v.Gives = w.Gives()
+}
+
+// ToWire fills the wire form of the record.
 func (v *ArrayStep) ToWire(w revisionwire.ArrayStep, e *canonical.Encoder) {
 	canonical.PutScalars(e, "items", v.Items, w.NewItems)
 }
@@ -502,6 +518,9 @@ func (v *Field) ToWire(w revisionwire.Field, e *canonical.Encoder) {
 	canonical.PutStruct(e, "type", w.NewType, v.Type.ToWire)
 	w.SetNullable(v.Nullable)
 	w.SetSensitive(v.Sensitive)
+	if v.Document {
+		w.SetDocument(v.Document)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -510,12 +529,13 @@ func (v *Field) FromWire(w revisionwire.Field, d *canonical.Decoder) {
 	canonical.Struct(d, "type", w.Type, v.Type.FromWire)
 	v.Nullable = w.Nullable()
 	v.Sensitive = w.Sensitive()
+	v.Document = w.Document()
 }
 
 // ToWire fills the wire form of the record.
 func (v *Schema) ToWire(w revisionwire.Schema, e *canonical.Encoder) {
 	e.Text("name", v.Name, w.SetName)
-	canonical.PutStructs(e, "fields", v.Fields, w.NewFields, (*Field).ToWire)
+	canonical.PutStructs(e, "fields", v.Fields, canonical.SizedList(w.Segment(), v.Fields, (*Field).WireSize, w.SetFields), (*Field).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -603,6 +623,12 @@ func (v *WireField) ToWire(w revisionwire.WireField, e *canonical.Encoder) {
 	canonical.PutEnum(e, "type", v.Type, w.SetType)
 	w.SetOptional(v.Optional)
 	w.SetRfc3339(v.RFC3339)
+	if v.Nested {
+		w.SetNested(v.Nested)
+	}
+	if v.Rest {
+		w.SetRest(v.Rest)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -611,13 +637,15 @@ func (v *WireField) FromWire(w revisionwire.WireField, d *canonical.Decoder) {
 	v.Type = canonical.Enum[WireType](d, "type", w.Type())
 	v.Optional = w.Optional()
 	v.RFC3339 = w.Rfc3339()
+	v.Nested = w.Nested()
+	v.Rest = w.Rest()
 }
 
 // ToWire fills the wire form of the record.
 func (v *FieldWire) ToWire(w revisionwire.FieldWire, e *canonical.Encoder) {
 	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
 	w.SetStrict(v.Strict)
-	canonical.PutStructs(e, "fields", v.Fields, w.NewFields, (*WireField).ToWire)
+	canonical.PutStructs(e, "fields", v.Fields, canonical.SizedList(w.Segment(), v.Fields, (*WireField).WireSize, w.SetFields), (*WireField).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -730,11 +758,27 @@ func (*SyslogWire) ToWire(w revisionwire.SyslogWire, e *canonical.Encoder) {}
 func (*SyslogWire) FromWire(w revisionwire.SyslogWire, d *canonical.Decoder) {}
 
 // ToWire fills the wire form of the record.
+func (v *TextWire) ToWire(w revisionwire.TextWire, e *canonical.Encoder) {
+	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
+	w.SetSeparator(v.Separator)
+	w.SetHeader(v.Header)
+}
+
+// FromWire reads the wire form of the record.
+func (v *TextWire) FromWire(w revisionwire.TextWire, d *canonical.Decoder) {
+	v.Format = canonical.Enum[TextFormat](d, "format", w.Format())
+	v.Separator = w.Separator()
+	v.Header = w.Header()
+}
+
+// ToWire fills the wire form of the record.
 func (v *Codec) ToWire(w revisionwire.Codec, e *canonical.Encoder) {
 	e.Text("name", v.Name, w.SetName)
 	w.SetSchema(v.Schema)
 	canonical.PutUnion(e, "wire", v.Wire, w.NewWire, CodecWireToWire)
 	canonical.PutStructs(e, "epochs", v.Epochs, w.NewEpochs, (*EpochColumn).ToWire)
+	canonical.PutScalars(e, "dates", v.Dates, w.NewDates)
+	canonical.PutStructs(e, "decimals", v.Decimals, w.NewDecimals, (*DecimalColumn).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -743,6 +787,20 @@ func (v *Codec) FromWire(w revisionwire.Codec, d *canonical.Decoder) {
 	v.Schema = w.Schema()
 	v.Wire = canonical.Union(d, "wire", w.Wire, CodecWireFromWire)
 	v.Epochs = canonical.Structs(d, "epochs", w.Epochs, (*EpochColumn).FromWire)
+	v.Dates = canonical.Scalars[uint32](d, "dates", w.Dates)
+	v.Decimals = canonical.Structs(d, "decimals", w.Decimals, (*DecimalColumn).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *DecimalColumn) ToWire(w revisionwire.DecimalColumn, e *canonical.Encoder) {
+	w.SetColumn(v.Column)
+	w.SetPlaces(v.Places)
+}
+
+// FromWire reads the wire form of the record.
+func (v *DecimalColumn) FromWire(w revisionwire.DecimalColumn, d *canonical.Decoder) {
+	v.Column = w.Column()
+	v.Places = w.Places()
 }
 
 // ToWire fills the wire form of the record.
@@ -835,7 +893,7 @@ func (v *Endpoint) ToWire(w revisionwire.Endpoint, e *canonical.Encoder) {
 	e.Text("path", v.Path, w.SetPath)
 	w.SetSecure(v.Secure)
 	if v.Senders != nil {
-		canonical.PutStruct(e, "senders", w.NewSenders, v.Senders.ToWire)
+		canonical.PutStruct(e, "senders", canonical.Sized(w.Segment(), v.Senders.WireSize(), w.SetSenders), v.Senders.ToWire)
 	}
 	if v.Sockets {
 		w.SetSockets(v.Sockets)
@@ -931,12 +989,31 @@ func (v *SignalingStep) FromWire(w revisionwire.SignalingStep, d *canonical.Deco
 func (v *Senders) ToWire(w revisionwire.Senders, e *canonical.Encoder) {
 	w.SetCertificate(v.Certificate)
 	canonical.PutTexts(e, "users", v.Users, w.NewUsers)
+	if v.Signature != nil {
+		canonical.PutStruct(e, "signature", w.NewSignature, v.Signature.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
 func (v *Senders) FromWire(w revisionwire.Senders, d *canonical.Decoder) {
 	v.Certificate = w.Certificate()
 	v.Users = canonical.Texts(d, "users", w.Users)
+	if w.HasSignature() {
+		v.Signature = new(Signature)
+		canonical.Struct(d, "signature", w.Signature, v.Signature.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *Signature) ToWire(w revisionwire.Signature, e *canonical.Encoder) {
+	e.Text("header", v.Header, w.SetHeader)
+	e.Text("secret", v.Secret, w.SetSecret)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Signature) FromWire(w revisionwire.Signature, d *canonical.Decoder) {
+	v.Header = d.Text("header", w.Header)
+	v.Secret = d.Text("secret", w.Secret)
 }
 
 // ToWire fills the wire form of the record.
@@ -1318,7 +1395,7 @@ func (v *Ingestor) ToWire(w revisionwire.Ingestor, e *canonical.Encoder) {
 	canonical.PutStruct(e, "delivery", w.NewDelivery, v.Delivery.ToWire)
 	canonical.PutStruct(e, "quiesce", w.NewQuiesce, v.Quiesce.ToWire)
 	w.SetCodec(v.Codec)
-	canonical.PutStructs(e, "metadata", v.Metadata, w.NewMetadata, (*Field).ToWire)
+	canonical.PutStructs(e, "metadata", v.Metadata, canonical.SizedList(w.Segment(), v.Metadata, (*Field).WireSize, w.SetMetadata), (*Field).ToWire)
 	if v.TimestampColumn != nil {
 		w.SetTimestampColumnPresent(true)
 		w.SetTimestampColumn(*v.TimestampColumn)
@@ -1951,6 +2028,8 @@ func StepToWire(value Step, w revisionwire.Step, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewChooseStep, v.ToWire)
 	case *ScriptStep:
 		canonical.PutVariant(e, w.NewScriptStep, v.ToWire)
+	case *DocumentStep:
+		canonical.PutVariant(e, w.NewDocumentStep, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2015,6 +2094,10 @@ func StepFromWire(w revisionwire.Step, d *canonical.Decoder) Step {
 		v := new(ScriptStep)
 		canonical.Variant(d, w.ScriptStep, v.FromWire)
 		return v
+	case revisionwire.Step_Which_documentStep:
+		v := new(DocumentStep)
+		canonical.Variant(d, w.DocumentStep, v.FromWire)
+		return v
 	}
 	d.Missing()
 	return nil
@@ -2061,6 +2144,8 @@ func CodecWireToWire(value CodecWire, w revisionwire.CodecWire, e *canonical.Enc
 		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetProtobufWire), v.ToWire)
 	case *SyslogWire:
 		canonical.PutVariant(e, w.NewSyslogWire, v.ToWire)
+	case *TextWire:
+		canonical.PutVariant(e, w.NewTextWire, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2088,6 +2173,10 @@ func CodecWireFromWire(w revisionwire.CodecWire, d *canonical.Decoder) CodecWire
 	case revisionwire.CodecWire_Which_syslogWire:
 		v := new(SyslogWire)
 		canonical.Variant(d, w.SyslogWire, v.FromWire)
+		return v
+	case revisionwire.CodecWire_Which_textWire:
+		v := new(TextWire)
+		canonical.Variant(d, w.TextWire, v.FromWire)
 		return v
 	}
 	d.Missing()

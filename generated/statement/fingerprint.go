@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "d326dad429419fb032688c2bf27fe50f0b7218ad99110270021593b9ea99c294"
+const Fingerprint = "e5b0911cbb2e46314a8c8263951b114651af09155ce8b58a42c351288df73283"

@@ -6,6 +6,33 @@ import "nervix/generated/model"
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *AddField) Unreleased() string {
+	if name := v.Field.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *AddWireField) Unreleased() string {
+	if name := v.Field.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *SetFieldType) Unreleased() string {
+	if name := v.Type.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *SetGeneralError) Unreleased() string {
 	if v.Route != nil {
 		if name := v.Route.Unreleased(); name != "" {
@@ -230,6 +257,12 @@ func (v *CreateSubscription) Unreleased() string {
 // if there is none.
 func UnreleasedOperation(v Operation) string {
 	switch v := v.(type) {
+	case *AddField:
+		return v.Unreleased()
+	case *AddWireField:
+		return v.Unreleased()
+	case *SetFieldType:
+		return v.Unreleased()
 	case *SetGeneralError:
 		return v.Unreleased()
 	case *AddInput:

@@ -20,7 +20,7 @@ func (v *AddField) FromWire(w statementwire.AddField, d *canonical.Decoder) {
 
 // ToWire fills the wire form of the record.
 func (v *AddWireField) ToWire(w statementwire.AddWireField, e *canonical.Encoder) {
-	canonical.PutStruct(e, "field", w.NewField, v.Field.ToWire)
+	canonical.PutStruct(e, "field", canonical.Sized(w.Segment(), v.Field.WireSize(), w.SetField), v.Field.ToWire)
 }
 
 // FromWire reads the wire form of the record.

@@ -16,6 +16,11 @@ func (r *reading) dead(word string) bool {
 		return slices.Contains([]string{"DOMAIN", "PACED", "UNPACED", "USER", "RESOURCE"}, word)
 	case word == "IF" && r.within(nspl.NsplParserRULE_dropStatement):
 		return slices.Contains(r.words(1), "exists")
+	case word == "AS" && r.levels[0].Rule == nspl.NsplParserRULE_call: // where it fits, a cast offers it
+		return true
+	case r.levels[0].Rule == nspl.NsplParserRULE_nestedType:
+		call, _ := r.in(nspl.NsplParserRULE_call)
+		return strings.TrimPrefix(r.word(call.Start), "try_") != "json_value"
 	case r.within(nspl.NsplParserRULE_mqttSinkMode):
 		return r.deadQuality(word)
 	case r.within(nspl.NsplParserRULE_mqttMode):

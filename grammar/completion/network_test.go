@@ -199,6 +199,9 @@ var fits = strings.NewReplacer("QOS 1 RETRY", "QOS 0 RETRY", "DURATION STEP 1 ME
 // starred is a call with a star, which only count takes.
 var starred = regexp.MustCompile(`\w+ \( \* \)`)
 
+// typed begins a call with a type that no cast has, which only JSON_VALUE takes.
+var typed = regexp.MustCompile(`\w+ \( AS `)
+
 // sentence writes pieces, with a distinct number for every question mark.
 func sentence(pieces []piece) string {
 	var text strings.Builder
@@ -208,7 +211,7 @@ func sentence(pieces []piece) string {
 		}
 		text.WriteString(strings.ReplaceAll(p.text, "?", strconv.Itoa(i)))
 	}
-	return starred.ReplaceAllString(fits.Replace(text.String()), "count ( * )")
+	return typed.ReplaceAllLiteralString(starred.ReplaceAllString(fits.Replace(text.String()), "count ( * )"), "json_value ( x , 'p' AS ")
 }
 
 // branch is one alternative of the grammar: an edge, or one token of an edge that takes several.

@@ -11,10 +11,13 @@ import (
 // MaximumDepth bounds how deep the parts of a payload that no schema describes may nest.
 const MaximumDepth = 128
 
+// MaximumRecords bounds the records that one payload gives.
+const MaximumRecords = 65536
+
 // Decoder turns records of one format into columns. It belongs to one goroutine.
 type Decoder interface {
-	// Append decodes one record into one row. On a failure the batch is as it was before. The
-	// payload is free after the return.
+	// Append decodes one payload into one row; only where Swelling.Possible says so it may give none or several. On a
+	// failure the batch is as it was before. The payload is free after the return.
 	Append(payload []byte) error
 	// AppendLines decodes one record per line and returns the number of records, failed ones
 	// included. Blank lines are no records. A failed record is reported with its index among the

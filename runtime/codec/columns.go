@@ -67,13 +67,23 @@ func (c *Columns) Commit() { c.rows++ }
 
 // Rollback gives up the current row.
 func (c *Columns) Rollback() {
+	c.rows++
+	c.Keep(c.rows - 1)
+}
+
+// Keep gives up the complete rows behind a number of them.
+func (c *Columns) Keep(rows int) {
+	if rows == c.rows {
+		return
+	}
 	for i := range c.columns {
 		column := &c.columns[i]
-		column.truncate(c.rows)
-		if column.validity != nil {
-			bitutil.SetBit(column.validity, c.rows)
+		column.truncate(rows)
+		for row := rows; column.validity != nil && row < c.rows; row++ {
+			bitutil.SetBit(column.validity, row)
 		}
 	}
+	c.rows = rows
 }
 
 // Null makes the value of a row null. It reports false when an ARRAY has no room for the elements

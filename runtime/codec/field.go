@@ -1,6 +1,9 @@
 package codec
 
 import (
+	"slices"
+	"strconv"
+
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
@@ -16,6 +19,10 @@ type Field struct {
 	Optional bool
 	// Verbatim tells that a STRING holds any JSON value as its text. With Others, it holds the members that no field names.
 	Verbatim, Others bool
+	// Document tells that such a text has no blanks, and that those members are an object. It is so for the type JSON.
+	Document bool
+	// Nested tells that Name is a path.
+	Nested bool
 	// Infinite tells that a float may be an infinity, which is then the text +Inf or -Inf.
 	Infinite bool
 	// Items describes the elements of a collection; nil for scalars.
@@ -23,6 +30,60 @@ type Field struct {
 	// Epoch is the unit of a DATETIME that is a number on the wire; 0 for text. Whole tells that it has no fraction.
 	Epoch instant.Unit
 	Whole bool
+	// Date tells that a DATETIME is a day on the wire.
+	Date bool
+	// Decimal tells that an integer has Places behind a point on the wire, and Quoted that it is a string there.
+	Decimal, Quoted bool
+	Places          int
+}
+
+// HoldDocuments makes the texts of the field, or of its innermost elements, documents.
+func (f *Field) HoldDocuments() {
+	for f.Items != nil {
+		f = f.Items
+	}
+	f.Verbatim, f.Document = true, true
+}
+
+// Expected describes a value of the field on the wire, for failures.
+func (f *Field) Expected() string {
+	switch {
+	case f.Document:
+		return datatype.KindJson.String()
+	case f.Epoch != 0:
+		return f.Epoch.Expected(f.Whole)
+	case f.Date:
+		return "a DATE such as 2026-03-01, from 1677-09-22 to 2262-04-11"
+	case f.Decimal && f.Quoted:
+		return "a string with a DECIMAL of at most " + strconv.Itoa(f.Places) + " places that fits " + f.Kind.String()
+	case f.Decimal:
+		return "a DECIMAL of at most " + strconv.Itoa(f.Places) + " places that fits " + f.Kind.String()
+	}
+	return f.Kind.String()
+}
+
+// Named describes the fields of a codec that has no wire schema, so that they have their own names.
+func Named(of *revision.Codec, schema *revision.Schema) []Field {
+	fields := make([]Field, len(schema.Fields))
+	for i := range schema.Fields {
+		inner := &schema.Fields[i]
+		fields[i] = NewField(inner.Name, &inner.Type, inner.Nullable)
+		fields[i].encode(of, i, inner)
+	}
+	return fields
+}
+
+// encode gives the field of a column the encodings of its codec.
+func (f *Field) encode(of *revision.Codec, column int, inner *revision.Field) {
+	f.Epoch, f.Date = Epoch(of, column), slices.Contains(of.Dates, uint32(column))
+	for _, decimal := range of.Decimals {
+		if int(decimal.Column) == column {
+			f.Decimal, f.Places = true, int(decimal.Places)
+		}
+	}
+	if inner.Document {
+		f.HoldDocuments()
+	}
 }
 
 // NewField describes a field and its elements, which are never null.
@@ -58,20 +119,24 @@ func Fields(of *revision.Codec, wire *revision.FieldWire, schema *revision.Schem
 	fields := make([]Field, len(schema.Fields))
 	for i := range wire.Fields {
 		external, inner := &wire.Fields[i], &schema.Fields[i]
-		epoch, whole := Epoch(of, i), external.Type == revision.WireTypeInteger
+		field := &fields[i]
+		*field = NewField(external.Name, &inner.Type, external.Optional && inner.Nullable)
+		field.encode(of, i, inner)
+		epoch, whole, quoted := field.Epoch, external.Type == revision.WireTypeInteger, external.Type == revision.WireTypeString
+		spelled := wire.Format == revision.FieldFormatJson && (field.Date && quoted && field.Kind == datatype.KindDatetime ||
+			field.Decimal && (quoted || external.Type == revision.WireTypeNumber) && field.Kind <= datatype.KindI64)
 		counted := epoch != 0 && inner.Type.Kind == datatype.KindDatetime && (whole || external.Type == revision.WireTypeNumber)
-		// No codec of NSPL pairs OBJECT or NULL with a STRING. Schemas that are inferred from a file do, for what has no type.
+		// OBJECT carries a document. Schemas that are inferred from a file also pair it, and NULL, with a STRING, for what has no type.
 		others := external.Type == revision.WireTypeNull
 		verbatim := wire.Format == revision.FieldFormatJson && (others || external.Type == revision.WireTypeObject) && inner.Type.Kind == datatype.KindString
 		// They pair STRING with a float for the infinities of files.
 		infinite := wire.Format == revision.FieldFormatJson && external.Type == revision.WireTypeString &&
 			(inner.Type.Kind == datatype.KindF32 || inner.Type.Kind == datatype.KindF64)
-		if !counted && !verbatim && !infinite && (epoch != 0 || !fits(external, inner.Type.Kind)) {
+		if !counted && !verbatim && !infinite && !spelled && (epoch != 0 || !fits(external, inner.Type.Kind)) {
 			return nil, &failure.CodecMismatch{Codec: of.Name, Name: inner.Name}
 		}
-		fields[i] = NewField(external.Name, &inner.Type, external.Optional && inner.Nullable)
-		fields[i].Epoch, fields[i].Whole, fields[i].Verbatim, fields[i].Others = epoch, whole, verbatim, others
-		fields[i].Infinite = infinite
+		field.Whole, field.Quoted, field.Infinite = whole, quoted, infinite
+		field.Verbatim, field.Others, field.Nested = verbatim, others || verbatim && external.Rest, external.Nested
 	}
 	return fields, nil
 }

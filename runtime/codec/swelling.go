@@ -15,8 +15,8 @@ const (
 	ordinaryNulls = 128
 )
 
-// Swelling describes a batch whose rows may be far larger than their payloads: a program makes them, or they have
-// null ARRAYs, which take as much memory as others.
+// Swelling describes a batch whose rows may be far larger than their payloads: a program makes them, a payload
+// has many, or they have null ARRAYs, which take as much memory as others.
 type Swelling struct {
 	// Possible tells that the codec can make such rows.
 	Possible bool

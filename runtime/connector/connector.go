@@ -11,6 +11,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/columnar/header"
 	"nervix/runtime/net/socket"
+	"nervix/runtime/store/content"
 	"nervix/runtime/watermark"
 )
 
@@ -106,6 +107,8 @@ type SourceConfig struct {
 	Quiesce          revision.Quiesce
 	Client           *revision.Client   // made by Instantiate; nil for endpoints
 	Endpoint         *revision.Endpoint // nil for clients
+	// Secrets has the key of an endpoint that asks for signatures.
+	Secrets content.Secrets
 	// Headers tells that the headers of records are read.
 	Headers bool
 	// Framing is what the codec allows.

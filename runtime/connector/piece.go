@@ -1,5 +1,12 @@
 package connector
 
+import (
+	"errors"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+)
+
 // Framing tells how a codec lets a body be cut into records. Each value allows the cuts of those before it.
 type Framing uint8
 
@@ -37,4 +44,34 @@ type Start struct{ Lines, Characters int }
 type Refusal struct {
 	Record int
 	Err    error
+}
+
+// Locate returns a failure with its line and column in the whole body.
+func (start Start) Locate(err error) error {
+	if start == (Start{}) {
+		return err
+	}
+	located, is := errors.AsType[*failure.InPayload](err)
+	if !is {
+		return (&failure.InPayload{Line: start.Lines + 1, Column: start.Characters + 1}).WithCause(err)
+	}
+	if located.Line == 1 && located.Column > 0 {
+		located.Column += start.Characters
+	}
+	located.Line += start.Lines
+	return err
+}
+
+// FramingOf returns how a body may be cut into records of a codec.
+func FramingOf(plan *revision.Codec) Framing {
+	if wire, is := plan.Wire.(*revision.FieldWire); is && wire.Format == revision.FieldFormatJson {
+		return FramingObjects
+	}
+	if wire, is := plan.Wire.(*revision.DocumentWire); is && wire.Format == revision.DocumentFormatJson {
+		return FramingValues
+	}
+	if _, is := plan.Wire.(*revision.SyslogWire); is {
+		return FramingMessages
+	}
+	return FramingOpaque
 }

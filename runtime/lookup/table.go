@@ -56,15 +56,9 @@ func LoadWithin(from *revision.ExecutionRevision, m *revision.HashMap, library c
 	refuse := func(record int, cause error) error {
 		return (&failure.HashMapContent{HashMap: m.Name, Record: uint64(record + 1), File: m.Path}).WithCause(cause)
 	}
-	var refused error
 	for _, pass := range passes {
-		codec.Sequence(pass, data, func(record int, cause error) {
-			if refused == nil {
-				refused = refuse(record, cause)
-			}
-		})
-		if refused != nil {
-			return nil, refused
+		if record, cause := decodeFile(pass, external, data); cause != nil {
+			return nil, refuse(record, cause)
 		}
 	}
 	t := &Table{identity: identity, schema: schema, key: &schema.Fields[m.Key]}

@@ -78,20 +78,6 @@ func (n *ingestor) compileDecoder(schema *revision.Schema) error {
 	return err
 }
 
-// framing returns how a body may be cut into records of a codec.
-func framing(plan *revision.Codec) connector.Framing {
-	if wire, is := plan.Wire.(*revision.FieldWire); is && wire.Format == revision.FieldFormatJson {
-		return connector.FramingObjects
-	}
-	if wire, is := plan.Wire.(*revision.DocumentWire); is && wire.Format == revision.DocumentFormatJson {
-		return connector.FramingValues
-	}
-	if _, is := plan.Wire.(*revision.SyslogWire); is {
-		return connector.FramingMessages
-	}
-	return connector.FramingOpaque
-}
-
 // Assignment tells which consumer of the source takes which partitions; nil for other sources.
 func (n *Ingestor) Assignment() *connector.Assignment {
 	if source, is := n.work.source.(connector.Partitioned); is {

@@ -71,14 +71,14 @@ func (n *ingestor) observe(r *rows, positions []connector.Position) {
 	}
 }
 
-// observeRuns observes each run of ascending offsets of one partition.
+// observeRuns observes each run of ascending offsets of one partition. The rows of one payload share its offset.
 func observeRuns(progress *watermark.Source, positions []connector.Position, times, marks []int64) {
 	if len(positions) == 0 {
 		progress.Observe(0, 0, 0, times, marks)
 	}
 	for len(positions) > 0 {
 		first, n := &positions[0], 1
-		for n < len(positions) && positions[n].Partition == first.Partition && positions[n].Offset > positions[n-1].Offset {
+		for n < len(positions) && positions[n].Partition == first.Partition && positions[n].Offset >= positions[n-1].Offset {
 			n++
 		}
 		progress.Observe(first.Partition, first.Offset, positions[n-1].Offset, times[:n], marks)

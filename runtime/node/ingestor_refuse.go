@@ -3,7 +3,6 @@ package node
 import (
 	"bytes"
 	"context"
-	"errors"
 	"slices"
 
 	"nervix/generated/failure"
@@ -23,6 +22,11 @@ type original struct {
 	headers  []connector.Header
 }
 
+// same reports whether two rows are of one payload.
+func (o *original) same(other *original) bool {
+	return len(o.payload) > 0 && len(other.payload) > 0 && &o.payload[0] == &other.payload[0]
+}
+
 // refusedRecord waits for ON GENERAL ERROR SEND TO.
 type refusedRecord struct {
 	original
@@ -30,6 +34,8 @@ type refusedRecord struct {
 	reason    error
 	arrived   int64
 	share     ack.Share
+	// before counts the rows of its group in front of a record that did not decode.
+	before int
 }
 
 // arrivals are payloads with the place of each record in the sender's body.
@@ -41,6 +47,8 @@ type arrivals struct {
 	size    int // of the payloads as they came
 	// next is the first of Records that is not decoded yet.
 	next int
+	// made has the rows of each record of the part in decoding; it is empty for a codec that always makes one.
+	made []int
 	// root covers all records; it is nil before the first part, and without acknowledgement.
 	root *ack.Root
 	// work is that of jaq programs, and stopped tells that it has ended.
@@ -82,22 +90,6 @@ func (a *arrivals) start(record int) connector.Start {
 	return connector.Start{}
 }
 
-// locate returns a failure with its line and column in the whole body.
-func locate(err error, start connector.Start) error {
-	if start == (connector.Start{}) {
-		return err
-	}
-	located, is := errors.AsType[*failure.InPayload](err)
-	if !is {
-		return (&failure.InPayload{Line: start.Lines + 1, Column: start.Characters + 1}).WithCause(err)
-	}
-	if located.Line == 1 && located.Column > 0 {
-		located.Column += start.Characters
-	}
-	located.Line += start.Lines
-	return err
-}
-
 // original copies what a refusal needs: the source reuses the memory of its payloads.
 func (n *ingestor) original(a *arrivals, record int) original {
 	kept := original{record: record, start: a.start(record)}
@@ -116,8 +108,8 @@ func (n *ingestor) original(a *arrivals, record int) original {
 
 // refuseUndecodable applies the policy to a record that did not decode. Its share is settled under every
 // policy, because another delivery would fail in the same way.
-func (n *ingestor) refuseUndecodable(group *decoded, a *arrivals, bad connector.Refusal, share ack.Share) {
-	bad.Err = locate(bad.Err, a.start(bad.Record))
+func (n *ingestor) refuseUndecodable(group *decoded, a *arrivals, bad connector.Refusal, share ack.Share, before int) {
+	bad.Err = a.start(bad.Record).Locate(bad.Err)
 	if a.Piece != nil {
 		a.Piece.Refused = append(a.Piece.Refused, bad)
 	}
@@ -127,14 +119,14 @@ func (n *ingestor) refuseUndecodable(group *decoded, a *arrivals, bad connector.
 		return
 	}
 	n.countFailure(n.failures.decode)
-	group.refused = append(group.refused, refusedRecord{n.original(a, bad.Record), "decode", bad.Err, n.arrival(a.Payloads), share})
+	group.refused = append(group.refused, refusedRecord{n.original(a, bad.Record), "decode", bad.Err, n.arrival(a.Payloads), share, before})
 }
 
 // refuseUntimely applies the policy to a row without a usable event time.
 func (n *ingestor) refuseUntimely(group *decoded, row int, err error, share ack.Share) {
 	if v := group.verdict; v != nil {
 		kept := &group.originals[row]
-		v.refused = append(v.refused, connector.Refusal{Record: kept.record, Err: locate(err, kept.start)})
+		v.refused = append(v.refused, connector.Refusal{Record: kept.record, Err: kept.start.Locate(err)})
 	}
 	if n.refusals == nil {
 		n.general(n.failures.timestamp, err)
@@ -142,7 +134,11 @@ func (n *ingestor) refuseUntimely(group *decoded, row int, err error, share ack.
 		return
 	}
 	n.countFailure(n.failures.timestamp)
-	group.refused = append(group.refused, refusedRecord{group.originals[row], "timestamp", err, group.arrived[row], share})
+	if last := len(group.refused) - 1; last >= 0 && group.refused[last].same(&group.originals[row]) {
+		share.Resolve(nil) // its payload is sent once, and keeps the record open until then
+		return
+	}
+	group.refused = append(group.refused, refusedRecord{group.originals[row], "timestamp", err, group.arrived[row], share, 0})
 }
 
 // timeVerdict tells a waiting sender which rows the task refused for their event time. The task checks them,

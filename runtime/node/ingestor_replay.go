@@ -40,7 +40,7 @@ func (d *Decoding) Next() *Records {
 	if d.done {
 		return nil
 	}
-	n, first := d.of, d.left.next
+	n := d.of
 	group := n.newGroup()
 	n.decode(group, &d.left)
 	d.done = d.left.stopped || d.left.next >= len(d.left.Records)
@@ -53,7 +53,7 @@ func (d *Decoding) Next() *Records {
 	r := &Records{group: group}
 	for i := range group.refused {
 		group.refused[i].share.Resolve(nil)
-		r.before = append(r.before, min(group.rows, group.refused[i].record-first-i))
+		r.before = append(r.before, group.refused[i].before)
 	}
 	return r
 }

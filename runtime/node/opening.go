@@ -58,9 +58,9 @@ func makeSource(ctx context.Context, env *Environment, task *Task, plan *revisio
 	}
 	use := driver.UseSource(plan.Source)
 	var err error
-	config.Framing = framing(&env.Revision.Codecs[plan.Codec])
+	config.Framing = connector.FramingOf(&env.Revision.Codecs[plan.Codec])
 	if use.Endpoint != nil {
-		config.Endpoint = &env.Revision.Endpoints[*use.Endpoint]
+		config.Endpoint, config.Secrets = &env.Revision.Endpoints[*use.Endpoint], env.Secrets
 		config.Signaling, err = socket.Compile(config.Endpoint.Signaling, env.files())
 	} else if use.Client != nil {
 		config.Signaling, err = socket.Compile(env.Revision.Clients[*use.Client].Signaling, env.files())

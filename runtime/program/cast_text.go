@@ -4,12 +4,12 @@ import (
 	"bytes"
 	"math"
 	"strconv"
-	"unicode"
 	"unsafe"
 
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/codec"
 	"nervix/runtime/text/instant"
 )
 
@@ -198,29 +198,10 @@ func parseInstant(to *vector, row int, text []byte) bool {
 	return ok
 }
 
-// parseBool accepts the words of truth in any case, surrounded by blanks.
 func parseBool(to *vector, row int, text []byte) bool {
-	text = bytes.TrimFunc(text, unicode.IsSpace)
-	var word [5]byte
-	if len(text) == 0 || len(text) > len(word) {
-		return false
-	}
-	for i, c := range text {
-		word[i] = lowerByte(c)
-	}
-	switch string(word[:len(text)]) {
-	case "t", "tr", "tru", "true", "y", "ye", "yes", "on", "1":
+	value, ok := codec.ParseBool(text)
+	if value {
 		setBit(to.values, row)
-		return true
-	case "f", "fa", "fal", "fals", "false", "n", "no", "of", "off", "0":
-		return true
 	}
-	return false
-}
-
-func lowerByte(c byte) byte {
-	if c-'A' < 26 {
-		c += 'a' - 'A'
-	}
-	return c
+	return ok
 }

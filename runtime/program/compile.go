@@ -58,6 +58,9 @@ type compiler struct {
 	// patterns are the constant ones of inlined functions, and patternBytes is their size.
 	patterns     map[string]compiled
 	patternBytes int
+	// loads has the column of each register that is one, and scans the paths that are read in documents.
+	loads map[uint32]int
+	scans map[int]*scan
 }
 
 func newCompiler(registers uint32, schemas Schemas, library Library, target *Target) (*compiler, error) {
@@ -67,7 +70,7 @@ func newCompiler(registers uint32, schemas Schemas, library Library, target *Tar
 	ended := make(chan struct{})
 	close(ended)
 	return &compiler{
-		folding: budget.Work{Done: ended}, patterns: map[string]compiled{},
+		folding: budget.Work{Done: ended}, patterns: map[string]compiled{}, loads: map[uint32]int{}, scans: map[int]*scan{},
 		program: program{registers: registers}, schemas: schemas, library: library, target: target,
 		types: make([]*datatype.Type, registers), constants: make([]*vector, registers), used: make([]bool, registers),
 	}, nil
@@ -251,6 +254,7 @@ func (c *stepCompiler) VisitLoad(s *revision.Load) made {
 		return made{step: &loadOutput{s.Column, nullOf(&c.in.Type)}}
 	}
 	column, err := c.column(s.Source, s.Column, &c.in.Type)
+	c.loads[c.in.Register] = column
 	return made{step: &load{column}, err: err}
 }
 

@@ -9,6 +9,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/budget"
+	"nervix/runtime/codec/json"
 	"nervix/runtime/columnar"
 	"nervix/runtime/text/pattern"
 )
@@ -56,6 +57,9 @@ type Machine struct {
 	// elements are indexes of list elements or of entries of a hash map, keyText the text of a key.
 	elements []int32
 	keyText  []byte
+	// documents reads JSON, and scanned is what it has found.
+	documents json.Scanner
+	scanned   []scanned
 	// values are the header values of a column.
 	values []string
 	// lookedUp waits for the end of the execution.
@@ -145,7 +149,8 @@ func (m *Machine) end(err *error) {
 	clear(m.lookedUp)
 	m.lookedUp = m.lookedUp[:0]
 	m.Work.Hold(0)
-	m.frame = nil
+	m.frame, m.scanned = nil, m.scanned[:0]
+	m.documents.Release()
 	clear(m.registers)
 	clear(m.outputs)
 	m.tests[0].idle()

@@ -2,7 +2,7 @@
 # tests hold `fails` and `loses` against it. Of the rules that name a pair, the first counts.
 intro: |
   What `value AS TYPE` does, what can fail and what is lost. A null stays null, and a cast to the same type changes
-  nothing. A cast that fails is a row error, `cast_failed`, which `ON MESSAGE ERROR` handles. ARRAY and VEC have no
+  nothing. A cast that fails is a row error, `cast_failed`, which `ON MESSAGE ERROR` handles. ARRAY, VEC and JSON have no
   casts. `AS` binds tighter than any operator: write `(a + b) AS STRING`, or `CAST(a + b AS STRING)`.
   `TRY_CAST(value AS TYPE)` gives null where the cast fails.
 

@@ -16,5 +16,6 @@ bounds:
   - {name: GuestMemory, subject: MAX MEMORY, most: 4294967296, text: 4GiB, doc: What a WASM module can address.}
   - {name: SourceQuality, subject: QOS of a source, most: 1, doc: MQTT sources take no exactly-once delivery.}
   - {name: SinkQuality, subject: QOS of a sink, most: 2, doc: The highest level of MQTT.}
+  - {name: Places, subject: the places of DECIMAL, most: 18, doc: An I64 has no more digits.}
   - {name: Compared, subject: a number that is only compared, doc: "VERSION, RANK, OPERATION, MAX FUEL and MAX INSTANCES of a branch."}
   - {name: Value, subject: a literal, doc: "Numbers in expressions and the instant of START AT."}

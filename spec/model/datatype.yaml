@@ -21,6 +21,7 @@ enums:
       - {name: DATETIME, doc: Instant in UTC with nanosecond resolution.}
       - {name: ARRAY, doc: Fixed number of elements of one type.}
       - {name: VEC, doc: Any number of elements of one type.}
+      - {name: JSON, doc: "Any JSON value, as text without blanks. No revision has it: there it is a STRING."}
 structs:
   - name: Type
     doc: An exact NSPL type. Element is present for ARRAY and VEC only, Length (at least 1) for ARRAY only.

@@ -4,6 +4,9 @@ enums:
   - name: ScriptLanguage
     doc: The tag of the code of a function. Both mean the same subset of Roto.
     values: [{name: ROTO_0_11, doc: Roto 0.11.}, {name: ROTO_0_13, doc: Roto 0.13.}]
+  - name: TextFormat
+    doc: Formats whose values are texts without types of their own.
+    values: [{name: CSV, doc: Rows of cells.}, {name: TEXT, doc: One value.}, {name: FORM, doc: The fields of an HTML form.}]
 structs:
   - name: Schema
     kind: SCHEMA
@@ -33,6 +36,8 @@ structs:
       - {name: Type, type: JSONType, doc: External type.}
       - {name: Optional, type: bool, doc: Whether the key may be missing or null.}
       - {name: External, type: "?string", pattern: external, doc: "Key in the payload, verbatim; the name when absent."}
+      - {name: Path, type: "?string", doc: "Place of a nested value, such as $.order.id; absent for a member of the record."}
+      - {name: Rest, type: bool, doc: Whether it holds the members that no field has as its key.}
   - name: WireCBORSchema
     kind: WIRE_CBOR_SCHEMA
     doc: The CBOR form of a record.
@@ -64,6 +69,13 @@ structs:
       - {name: Schema, type: string, ref: SCHEMA, role: schema, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Internal side.}
       - {name: Encodings, type: "[]string", pattern: name, quiesce: DOMAIN_PAUSE, aspect: definition, doc: DATETIME fields written as RFC 3339 text; none with a SYSLOG wire.}
       - {name: Epochs, type: "[]EpochEncoding", quiesce: DOMAIN_PAUSE, aspect: definition, doc: DATETIME fields written as numbers; none with a SYSLOG wire.}
+      - {name: Dates, type: "[]string", pattern: name, quiesce: DOMAIN_PAUSE, aspect: definition, doc: DATETIME fields written as their day in UTC.}
+      - {name: Decimals, type: "[]DecimalEncoding", quiesce: DOMAIN_PAUSE, aspect: definition, doc: Integer fields written with a decimal point.}
+  - name: DecimalEncoding
+    doc: "ENCODE AS DECIMAL: an integer that counts the last place of a decimal number."
+    fields:
+      - {name: Field, type: string, pattern: name, doc: The field.}
+      - {name: Places, type: u64, bound: Places, max: 18, doc: Digits behind the point.}
   - name: EpochEncoding
     doc: "ENCODE AS EPOCH or EPOCH_MS: a DATETIME as the time since 1970-01-01T00:00Z. An INTEGER or LONG is rounded down; a NUMBER, a DOUBLE and the value of a jaq program keep the fraction."
     fields:
@@ -99,6 +111,12 @@ structs:
   - name: WireSyslog
     doc: A codec over RFC 5424 syslog records.
     fields: []
+  - name: WireText
+    doc: A codec that reads texts as the types of its schema.
+    fields:
+      - {name: Format, type: TextFormat, doc: The format.}
+      - {name: Separator, type: "?string", when: {Format: [CSV]}, doc: "Between the cells, as written; a comma when absent."}
+      - {name: WithoutHeader, type: bool, when: {Format: [CSV]}, doc: Whether the cells are the fields in their order.}
 
   - name: ResourceBinding
     doc: One version of an uploaded resource.
@@ -142,6 +160,12 @@ structs:
       - {name: Signaling, type: string, ref: SIGNALING_PROTOCOL, role: signaling protocol, pattern: "(name)?", when: {Type: [WEBSOCKETS]}, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Handshake of a WEBSOCKETS endpoint; empty for none.}
       - {name: Requires, type: Credential, quiesce: DOMAIN_PAUSE, aspect: definition, doc: What a sender must present.}
       - {name: Users, type: "[]string", pattern: name, when: {Requires: [TOKEN]}, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Whose tokens count; empty for all who may change the domain.}
+      - {name: Signature, type: "?EndpointSignature", when: {Requires: [SIGNATURE]}, quiesce: DOMAIN_PAUSE, aspect: definition, doc: Present exactly for SIGNATURE.}
+  - name: EndpointSignature
+    doc: How senders sign a body with HMAC-SHA256.
+    fields:
+      - {name: Header, type: string, doc: The header that holds the signature.}
+      - {name: Secret, type: string, pattern: external, doc: Name of the secret that is the key.}
 
   - name: SignalingProtocol
     kind: SIGNALING_PROTOCOL
@@ -230,5 +254,5 @@ structs:
       - {name: Type, type: datatype.Type, doc: Exact type.}
       - {name: Optional, type: bool, doc: Whether the value may be null.}
 unions:
-  - {name: CodecWire, doc: The external side of a codec., variants: [WireJSON, WireCBOR, WireAVRO, WireNative, WireProtobuf, WireSyslog]}
+  - {name: CodecWire, doc: The external side of a codec., variants: [WireJSON, WireCBOR, WireAVRO, WireNative, WireProtobuf, WireSyslog, WireText]}
   - {name: SignalingStep, doc: One step of a signaling protocol., variants: [SignalingSend, SignalingWait]}

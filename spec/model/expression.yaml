@@ -95,6 +95,13 @@ structs:
     fields:
       - {name: Function, type: string, pattern: ident, doc: Name as written in lower case.}
       - {name: Arguments, type: "[]Expression", doc: Arguments in written order.}
+  - name: JSONValue
+    doc: JSON_VALUE or TRY_JSON_VALUE.
+    fields:
+      - {name: Document, type: Expression, doc: "A JSON, or a STRING that holds one."}
+      - {name: Path, type: string, doc: Place of the value.}
+      - {name: Type, type: datatype.Type, doc: Type of the value.}
+      - {name: Try, type: bool, doc: Whether it gives null where the row would fail.}
   - name: UDFCall
     doc: A call of a user-defined function.
     fields:
@@ -121,4 +128,4 @@ structs:
 unions:
   - name: Expression
     doc: An NSPL expression.
-    variants: [IntegerLiteral, FloatLiteral, StringLiteral, BoolLiteral, NullLiteral, FieldReference, Unary, Binary, Cast, Call, UDFCall, ArrayLiteral, If, Case, TryCast, In, Between]
+    variants: [IntegerLiteral, FloatLiteral, StringLiteral, BoolLiteral, NullLiteral, FieldReference, Unary, Binary, Cast, Call, UDFCall, ArrayLiteral, If, Case, TryCast, In, Between, JSONValue]

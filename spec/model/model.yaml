@@ -104,7 +104,7 @@ enums:
     values: [{name: SKIP, doc: It is acknowledged and makes no row.}, {name: KEEP, doc: It becomes a row whose fields are all null.}, {name: FAIL, doc: It is a general error of the ingestor.}]
   - name: Credential
     doc: What an endpoint asks of its senders.
-    values: [{name: NONE, doc: Nothing.}, {name: TOKEN, doc: A token of a user.}, {name: CERTIFICATE, text: CLIENT CERTIFICATE, doc: A certificate from an authority in client-ca.crt of the vhost.}]
+    values: [{name: NONE, doc: Nothing.}, {name: TOKEN, doc: A token of a user.}, {name: CERTIFICATE, text: CLIENT CERTIFICATE, doc: A certificate from an authority in client-ca.crt of the vhost.}, {name: SIGNATURE, doc: A signature of the body.}]
 structs:
   - name: Duration
     samples: [{Text: 1ms, Nanoseconds: 1000000}, {Text: 20s, Nanoseconds: 20000000000}, {Text: 1m, Nanoseconds: 60000000000}, {Text: 2h, Nanoseconds: 7200000000000}]

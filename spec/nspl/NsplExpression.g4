@@ -40,8 +40,9 @@ primary
 
 literal : NUMERAL | QUOTED | TRUE | FALSE | NULL ;
 udfCall : UDF '::' ident '(' arguments ')' ;
-// Only count takes the star.
-call : functionName '(' ( star = '*' | arguments ) ')' ;
+// Only count takes the star, and only JSON_VALUE and TRY_JSON_VALUE take a type that no cast has.
+call : functionName '(' ( star = '*' | arguments ( AS nestedType )? ) ')' ;
+nestedType : JSON | ARRAY '<' nervixType ( ',' dimension )+ '>' | VEC '<' nervixType '>' ;
 functionName : ident ;
 arguments : ( expr ( ',' expr )* ','? )? ;
 array : '[' expr ( ',' expr )* ','? ']' ;

@@ -147,7 +147,7 @@ nervixType
     | VEC '<' nervixType '>'
     ;
 scalarType
-    : U8 | I8 | U16 | I16 | U32 | I32 | U64 | I64 | BOOL | STRING | DATETIME | F32 | F64
+    : U8 | I8 | U16 | I16 | U32 | I32 | U64 | I64 | BOOL | STRING | DATETIME | F32 | F64 | JSON
     ;
 dimension : NUMERAL ;
 
@@ -166,7 +166,8 @@ createWireSchema
       )
     ;
 wireMode : MODE ( STRICT | LOOSE ) ;
-jsonField : freshField jsonType OPTIONAL? named? ;
+jsonField : freshField jsonType OPTIONAL? fieldPlace? ;
+fieldPlace : named | PATH QUOTED | REST ;
 jsonType : STRING | NUMBER | INTEGER | OBJECT | ARRAY | BOOLEAN | NULL ;
 avroField : freshField avroType OPTIONAL? named? ;
 named : NAMED QUOTED ;
@@ -194,7 +195,7 @@ wireOperation
 // Codecs (3.3)
 
 createCodec
-    : CODEC freshName FROM ( jsonCodec | cborCodec | avroCodec | jaqCodec | protobufCodec | syslogCodec )
+    : CODEC freshName FROM ( jsonCodec | cborCodec | avroCodec | jaqCodec | protobufCodec | syslogCodec | textCodec )
     ;
 jsonCodec : WIRE JSON SCHEMA jsonWireSchemaRef TO SCHEMA schemaRef codecEncode? ;
 cborCodec : WIRE CBOR SCHEMA cborWireSchemaRef TO SCHEMA schemaRef codecEncode? ;
@@ -205,6 +206,8 @@ protobufCodec
       TO SCHEMA schemaRef codecJaq codecEncode?
     ;
 syslogCodec : SYSLOG TO SCHEMA schemaRef ;
+textCodec : textFormat TO SCHEMA schemaRef codecEncode? ;
+textFormat : CSV ( SEPARATOR QUOTED )? ( WITHOUT HEADER )? | TEXT | FORM ;
 codecJaq
     : WITH JAQ TRANSFORMATIONS
       ( onIngestion onEmitting? | onEmitting ) jaqFuel?
@@ -213,7 +216,8 @@ onIngestion : ON INGESTION QUOTED ;
 onEmitting : ON EMITTING QUOTED ;
 jaqFuel : MAX FUEL count ;
 codecEncode : ENCODE encodeRule ( ',' encodeRule )* ','? ;
-encodeRule : field AS ( RFC3339 | EPOCH | EPOCH_MS ) ;
+encodeRule : field AS fieldEncoding ;
+fieldEncoding : RFC3339 | EPOCH | EPOCH_MS | DATE | DECIMAL unsigned ;
 
 // Resources (3.4)
 
@@ -238,7 +242,8 @@ withTls : WITH TLS resourceRef versionSelector? ;
 createEndpoint
     : ENDPOINT freshName ON vhostRef PATH path TYPE ( HTTP | WEBSOCKETS withSignaling? ) requirement?
     ;
-requirement : REQUIRE ( TOKEN ( FROM userRef ( ',' userRef )* )? | CLIENT CERTIFICATE ) ;
+requirement : REQUIRE ( TOKEN ( FROM userRef ( ',' userRef )* )? | CLIENT CERTIFICATE | signature ) ;
+signature : SIGNATURE HEADER QUOTED SECRET externalName ;
 withSignaling : WITH SIGNALING PROTOCOL signalingRef ;
 path : QUOTED ;
 

@@ -96,6 +96,13 @@ structs:
   - name: LookupStep
     doc: "A field of the record that a hash map has for the canonical text of a key; null where it has none."
     fields: [{name: HashMap, type: u32, doc: Index in HashMaps.}, {name: Key, type: u32, doc: Register of a scalar.}, {name: Field, type: u32, doc: Column of the records.}]
+  - name: DocumentStep
+    doc: A call of a function about JSON. Types do not tell a document from another text, so the step does.
+    fields:
+      - {name: Function, type: u32, doc: "function.ID"}
+      - {name: Arguments, type: "[]u32", doc: Registers.}
+      - {name: Documents, type: "[]u32", doc: Indexes of the arguments whose texts are documents.}
+      - {name: Gives, type: bool, doc: Whether the texts of the result are documents.}
   - name: ArrayStep
     doc: "Builds an ARRAY or VEC with one element for each item, in order; null where an item is."
     fields: [{name: Items, type: "[]u32", doc: Registers of the element type.}]
@@ -189,5 +196,5 @@ structs:
     doc: A tuple of computed values, such as a deduplication key.
     fields: [{name: Registers, type: u32, doc: Number of registers.}, {name: Blocks, type: "[]Block", doc: One per value.}, {name: Fields, type: "[]string", doc: "Sorted paths that are read."}]
 unions:
-  - {name: Step, doc: One typed column operation., variants: [Load, ConstantInteger, ConstantFloat, ConstantString, ConstantBool, ConstantNull, UnaryStep, BinaryStep, CastStep, CallStep, LookupStep, ArrayStep, ChooseStep, ScriptStep]}
+  - {name: Step, doc: One typed column operation., variants: [Load, ConstantInteger, ConstantFloat, ConstantString, ConstantBool, ConstantNull, UnaryStep, BinaryStep, CastStep, CallStep, LookupStep, ArrayStep, ChooseStep, ScriptStep, DocumentStep]}
   - {name: ConstructionOperation, doc: One ordered step of a construction., variants: [InheritColumn, AssignColumn]}

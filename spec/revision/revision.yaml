@@ -35,6 +35,9 @@ enums:
   - name: DocumentFormat
     doc: Formats that reach a schema through jaq programs.
     values: [{name: JSON, doc: RFC 8259.}, {name: YAML, doc: One YAML document.}, {name: TOML, doc: A TOML table.}, {name: XML, doc: One element.}, {name: CBOR, doc: One RFC 8949 item.}]
+  - name: TextFormat
+    doc: Formats whose values are texts without types of their own.
+    values: [{name: CSV, doc: RFC 4180.}, {name: TEXT, doc: One value.}, {name: FORM, doc: application/x-www-form-urlencoded.}]
   - name: AckMode
     doc: How records are taken from a source or given to a sink.
     values: [{name: NO_ACK, doc: Without waiting.}, {name: SEQUENTIAL, doc: One at a time.}, {name: PARALLEL, doc: A window.}]
@@ -64,6 +67,7 @@ structs:
       - {name: Type, type: datatype.Type, doc: Exact type.}
       - {name: Nullable, type: bool, doc: Whether values may be null.}
       - {name: Sensitive, type: bool, doc: Whether values must not leave unmasked.}
+      - {name: Document, type: bool, doc: "Whether its texts, also those inside of collections, are valid JSON without blanks."}
   - name: Schema
     doc: Columns of a batch.
     fields: [{name: Name, type: string, doc: Schema name; empty for a derived shape.}, {name: Fields, type: "[]Field", doc: In order.}]
@@ -101,6 +105,8 @@ structs:
       - {name: Type, type: WireType, doc: External type.}
       - {name: Optional, type: bool, doc: Whether it may be missing or null.}
       - {name: RFC3339, type: bool, doc: A DATETIME written as text.}
+      - {name: Nested, type: bool, doc: Name is the path of a nested value.}
+      - {name: Rest, type: bool, doc: It is the object of the members that no field has as its key.}
   - name: FieldWire
     doc: A JSON or CBOR wire schema.
     fields:
@@ -140,6 +146,12 @@ structs:
   - name: SyslogWire
     doc: "Syslog messages of RFC 5424, whose parts are fields by their names."
     fields: []
+  - name: TextWire
+    doc: Texts that are read as the types of the schema.
+    fields:
+      - {name: Format, type: TextFormat, doc: The format.}
+      - {name: Separator, type: u8, doc: Between the cells of CSV.}
+      - {name: Header, type: bool, doc: The first row of CSV names the columns.}
   - name: Codec
     doc: A conversion between payloads and rows.
     fields:
@@ -147,6 +159,11 @@ structs:
       - {name: Schema, type: u32, doc: Index in Schemas.}
       - {name: Wire, type: CodecWire, doc: The external side.}
       - {name: Epochs, type: "[]EpochColumn", doc: The DATETIME fields that are numbers on the wire.}
+      - {name: Dates, type: "[]u32", doc: The DATETIME fields that are days on the wire.}
+      - {name: Decimals, type: "[]DecimalColumn", doc: The integer fields that have a decimal point on the wire.}
+  - name: DecimalColumn
+    doc: An integer that counts the last place of a decimal number.
+    fields: [{name: Column, type: u32, doc: Index of the schema field.}, {name: Places, type: u8, doc: Digits behind the point.}]
   - name: EpochColumn
     doc: A DATETIME written as the time since the Unix epoch.
     fields: [{name: Column, type: u32, doc: Index of the schema field.}, {name: Milliseconds, type: bool, doc: Milliseconds instead of seconds.}]
@@ -191,7 +208,10 @@ structs:
       - {name: AcceptData, type: bool, doc: Data counts after this step.}
   - name: Senders
     doc: Who may post to an endpoint.
-    fields: [{name: Certificate, type: bool, doc: They present a client certificate instead of a token.}, {name: Users, type: "[]string", doc: Whose tokens count; empty for all who may change the domain.}]
+    fields: [{name: Certificate, type: bool, doc: They present a client certificate instead of a token.}, {name: Users, type: "[]string", doc: Whose tokens count; empty for all who may change the domain.}, {name: Signature, type: "?Signature", doc: They sign the body instead.}]
+  - name: Signature
+    doc: HMAC-SHA256 of a body.
+    fields: [{name: Header, type: string, doc: Holds it.}, {name: Secret, type: string, doc: Name of the key.}]
   - name: Certificate
     doc: What the HTTPS listener presents for a virtual host. It is no part of any node, so that another version exchanges none.
     fields:
@@ -455,7 +475,7 @@ structs:
       - {name: Certificates, type: "[]Certificate", doc: "Of the virtual hosts with TLS; presented whether or not the domain runs."}
       - {name: Nodes, type: "[]Node", doc: "Every node, also those placed elsewhere."}
 unions:
-  - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire]}
+  - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire, TextWire]}
   - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource]}
   - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest, Inference]}
   - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink]}

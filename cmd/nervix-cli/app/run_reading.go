@@ -8,13 +8,14 @@ import (
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/cmd/nervix-cli/replay"
 	"nervix/generated/datatype"
+	"nervix/runtime/text/csv"
 	"nervix/runtime/text/instant"
 )
 
 // reading holds the flags that correct the guesses about input files.
 type reading struct {
 	format, separator, encoding string
-	zone, timeFormat            string
+	zone, timeFormat, each      string
 	header, noHeader, noQuotes  bool
 	skip, year                  int
 	nulls, decimals, types      []string
@@ -27,6 +28,7 @@ func (r *reading) declare(flags *pflag.FlagSet) {
 	flags.BoolVar(&r.header, "header", false, "Takes the first row of a table for the names of its columns.")
 	flags.BoolVar(&r.noHeader, "no-header", false, "Takes the first row of a table for a record. The columns are column_1 and so on, or the fields of a graph.")
 	flags.IntVar(&r.skip, "skip", 0, "Lines before the header or the first record. Default: titles and comments are found.")
+	flags.StringVar(&r.each, "each", "", "List in each JSON value whose elements are the records, such as data or result.items.")
 	flags.StringVar(&r.separator, "separator", "", "Character between the cells of a table, or tab. Default: the one that fits.")
 	flags.BoolVar(&r.noQuotes, "no-quotes", false, "Reads the double quotes in a table as text, so that each line is a row.")
 	flags.StringArrayVar(&r.nulls, "null", nil, "Text that stands for null. May be repeated. Default: NA, NULL and the like, except in columns of text.")
@@ -39,18 +41,21 @@ func (r *reading) options(given func(flag string) bool) (o datafile.Options, err
 	if o.Format, err = formatOf("--in-format", r.format, datafile.Read); err != nil {
 		return o, err
 	}
-	if r.separator == "tab" || r.separator == `\t` {
-		r.separator = "\t"
-	}
+	separator, separates := csv.SeparatorOf(r.separator)
 	switch {
 	case given("header") && given("no-header"):
 		return o, misuse("--header and --no-header contradict each other")
 	case r.skip < 0:
 		return o, misuse("--skip counts lines, from 0")
-	case given("separator") && (len(r.separator) != 1 || strings.ContainsAny(r.separator, "\"\r\n")):
+	case given("separator") && !separates:
 		return o, misuse("--separator takes one character of ASCII, or tab")
 	case given("separator"):
-		o.Separator = r.separator[0]
+		o.Separator = separator
+	}
+	if given("each") {
+		if o.Each, err = datafile.EachOf(r.each); err != nil {
+			return o, misuse("--each takes the place of a list, such as data or result.items: %v", err)
+		}
 	}
 	if given("header") || given("no-header") {
 		o.Header = new(r.header || given("no-header") && !r.noHeader)
@@ -114,7 +119,7 @@ func (r *reading) declareTypes(inference *datafile.Inference) error {
 	for _, text := range r.types {
 		name, written := cutSetting(text)
 		kind, known := datatype.ParseKind(strings.ToUpper(written))
-		if !known || name == "" || kind == datatype.KindArray || kind == datatype.KindVec {
+		if !known || name == "" || kind > datatype.KindDatetime {
 			return misuse("--type takes COLUMN=TYPE, with a type such as STRING, I64, F64, BOOL or DATETIME")
 		}
 		column, err := replay.Column(inference.Columns, "--type", name)

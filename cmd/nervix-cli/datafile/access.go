@@ -44,7 +44,7 @@ func (in *Input) accessTable() *textTable {
 	for at, size := 0, 1; size > 0 && at < pieceBytes; at += size {
 		cells, size, _ = table.scan(in.text[at:], in.ended, cells[:0])
 		for i := usualColumns; i < len(cells); i++ {
-			if len(cells[i].text) > 0 {
+			if len(cells[i].Text) > 0 {
 				delete(table.rare, table.names[i])
 			}
 		}
@@ -99,7 +99,7 @@ func (a *accessLog) scan(text []byte, ended bool, to []cell) ([]cell, int, error
 		if string(value) == "-" {
 			value = nil
 		}
-		to = append(to, cell{text: value})
+		to = append(to, cell{Text: value})
 	}
 	return to, size, nil
 }

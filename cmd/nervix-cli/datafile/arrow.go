@@ -25,6 +25,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/text/csv"
 )
 
 // arrowTable is a file of Arrow or Parquet.
@@ -34,8 +35,15 @@ type arrowTable struct {
 	next func() (arrow.RecordBatch, error)
 	// int96 tells of the columns whose twelve bytes are instants.
 	int96 map[int]bool
+	// documents tells of the columns of Parquet whose texts are JSON.
+	documents map[int]bool
 	// durations holds the types of the columns whose integers are durations.
 	durations map[int]arrow.DataType
+}
+
+// holdsDocuments reports whether the file declares a column as JSON.
+func (t *arrowTable) holdsDocuments(column int) bool {
+	return t.documents[column] || isDocument(t.schema.Field(column).Type)
 }
 
 // names returns a distinct one for each column.
@@ -58,7 +66,7 @@ func (t *arrowTable) typeAt(column int) arrow.DataType {
 
 // hasFloats reports whether the column of a name holds floats.
 func (t *arrowTable) hasFloats(name string) bool {
-	column := Find(t.names(), name)
+	column := csv.Find(t.names(), name)
 	return column >= 0 && arrow.IsFloating(t.typeAt(column).ID())
 }
 
@@ -184,6 +192,10 @@ func (in *Input) openParquet(from parquet.ReaderAtSeeker) error {
 	if err != nil {
 		return err
 	}
+	documents, err := documentsAsTexts(opened.MetaData())
+	if err != nil {
+		return err
+	}
 	reader, err := pqarrow.NewFileReader(opened, pqarrow.ArrowReadProperties{BatchSize: pieceRecords}, allocator)
 	if err != nil {
 		return err
@@ -194,7 +206,7 @@ func (in *Input) openParquet(from parquet.ReaderAtSeeker) error {
 	}
 	batches, err := reader.GetRecordReader(context.Background(), nil, nil)
 	if err == nil {
-		in.batches = &arrowTable{schema: batches.Schema(), next: batches.Read, int96: int96, durations: durations}
+		in.batches = &arrowTable{schema: batches.Schema(), next: batches.Read, int96: int96, documents: documents, durations: durations}
 	}
 	return err
 }
@@ -221,12 +233,35 @@ func hasDuration(field pqarrow.SchemaField) bool {
 // int96AsBytes declares the INT96 columns at the top as twelve bytes, which are encoded alike, and returns their indexes.
 // The Arrow module would read them as nanoseconds, and refuse the whole file for one date such as 9999-12-31.
 func int96AsBytes(meta *metadata.FileMetaData) (map[int]bool, error) {
+	return redeclare(meta, func(leaf *schema.PrimitiveNode) schema.Node {
+		if leaf.PhysicalType() != parquet.Types.Int96 {
+			return nil
+		}
+		return schema.NewFixedLenByteArrayNode(leaf.Name(), leaf.RepetitionType(), int32(parquet.Int96SizeBytes), leaf.FieldID())
+	})
+}
+
+// documentsAsTexts declares the JSON columns at the top as texts, and returns their indexes. The Arrow module would read
+// them as binary.
+func documentsAsTexts(meta *metadata.FileMetaData) (map[int]bool, error) {
+	return redeclare(meta, func(leaf *schema.PrimitiveNode) schema.Node {
+		if !leaf.LogicalType().Equals(schema.JSONLogicalType{}) {
+			return nil
+		}
+		return schema.Must(schema.NewPrimitiveNodeLogical(leaf.Name(), leaf.RepetitionType(), schema.StringLogicalType{}, parquet.Types.ByteArray, -1, leaf.FieldID()))
+	})
+}
+
+// redeclare replaces the single values at the top for which a function gives another node, and returns their indexes.
+func redeclare(meta *metadata.FileMetaData, other func(*schema.PrimitiveNode) schema.Node) (map[int]bool, error) {
 	root, columns := meta.Schema.Root(), map[int]bool{}
 	fields := make(schema.FieldList, root.NumFields())
 	for i := range fields {
 		fields[i] = root.Field(i)
-		if leaf, is := fields[i].(*schema.PrimitiveNode); is && leaf.PhysicalType() == parquet.Types.Int96 && leaf.RepetitionType() != parquet.Repetitions.Repeated {
-			fields[i], columns[i] = schema.NewFixedLenByteArrayNode(leaf.Name(), leaf.RepetitionType(), int32(parquet.Int96SizeBytes), leaf.FieldID()), true
+		if leaf, is := fields[i].(*schema.PrimitiveNode); is && leaf.RepetitionType() != parquet.Repetitions.Repeated {
+			if node := other(leaf); node != nil {
+				fields[i], columns[i] = node, true
+			}
 		}
 	}
 	if len(columns) == 0 {
@@ -295,7 +330,11 @@ func (in *Input) arrowObjects(fields []revision.WireField) (Cutter, error) {
 				if in.day != "" && m.field.Name == in.day {
 					times = new(Times)
 				}
-				values = append(values, in.batches.values(batch, m.column, times))
+				value := in.batches.values(batch, m.column, times)
+				if m.field.Type == revision.WireTypeObject && in.batches.holdsDocuments(m.column) {
+					value = documentAppender(batch.Column(m.column))
+				}
+				values = append(values, value)
 			}
 		}
 		for full := false; !full && row < rows; row, in.lines = row+1, in.lines+1 {

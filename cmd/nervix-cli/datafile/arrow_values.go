@@ -24,10 +24,11 @@ func (f *Inference) sampleArrow(in *Input, records int) error {
 	}
 	return in.guarded(func() error {
 		names := in.batches.names()
+		in.members = map[string]bool{}
 		tallies := f.talliesOf(names)
 		for i, tally := range tallies {
 			t, fits := typeOf(in.batches.typeAt(i))
-			if !fits {
+			if fits = fits && !in.batches.holdsDocuments(i); !fits {
 				t = text
 			}
 			if in.batches.typeAt(i).ID() != arrow.NULL { // which leaves the type as open as no value does
@@ -41,6 +42,9 @@ func (f *Inference) sampleArrow(in *Input, records int) error {
 			for i, name := range names {
 				value, tally, from := in.batches.values(batch, i, new(Times)), tallies[i], in.batches.typeAt(i)
 				t, fits := typeOf(from)
+				if in.batches.holdsDocuments(i) {
+					value, fits = documentAppender(batch.Column(i)), false
+				}
 				for row := range rows {
 					seen, at := value(nil, row), sight{in, line + row + 1}
 					if string(seen) != "null" && fits {
@@ -236,6 +240,21 @@ func appenderOf(column arrow.Array, times *Times) appender {
 		value, _ := json.Marshal(column.GetOneForMarshal(row))
 		return append(to, value...)
 	}
+}
+
+// documentAppender appends the texts of a column of JSON as the values that they are. One that is no JSON leaves no
+// value, and the decoder refuses the row.
+func documentAppender(column arrow.Array) appender {
+	texts := column
+	if extended, is := column.(array.ExtensionArray); is {
+		texts = extended.Storage()
+	}
+	return orNull(column, func(to []byte, row int) []byte {
+		if value := jsontext.Value(texts.ValueStr(row)); value.IsValid(lenient...) {
+			return append(to, value...)
+		}
+		return to
+	})
 }
 
 func listAppender(column array.ListLike, times *Times) appender {

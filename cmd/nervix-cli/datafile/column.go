@@ -240,6 +240,8 @@ func WireOf(name string, t *datatype.Type) revision.WireField {
 		field.Type = revision.WireTypeBoolean
 	case datatype.KindArray, datatype.KindVec:
 		field.Type = revision.WireTypeArray
+	case datatype.KindJson:
+		field.Type = revision.WireTypeObject
 	default:
 		field.Type = revision.WireTypeInteger
 	}

@@ -1,90 +1,42 @@
 package datafile
 
 import (
-	"bytes"
+	"fmt"
 	"strings"
 
-	"nervix/generated/failure"
-	"nervix/runtime/text/charset"
+	"nervix/runtime/text/csv"
 )
 
-// delimited scans CSV as RFC 4180 has it, with any line end and with quotes inside of unquoted cells.
-// Package encoding/csv does not tell "" from no value, and cannot stop at the last whole row of a pipe.
-type delimited struct {
-	separator byte
-	// padded tells that a blank behind a separator belongs to it.
-	padded bool
-	// noQuotes tells that a quote is a character like any other.
-	noQuotes bool
-	// unquoted holds the cells of the row whose quotes were doubled.
-	unquoted []byte
-}
+// cell is one value of a row of any table.
+type cell = csv.Cell
 
-var errQuote = &failure.MalformedPayload{Format: "CSV", Reason: "a quoted cell does not end with its quote"}
+// delimited scans the rows of a CSV file. A blank row has no cells.
+type delimited struct{ csv.Scanner }
 
 func (d *delimited) scan(text []byte, ended bool, to []cell) ([]cell, int, error) {
-	d.unquoted = d.unquoted[:0]
-	at, filled := len(text)-len(charset.TrimMark(text)), false
-	for {
-		var c cell
-		if at < len(text) && text[at] == '"' && !d.noQuotes {
-			closed := false
-			if c, at, closed = d.quotedCell(text, at+1); !closed || at < len(text) && !d.ends(text[at]) {
-				if !closed && !ended {
-					return to[:0], 0, nil
-				}
-				// The next line is likelier a row than the rest of this one.
-				_, size := firstLine(text, ended)
-				return to[:0], size, errQuote
-			}
-		} else {
-			from := at
-			for at < len(text) && !d.ends(text[at]) {
-				at++
-			}
-			c.text = text[from:at]
-		}
-		c.text = unguarded(c.text)
-		to, filled = append(to, c), filled || c.quoted || len(bytes.TrimSpace(c.text)) > 0
-		switch {
-		case at < len(text) && text[at] == d.separator:
-			if at++; d.padded && at < len(text) && text[at] == ' ' {
-				at++
-			}
-			continue
-		case !ended && (at == len(text) || at == len(text)-1 && text[at] == '\r'):
-			return to[:0], 0, nil
-		case bytes.HasPrefix(text[at:], []byte("\r\n")):
-			at++
-		}
-		if !filled {
-			to = to[:0]
-		}
-		return to, min(at+1, len(text)), nil
+	to, size, err := d.Scan(text, ended, to)
+	if err != nil {
+		// The next line is likelier a row than the rest of this one.
+		_, size = firstLine(text, ended)
 	}
+	if csv.Blank(to) {
+		return to[:0], size, err
+	}
+	for i := range to {
+		to[i].Text = unguarded(to[i].Text)
+	}
+	return to, size, nil
 }
 
-func (d *delimited) ends(b byte) bool { return b == d.separator || b == '\n' || b == '\r' }
-
-// quotedCell scans from behind an opening quote to behind the closing one.
-func (d *delimited) quotedCell(text []byte, at int) (c cell, end int, closed bool) {
-	begin, from := at, len(d.unquoted)
-	for {
-		size := bytes.IndexByte(text[at:], '"')
-		if size < 0 {
-			return c, len(text), false
+// distinct adds the number of its column to each name that is taken, or that an earlier column has.
+func distinct(names []string, taken map[string]bool) []string {
+	for i := range names {
+		for taken[names[i]] {
+			names[i] = fmt.Sprintf("%s_%d", strings.TrimPrefix(names[i]+"_column", "_"), i+1)
 		}
-		end = at + size + 1
-		if end < len(text) && text[end] == '"' {
-			d.unquoted, at = append(d.unquoted, text[at:end]...), end+1
-			continue
-		}
-		if at == begin {
-			return cell{text[at : end-1], true}, end, true
-		}
-		d.unquoted = append(d.unquoted, text[at:end-1]...)
-		return cell{d.unquoted[from:], true}, end, true
+		taken[names[i]] = true
 	}
+	return names
 }
 
 func isNumber(text string) bool {

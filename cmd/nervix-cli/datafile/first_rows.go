@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"nervix/generated/revision"
+	"nervix/runtime/text/csv"
 )
 
 // row is one of the first rows of a table.
@@ -81,11 +82,11 @@ func mostly(rows []row, column int, kind cellKind) bool {
 func (r *row) names(fields []revision.WireField) (count int) {
 	cells := map[string]bool{}
 	for i := 0; i < len(r.cells) && len(fields) > 0; i++ {
-		cells[r.cells[i]], cells[Identifier(r.cells[i])], cells[Latin(r.cells[i])] = true, true, true
+		cells[r.cells[i]], cells[csv.Identifier(r.cells[i])], cells[csv.Latin(r.cells[i])] = true, true, true
 	}
 	delete(cells, "")
 	for _, field := range fields {
-		if cells[field.Name] || cells[Identifier(field.Name)] {
+		if cells[field.Name] || cells[csv.Identifier(field.Name)] {
 			count++
 		}
 	}
@@ -134,7 +135,7 @@ type head struct {
 
 // fault returns the first line between two indexes that has a fault in its quotes, and its index; nil without one.
 func (h head) fault(at, end int, separator byte) (int, []byte) {
-	scanner := &delimited{separator: separator, noQuotes: h.noQuotes}
+	scanner := &delimited{csv.Scanner{Separator: separator, NoQuotes: h.noQuotes}}
 	for size := 1; at < end && size > 0; at += size {
 		var err error
 		if _, size, err = scanner.scan(h.text[at:], h.ended, nil); err != nil && size > 0 {
@@ -147,7 +148,7 @@ func (h head) fault(at, end int, separator byte) (int, []byte) {
 // rows returns the first ones from an index on, without empty and faulty ones.
 func (h head) rows(at int, separator byte) []row {
 	var rows []row
-	scanner := &delimited{separator: separator, noQuotes: h.noQuotes}
+	scanner := &delimited{csv.Scanner{Separator: separator, NoQuotes: h.noQuotes}}
 	for parted := false; len(rows) < 3*sniffedLines; {
 		cells, size, err := scanner.scan(h.text[at:], h.ended, nil)
 		if at += size; size == 0 {
@@ -157,10 +158,10 @@ func (h head) rows(at int, separator byte) []row {
 			parted = err == nil
 			continue
 		}
-		tight := func(c cell) bool { return c.quoted || !bytes.HasPrefix(c.text, space) }
+		tight := func(c cell) bool { return c.Quoted || !bytes.HasPrefix(c.Text, space) }
 		r := row{from: at - size, end: at, parted: parted, padded: len(cells) > 1 && !slices.ContainsFunc(cells[1:], tight)}
 		for _, c := range cells {
-			cell := strings.TrimSpace(string(c.text))
+			cell := strings.TrimSpace(string(c.Text))
 			r.cells, r.kinds = append(r.cells, cell), append(r.kinds, kindOf(cell))
 		}
 		rows, parted = append(rows, r), false

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"nervix/runtime/text/csv"
 )
 
 var (
@@ -19,7 +21,7 @@ func isMarked(text string) bool { return strings.ContainsAny(text, "0123456789@/
 func hasCapital(text string) bool { return strings.ContainsFunc(text, unicode.IsUpper) }
 
 func isUsualName(cell string) bool {
-	words := strings.Split(Identifier(cell), "_")
+	words := strings.Split(csv.Identifier(cell), "_")
 	return len(words) <= 2 && !isMarked(cell) && slices.Contains(usualNames, words[len(words)-1])
 }
 
@@ -50,7 +52,7 @@ func (r *row) provesHeader(below []row) (proven bool) {
 	below = slices.DeleteFunc(slices.Clone(below), func(other row) bool { return slices.Equal(other.cells, r.cells) }) // files were joined
 	names, unlike := 0, 0
 	for column, cell := range r.cells {
-		switch kind, word := commonKind(below, column), Identifier(cell); {
+		switch kind, word := commonKind(below, column), csv.Identifier(cell); {
 		case !nameLike.MatchString(cell):
 			continue
 		case slices.ContainsFunc(below, func(other row) bool { return column < len(other.cells) && other.cells[column] == cell }):

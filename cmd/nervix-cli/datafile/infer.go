@@ -10,6 +10,7 @@ import (
 
 	"nervix/generated/datatype"
 	"nervix/runtime/connector"
+	"nervix/runtime/text/csv"
 )
 
 // MaximumColumns bounds the columns of an inferred schema.
@@ -116,7 +117,7 @@ func (f *Inference) tally(name string) *tally {
 func (f *Inference) talliesOf(names []string) []*tally {
 	tallies := make([]*tally, len(names))
 	for _, earlier := range f.tallies {
-		if at := Find(names, earlier.all.Name); at >= 0 && tallies[at] == nil && f.column(names[at]) == nil {
+		if at := csv.Find(names, earlier.all.Name); at >= 0 && tallies[at] == nil && f.column(names[at]) == nil {
 			tallies[at] = earlier
 		}
 	}
@@ -224,7 +225,7 @@ func (f *Inference) looksAt(name string) bool {
 // lift looks at the values that the paths lead to through a member.
 func (f *Inference) lift(name string, value []byte, at sight) {
 	for _, path := range f.Paths {
-		if first, rest, _ := strings.Cut(path, "."); first == Identifier(name) && f.looksAt(path) {
+		if first, rest, _ := strings.Cut(path, "."); first == csv.Identifier(name) && f.looksAt(path) {
 			if nested := f.finder.path(value, rest); nested != nil {
 				t := f.tally(path)
 				t.lifted, at.in.members[path] = true, true
@@ -268,7 +269,7 @@ func (f *Inference) sampleTable(in *Input, records int) error {
 			}
 			for i, c := range cells {
 				if f.late == nil || tallies[i].late {
-					tallies[i].cell(bytes.TrimSpace(c.text), members[i].mark, members[i].guessed, sight{in, lines + 1})
+					tallies[i].cell(bytes.TrimSpace(c.Text), members[i].mark, members[i].guessed, sight{in, lines + 1})
 				}
 			}
 		}

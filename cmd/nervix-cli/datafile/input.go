@@ -110,7 +110,9 @@ func (o Options) Open(ctx context.Context, path string, standard io.Reader) (_ *
 		in.Format = JSON // it has no record, whatever its name says
 		return in, nil
 	}
-	if in.Format = cmp.Or(o.Format, binaryFormat(in.text), named); in.Format == Arrow || in.Format == Parquet {
+	if in.Format = cmp.Or(o.Format, binaryFormat(in.text), named); o.Each != nil && cmp.Or(in.Format, JSON) != JSON {
+		return nil, unusable(in.Name, "--each names a list in JSON, and this is "+string(in.Format))
+	} else if in.Format == Arrow || in.Format == Parquet {
 		return in, nil
 	}
 	if in.unicode = charset.Marked(in.text) || o.Encoding != nil; charset.Marked(in.text) {
@@ -120,6 +122,10 @@ func (o Options) Open(ctx context.Context, path string, standard io.Reader) (_ *
 	}
 	if err := in.skipLines(); err != nil {
 		return nil, err
+	}
+	if o.Each != nil {
+		in.layer(newElements(in.Name, o.Each, in.rest()))
+		in.Format, in.lines = JSON, 0
 	}
 	if err := in.fillLines(sniffedLines); err != nil {
 		return nil, err

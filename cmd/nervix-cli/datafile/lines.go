@@ -81,7 +81,7 @@ func (p *plainLines) scan(text []byte, ended bool, to []cell) ([]cell, int, erro
 	if len(bytes.TrimSpace(line)) == 0 {
 		return to, size, nil
 	}
-	if to = append(to, cell{text: line}); !p.dated {
+	if to = append(to, cell{Text: line}); !p.dated {
 		return to, size, nil
 	}
 	if p.time == nil {
@@ -94,7 +94,7 @@ func (p *plainLines) scan(text []byte, ended bool, to []cell) ([]cell, int, erro
 			p.doubt(line)
 		}
 	}
-	return append(to, cell{text: p.time}), size, nil
+	return append(to, cell{Text: p.time}), size, nil
 }
 
 // finding is an instant in a line.

@@ -11,6 +11,8 @@ import (
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/htmlindex"
+
+	"nervix/runtime/text/jsonpath"
 )
 
 // Options say what is otherwise guessed of a file. The zero value guesses all.
@@ -27,6 +29,8 @@ type Options struct {
 	Nulls []string
 	// Decimals holds the decimal mark of a column by its name, and that of all others under the empty name.
 	Decimals map[string]byte
+	// Each leads to the list whose elements are the records; nil takes each JSON value for one.
+	Each jsonpath.Path
 	// Encoding is that of a text without a byte order mark.
 	Encoding encoding.Encoding
 	Times    Times

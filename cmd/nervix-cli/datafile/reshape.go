@@ -8,6 +8,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"nervix/generated/revision"
+	"nervix/runtime/text/csv"
 )
 
 // Original begins the key under which a value is repeated as it is written, beside the converted one.
@@ -166,12 +167,12 @@ func (f *finder) member(object []byte, fits func(name []byte) bool) (value []byt
 func (f *finder) path(value []byte, path string) []byte {
 	for part := range strings.SplitSeq(path, ".") {
 		value, _ = f.member(value, func(name []byte) bool {
-			return string(name) == part || len(name) >= len(part) && !isIdentifier(name) && Identifier(string(name)) == part
+			return string(name) == part || len(name) >= len(part) && !isIdentifier(name) && csv.Identifier(string(name)) == part
 		})
 	}
 	return value
 }
 
 func isIdentifier(name []byte) bool {
-	return !bytes.ContainsFunc(name, func(r rune) bool { return !inIdentifier(r) })
+	return !bytes.ContainsFunc(name, func(r rune) bool { return !csv.InIdentifier(r) })
 }

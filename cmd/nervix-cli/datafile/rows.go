@@ -10,6 +10,7 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
+	"github.com/apache/arrow-go/v18/arrow/extensions"
 	"github.com/apache/arrow-go/v18/arrow/ipc"
 	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/apache/arrow-go/v18/parquet"
@@ -99,7 +100,10 @@ type csvWriter struct {
 	views     []*codec.View
 	// verbatim tells of each column that it holds JSON.
 	verbatim []bool
-	list     []byte
+	// documents has the field of each column of the type JSON, or of lists of it; nil for the others.
+	documents []*codec.Field
+	json      json.Writer
+	list      []byte
 }
 
 func newCSVWriter(to *bufio.Writer, table Table, separator byte) (*csvWriter, error) {
@@ -108,6 +112,10 @@ func newCSVWriter(to *bufio.Writer, table Table, separator byte) (*csvWriter, er
 	for i, field := range table.Fields {
 		w.views, w.verbatim = append(w.views, codec.NewView(&table.Schema.Fields[i].Type)), append(w.verbatim, field.Type == revision.WireTypeObject)
 		line = append(w.appendText(line, field.Name), separator)
+		if w.documents = append(w.documents, nil); table.Schema.Fields[i].Document {
+			w.documents[i] = new(codec.NewField(field.Name, &table.Schema.Fields[i].Type, true))
+			w.documents[i].HoldDocuments()
+		}
 	}
 	return w, w.writeLine(line)
 }
@@ -130,6 +138,9 @@ func (w *csvWriter) write(columns []arrow.Array, rows int) error {
 		for i, view := range w.views {
 			switch {
 			case view.Null(row):
+			case w.documents[i] != nil:
+				w.list, _ = w.json.Append(w.list[:0], w.documents[i], view, row) // it holds only texts
+				line = w.appendText(line, string(w.list))
 			case w.verbatim[i] && strings.IndexByte(`"[{`, view.Text(row)[0]) < 0:
 				line = append(line, view.Text(row)...)
 			case w.verbatim[i]:
@@ -219,6 +230,14 @@ const (
 	mostParts = 256
 )
 
+// documentType is arrow.json, which Parquet stores as its type JSON.
+var documentType, _ = extensions.NewJSONType(arrow.BinaryTypes.String) // it fails only for what is no text
+
+func isDocument(t arrow.DataType) bool {
+	_, is := t.(*extensions.JSONType)
+	return is
+}
+
 // batchWriter joins small batches, and writes them as Arrow or Parquet.
 type batchWriter struct {
 	schema *arrow.Schema
@@ -236,6 +255,8 @@ func newBatchWriter(o *Output, table Table) (*batchWriter, error) {
 	for i := range fields {
 		if fields[i].Name = table.Fields[i].Name; table.Fields[i].Type == revision.WireTypeObject && table.Fields[i].RFC3339 {
 			fields[i].Type = arrow.FixedWidthTypes.Timestamp_us
+		} else if table.Schema.Fields[i].Document && fields[i].Type.ID() == arrow.STRING {
+			fields[i].Type = documentType
 		}
 	}
 	w := &batchWriter{fields: table.Fields, schema: arrow.NewSchema(fields, nil), parts: make([][]arrow.Array, len(fields))}
@@ -294,6 +315,8 @@ func (w *batchWriter) flush() error {
 	columns := make([]arrow.Array, len(w.parts))
 	for i := range columns {
 		switch columns[i], w.parts[i] = w.parts[i][0], nil; {
+		case isDocument(w.schema.Field(i).Type):
+			columns[i] = array.NewExtensionArrayWithStorage(documentType, columns[i])
 		case w.fields[i].Type != revision.WireTypeObject:
 		case !w.fields[i].RFC3339:
 			columns[i] = plainTexts(columns[i].(*array.String))

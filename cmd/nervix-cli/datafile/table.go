@@ -16,15 +16,10 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
+	"nervix/runtime/text/csv"
 )
 
 // cell is one value of a table of text.
-type cell struct {
-	text []byte
-	// quoted tells an empty text from no value.
-	quoted bool
-}
-
 // scanner finds the rows of a table of text.
 type scanner interface {
 	// scan appends the cells of the first row, and returns its bytes: 0 when the text does not hold all of it. An empty
@@ -95,7 +90,7 @@ func (in *Input) layout(wanted []revision.WireField) (layout, error) {
 
 func (in *Input) delimitedTable(l *layout, wanted []revision.WireField) *textTable {
 	first := l.firstRow()
-	table := &textTable{scanner: &delimited{separator: l.separator, padded: first.padded, noQuotes: in.options.NoQuotes}, header: first.cells, tabs: l.separator == '\t'}
+	table := &textTable{scanner: &delimited{csv.Scanner{Separator: l.separator, Padded: first.padded, NoQuotes: in.options.NoQuotes}}, header: first.cells, tabs: l.separator == '\t'}
 	if table.tabs && slices.ContainsFunc(first.cells, func(cell string) bool { return strings.ContainsAny(cell, "\r\n") }) {
 		in.doubtQuotes(table, in.lines+countLines(in.text[:first.from]))
 	}
@@ -133,7 +128,7 @@ func (in *Input) doubtQuotes(table *textTable, lines int) {
 	in.notice("the quote that begins a cell in line %d is read up to the next one, across tabs and lines; --no-quotes reads quotes as text", lines+1)
 }
 
-func (c cell) joinsLines() bool { return c.quoted && bytes.ContainsAny(c.text, "\r\n") }
+func joinsLines(c cell) bool { return c.Quoted && bytes.ContainsAny(c.Text, "\r\n") }
 
 func fixedTable(rows scanner, columns []Column) *textTable {
 	table := &textTable{scanner: rows, known: columns}
@@ -146,10 +141,10 @@ func fixedTable(rows scanner, columns []Column) *textTable {
 // row scans one row and checks its width.
 func (t *textTable) row(text []byte, ended bool, to []cell) ([]cell, int, error) {
 	cells, size, err := t.scan(text, ended, to[:0])
-	for len(cells) > len(t.names) && len(cells[len(cells)-1].text) == 0 {
+	for len(cells) > len(t.names) && len(cells[len(cells)-1].Text) == 0 {
 		cells = cells[:len(cells)-1]
 	}
-	t.repeated = len(cells) > 1 && slices.EqualFunc(cells, t.header, func(c cell, name string) bool { return string(bytes.TrimSpace(c.text)) == name })
+	t.repeated = len(cells) > 1 && slices.EqualFunc(cells, t.header, func(c cell, name string) bool { return string(bytes.TrimSpace(c.Text)) == name })
 	if t.repeated {
 		return cells[:0], size, err
 	}
@@ -169,14 +164,14 @@ func (t *textTable) isEmptyRow(line []byte) bool {
 	if !is {
 		return false
 	}
-	separator := []byte{d.separator}
+	separator := []byte{d.Separator}
 	return bytes.Count(line, separator)+1 >= len(t.names) && len(bytes.TrimSpace(bytes.ReplaceAll(line, separator, nil))) == 0
 }
 
 // mark returns the decimal mark of a column, and whether it is a guess. 0 is a point without marks between thousands.
 func (in *Input) mark(column int) (mark byte, guessed bool) {
 	for name, mark := range in.options.Decimals {
-		if name != "" && Find(in.table.names, name) == column {
+		if name != "" && csv.Find(in.table.names, name) == column {
 			return mark, false
 		}
 	}
@@ -212,7 +207,7 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 			if !full {
 				cells, size, err = table.row(in.text, in.ended, cells)
 			}
-			if table.tabs && size > 0 && (errors.Is(err, errQuote) || slices.ContainsFunc(cells, cell.joinsLines)) {
+			if table.tabs && size > 0 && (errors.Is(err, csv.ErrQuote) || slices.ContainsFunc(cells, joinsLines)) {
 				in.doubtQuotes(table, in.lines)
 			}
 			repeats.note(in, size > 0 && table.repeated, size == 0 && !full)
@@ -246,7 +241,7 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 				group.made = in.appendObject(group.made, members, cells)
 				full = group.add(group.made[from:], connector.Start{Lines: in.lines})
 				for i, column := range unread {
-					if len(cells[column].text) > 0 {
+					if len(cells[column].Text) > 0 {
 						in.notice("line %d is the first with a '%[2]s', which is left out; a flag that names '%[2]s' keeps it", in.lines+1, table.names[column])
 						unread = slices.Delete(unread, i, i+1)
 						break
@@ -320,19 +315,19 @@ func (in *Input) appendObject(to []byte, members []member, cells []cell) []byte 
 		m := &members[i]
 		c := cells[m.column]
 		if isText(m.field) {
-			if len(c.text) == 0 && !c.quoted && m.field.Optional || options.Nulls != nil && m.isNullText(options, bytes.TrimSpace(c.text)) {
+			if len(c.Text) == 0 && !c.Quoted && m.field.Optional || options.Nulls != nil && m.isNullText(options, bytes.TrimSpace(c.Text)) {
 				continue
 			}
-			to = appendText(append(to, m.key...), c.text)
+			to = appendText(append(to, m.key...), c.Text)
 			continue
 		}
-		value := bytes.TrimSpace(c.text)
+		value := bytes.TrimSpace(c.Text)
 		if len(value) == 0 || (value[0]-'0' > 9 || options.Nulls != nil) && options.isNull(value, m.mark) {
 			continue
 		}
 		switch to = append(to, m.key...); {
 		case m.field.Type == revision.WireTypeObject && m.inferred != nil:
-			to = in.appendAny(to, m, c.text)
+			to = in.appendAny(to, m, c.Text)
 			continue
 		case m.field.Type != revision.WireTypeNumber && m.field.Type != revision.WireTypeInteger:
 		case m.refusesCodes && isCode(value):
@@ -425,10 +420,10 @@ func (in *Input) match(names []string, fields []revision.WireField) ([]member, e
 	for i := range fields {
 		field := &fields[i]
 		name := strings.TrimPrefix(field.Name, Original)
-		switch column := Find(names, name); {
+		switch column := csv.Find(names, name); {
 		case in.inFolder(field.Name):
 		case column >= 0:
-			if in.inference != nil && signs(names[column]) != signs(name) {
+			if in.inference != nil && csv.Signs(names[column]) != csv.Signs(name) {
 				in.notice("its column '%s' is read as '%s' of another file", names[column], name)
 			}
 			members = append(members, member{field: field, column: column, key: append(appendText([]byte{','}, []byte(field.Name)), ':')})

@@ -8,6 +8,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/grammar/near"
 	"nervix/runtime/connector"
+	"nervix/runtime/text/csv"
 )
 
 // sampledObjects bounds the records of JSON in which the fields of a graph are looked for.
@@ -32,7 +33,7 @@ func (in *Input) tellUnmatched(fields []revision.WireField) {
 		return slices.ContainsFunc(fields, func(field revision.WireField) bool { return field.Name == name })
 	})
 	for _, field := range fields {
-		if field.Optional && len(unread) > 0 && (!seen[field.Name] || Find(unread, field.Name) >= 0) {
+		if field.Optional && len(unread) > 0 && (!seen[field.Name] || csv.Find(unread, field.Name) >= 0) {
 			in.notice("records at its start have no member '%s', so that field is null there%s", field.Name, nearest(unread, field.Name))
 		}
 	}
@@ -63,8 +64,8 @@ func (in *Input) tellTwins(members []member) {
 		}
 		for _, m := range members {
 			if written == header[m.column] {
-				in.notice("column %d is headed %s too; that name reads column %d, and %s the other", other+1, shown([]byte(written)), m.column+1, Latin(names[other]))
-			} else if in.inference == nil && names[m.column] != m.field.Name && Find(names[other:other+1], m.field.Name) == 0 {
+				in.notice("column %d is headed %s too; that name reads column %d, and %s the other", other+1, shown([]byte(written)), m.column+1, csv.Latin(names[other]))
+			} else if in.inference == nil && names[m.column] != m.field.Name && csv.Find(names[other:other+1], m.field.Name) == 0 {
 				in.notice("column %d is headed %s too, and is left out; '%s' reads column %d", other+1, shown([]byte(written)), m.field.Name, m.column+1)
 			}
 		}
@@ -75,9 +76,9 @@ func (in *Input) tellTwins(members []member) {
 func nearest(names []string, field string) string {
 	plain := make([]string, len(names))
 	for i, name := range names {
-		plain[i] = strings.ReplaceAll(Latin(name), "_", "")
+		plain[i] = strings.ReplaceAll(csv.Latin(name), "_", "")
 	}
-	wanted := strings.ReplaceAll(Latin(field), "_", "")
+	wanted := strings.ReplaceAll(csv.Latin(field), "_", "")
 	if !slices.Contains(plain, wanted) {
 		wanted = near.Nearest(wanted, plain)
 	}

@@ -1,9 +1,11 @@
 package replay
 
 import (
+	"cmp"
 	"slices"
 
 	"nervix/cmd/nervix-cli/datafile"
+	"nervix/controlplane/planner"
 	"nervix/generated/revision"
 )
 
@@ -106,8 +108,8 @@ func (p *Plan) relayExit(relay *revision.Relay) Exit {
 	table := &datafile.Table{Schema: &p.Revision.Schemas[relay.Schema]}
 	for _, field := range table.Schema.Fields {
 		wire, renamed := p.graph.names[field.Name]
-		if !renamed {
-			wire = datafile.WireOf(field.Name, &field.Type)
+		if !renamed || field.Document {
+			wire = datafile.WireOf(cmp.Or(wire.Name, field.Name), new(planner.Declared(&field)))
 		}
 		table.Fields = append(table.Fields, wire)
 	}

@@ -14,6 +14,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/execution/offline"
 	"nervix/runtime/store/content"
+	"nervix/runtime/text/jsonpath"
 )
 
 // Feed returns the feed of an entry. refused gets the records that cannot be read.
@@ -39,12 +40,48 @@ func (e *Entry) Feed(cut datafile.Cutter, refused func(error)) offline.Feed {
 	}}
 }
 
-// Fields returns the wire fields of a JSON codec that has a wire schema; nil for all others.
+// Fields returns the members that a JSON codec with a wire schema reads of a record; nil for all other codecs.
 func (e *Entry) Fields() []revision.WireField {
-	if wire, is := e.Codec.Wire.(*revision.FieldWire); is && wire.Format == revision.FieldFormatJson {
-		return wire.Fields
+	wire, is := e.Codec.Wire.(*revision.FieldWire)
+	if !is || wire.Format != revision.FieldFormatJson {
+		return nil
 	}
-	return nil
+	members := make([]revision.WireField, 0, len(wire.Fields))
+	for _, field := range wire.Fields {
+		if !field.Nested && !field.Rest {
+			members = append(members, field)
+		}
+	}
+	for _, field := range wire.Fields {
+		if path, _ := jsonpath.Parse(field.Name); field.Nested && len(path) > 0 && !hasMember(members, path[0].Name) {
+			members = append(members, revision.WireField{Name: path[0].Name, Type: revision.WireTypeObject, Optional: true})
+		}
+	}
+	return members
+}
+
+func hasMember(members []revision.WireField, name string) bool {
+	return slices.ContainsFunc(members, func(member revision.WireField) bool { return member.Name == name })
+}
+
+// members returns what the records of a file must give a codec that has Fields. If one of those holds the rest or the
+// whole of a record, that is also every further column of a table.
+func (e *Entry) members(in *datafile.Input) ([]revision.WireField, error) {
+	members, own, all := e.Fields(), 0, false
+	for i, field := range e.Codec.Wire.(*revision.FieldWire).Fields {
+		if all = all || field.Rest || field.Nested && field.Name == "$"; field.Nested || field.Rest {
+			continue
+		}
+		// A float that may be infinite is a string only to the decoder.
+		if kind := e.Schema.Fields[i].Type.Kind; kind == datatype.KindF32 || kind == datatype.KindF64 {
+			members[own].Type = revision.WireTypeNumber
+		}
+		own++
+	}
+	if !all || in.Format == datafile.JSON {
+		return members, nil
+	}
+	return in.WithOthers(members)
 }
 
 // DefaultSample is the number of records from which columns are inferred.
@@ -56,16 +93,15 @@ func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter,
 		if in.Format == datafile.Text && !in.Declared && p.graph.amend == nil && !datafile.TakesLines(fields) {
 			return in.Values(true), false, nil // the decoder says what is wrong with each line
 		}
-		fields = slices.Clone(fields)
-		for i := range fields { // a float that may be infinite is a string only to the decoder
-			if kind := e.Schema.Fields[i].Type.Kind; kind == datatype.KindF32 || kind == datatype.KindF64 {
-				fields[i].Type = revision.WireTypeNumber
-			}
+		fields, err := e.members(in)
+		if err != nil {
+			return nil, false, err
 		}
 		cut, err := p.graph.reshaping.Objects(in, fields)
 		return cut, in.Format != datafile.JSON, err
 	}
 	document, _ := e.Codec.Wire.(*revision.DocumentWire)
+	text, _ := e.Codec.Wire.(*revision.TextWire)
 	isJSON := document != nil && document.Format == revision.DocumentFormatJson
 	switch _, isSyslog := e.Codec.Wire.(*revision.SyslogWire); {
 	case isJSON && in.Format == datafile.JSON:
@@ -75,6 +111,8 @@ func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter,
 	case in.Format == datafile.Arrow || in.Format == datafile.Parquet:
 		reason := fmt.Sprintf("ingestor '%s' decodes %s; give a table to one of its relays", e.Ingestor, format.Name(e.Codec))
 		return nil, false, &failure.UnusableFile{Path: in.Name, Reason: reason}
+	case text != nil:
+		return in.Texts(text), false, nil
 	case isSyslog:
 		return in.Messages(), false, nil
 	}

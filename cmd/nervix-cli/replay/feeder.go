@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nervix/cmd/nervix-cli/datafile"
+	"nervix/controlplane/planner"
 	"nervix/generated/datatype"
 	"nervix/generated/model"
 	"nervix/generated/revision"
@@ -30,7 +31,7 @@ type intake struct {
 func declare(fields []revision.Field) string {
 	var parts []string
 	for _, field := range fields {
-		part := field.Name + " " + grammar.RenderType(field.Type)
+		part := field.Name + " " + grammar.RenderType(planner.Declared(&field))
 		if field.Nullable {
 			part += " OPTIONAL"
 		}
@@ -46,7 +47,7 @@ func declare(fields []revision.Field) string {
 func (in *intake) codec() string {
 	var wire, rules []string
 	for i, field := range in.schema {
-		external := datafile.WireOf(in.wire[i].Name, &field.Type)
+		external := datafile.WireOf(in.wire[i].Name, new(planner.Declared(&field)))
 		switch {
 		case field.Name == in.time && in.epoch != "":
 			external.Type, rules = revision.WireTypeNumber, append(rules, field.Name+" AS "+in.epoch)

@@ -226,7 +226,7 @@ func (r *running) writeRelay(exit Exit, out *datafile.Output) error {
 		table.Schema, table.Fields = &revision.Schema{Fields: slices.Clone(table.Schema.Fields)}, slices.Clone(table.Fields)
 		for i := range table.Fields {
 			if field := &table.Schema.Fields[i]; field.Sensitive {
-				field.Type = datatype.Type{Kind: datatype.KindString}
+				field.Type, field.Document = datatype.Type{Kind: datatype.KindString}, false
 				table.Fields[i] = datafile.WireOf(field.Name, &field.Type)
 			}
 		}

@@ -15,6 +15,7 @@ import (
 	"nervix/generated/model"
 	"nervix/generated/revision"
 	"nervix/grammar"
+	"nervix/runtime/text/csv"
 )
 
 // longestName is that of a field of NSPL, with room for a number behind it.
@@ -42,9 +43,9 @@ func (s *Short) Paths() (paths []string) {
 // Names reports whether a flag may name a column.
 func (s *Short) Names(column string) bool {
 	words := slices.DeleteFunc(textOrPath.FindAllString(strings.Join(s.texts(), " "), -1), func(found string) bool { return found[0] == '\'' })
-	text := "_" + datafile.Identifier(strings.Join(words, " ")) + "_"
-	return len(words) > 0 && (strings.Contains(text, "_"+datafile.Identifier(column)+"_") || strings.Contains(text, "_"+datafile.Latin(column)+"_") ||
-		datafile.Latin(column) == "")
+	text := "_" + csv.Identifier(strings.Join(words, " ")) + "_"
+	return len(words) > 0 && (strings.Contains(text, "_"+csv.Identifier(column)+"_") || strings.Contains(text, "_"+csv.Latin(column)+"_") ||
+		csv.Latin(column) == "")
 }
 
 // Reads reports whether the flags read a column.
@@ -66,7 +67,7 @@ func (in *intake) flatten(text string) string {
 	return textOrPath.ReplaceAllStringFunc(text, func(found string) string {
 		for i, wire := range in.wire {
 			rival := func(other revision.WireField) bool {
-				return other.Name != found && (strings.EqualFold(other.Name, found) || datafile.Identifier(other.Name) == strings.ToLower(found))
+				return other.Name != found && (strings.EqualFold(other.Name, found) || csv.Identifier(other.Name) == strings.ToLower(found))
 			}
 			if strings.Contains(found, ".") && strings.EqualFold(wire.Name, found) || wire.Name == found && slices.ContainsFunc(in.wire, rival) {
 				return in.schema[i].Name
@@ -114,11 +115,11 @@ func named(columns []datafile.Column) []inferred {
 	list := make([]inferred, len(columns))
 	for i, column := range columns {
 		list[i] = inferred{Column: column.Usual(), field: names[i]}
-		better := datafile.Latin(column.Name)
+		better := csv.Latin(column.Name)
 		if better == "" && strings.ContainsFunc(column.Name, unicode.IsLetter) {
 			better = fmt.Sprintf("column_%d", i+1)
 		}
-		if better != datafile.Identifier(column.Name) && len(better) <= longestName && !slices.Contains(names, better) && isField(better) {
+		if better != csv.Identifier(column.Name) && len(better) <= longestName && !slices.Contains(names, better) && isField(better) {
 			list[i].field, list[i].former, names = better, names[i], append(names, better)
 		}
 	}
@@ -136,7 +137,7 @@ func fieldNames(columns []datafile.Column) []string {
 	names, taken := make([]string, len(columns)), map[string]bool{others: true}
 	for _, exact := range []bool{true, false} {
 		for i, column := range columns {
-			name := datafile.Identifier(column.Name)
+			name := csv.Identifier(column.Name)
 			if names[i] != "" || exact && name != column.Name {
 				continue
 			}

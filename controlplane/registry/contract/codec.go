@@ -63,12 +63,20 @@ type wireField struct {
 	carries    func(field datatype.Type, encoded bool) bool
 	// isText and isNumber tell how the wire type can hold a DATETIME.
 	isText, isNumber bool
+	// isJSON tells that it is a field of JSON, which alone has documents, dates and decimals. hasPoint tells that it can
+	// hold a decimal.
+	isJSON, hasPoint bool
 }
 
 // VisitWireJSON checks a codec over a JSON wire schema.
 func (c *codecCheck) VisitWireJSON(m *model.WireJSON) Contract {
 	if wire, ok := lookup[*model.WireJSONSchema](c.resolver, model.KindWireJsonSchema, m.Schema); ok {
-		c.fields("wire json schema '"+wire.Name+"'", documentFields(wire.Fields))
+		fields := documentFields(wire.Fields)
+		for i := range fields {
+			fields[i].isJSON, fields[i].hasPoint = true, fields[i].isText || wire.Fields[i].Type == model.JSONTypeNumber
+		}
+		c.fields("wire json schema '"+wire.Name+"'", fields)
+		c.nested(wire)
 	}
 	return &Static{}
 }
@@ -196,9 +204,22 @@ func (c *codecCheck) fields(side string, wire []wireField) {
 
 func (c *codecCheck) field(declared, side string, field *typing.Field, wire *wireField, encoded string) {
 	instant := field.Type.Kind == datatype.KindDatetime
-	if epoch := instant && encoded != "" && encoded != asText; !wire.carries(field.Type, encoded == asText) && (!epoch || !wire.isNumber) {
+	epoch, decimal := instant && strings.HasPrefix(encoded, asEpoch), typing.IsInteger(field.Type) && encoded == asDecimal
+	carried := wire.carries(field.Type, encoded == asText || encoded == asDate) || epoch && wire.isNumber
+	if decimal && wire.isJSON {
+		carried = wire.hasPoint
+	}
+	if documents := typing.HoldsDocuments(field.Type); !carried || documents && !wire.isJSON {
 		advice := ""
 		switch {
+		case documents && !wire.isJSON:
+			advice = "only JSON, jaq and text codecs carry JSON"
+		case typing.IsDocument(field.Type):
+			advice = "a JSON field has the wire type OBJECT, which takes any value"
+		case decimal:
+			advice = "DECIMAL needs the wire type NUMBER, or STRING for a number in quotes"
+		case instant && encoded == asDate:
+			advice = "DATE needs the wire type STRING"
 		case instant && wire.isText && epoch:
 			advice = encoded + " needs a number on the wire; for text, write ENCODE " + field.Name + " AS RFC3339"
 		case instant && wire.isText:
@@ -216,8 +237,13 @@ func (c *codecCheck) field(declared, side string, field *typing.Field, wire *wir
 	}
 }
 
-// asText is the encoding of a DATETIME that is no number.
-const asText = "RFC3339"
+// The forms of ENCODE.
+const (
+	asText    = "RFC3339"
+	asEpoch   = "EPOCH"
+	asDate    = "DATE"
+	asDecimal = "DECIMAL"
+)
 
 // encoding is one rule of ENCODE.
 type encoding struct{ path, field, form string }
@@ -227,11 +253,17 @@ func encodingsOf(m *model.Codec) (rules []encoding) {
 		rules = append(rules, encoding{at("", "encodings", i), name, asText})
 	}
 	for i, epoch := range m.Epochs {
-		rule := encoding{at("", "epochs", i) + ".field", epoch.Field, "EPOCH"}
+		rule := encoding{at("", "epochs", i) + ".field", epoch.Field, asEpoch}
 		if epoch.Milliseconds {
 			rule.form = "EPOCH_MS"
 		}
 		rules = append(rules, rule)
+	}
+	for i, name := range m.Dates {
+		rules = append(rules, encoding{at("", "dates", i), name, asDate})
+	}
+	for i, decimal := range m.Decimals {
+		rules = append(rules, encoding{at("", "decimals", i) + ".field", decimal.Field, asDecimal})
 	}
 	return rules
 }
@@ -239,12 +271,20 @@ func encodingsOf(m *model.Codec) (rules []encoding) {
 // encodings checks the ENCODE rules and returns the forms of the fields they name.
 func (r *resolver) encodings(m *model.Codec, declared *typing.Shape) map[string]string {
 	encoded := map[string]string{}
+	_, isJSON := m.Wire.(*model.WireJSON)
+	_, isText := m.Wire.(*model.WireText)
 	for _, rule := range encodingsOf(m) {
 		index, known := declared.Find(rule.field)
 		switch {
 		case !known:
 			r.report.Add(rule.path, &failure.CodecEncoding{Name: rule.field, Encoding: rule.form, Reason: declared.Name + " has no such field"})
-		case declared.Fields[index].Type.Kind != datatype.KindDatetime:
+		case (rule.form == asDate || rule.form == asDecimal) && !isJSON && !isText:
+			r.report.Add(rule.path, &failure.CodecEncoding{Name: rule.field, Encoding: rule.form, Reason: "that needs a JSON wire schema, CSV, TEXT or FORM"})
+		case rule.form == asDecimal && !typing.IsInteger(declared.Fields[index].Type):
+			r.report.Add(rule.path, &failure.CodecEncoding{
+				Name: rule.field, Encoding: rule.form, Reason: "it is " + typing.TypeText(declared.Fields[index].Type) + ", not an integer",
+			})
+		case rule.form != asDecimal && declared.Fields[index].Type.Kind != datatype.KindDatetime:
 			r.report.Add(rule.path, &failure.CodecEncoding{
 				Name: rule.field, Encoding: rule.form, Reason: "it is " + typing.TypeText(declared.Fields[index].Type) + ", not DATETIME",
 			})
@@ -287,7 +327,9 @@ func documentCarries(wire model.JSONType, field datatype.Type, encoded bool) boo
 		return field.Kind == datatype.KindBool
 	case model.JSONTypeArray:
 		return typing.IsCollection(field)
-	case model.JSONTypeObject, model.JSONTypeNull:
+	case model.JSONTypeObject:
+		return typing.IsDocument(field)
+	case model.JSONTypeNull:
 	}
 	return false
 }
@@ -336,5 +378,8 @@ func (r *resolver) decodes(path string, codec *Codec) {
 func (r *resolver) encodes(path string, codec *Codec) {
 	if programs := codec.transformed(); programs != nil && programs.Emitting == nil {
 		r.report.Add(path, &failure.CodecDirection{Codec: codec.Model.Name, Use: "encode", Clause: "ON EMITTING"})
+	}
+	if reason := codec.onlyDecodes(); reason != "" {
+		r.report.Add(path, &failure.OnlyDecodes{Codec: codec.Model.Name, Reason: reason})
 	}
 }

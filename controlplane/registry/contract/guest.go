@@ -1,6 +1,7 @@
 package contract
 
 import (
+	"nervix/controlplane/registry/typing"
 	"nervix/generated/bound"
 	"nervix/generated/clause"
 	"nervix/generated/failure"
@@ -31,6 +32,11 @@ func (r *resolver) VisitWASMProcessor(m *model.WASMProcessor) Contract {
 		&common{m.Detached, m.Inputs, m.Collect, m.Filter, m.Branching.Branch, m.States, forms},
 		func(*frame) Operation { return &Guest{Model: m} },
 		func(f *frame, relay *Relay) *site {
+			for _, field := range relay.Shape.Fields {
+				if typing.IsCollection(field.Type) && typing.HoldsDocuments(field.Type) {
+					r.report.Add("routes", &failure.UnsupportedType{Construct: "field '" + field.Name + "' that a guest fills", Type: typing.TypeText(field.Type)})
+				}
+			}
 			around := *f
 			around.generated = relay.Shape
 			return &site{frame: around, node: "a WASM processor", output: relay.Shape, set: clause.GeneratedSet, where: clause.GeneratedWhere, filled: true}

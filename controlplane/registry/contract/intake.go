@@ -5,6 +5,8 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/model"
+	"nervix/runtime/net/httprule"
+	"nervix/runtime/store/content"
 )
 
 // VisitClient accepts any settings: templates are expanded and settings are read where the client
@@ -46,7 +48,26 @@ func (r *resolver) VisitEndpoint(m *model.Endpoint) Contract {
 	if vhost, is := found.(*model.Vhost); is && vhost.TLS == nil && m.Requires == model.CredentialCertificate {
 		r.report.Add("requires", &failure.MisplacedClause{Clause: "REQUIRE CLIENT CERTIFICATE", Requirement: "needs a vhost WITH TLS"})
 	}
+	if m.Requires == model.CredentialSignature {
+		r.signature(m)
+	}
 	return &Static{}
+}
+
+func (r *resolver) signature(m *model.Endpoint) {
+	if m.Signature == nil {
+		r.report.Add("requires", &failure.MissingPart{Part: "HEADER"})
+		return
+	}
+	if m.Type != model.EndpointTypeHTTP {
+		r.report.Add("requires", &failure.MisplacedClause{Clause: "REQUIRE SIGNATURE", Requirement: "needs TYPE HTTP, because it signs a body"})
+	}
+	if fault := httprule.NameFault(m.Signature.Header); fault != "" {
+		r.report.Add("signature.header", &failure.OutOfRange{Subject: "HEADER", Requirement: fault})
+	}
+	if fault := content.SecretNameFault(m.Signature.Secret); fault != "" {
+		r.report.Add("signature.secret", &failure.OutOfRange{Subject: "SECRET", Requirement: "must name a file: " + fault})
+	}
 }
 
 // VisitSignalingProtocol checks the steps of a handshake: it sends and awaits something, and its

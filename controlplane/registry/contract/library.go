@@ -35,13 +35,13 @@ func References(m model.Model) []model.Reference {
 	return list
 }
 
-// scalar types a value that must not be a collection; nil after recording violations.
+// scalar types a value that must be neither a collection nor a document; nil after recording violations.
 func (r *resolver) scalar(path string, env *typing.Environment, e model.Expression) typing.Expression {
 	typed := typing.Check(r.report, env, path, e)
 	if typed == nil {
 		return nil
 	}
-	if kind := typed.Facts().Type; typing.IsCollection(kind) {
+	if kind := typed.Facts().Type; !typing.HasEquality(kind) {
 		r.report.Add(path, &failure.UnsupportedType{Construct: env.Clause.Text, Type: typing.TypeText(kind)})
 		return nil
 	}

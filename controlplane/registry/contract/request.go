@@ -24,7 +24,10 @@ func (r *resolver) request(m *model.HTTPSink, resolved *Emitter) {
 	r.requestHeaders(resolved.Model.Construction.Invoke)
 }
 
-const jsonType = "application/json"
+const (
+	jsonType = "application/json"
+	textType = "text/plain; charset=utf-8"
+)
 
 // MediaType returns the media type of the payloads of a codec; empty for nil.
 func MediaType(codec *Codec) string {
@@ -40,8 +43,13 @@ func MediaType(codec *Codec) string {
 		return documentTypes[wire.Format]
 	case *model.WireProtobuf:
 		return "application/x-protobuf"
+	case *model.WireText:
+		if wire.Format == model.TextFormatCsv {
+			return "text/csv; charset=utf-8"
+		}
+		return textType
 	case *model.WireSyslog:
-		return "text/plain; charset=utf-8"
+		return textType
 	case *model.WireAVRO:
 	}
 	return "application/octet-stream"

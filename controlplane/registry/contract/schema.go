@@ -14,12 +14,18 @@ func (r *resolver) VisitSchema(m *model.Schema) Contract {
 // VisitWireJSONSchema checks a wire schema: at least one field, distinct names and payload keys.
 func (r *resolver) VisitWireJSONSchema(m *model.WireJSONSchema) Contract {
 	r.documentFields("CREATE WIRE JSON SCHEMA", m.Fields)
+	r.places(m)
 	return &Static{}
 }
 
 // VisitWireCBORSchema checks a wire schema: at least one field, distinct names and payload keys.
 func (r *resolver) VisitWireCBORSchema(m *model.WireCBORSchema) Contract {
 	r.documentFields("CREATE WIRE CBOR SCHEMA", m.Fields)
+	for i := range m.Fields {
+		if !isMember(&m.Fields[i]) {
+			r.report.Add(at("", "fields", i), &failure.MisplacedClause{Clause: "PATH or REST", Requirement: "needs a JSON wire schema"})
+		}
+	}
 	return &Static{}
 }
 
@@ -40,7 +46,12 @@ func (r *resolver) VisitWireAVROSchema(m *model.WireAVROSchema) Contract {
 
 func (r *resolver) documentFields(construct string, fields []model.WireJSONField) {
 	r.names(construct, len(fields), func(i int) string { return fields[i].Name })
-	r.payloadKeys(len(fields), func(i int) (string, *string) { return fields[i].Name, fields[i].External })
+	r.payloadKeys(len(fields), func(i int) (string, *string) {
+		if !isMember(&fields[i]) {
+			return "", nil // no key is empty
+		}
+		return fields[i].Name, fields[i].External
+	})
 }
 
 // names checks a list of field declarations.

@@ -14,7 +14,7 @@ func itoa(i int) string { return strconv.Itoa(i) }
 func (r *resolver) VisitBranch(m *model.Branch) Contract {
 	if shape := r.schema(m.Schema); shape != nil {
 		for i := range shape.Fields {
-			if kind := shape.Fields[i].Type; typing.IsCollection(kind) {
+			if kind := shape.Fields[i].Type; !typing.HasEquality(kind) {
 				r.report.Add("schema", &failure.UnsupportedType{
 					Construct: "key field '" + shape.Fields[i].Name + "' of a branch", Type: typing.TypeText(kind),
 				})

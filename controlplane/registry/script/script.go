@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"nervix/controlplane/registry/typing"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/revision"
@@ -154,6 +155,9 @@ func (c *compiler) declare(i int) {
 // entry finds the function that calls begin with, and compares it with ARGS and RETURNS.
 func (c *compiler) entry() {
 	m := c.model
+	if typing.HoldsDocuments(m.Returns) || slices.ContainsFunc(m.Arguments, func(a model.UDFArgument) bool { return typing.HoldsDocuments(a.Type) }) {
+		fail(roto.Span{End: len(m.Code)}, "Roto has no type for JSON", "pass the values that JSON_VALUE reads, or write an expression function")
+	}
 	var columns, values []*term
 	for i := range m.Arguments {
 		argument := &m.Arguments[i]

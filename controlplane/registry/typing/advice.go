@@ -11,6 +11,8 @@ import (
 // castAdvice tells how a value gets the type that its place expects.
 func castAdvice(expected, found datatype.Type) string {
 	switch {
+	case IsDocument(expected) || IsDocument(found):
+		return documentAdvice(expected, found)
 	case IsCollection(expected) || IsCollection(found):
 		return ""
 	case IsInteger(expected) && IsNumeric(found) && !IsInteger(found):

@@ -51,7 +51,7 @@ func (v *visitor) VisitCall(e *model.Call) Expression {
 		return nil
 	}
 	result, ok := v.resolve(called, arguments)
-	if !ok {
+	if !ok || !v.documentArguments(called, arguments) {
 		return nil
 	}
 	value := combine(called, result, arguments)

@@ -239,7 +239,7 @@ func (v *visitor) VisitCast(e *model.Cast) Expression {
 		return nil
 	}
 	from := operand.Facts()
-	if IsCollection(from.Type) || IsCollection(Scalar(e.Target)) {
+	if !HasEquality(from.Type) || !HasEquality(Scalar(e.Target)) {
 		v.report.Add(v.path, &failure.UnsupportedCast{From: TypeText(from.Type), To: e.Target.String()})
 		return nil
 	}
@@ -329,7 +329,7 @@ var binaryRules = map[model.BinaryOperator]binaryRule{
 	model.BinaryOperatorOr:             {revision.BinaryOperationOr, "OR", isBool, false},
 }
 
-func comparable(t datatype.Type) bool { return !IsCollection(t) }
+func comparable(t datatype.Type) bool { return HasEquality(t) }
 
 func ordered(t datatype.Type) bool {
 	return IsNumeric(t) || t.Kind == datatype.KindString || t.Kind == datatype.KindDatetime

@@ -81,7 +81,7 @@ func (v *visitor) operand(e *model.Case) (Expression, bool) {
 	if operand == nil {
 		return nil, false
 	}
-	if kind := operand.Facts().Type; IsCollection(kind) {
+	if kind := operand.Facts().Type; !HasEquality(kind) {
 		v.report.Add(v.path+".operand", &failure.InvalidCase{Reason: TypeText(kind) + " has no equality"})
 		return nil, false
 	}

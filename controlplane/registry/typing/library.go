@@ -105,7 +105,7 @@ func (v *visitor) lookupHashMap(e *model.Call, called *function.Function) Expres
 	v.lookup = true
 	key := v.check(indexed(v.path, "arguments", 1), e.Arguments[1])
 	v.lookup = false
-	if key != nil && IsCollection(key.Facts().Type) {
+	if key != nil && !HasEquality(key.Facts().Type) {
 		v.report.Add(indexed(v.path, "arguments", 1), &failure.UnsupportedType{Construct: "a key of " + called.Name, Type: TypeText(key.Facts().Type)})
 		key = nil
 	}

@@ -18,7 +18,7 @@ func Type() *rapid.Generator[*datatype.Type] {
 // DrawType draws a value that nests freely for depth levels.
 func DrawType(t *rapid.T, depth int) *datatype.Type {
 	v := &datatype.Type{
-		Kind: datatype.Kind(rapid.Uint8Range(0, 14).Draw(t, "Kind")),
+		Kind: datatype.Kind(rapid.Uint8Range(0, 15).Draw(t, "Kind")),
 	}
 	switch v.Kind {
 	case datatype.KindArray, datatype.KindVec:

@@ -40,6 +40,8 @@ enum Kind {
   # Fixed number of elements of one type.
   vec @14;
   # Any number of elements of one type.
+  json @15;
+  # Any JSON value, as text without blanks. No revision has it: there it is a STRING.
 }
 
 struct Type {

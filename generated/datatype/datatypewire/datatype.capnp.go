@@ -28,6 +28,7 @@ const (
 	Kind_datetime Kind = 12
 	Kind_array    Kind = 13
 	Kind_vec      Kind = 14
+	Kind_json     Kind = 15
 )
 
 // String returns the enum's constant name.
@@ -63,6 +64,8 @@ func (c Kind) String() string {
 		return "array"
 	case Kind_vec:
 		return "vec"
+	case Kind_json:
+		return "json"
 
 	default:
 		return ""
@@ -103,6 +106,8 @@ func KindFromString(c string) Kind {
 		return Kind_array
 	case "vec":
 		return Kind_vec
+	case "json":
+		return Kind_json
 
 	default:
 		return 0

@@ -116,6 +116,10 @@ func DrawWireJSONField(t *rapid.T, depth int) *model.WireJSONField {
 		External: canonicaltest.Pointer(t, "External", true, func() string {
 			return rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "External")
 		}),
+		Path: canonicaltest.Pointer(t, "Path", true, func() string {
+			return canonicaltest.Text().Draw(t, "Path")
+		}),
+		Rest: rapid.Bool().Draw(t, "Rest"),
 	}
 }
 
@@ -197,6 +201,27 @@ func DrawCodec(t *rapid.T, depth int) *model.Codec {
 		Epochs: canonicaltest.List(t, "Epochs", 0, max(0, min(3, depth)), func() model.EpochEncoding {
 			return *DrawEpochEncoding(t, depth-1)
 		}),
+		Dates: canonicaltest.List(t, "Dates", 0, 3, func() string {
+			return rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Dates")
+		}),
+		Decimals: canonicaltest.List(t, "Decimals", 0, max(0, min(3, depth)), func() model.DecimalEncoding {
+			return *DrawDecimalEncoding(t, depth-1)
+		}),
+	}
+}
+
+// DecimalEncoding draws values of any shape.
+func DecimalEncoding() *rapid.Generator[*model.DecimalEncoding] {
+	return rapid.Custom(func(t *rapid.T) *model.DecimalEncoding {
+		return DrawDecimalEncoding(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDecimalEncoding draws a value that nests freely for depth levels.
+func DrawDecimalEncoding(t *rapid.T, _ int) *model.DecimalEncoding {
+	return &model.DecimalEncoding{
+		Field:  rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Field"),
+		Places: rapid.Uint64().Draw(t, "Places"),
 	}
 }
 
@@ -321,6 +346,31 @@ func DrawWireSyslog(*rapid.T, int) *model.WireSyslog {
 	return &model.WireSyslog{}
 }
 
+// WireText draws values of any shape.
+func WireText() *rapid.Generator[*model.WireText] {
+	return rapid.Custom(func(t *rapid.T) *model.WireText {
+		return DrawWireText(t, canonicaltest.Depth)
+	})
+}
+
+// DrawWireText draws a value that nests freely for depth levels.
+func DrawWireText(t *rapid.T, depth int) *model.WireText {
+	v := &model.WireText{
+		Format: model.TextFormat(rapid.Uint8Range(0, 2).Draw(t, "Format")),
+	}
+	switch v.Format {
+	case model.TextFormatCsv:
+		v.Separator = canonicaltest.Pointer(t, "Separator", true, func() string {
+			return canonicaltest.Text().Draw(t, "Separator")
+		})
+	}
+	switch v.Format {
+	case model.TextFormatCsv:
+		v.WithoutHeader = rapid.Bool().Draw(t, "WithoutHeader")
+	}
+	return v
+}
+
 // ResourceBinding draws values of any shape.
 func ResourceBinding() *rapid.Generator[*model.ResourceBinding] {
 	return rapid.Custom(func(t *rapid.T) *model.ResourceBinding {
@@ -426,7 +476,7 @@ func DrawEndpoint(t *rapid.T, depth int) *model.Endpoint {
 		Vhost:    rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Vhost"),
 		Path:     rapid.StringMatching("/[a-z]{0,8}").Draw(t, "Path"),
 		Type:     model.EndpointType(rapid.Uint8Range(0, 1).Draw(t, "Type")),
-		Requires: model.Credential(rapid.Uint8Range(0, 2).Draw(t, "Requires")),
+		Requires: model.Credential(rapid.Uint8Range(0, 3).Draw(t, "Requires")),
 	}
 	switch v.Type {
 	case model.EndpointTypeWebsockets:
@@ -438,7 +488,26 @@ func DrawEndpoint(t *rapid.T, depth int) *model.Endpoint {
 			return rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Users")
 		})
 	}
+	switch v.Requires {
+	case model.CredentialSignature:
+		v.Signature = DrawEndpointSignature(t, depth-1)
+	}
 	return v
+}
+
+// EndpointSignature draws values of any shape.
+func EndpointSignature() *rapid.Generator[*model.EndpointSignature] {
+	return rapid.Custom(func(t *rapid.T) *model.EndpointSignature {
+		return DrawEndpointSignature(t, canonicaltest.Depth)
+	})
+}
+
+// DrawEndpointSignature draws a value that nests freely for depth levels.
+func DrawEndpointSignature(t *rapid.T, _ int) *model.EndpointSignature {
+	return &model.EndpointSignature{
+		Header: canonicaltest.Text().Draw(t, "Header"),
+		Secret: rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Secret"),
+	}
 }
 
 // SignalingProtocol draws values of any shape.
@@ -859,6 +928,23 @@ func DrawCall(t *rapid.T, depth int) *model.Call {
 		Arguments: canonicaltest.List(t, "Arguments", 0, max(0, min(3, depth)), func() model.Expression {
 			return DrawExpression(t, depth-1)
 		}),
+	}
+}
+
+// JSONValue draws values of any shape.
+func JSONValue() *rapid.Generator[*model.JSONValue] {
+	return rapid.Custom(func(t *rapid.T) *model.JSONValue {
+		return DrawJSONValue(t, canonicaltest.Depth)
+	})
+}
+
+// DrawJSONValue draws a value that nests freely for depth levels.
+func DrawJSONValue(t *rapid.T, depth int) *model.JSONValue {
+	return &model.JSONValue{
+		Document: DrawExpression(t, depth-1),
+		Path:     canonicaltest.Text().Draw(t, "Path"),
+		Type:     *datatypetest.DrawType(t, depth-1),
+		Try:      rapid.Bool().Draw(t, "Try"),
 	}
 }
 
@@ -2821,9 +2907,9 @@ func CodecWire() *rapid.Generator[model.CodecWire] {
 
 // DrawCodecWire draws a value that nests freely for depth levels.
 func DrawCodecWire(t *rapid.T, depth int) model.CodecWire {
-	variants := 6
+	variants := 7
 	if depth <= 0 {
-		variants = 4
+		variants = 5
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "CodecWire") {
 	case 0:
@@ -2835,6 +2921,8 @@ func DrawCodecWire(t *rapid.T, depth int) model.CodecWire {
 	case 3:
 		return DrawWireSyslog(t, depth-1)
 	case 4:
+		return DrawWireText(t, depth-1)
+	case 5:
 		return DrawWireNative(t, depth-1)
 	default:
 		return DrawWireProtobuf(t, depth-1)
@@ -2868,7 +2956,7 @@ func Expression() *rapid.Generator[model.Expression] {
 
 // DrawExpression draws a value that nests freely for depth levels.
 func DrawExpression(t *rapid.T, depth int) model.Expression {
-	variants := 17
+	variants := 18
 	if depth <= 0 {
 		variants = 8
 	}
@@ -2905,6 +2993,8 @@ func DrawExpression(t *rapid.T, depth int) model.Expression {
 		return DrawIn(t, depth-1)
 	case 15:
 		return DrawBetween(t, depth-1)
+	case 16:
+		return DrawJSONValue(t, depth-1)
 	default:
 		return DrawCase(t, depth-1)
 	}

@@ -27,6 +27,16 @@ enum ScriptLanguage {
   # Roto 0.13.
 }
 
+enum TextFormat {
+  # Formats whose values are texts without types of their own.
+  csv @0;
+  # Rows of cells.
+  text @1;
+  # One value.
+  form @2;
+  # The fields of an HTML form.
+}
+
 enum Scope {
   # Where a field reference reads from.
   bare @0;
@@ -382,6 +392,8 @@ enum Credential {
   # A token of a user.
   certificate @2;
   # A certificate from an authority in client-ca.crt of the vhost.
+  signature @3;
+  # A signature of the body.
 }
 
 struct Change {
@@ -450,6 +462,12 @@ struct WireJSONField {
   # Whether external has a value.
   external @4 :Text;
   # Key in the payload, verbatim; the name when absent.
+  pathPresent @5 :Bool;
+  # Whether path has a value.
+  path @6 :Text;
+  # Place of a nested value, such as $.order.id; absent for a member of the record.
+  rest @7 :Bool;
+  # Whether it holds the members that no field has as its key.
 }
 
 struct WireCBORSchema {
@@ -498,6 +516,18 @@ struct Codec {
   # DATETIME fields written as RFC 3339 text; none with a SYSLOG wire.
   epochs @4 :List(EpochEncoding);
   # DATETIME fields written as numbers; none with a SYSLOG wire.
+  dates @5 :List(Text);
+  # DATETIME fields written as their day in UTC.
+  decimals @6 :List(DecimalEncoding);
+  # Integer fields written with a decimal point.
+}
+
+struct DecimalEncoding {
+  # ENCODE AS DECIMAL: an integer that counts the last place of a decimal number.
+  field @0 :Text;
+  # The field.
+  places @1 :UInt64;
+  # Digits behind the point.
 }
 
 struct EpochEncoding {
@@ -565,6 +595,18 @@ struct WireSyslog {
   # A codec over RFC 5424 syslog records.
 }
 
+struct WireText {
+  # A codec that reads texts as the types of its schema.
+  format @0 :TextFormat;
+  # The format.
+  separatorPresent @1 :Bool;
+  # Whether separator has a value.
+  separator @2 :Text;
+  # Between the cells, as written; a comma when absent.
+  withoutHeader @3 :Bool;
+  # Whether the cells are the fields in their order.
+}
+
 struct ResourceBinding {
   # One version of an uploaded resource.
   resource @0 :Text;
@@ -629,6 +671,16 @@ struct Endpoint {
   # What a sender must present.
   users @6 :List(Text);
   # Whose tokens count; empty for all who may change the domain.
+  signature @7 :EndpointSignature;
+  # Present exactly for SIGNATURE.
+}
+
+struct EndpointSignature {
+  # How senders sign a body with HMAC-SHA256.
+  header @0 :Text;
+  # The header that holds the signature.
+  secret @1 :Text;
+  # Name of the secret that is the key.
 }
 
 struct SignalingProtocol {
@@ -872,6 +924,18 @@ struct Call {
   # Name as written in lower case.
   arguments @1 :List(Expression);
   # Arguments in written order.
+}
+
+struct JSONValue {
+  # JSON_VALUE or TRY_JSON_VALUE.
+  document @0 :Expression;
+  # A JSON, or a STRING that holds one.
+  path @1 :Text;
+  # Place of the value.
+  type @2 :Datatype.Type;
+  # Type of the value.
+  try @3 :Bool;
+  # Whether it gives null where the row would fail.
 }
 
 struct UDFCall {
@@ -1992,6 +2056,7 @@ struct CodecWire {
     wireNative @4 :WireNative;
     wireProtobuf @5 :WireProtobuf;
     wireSyslog @6 :WireSyslog;
+    wireText @7 :WireText;
   }
 }
 
@@ -2027,6 +2092,7 @@ struct Expression {
     tryCast @15 :TryCast;
     in @16 :In;
     between @17 :Between;
+    jsonValue @18 :JSONValue;
   }
 }
 

@@ -102,6 +102,55 @@ func NewScriptLanguage_List(s *capnp.Segment, sz int32) (ScriptLanguage_List, er
 	return capnp.NewEnumList[ScriptLanguage](s, sz)
 }
 
+type TextFormat uint16
+
+// TextFormat_TypeID is the unique identifier for the type TextFormat.
+const TextFormat_TypeID = 0x905a42e310d59b75
+
+// Values of TextFormat.
+const (
+	TextFormat_csv  TextFormat = 0
+	TextFormat_text TextFormat = 1
+	TextFormat_form TextFormat = 2
+)
+
+// String returns the enum's constant name.
+func (c TextFormat) String() string {
+	switch c {
+	case TextFormat_csv:
+		return "csv"
+	case TextFormat_text:
+		return "text"
+	case TextFormat_form:
+		return "form"
+
+	default:
+		return ""
+	}
+}
+
+// TextFormatFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func TextFormatFromString(c string) TextFormat {
+	switch c {
+	case "csv":
+		return TextFormat_csv
+	case "text":
+		return TextFormat_text
+	case "form":
+		return TextFormat_form
+
+	default:
+		return 0
+	}
+}
+
+type TextFormat_List = capnp.EnumList[TextFormat]
+
+func NewTextFormat_List(s *capnp.Segment, sz int32) (TextFormat_List, error) {
+	return capnp.NewEnumList[TextFormat](s, sz)
+}
+
 type Scope uint16
 
 // Scope_TypeID is the unique identifier for the type Scope.
@@ -1433,6 +1482,7 @@ const (
 	Credential_none        Credential = 0
 	Credential_token       Credential = 1
 	Credential_certificate Credential = 2
+	Credential_signature   Credential = 3
 )
 
 // String returns the enum's constant name.
@@ -1444,6 +1494,8 @@ func (c Credential) String() string {
 		return "token"
 	case Credential_certificate:
 		return "certificate"
+	case Credential_signature:
+		return "signature"
 
 	default:
 		return ""
@@ -1460,6 +1512,8 @@ func CredentialFromString(c string) Credential {
 		return Credential_token
 	case "certificate":
 		return Credential_certificate
+	case "signature":
+		return Credential_signature
 
 	default:
 		return 0
@@ -1997,12 +2051,12 @@ type WireJSONField capnp.Struct
 const WireJSONField_TypeID = 0xc410722871b47042
 
 func NewWireJSONField(s *capnp.Segment) (WireJSONField, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
 	return WireJSONField(st), err
 }
 
 func NewRootWireJSONField(s *capnp.Segment) (WireJSONField, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
 	return WireJSONField(st), err
 }
 
@@ -2093,12 +2147,46 @@ func (s WireJSONField) SetExternal(v string) error {
 	return capnp.Struct(s).SetText(1, v)
 }
 
+func (s WireJSONField) PathPresent() bool {
+	return capnp.Struct(s).Bit(18)
+}
+
+func (s WireJSONField) SetPathPresent(v bool) {
+	capnp.Struct(s).SetBit(18, v)
+}
+
+func (s WireJSONField) Path() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s WireJSONField) HasPath() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s WireJSONField) PathBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s WireJSONField) SetPath(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+func (s WireJSONField) Rest() bool {
+	return capnp.Struct(s).Bit(19)
+}
+
+func (s WireJSONField) SetRest(v bool) {
+	capnp.Struct(s).SetBit(19, v)
+}
+
 // WireJSONField_List is a list of WireJSONField.
 type WireJSONField_List = capnp.StructList[WireJSONField]
 
 // NewWireJSONField creates a new list of WireJSONField.
 func NewWireJSONField_List(s *capnp.Segment, sz int32) (WireJSONField_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
 	return capnp.StructList[WireJSONField](l), err
 }
 
@@ -2421,12 +2509,12 @@ type Codec capnp.Struct
 const Codec_TypeID = 0xc1214bc277be16ff
 
 func NewCodec(s *capnp.Segment) (Codec, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 7})
 	return Codec(st), err
 }
 
 func NewRootCodec(s *capnp.Segment) (Codec, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 7})
 	return Codec(st), err
 }
 
@@ -2563,14 +2651,137 @@ func (s Codec) NewEpochs(n int32) (EpochEncoding_List, error) {
 	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
 	return l, err
 }
+func (s Codec) Dates() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(5)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Codec) HasDates() bool {
+	return capnp.Struct(s).HasPtr(5)
+}
+
+func (s Codec) SetDates(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(5, v.ToPtr())
+}
+
+// NewDates sets the dates field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Codec) NewDates(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(5, l.ToPtr())
+	return l, err
+}
+func (s Codec) Decimals() (DecimalEncoding_List, error) {
+	p, err := capnp.Struct(s).Ptr(6)
+	return DecimalEncoding_List(p.List()), err
+}
+
+func (s Codec) HasDecimals() bool {
+	return capnp.Struct(s).HasPtr(6)
+}
+
+func (s Codec) SetDecimals(v DecimalEncoding_List) error {
+	return capnp.Struct(s).SetPtr(6, v.ToPtr())
+}
+
+// NewDecimals sets the decimals field to a newly
+// allocated DecimalEncoding_List, preferring placement in s's segment.
+func (s Codec) NewDecimals(n int32) (DecimalEncoding_List, error) {
+	l, err := NewDecimalEncoding_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return DecimalEncoding_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(6, l.ToPtr())
+	return l, err
+}
 
 // Codec_List is a list of Codec.
 type Codec_List = capnp.StructList[Codec]
 
 // NewCodec creates a new list of Codec.
 func NewCodec_List(s *capnp.Segment, sz int32) (Codec_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 7}, sz)
 	return capnp.StructList[Codec](l), err
+}
+
+type DecimalEncoding capnp.Struct
+
+// DecimalEncoding_TypeID is the unique identifier for the type DecimalEncoding.
+const DecimalEncoding_TypeID = 0xc6781a05ac2bf5f8
+
+func NewDecimalEncoding(s *capnp.Segment) (DecimalEncoding, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return DecimalEncoding(st), err
+}
+
+func NewRootDecimalEncoding(s *capnp.Segment) (DecimalEncoding, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return DecimalEncoding(st), err
+}
+
+func ReadRootDecimalEncoding(msg *capnp.Message) (DecimalEncoding, error) {
+	root, err := msg.Root()
+	return DecimalEncoding(root.Struct()), err
+}
+
+func (s DecimalEncoding) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (DecimalEncoding) DecodeFromPtr(p capnp.Ptr) DecimalEncoding {
+	return DecimalEncoding(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s DecimalEncoding) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s DecimalEncoding) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s DecimalEncoding) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s DecimalEncoding) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s DecimalEncoding) Field() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s DecimalEncoding) HasField() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s DecimalEncoding) FieldBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s DecimalEncoding) SetField(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s DecimalEncoding) Places() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s DecimalEncoding) SetPlaces(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// DecimalEncoding_List is a list of DecimalEncoding.
+type DecimalEncoding_List = capnp.StructList[DecimalEncoding]
+
+// NewDecimalEncoding creates a new list of DecimalEncoding.
+func NewDecimalEncoding_List(s *capnp.Segment, sz int32) (DecimalEncoding_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[DecimalEncoding](l), err
 }
 
 type EpochEncoding capnp.Struct
@@ -3243,6 +3454,99 @@ func NewWireSyslog_List(s *capnp.Segment, sz int32) (WireSyslog_List, error) {
 	return capnp.StructList[WireSyslog](l), err
 }
 
+type WireText capnp.Struct
+
+// WireText_TypeID is the unique identifier for the type WireText.
+const WireText_TypeID = 0xd0490332f412cfb0
+
+func NewWireText(s *capnp.Segment) (WireText, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return WireText(st), err
+}
+
+func NewRootWireText(s *capnp.Segment) (WireText, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return WireText(st), err
+}
+
+func ReadRootWireText(msg *capnp.Message) (WireText, error) {
+	root, err := msg.Root()
+	return WireText(root.Struct()), err
+}
+
+func (s WireText) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (WireText) DecodeFromPtr(p capnp.Ptr) WireText {
+	return WireText(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s WireText) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s WireText) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s WireText) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s WireText) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s WireText) Format() TextFormat {
+	return TextFormat(capnp.Struct(s).Uint16(0))
+}
+
+func (s WireText) SetFormat(v TextFormat) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+func (s WireText) SeparatorPresent() bool {
+	return capnp.Struct(s).Bit(16)
+}
+
+func (s WireText) SetSeparatorPresent(v bool) {
+	capnp.Struct(s).SetBit(16, v)
+}
+
+func (s WireText) Separator() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s WireText) HasSeparator() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s WireText) SeparatorBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s WireText) SetSeparator(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s WireText) WithoutHeader() bool {
+	return capnp.Struct(s).Bit(17)
+}
+
+func (s WireText) SetWithoutHeader(v bool) {
+	capnp.Struct(s).SetBit(17, v)
+}
+
+// WireText_List is a list of WireText.
+type WireText_List = capnp.StructList[WireText]
+
+// NewWireText creates a new list of WireText.
+func NewWireText_List(s *capnp.Segment, sz int32) (WireText_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[WireText](l), err
+}
+
 type ResourceBinding capnp.Struct
 
 // ResourceBinding_TypeID is the unique identifier for the type ResourceBinding.
@@ -3749,12 +4053,12 @@ type Endpoint capnp.Struct
 const Endpoint_TypeID = 0xecc087a0b98d8243
 
 func NewEndpoint(s *capnp.Segment) (Endpoint, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 6})
 	return Endpoint(st), err
 }
 
 func NewRootEndpoint(s *capnp.Segment) (Endpoint, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 6})
 	return Endpoint(st), err
 }
 
@@ -3896,14 +4200,124 @@ func (s Endpoint) NewUsers(n int32) (capnp.TextList, error) {
 	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
 	return l, err
 }
+func (s Endpoint) Signature() (EndpointSignature, error) {
+	p, err := capnp.Struct(s).Ptr(5)
+	return EndpointSignature(p.Struct()), err
+}
+
+func (s Endpoint) HasSignature() bool {
+	return capnp.Struct(s).HasPtr(5)
+}
+
+func (s Endpoint) SetSignature(v EndpointSignature) error {
+	return capnp.Struct(s).SetPtr(5, capnp.Struct(v).ToPtr())
+}
+
+// NewSignature sets the signature field to a newly
+// allocated EndpointSignature struct, preferring placement in s's segment.
+func (s Endpoint) NewSignature() (EndpointSignature, error) {
+	ss, err := NewEndpointSignature(capnp.Struct(s).Segment())
+	if err != nil {
+		return EndpointSignature{}, err
+	}
+	err = capnp.Struct(s).SetPtr(5, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
 
 // Endpoint_List is a list of Endpoint.
 type Endpoint_List = capnp.StructList[Endpoint]
 
 // NewEndpoint creates a new list of Endpoint.
 func NewEndpoint_List(s *capnp.Segment, sz int32) (Endpoint_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 6}, sz)
 	return capnp.StructList[Endpoint](l), err
+}
+
+type EndpointSignature capnp.Struct
+
+// EndpointSignature_TypeID is the unique identifier for the type EndpointSignature.
+const EndpointSignature_TypeID = 0x957bb0b615b57307
+
+func NewEndpointSignature(s *capnp.Segment) (EndpointSignature, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return EndpointSignature(st), err
+}
+
+func NewRootEndpointSignature(s *capnp.Segment) (EndpointSignature, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return EndpointSignature(st), err
+}
+
+func ReadRootEndpointSignature(msg *capnp.Message) (EndpointSignature, error) {
+	root, err := msg.Root()
+	return EndpointSignature(root.Struct()), err
+}
+
+func (s EndpointSignature) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (EndpointSignature) DecodeFromPtr(p capnp.Ptr) EndpointSignature {
+	return EndpointSignature(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s EndpointSignature) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s EndpointSignature) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s EndpointSignature) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s EndpointSignature) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s EndpointSignature) Header() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s EndpointSignature) HasHeader() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s EndpointSignature) HeaderBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s EndpointSignature) SetHeader(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s EndpointSignature) Secret() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s EndpointSignature) HasSecret() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s EndpointSignature) SecretBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s EndpointSignature) SetSecret(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// EndpointSignature_List is a list of EndpointSignature.
+type EndpointSignature_List = capnp.StructList[EndpointSignature]
+
+// NewEndpointSignature creates a new list of EndpointSignature.
+func NewEndpointSignature_List(s *capnp.Segment, sz int32) (EndpointSignature_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[EndpointSignature](l), err
 }
 
 type SignalingProtocol capnp.Struct
@@ -6378,6 +6792,131 @@ type Call_List = capnp.StructList[Call]
 func NewCall_List(s *capnp.Segment, sz int32) (Call_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
 	return capnp.StructList[Call](l), err
+}
+
+type JSONValue capnp.Struct
+
+// JSONValue_TypeID is the unique identifier for the type JSONValue.
+const JSONValue_TypeID = 0xf6e24f0fa1a7ff4b
+
+func NewJSONValue(s *capnp.Segment) (JSONValue, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return JSONValue(st), err
+}
+
+func NewRootJSONValue(s *capnp.Segment) (JSONValue, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return JSONValue(st), err
+}
+
+func ReadRootJSONValue(msg *capnp.Message) (JSONValue, error) {
+	root, err := msg.Root()
+	return JSONValue(root.Struct()), err
+}
+
+func (s JSONValue) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (JSONValue) DecodeFromPtr(p capnp.Ptr) JSONValue {
+	return JSONValue(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s JSONValue) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s JSONValue) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s JSONValue) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s JSONValue) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s JSONValue) Document() (Expression, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Expression(p.Struct()), err
+}
+
+func (s JSONValue) HasDocument() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s JSONValue) SetDocument(v Expression) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewDocument sets the document field to a newly
+// allocated Expression struct, preferring placement in s's segment.
+func (s JSONValue) NewDocument() (Expression, error) {
+	ss, err := NewExpression(capnp.Struct(s).Segment())
+	if err != nil {
+		return Expression{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s JSONValue) Path() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s JSONValue) HasPath() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s JSONValue) PathBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s JSONValue) SetPath(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s JSONValue) Type() (datatypewire.Type, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return datatypewire.Type(p.Struct()), err
+}
+
+func (s JSONValue) HasType() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s JSONValue) SetType(v datatypewire.Type) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewType sets the type field to a newly
+// allocated datatypewire.Type struct, preferring placement in s's segment.
+func (s JSONValue) NewType() (datatypewire.Type, error) {
+	ss, err := datatypewire.NewType(capnp.Struct(s).Segment())
+	if err != nil {
+		return datatypewire.Type{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s JSONValue) Try() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s JSONValue) SetTry(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+// JSONValue_List is a list of JSONValue.
+type JSONValue_List = capnp.StructList[JSONValue]
+
+// NewJSONValue creates a new list of JSONValue.
+func NewJSONValue_List(s *capnp.Segment, sz int32) (JSONValue_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
+	return capnp.StructList[JSONValue](l), err
 }
 
 type UDFCall capnp.Struct
@@ -18540,10 +19079,11 @@ const (
 	CodecWire_Which_wireNative   CodecWire_Which = 4
 	CodecWire_Which_wireProtobuf CodecWire_Which = 5
 	CodecWire_Which_wireSyslog   CodecWire_Which = 6
+	CodecWire_Which_wireText     CodecWire_Which = 7
 )
 
 func (w CodecWire_Which) String() string {
-	const s = "nonewireJsonwireCborwireAvrowireNativewireProtobufwireSyslog"
+	const s = "nonewireJsonwireCborwireAvrowireNativewireProtobufwireSyslogwireText"
 	switch w {
 	case CodecWire_Which_none:
 		return s[0:4]
@@ -18559,6 +19099,8 @@ func (w CodecWire_Which) String() string {
 		return s[38:50]
 	case CodecWire_Which_wireSyslog:
 		return s[50:60]
+	case CodecWire_Which_wireText:
+		return s[60:68]
 
 	}
 	return "CodecWire_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -18805,6 +19347,38 @@ func (s CodecWire) NewWireSyslog() (WireSyslog, error) {
 	return ss, err
 }
 
+func (s CodecWire) WireText() (WireText, error) {
+	if capnp.Struct(s).Uint16(0) != 7 {
+		panic("Which() != wireText")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return WireText(p.Struct()), err
+}
+
+func (s CodecWire) HasWireText() bool {
+	if capnp.Struct(s).Uint16(0) != 7 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s CodecWire) SetWireText(v WireText) error {
+	capnp.Struct(s).SetUint16(0, 7)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewWireText sets the wireText field to a newly
+// allocated WireText struct, preferring placement in s's segment.
+func (s CodecWire) NewWireText() (WireText, error) {
+	capnp.Struct(s).SetUint16(0, 7)
+	ss, err := NewWireText(capnp.Struct(s).Segment())
+	if err != nil {
+		return WireText{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // CodecWire_List is a list of CodecWire.
 type CodecWire_List = capnp.StructList[CodecWire]
 
@@ -18981,10 +19555,11 @@ const (
 	Expression_Which_tryCast        Expression_Which = 15
 	Expression_Which_in             Expression_Which = 16
 	Expression_Which_between        Expression_Which = 17
+	Expression_Which_jsonValue      Expression_Which = 18
 )
 
 func (w Expression_Which) String() string {
-	const s = "noneintegerLiteralfloatLiteralstringLiteralboolLiteralnullLiteralfieldReferenceunarybinarycastcalludfCallarrayLiteralifcasetryCastinbetween"
+	const s = "noneintegerLiteralfloatLiteralstringLiteralboolLiteralnullLiteralfieldReferenceunarybinarycastcalludfCallarrayLiteralifcasetryCastinbetweenjsonValue"
 	switch w {
 	case Expression_Which_none:
 		return s[0:4]
@@ -19022,6 +19597,8 @@ func (w Expression_Which) String() string {
 		return s[130:132]
 	case Expression_Which_between:
 		return s[132:139]
+	case Expression_Which_jsonValue:
+		return s[139:148]
 
 	}
 	return "Expression_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -19615,6 +20192,38 @@ func (s Expression) NewBetween() (Between, error) {
 	ss, err := NewBetween(capnp.Struct(s).Segment())
 	if err != nil {
 		return Between{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Expression) JsonValue() (JSONValue, error) {
+	if capnp.Struct(s).Uint16(0) != 18 {
+		panic("Which() != jsonValue")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return JSONValue(p.Struct()), err
+}
+
+func (s Expression) HasJsonValue() bool {
+	if capnp.Struct(s).Uint16(0) != 18 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Expression) SetJsonValue(v JSONValue) error {
+	capnp.Struct(s).SetUint16(0, 18)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewJsonValue sets the jsonValue field to a newly
+// allocated JSONValue struct, preferring placement in s's segment.
+func (s Expression) NewJsonValue() (JSONValue, error) {
+	capnp.Struct(s).SetUint16(0, 18)
+	ss, err := NewJSONValue(capnp.Struct(s).Segment())
+	if err != nil {
+		return JSONValue{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

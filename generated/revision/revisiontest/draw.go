@@ -310,6 +310,27 @@ func DrawLookupStep(t *rapid.T, _ int) *revision.LookupStep {
 	}
 }
 
+// DocumentStep draws values of any shape.
+func DocumentStep() *rapid.Generator[*revision.DocumentStep] {
+	return rapid.Custom(func(t *rapid.T) *revision.DocumentStep {
+		return DrawDocumentStep(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDocumentStep draws a value that nests freely for depth levels.
+func DrawDocumentStep(t *rapid.T, depth int) *revision.DocumentStep {
+	return &revision.DocumentStep{
+		Function: rapid.Uint32().Draw(t, "Function"),
+		Arguments: canonicaltest.List(t, "Arguments", 0, 3, func() uint32 {
+			return rapid.Uint32().Draw(t, "Arguments")
+		}),
+		Documents: canonicaltest.List(t, "Documents", 0, 3, func() uint32 {
+			return rapid.Uint32().Draw(t, "Documents")
+		}),
+		Gives: rapid.Bool().Draw(t, "Gives"),
+	}
+}
+
 // ArrayStep draws values of any shape.
 func ArrayStep() *rapid.Generator[*revision.ArrayStep] {
 	return rapid.Custom(func(t *rapid.T) *revision.ArrayStep {
@@ -371,7 +392,7 @@ func ScriptNode() *rapid.Generator[*revision.ScriptNode] {
 func DrawScriptNode(t *rapid.T, depth int) *revision.ScriptNode {
 	return &revision.ScriptNode{
 		Operation: revision.ScriptOperation(rapid.Uint8Range(0, 18).Draw(t, "Operation")),
-		Kind:      datatype.Kind(rapid.Uint8Range(0, 14).Draw(t, "Kind")),
+		Kind:      datatype.Kind(rapid.Uint8Range(0, 15).Draw(t, "Kind")),
 		Line:      rapid.Uint32().Draw(t, "Line"),
 		Bits:      rapid.Uint64().Draw(t, "Bits"),
 		Text:      canonicaltest.Text().Draw(t, "Text"),
@@ -651,6 +672,7 @@ func DrawField(t *rapid.T, depth int) *revision.Field {
 		Type:      *datatypetest.DrawType(t, depth-1),
 		Nullable:  rapid.Bool().Draw(t, "Nullable"),
 		Sensitive: rapid.Bool().Draw(t, "Sensitive"),
+		Document:  rapid.Bool().Draw(t, "Document"),
 	}
 }
 
@@ -758,6 +780,8 @@ func DrawWireField(t *rapid.T, _ int) *revision.WireField {
 		Type:     revision.WireType(rapid.Uint8Range(0, 6).Draw(t, "Type")),
 		Optional: rapid.Bool().Draw(t, "Optional"),
 		RFC3339:  rapid.Bool().Draw(t, "RFC3339"),
+		Nested:   rapid.Bool().Draw(t, "Nested"),
+		Rest:     rapid.Bool().Draw(t, "Rest"),
 	}
 }
 
@@ -873,6 +897,22 @@ func DrawSyslogWire(*rapid.T, int) *revision.SyslogWire {
 	return &revision.SyslogWire{}
 }
 
+// TextWire draws values of any shape.
+func TextWire() *rapid.Generator[*revision.TextWire] {
+	return rapid.Custom(func(t *rapid.T) *revision.TextWire {
+		return DrawTextWire(t, canonicaltest.Depth)
+	})
+}
+
+// DrawTextWire draws a value that nests freely for depth levels.
+func DrawTextWire(t *rapid.T, _ int) *revision.TextWire {
+	return &revision.TextWire{
+		Format:    revision.TextFormat(rapid.Uint8Range(0, 2).Draw(t, "Format")),
+		Separator: rapid.Uint8().Draw(t, "Separator"),
+		Header:    rapid.Bool().Draw(t, "Header"),
+	}
+}
+
 // Codec draws values of any shape.
 func Codec() *rapid.Generator[*revision.Codec] {
 	return rapid.Custom(func(t *rapid.T) *revision.Codec {
@@ -889,6 +929,27 @@ func DrawCodec(t *rapid.T, depth int) *revision.Codec {
 		Epochs: canonicaltest.List(t, "Epochs", 0, max(0, min(3, depth)), func() revision.EpochColumn {
 			return *DrawEpochColumn(t, depth-1)
 		}),
+		Dates: canonicaltest.List(t, "Dates", 0, 3, func() uint32 {
+			return rapid.Uint32().Draw(t, "Dates")
+		}),
+		Decimals: canonicaltest.List(t, "Decimals", 0, max(0, min(3, depth)), func() revision.DecimalColumn {
+			return *DrawDecimalColumn(t, depth-1)
+		}),
+	}
+}
+
+// DecimalColumn draws values of any shape.
+func DecimalColumn() *rapid.Generator[*revision.DecimalColumn] {
+	return rapid.Custom(func(t *rapid.T) *revision.DecimalColumn {
+		return DrawDecimalColumn(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDecimalColumn draws a value that nests freely for depth levels.
+func DrawDecimalColumn(t *rapid.T, _ int) *revision.DecimalColumn {
+	return &revision.DecimalColumn{
+		Column: rapid.Uint32().Draw(t, "Column"),
+		Places: rapid.Uint8().Draw(t, "Places"),
 	}
 }
 
@@ -1077,6 +1138,24 @@ func DrawSenders(t *rapid.T, depth int) *revision.Senders {
 		Users: canonicaltest.List(t, "Users", 0, 3, func() string {
 			return canonicaltest.Text().Draw(t, "Users")
 		}),
+		Signature: canonicaltest.Maybe(t, "Signature", depth > 0, func() *revision.Signature {
+			return DrawSignature(t, depth-1)
+		}),
+	}
+}
+
+// Signature draws values of any shape.
+func Signature() *rapid.Generator[*revision.Signature] {
+	return rapid.Custom(func(t *rapid.T) *revision.Signature {
+		return DrawSignature(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSignature draws a value that nests freely for depth levels.
+func DrawSignature(t *rapid.T, _ int) *revision.Signature {
+	return &revision.Signature{
+		Header: canonicaltest.Text().Draw(t, "Header"),
+		Secret: canonicaltest.Text().Draw(t, "Secret"),
 	}
 }
 
@@ -1619,7 +1698,7 @@ func Tensor() *rapid.Generator[*revision.Tensor] {
 func DrawTensor(t *rapid.T, depth int) *revision.Tensor {
 	return &revision.Tensor{
 		Name:    canonicaltest.Text().Draw(t, "Name"),
-		Element: datatype.Kind(rapid.Uint8Range(0, 14).Draw(t, "Element")),
+		Element: datatype.Kind(rapid.Uint8Range(0, 15).Draw(t, "Element")),
 		Lengths: canonicaltest.List(t, "Lengths", 0, 3, func() uint32 {
 			return rapid.Uint32().Draw(t, "Lengths")
 		}),
@@ -2071,9 +2150,9 @@ func Step() *rapid.Generator[revision.Step] {
 
 // DrawStep draws a value that nests freely for depth levels.
 func DrawStep(t *rapid.T, depth int) revision.Step {
-	variants := 14
+	variants := 15
 	if depth <= 0 {
-		variants = 13
+		variants = 14
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Step") {
 	case 0:
@@ -2102,6 +2181,8 @@ func DrawStep(t *rapid.T, depth int) revision.Step {
 		return DrawArrayStep(t, depth-1)
 	case 12:
 		return DrawChooseStep(t, depth-1)
+	case 13:
+		return DrawDocumentStep(t, depth-1)
 	default:
 		return DrawScriptStep(t, depth-1)
 	}
@@ -2137,9 +2218,9 @@ func CodecWire() *rapid.Generator[revision.CodecWire] {
 
 // DrawCodecWire draws a value that nests freely for depth levels.
 func DrawCodecWire(t *rapid.T, depth int) revision.CodecWire {
-	variants := 5
+	variants := 6
 	if depth <= 0 {
-		variants = 4
+		variants = 5
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "CodecWire") {
 	case 0:
@@ -2150,6 +2231,8 @@ func DrawCodecWire(t *rapid.T, depth int) revision.CodecWire {
 		return DrawDocumentWire(t, depth-1)
 	case 3:
 		return DrawSyslogWire(t, depth-1)
+	case 4:
+		return DrawTextWire(t, depth-1)
 	default:
 		return DrawProtobufWire(t, depth-1)
 	}

@@ -241,6 +241,16 @@ enum DocumentFormat {
   # One RFC 8949 item.
 }
 
+enum TextFormat {
+  # Formats whose values are texts without types of their own.
+  csv @0;
+  # RFC 4180.
+  text @1;
+  # One value.
+  form @2;
+  # application/x-www-form-urlencoded.
+}
+
 enum AckMode {
   # How records are taken from a source or given to a sink.
   noAck @0;
@@ -481,6 +491,19 @@ struct LookupStep {
   # Column of the records.
 }
 
+struct DocumentStep {
+  # A call of a function about JSON. Types do not tell a document from another text, so the step
+  # does.
+  function @0 :UInt32;
+  # function.ID
+  arguments @1 :List(UInt32);
+  # Registers.
+  documents @2 :List(UInt32);
+  # Indexes of the arguments whose texts are documents.
+  gives @3 :Bool;
+  # Whether the texts of the result are documents.
+}
+
 struct ArrayStep {
   # Builds an ARRAY or VEC with one element for each item, in order; null where an item is.
   items @0 :List(UInt32);
@@ -677,6 +700,8 @@ struct Field {
   # Whether values may be null.
   sensitive @3 :Bool;
   # Whether values must not leave unmasked.
+  document @4 :Bool;
+  # Whether its texts, also those inside of collections, are valid JSON without blanks.
 }
 
 struct Schema {
@@ -747,6 +772,10 @@ struct WireField {
   # Whether it may be missing or null.
   rfc3339 @3 :Bool;
   # A DATETIME written as text.
+  nested @4 :Bool;
+  # Name is the path of a nested value.
+  rest @5 :Bool;
+  # It is the object of the members that no field has as its key.
 }
 
 struct FieldWire {
@@ -823,6 +852,16 @@ struct SyslogWire {
   # Syslog messages of RFC 5424, whose parts are fields by their names.
 }
 
+struct TextWire {
+  # Texts that are read as the types of the schema.
+  format @0 :TextFormat;
+  # The format.
+  separator @1 :UInt8;
+  # Between the cells of CSV.
+  header @2 :Bool;
+  # The first row of CSV names the columns.
+}
+
 struct Codec {
   # A conversion between payloads and rows.
   name @0 :Text;
@@ -833,6 +872,18 @@ struct Codec {
   # The external side.
   epochs @3 :List(EpochColumn);
   # The DATETIME fields that are numbers on the wire.
+  dates @4 :List(UInt32);
+  # The DATETIME fields that are days on the wire.
+  decimals @5 :List(DecimalColumn);
+  # The integer fields that have a decimal point on the wire.
+}
+
+struct DecimalColumn {
+  # An integer that counts the last place of a decimal number.
+  column @0 :UInt32;
+  # Index of the schema field.
+  places @1 :UInt8;
+  # Digits behind the point.
 }
 
 struct EpochColumn {
@@ -952,6 +1003,16 @@ struct Senders {
   # They present a client certificate instead of a token.
   users @1 :List(Text);
   # Whose tokens count; empty for all who may change the domain.
+  signature @2 :Signature;
+  # They sign the body instead.
+}
+
+struct Signature {
+  # HMAC-SHA256 of a body.
+  header @0 :Text;
+  # Holds it.
+  secret @1 :Text;
+  # Name of the key.
 }
 
 struct Certificate {
@@ -1606,6 +1667,7 @@ struct Step {
     arrayStep @12 :ArrayStep;
     chooseStep @13 :ChooseStep;
     scriptStep @14 :ScriptStep;
+    documentStep @15 :DocumentStep;
   }
 }
 
@@ -1629,6 +1691,7 @@ struct CodecWire {
     documentWire @3 :DocumentWire;
     protobufWire @4 :ProtobufWire;
     syslogWire @5 :SyslogWire;
+    textWire @6 :TextWire;
   }
 }
 

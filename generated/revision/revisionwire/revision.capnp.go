@@ -877,6 +877,55 @@ func NewDocumentFormat_List(s *capnp.Segment, sz int32) (DocumentFormat_List, er
 	return capnp.NewEnumList[DocumentFormat](s, sz)
 }
 
+type TextFormat uint16
+
+// TextFormat_TypeID is the unique identifier for the type TextFormat.
+const TextFormat_TypeID = 0x945d767b76a25770
+
+// Values of TextFormat.
+const (
+	TextFormat_csv  TextFormat = 0
+	TextFormat_text TextFormat = 1
+	TextFormat_form TextFormat = 2
+)
+
+// String returns the enum's constant name.
+func (c TextFormat) String() string {
+	switch c {
+	case TextFormat_csv:
+		return "csv"
+	case TextFormat_text:
+		return "text"
+	case TextFormat_form:
+		return "form"
+
+	default:
+		return ""
+	}
+}
+
+// TextFormatFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func TextFormatFromString(c string) TextFormat {
+	switch c {
+	case "csv":
+		return TextFormat_csv
+	case "text":
+		return TextFormat_text
+	case "form":
+		return TextFormat_form
+
+	default:
+		return 0
+	}
+}
+
+type TextFormat_List = capnp.EnumList[TextFormat]
+
+func NewTextFormat_List(s *capnp.Segment, sz int32) (TextFormat_List, error) {
+	return capnp.NewEnumList[TextFormat](s, sz)
+}
+
 type AckMode uint16
 
 // AckMode_TypeID is the unique identifier for the type AckMode.
@@ -2765,6 +2814,119 @@ type LookupStep_List = capnp.StructList[LookupStep]
 func NewLookupStep_List(s *capnp.Segment, sz int32) (LookupStep_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0}, sz)
 	return capnp.StructList[LookupStep](l), err
+}
+
+type DocumentStep capnp.Struct
+
+// DocumentStep_TypeID is the unique identifier for the type DocumentStep.
+const DocumentStep_TypeID = 0xb03648bc3cf08e78
+
+func NewDocumentStep(s *capnp.Segment) (DocumentStep, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return DocumentStep(st), err
+}
+
+func NewRootDocumentStep(s *capnp.Segment) (DocumentStep, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return DocumentStep(st), err
+}
+
+func ReadRootDocumentStep(msg *capnp.Message) (DocumentStep, error) {
+	root, err := msg.Root()
+	return DocumentStep(root.Struct()), err
+}
+
+func (s DocumentStep) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (DocumentStep) DecodeFromPtr(p capnp.Ptr) DocumentStep {
+	return DocumentStep(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s DocumentStep) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s DocumentStep) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s DocumentStep) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s DocumentStep) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s DocumentStep) Function() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s DocumentStep) SetFunction(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s DocumentStep) Arguments() (capnp.UInt32List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return capnp.UInt32List(p.List()), err
+}
+
+func (s DocumentStep) HasArguments() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s DocumentStep) SetArguments(v capnp.UInt32List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewArguments sets the arguments field to a newly
+// allocated capnp.UInt32List, preferring placement in s's segment.
+func (s DocumentStep) NewArguments(n int32) (capnp.UInt32List, error) {
+	l, err := capnp.NewUInt32List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.UInt32List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+func (s DocumentStep) Documents() (capnp.UInt32List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return capnp.UInt32List(p.List()), err
+}
+
+func (s DocumentStep) HasDocuments() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s DocumentStep) SetDocuments(v capnp.UInt32List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewDocuments sets the documents field to a newly
+// allocated capnp.UInt32List, preferring placement in s's segment.
+func (s DocumentStep) NewDocuments(n int32) (capnp.UInt32List, error) {
+	l, err := capnp.NewUInt32List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.UInt32List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s DocumentStep) Gives() bool {
+	return capnp.Struct(s).Bit(32)
+}
+
+func (s DocumentStep) SetGives(v bool) {
+	capnp.Struct(s).SetBit(32, v)
+}
+
+// DocumentStep_List is a list of DocumentStep.
+type DocumentStep_List = capnp.StructList[DocumentStep]
+
+// NewDocumentStep creates a new list of DocumentStep.
+func NewDocumentStep_List(s *capnp.Segment, sz int32) (DocumentStep_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[DocumentStep](l), err
 }
 
 type ArrayStep capnp.Struct
@@ -4726,6 +4888,14 @@ func (s Field) SetSensitive(v bool) {
 	capnp.Struct(s).SetBit(1, v)
 }
 
+func (s Field) Document() bool {
+	return capnp.Struct(s).Bit(2)
+}
+
+func (s Field) SetDocument(v bool) {
+	capnp.Struct(s).SetBit(2, v)
+}
+
 // Field_List is a list of Field.
 type Field_List = capnp.StructList[Field]
 
@@ -5299,6 +5469,22 @@ func (s WireField) Rfc3339() bool {
 
 func (s WireField) SetRfc3339(v bool) {
 	capnp.Struct(s).SetBit(17, v)
+}
+
+func (s WireField) Nested() bool {
+	return capnp.Struct(s).Bit(18)
+}
+
+func (s WireField) SetNested(v bool) {
+	capnp.Struct(s).SetBit(18, v)
+}
+
+func (s WireField) Rest() bool {
+	return capnp.Struct(s).Bit(19)
+}
+
+func (s WireField) SetRest(v bool) {
+	capnp.Struct(s).SetBit(19, v)
 }
 
 // WireField_List is a list of WireField.
@@ -5965,18 +6151,93 @@ func NewSyslogWire_List(s *capnp.Segment, sz int32) (SyslogWire_List, error) {
 	return capnp.StructList[SyslogWire](l), err
 }
 
+type TextWire capnp.Struct
+
+// TextWire_TypeID is the unique identifier for the type TextWire.
+const TextWire_TypeID = 0xe1a4c9911e16db96
+
+func NewTextWire(s *capnp.Segment) (TextWire, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return TextWire(st), err
+}
+
+func NewRootTextWire(s *capnp.Segment) (TextWire, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return TextWire(st), err
+}
+
+func ReadRootTextWire(msg *capnp.Message) (TextWire, error) {
+	root, err := msg.Root()
+	return TextWire(root.Struct()), err
+}
+
+func (s TextWire) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (TextWire) DecodeFromPtr(p capnp.Ptr) TextWire {
+	return TextWire(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s TextWire) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s TextWire) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s TextWire) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s TextWire) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s TextWire) Format() TextFormat {
+	return TextFormat(capnp.Struct(s).Uint16(0))
+}
+
+func (s TextWire) SetFormat(v TextFormat) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+func (s TextWire) Separator() uint8 {
+	return capnp.Struct(s).Uint8(2)
+}
+
+func (s TextWire) SetSeparator(v uint8) {
+	capnp.Struct(s).SetUint8(2, v)
+}
+
+func (s TextWire) Header() bool {
+	return capnp.Struct(s).Bit(24)
+}
+
+func (s TextWire) SetHeader(v bool) {
+	capnp.Struct(s).SetBit(24, v)
+}
+
+// TextWire_List is a list of TextWire.
+type TextWire_List = capnp.StructList[TextWire]
+
+// NewTextWire creates a new list of TextWire.
+func NewTextWire_List(s *capnp.Segment, sz int32) (TextWire_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[TextWire](l), err
+}
+
 type Codec capnp.Struct
 
 // Codec_TypeID is the unique identifier for the type Codec.
 const Codec_TypeID = 0x927f1e883671658e
 
 func NewCodec(s *capnp.Segment) (Codec, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
 	return Codec(st), err
 }
 
 func NewRootCodec(s *capnp.Segment) (Codec, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
 	return Codec(st), err
 }
 
@@ -6080,14 +6341,127 @@ func (s Codec) NewEpochs(n int32) (EpochColumn_List, error) {
 	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
 	return l, err
 }
+func (s Codec) Dates() (capnp.UInt32List, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return capnp.UInt32List(p.List()), err
+}
+
+func (s Codec) HasDates() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Codec) SetDates(v capnp.UInt32List) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewDates sets the dates field to a newly
+// allocated capnp.UInt32List, preferring placement in s's segment.
+func (s Codec) NewDates(n int32) (capnp.UInt32List, error) {
+	l, err := capnp.NewUInt32List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.UInt32List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
+func (s Codec) Decimals() (DecimalColumn_List, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return DecimalColumn_List(p.List()), err
+}
+
+func (s Codec) HasDecimals() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s Codec) SetDecimals(v DecimalColumn_List) error {
+	return capnp.Struct(s).SetPtr(4, v.ToPtr())
+}
+
+// NewDecimals sets the decimals field to a newly
+// allocated DecimalColumn_List, preferring placement in s's segment.
+func (s Codec) NewDecimals(n int32) (DecimalColumn_List, error) {
+	l, err := NewDecimalColumn_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return DecimalColumn_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
+	return l, err
+}
 
 // Codec_List is a list of Codec.
 type Codec_List = capnp.StructList[Codec]
 
 // NewCodec creates a new list of Codec.
 func NewCodec_List(s *capnp.Segment, sz int32) (Codec_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5}, sz)
 	return capnp.StructList[Codec](l), err
+}
+
+type DecimalColumn capnp.Struct
+
+// DecimalColumn_TypeID is the unique identifier for the type DecimalColumn.
+const DecimalColumn_TypeID = 0xd9e0abf2ecda53e4
+
+func NewDecimalColumn(s *capnp.Segment) (DecimalColumn, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return DecimalColumn(st), err
+}
+
+func NewRootDecimalColumn(s *capnp.Segment) (DecimalColumn, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return DecimalColumn(st), err
+}
+
+func ReadRootDecimalColumn(msg *capnp.Message) (DecimalColumn, error) {
+	root, err := msg.Root()
+	return DecimalColumn(root.Struct()), err
+}
+
+func (s DecimalColumn) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (DecimalColumn) DecodeFromPtr(p capnp.Ptr) DecimalColumn {
+	return DecimalColumn(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s DecimalColumn) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s DecimalColumn) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s DecimalColumn) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s DecimalColumn) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s DecimalColumn) Column() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s DecimalColumn) SetColumn(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s DecimalColumn) Places() uint8 {
+	return capnp.Struct(s).Uint8(4)
+}
+
+func (s DecimalColumn) SetPlaces(v uint8) {
+	capnp.Struct(s).SetUint8(4, v)
+}
+
+// DecimalColumn_List is a list of DecimalColumn.
+type DecimalColumn_List = capnp.StructList[DecimalColumn]
+
+// NewDecimalColumn creates a new list of DecimalColumn.
+func NewDecimalColumn_List(s *capnp.Segment, sz int32) (DecimalColumn_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[DecimalColumn](l), err
 }
 
 type EpochColumn capnp.Struct
@@ -7153,12 +7527,12 @@ type Senders capnp.Struct
 const Senders_TypeID = 0x907f7ce5dc7a3788
 
 func NewSenders(s *capnp.Segment) (Senders, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
 	return Senders(st), err
 }
 
 func NewRootSenders(s *capnp.Segment) (Senders, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
 	return Senders(st), err
 }
 
@@ -7220,14 +7594,124 @@ func (s Senders) NewUsers(n int32) (capnp.TextList, error) {
 	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
 	return l, err
 }
+func (s Senders) Signature() (Signature, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Signature(p.Struct()), err
+}
+
+func (s Senders) HasSignature() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Senders) SetSignature(v Signature) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewSignature sets the signature field to a newly
+// allocated Signature struct, preferring placement in s's segment.
+func (s Senders) NewSignature() (Signature, error) {
+	ss, err := NewSignature(capnp.Struct(s).Segment())
+	if err != nil {
+		return Signature{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
 
 // Senders_List is a list of Senders.
 type Senders_List = capnp.StructList[Senders]
 
 // NewSenders creates a new list of Senders.
 func NewSenders_List(s *capnp.Segment, sz int32) (Senders_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
 	return capnp.StructList[Senders](l), err
+}
+
+type Signature capnp.Struct
+
+// Signature_TypeID is the unique identifier for the type Signature.
+const Signature_TypeID = 0xfdfdb42193304bb9
+
+func NewSignature(s *capnp.Segment) (Signature, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return Signature(st), err
+}
+
+func NewRootSignature(s *capnp.Segment) (Signature, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return Signature(st), err
+}
+
+func ReadRootSignature(msg *capnp.Message) (Signature, error) {
+	root, err := msg.Root()
+	return Signature(root.Struct()), err
+}
+
+func (s Signature) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Signature) DecodeFromPtr(p capnp.Ptr) Signature {
+	return Signature(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Signature) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Signature) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Signature) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Signature) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Signature) Header() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Signature) HasHeader() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Signature) HeaderBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Signature) SetHeader(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Signature) Secret() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Signature) HasSecret() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Signature) SecretBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Signature) SetSecret(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// Signature_List is a list of Signature.
+type Signature_List = capnp.StructList[Signature]
+
+// NewSignature creates a new list of Signature.
+func NewSignature_List(s *capnp.Segment, sz int32) (Signature_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[Signature](l), err
 }
 
 type Certificate capnp.Struct
@@ -13203,10 +13687,11 @@ const (
 	Step_Which_arrayStep       Step_Which = 12
 	Step_Which_chooseStep      Step_Which = 13
 	Step_Which_scriptStep      Step_Which = 14
+	Step_Which_documentStep    Step_Which = 15
 )
 
 func (w Step_Which) String() string {
-	const s = "noneloadconstantIntegerconstantFloatconstantStringconstantBoolconstantNullunaryStepbinaryStepcastStepcallSteplookupSteparrayStepchooseStepscriptStep"
+	const s = "noneloadconstantIntegerconstantFloatconstantStringconstantBoolconstantNullunaryStepbinaryStepcastStepcallSteplookupSteparrayStepchooseStepscriptStepdocumentStep"
 	switch w {
 	case Step_Which_none:
 		return s[0:4]
@@ -13238,6 +13723,8 @@ func (w Step_Which) String() string {
 		return s[128:138]
 	case Step_Which_scriptStep:
 		return s[138:148]
+	case Step_Which_documentStep:
+		return s[148:160]
 
 	}
 	return "Step_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -13740,6 +14227,38 @@ func (s Step) NewScriptStep() (ScriptStep, error) {
 	return ss, err
 }
 
+func (s Step) DocumentStep() (DocumentStep, error) {
+	if capnp.Struct(s).Uint16(0) != 15 {
+		panic("Which() != documentStep")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return DocumentStep(p.Struct()), err
+}
+
+func (s Step) HasDocumentStep() bool {
+	if capnp.Struct(s).Uint16(0) != 15 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Step) SetDocumentStep(v DocumentStep) error {
+	capnp.Struct(s).SetUint16(0, 15)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewDocumentStep sets the documentStep field to a newly
+// allocated DocumentStep struct, preferring placement in s's segment.
+func (s Step) NewDocumentStep() (DocumentStep, error) {
+	capnp.Struct(s).SetUint16(0, 15)
+	ss, err := NewDocumentStep(capnp.Struct(s).Segment())
+	if err != nil {
+		return DocumentStep{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // Step_List is a list of Step.
 type Step_List = capnp.StructList[Step]
 
@@ -13904,10 +14423,11 @@ const (
 	CodecWire_Which_documentWire CodecWire_Which = 3
 	CodecWire_Which_protobufWire CodecWire_Which = 4
 	CodecWire_Which_syslogWire   CodecWire_Which = 5
+	CodecWire_Which_textWire     CodecWire_Which = 6
 )
 
 func (w CodecWire_Which) String() string {
-	const s = "nonefieldWireavroWiredocumentWireprotobufWiresyslogWire"
+	const s = "nonefieldWireavroWiredocumentWireprotobufWiresyslogWiretextWire"
 	switch w {
 	case CodecWire_Which_none:
 		return s[0:4]
@@ -13921,6 +14441,8 @@ func (w CodecWire_Which) String() string {
 		return s[33:45]
 	case CodecWire_Which_syslogWire:
 		return s[45:55]
+	case CodecWire_Which_textWire:
+		return s[55:63]
 
 	}
 	return "CodecWire_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -14130,6 +14652,38 @@ func (s CodecWire) NewSyslogWire() (SyslogWire, error) {
 	ss, err := NewSyslogWire(capnp.Struct(s).Segment())
 	if err != nil {
 		return SyslogWire{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s CodecWire) TextWire() (TextWire, error) {
+	if capnp.Struct(s).Uint16(0) != 6 {
+		panic("Which() != textWire")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return TextWire(p.Struct()), err
+}
+
+func (s CodecWire) HasTextWire() bool {
+	if capnp.Struct(s).Uint16(0) != 6 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s CodecWire) SetTextWire(v TextWire) error {
+	capnp.Struct(s).SetUint16(0, 6)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewTextWire sets the textWire field to a newly
+// allocated TextWire struct, preferring placement in s's segment.
+func (s CodecWire) NewTextWire() (TextWire, error) {
+	capnp.Struct(s).SetUint16(0, 6)
+	ss, err := NewTextWire(capnp.Struct(s).Segment())
+	if err != nil {
+		return TextWire{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -10,6 +10,7 @@ import (
 	"nervix/runtime/codec/json"
 	"nervix/runtime/codec/protobuf"
 	"nervix/runtime/codec/syslog"
+	"nervix/runtime/codec/text"
 	"nervix/runtime/store/content"
 )
 
@@ -26,6 +27,8 @@ func Name(plan *revision.Codec) string {
 		return protobuf.Name
 	case *revision.SyslogWire:
 		return syslog.Name
+	case *revision.TextWire:
+		return wire.Format.String()
 	}
 	return ""
 }
@@ -37,7 +40,7 @@ func Textual(plan *revision.Codec) bool {
 		return wire.Format == revision.FieldFormatJson
 	case *revision.DocumentWire:
 		return wire.Format != revision.DocumentFormatCbor
-	case *revision.SyslogWire:
+	case *revision.SyslogWire, *revision.TextWire:
 		return true
 	case *revision.AvroWire, *revision.ProtobufWire:
 	}
@@ -67,6 +70,8 @@ func Decoder(plan *revision.Codec, schema *revision.Schema, files content.Files)
 		return decoder(protobuf.NewDecoder(plan, schema, files))
 	case *revision.SyslogWire:
 		return decoder(syslog.NewDecoder(plan, schema))
+	case *revision.TextWire:
+		return text.NewDecoder(plan, schema)
 	}
 	return nil, &failure.CodecMismatch{Codec: plan.Name}
 }
@@ -89,6 +94,8 @@ func Encoder(plan *revision.Codec, schema *revision.Schema, files content.Files)
 		return encoder(protobuf.NewEncoder(plan, schema, files))
 	case *revision.SyslogWire:
 		return encoder(syslog.NewEncoder(plan, schema))
+	case *revision.TextWire:
+		return encoder(text.NewEncoder(plan, schema))
 	}
 	return nil, &failure.CodecMismatch{Codec: plan.Name}
 }

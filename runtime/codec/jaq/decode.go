@@ -46,18 +46,7 @@ func NewFormDecoder(of *revision.Codec, form Form, source string, fuel uint64, s
 		return nil, err
 	}
 	columns.Swelling().Possible = true
-	return &Decoder{form: form, program: program, fields: fields(of, schema), columns: columns}, nil
-}
-
-// fields describes the internal fields.
-func fields(of *revision.Codec, schema *revision.Schema) []codec.Field {
-	list := make([]codec.Field, len(schema.Fields))
-	for i := range schema.Fields {
-		field := &schema.Fields[i]
-		list[i] = codec.NewField(field.Name, &field.Type, field.Nullable)
-		list[i].Epoch = codec.Epoch(of, i)
-	}
-	return list
+	return &Decoder{form: form, program: program, fields: codec.Named(of, schema), columns: columns}, nil
 }
 
 // Another implements codec.Decoder.
@@ -90,27 +79,33 @@ func (d *Decoder) Append(payload []byte) error {
 	return d.append(payload, len(payload))
 }
 
-// append decodes a record whose value takes about weight bytes.
+// append decodes a payload whose value takes about weight bytes. Each value of the program is a record.
 func (d *Decoder) append(payload []byte, weight int) error {
 	value, err := d.form.Read(payload)
 	if err != nil {
 		return err
 	}
 	swelling := d.Swelling()
-	value, size, err := d.program.run(&swelling.Work, value, weight)
+	records, size, err := d.program.all(&swelling.Work, value, weight)
 	if err != nil {
 		return err
 	}
-	object, is := value.(map[string]any)
-	if !is {
-		return &failure.TransformationFailed{Reason: "gave no object"}
+	before := d.Rows()
+	for _, record := range records {
+		object, is := record.(map[string]any)
+		row, columns := d.columns.Begin()
+		if !is {
+			err = &failure.TransformationFailed{Reason: "gave no object"}
+		} else {
+			err = d.record(object, row, columns)
+		}
+		if err != nil {
+			d.columns.Rollback()
+			d.columns.Keep(before)
+			return err
+		}
+		d.columns.Commit()
 	}
-	row, columns := d.columns.Begin()
-	if err := d.record(object, row, columns); err != nil {
-		d.columns.Rollback()
-		return err
-	}
-	d.columns.Commit()
 	swelling.Bytes += size
 	return nil
 }
@@ -144,7 +139,7 @@ func (d *Decoder) record(object map[string]any, row int, columns []codec.Column)
 	for i := range d.fields {
 		field := &d.fields[i]
 		value, found := object[field.Name]
-		if value != nil {
+		if value != nil || found && field.Document && !field.Optional {
 			if err := d.value(value, row, field, &columns[i]); err != nil {
 				return err
 			}
@@ -201,11 +196,18 @@ func (d *Decoder) value(value any, row int, field *codec.Field, column *codec.Co
 }
 
 func (d *Decoder) text(value any, row int, field *codec.Field, column *codec.Column) error {
-	text, is := value.(string)
-	if !is || !utf8.ValidString(text) {
+	switch text, is := value.(string); {
+	case field.Document:
+		written, err := document.Append(column.Text, revision.DocumentFormatJson, value)
+		if err != nil {
+			return d.mistyped(field, field.Expected())
+		}
+		column.Text = written
+	case !is || !utf8.ValidString(text):
 		return d.mistyped(field, field.Kind.String())
+	default:
+		column.Text = append(column.Text, text...)
 	}
-	column.Text = append(column.Text, text...)
 	if !column.EndText(row) {
 		return full()
 	}
@@ -248,7 +250,7 @@ func (d *Decoder) items(value any, row int, field *codec.Field, column *codec.Co
 	d.path.Enter()
 	for i, item := range list {
 		d.path.At(i)
-		if item == nil {
+		if item == nil && !field.Items.Document {
 			return &failure.NullField{Name: d.path.Name(field.Name)}
 		}
 		index, ok := column.Element()

@@ -13,6 +13,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/budget"
 	"nervix/runtime/codec"
+	"nervix/runtime/codec/document"
 	"nervix/runtime/text/instant"
 )
 
@@ -47,7 +48,7 @@ func NewFormEncoder(of *revision.Codec, form Form, source string, fuel uint64, s
 	if err != nil {
 		return nil, (&failure.CodecMismatch{Codec: of.Name}).WithCause(err)
 	}
-	e := &Encoder{form: form, program: program, fields: fields(of, schema), views: make([]*codec.View, len(schema.Fields))}
+	e := &Encoder{form: form, program: program, fields: codec.Named(of, schema), views: make([]*codec.View, len(schema.Fields))}
 	for i := range e.views {
 		e.views[i] = codec.NewView(&schema.Fields[i].Type)
 	}
@@ -101,9 +102,8 @@ func (e *Encoder) object(row int) (map[string]any, error) {
 			object[field.Name] = epoch(field.Epoch, int64(view.Bits64(row)))
 			continue
 		}
-		value, ok := e.value(view, row)
-		if !ok {
-			err := &failure.NonFiniteNumber{Name: e.path.Name(field.Name), Format: e.form.Name()}
+		value, err := e.value(field, view, row)
+		if err != nil {
 			e.path.Reset()
 			return nil, err
 		}
@@ -112,9 +112,28 @@ func (e *Encoder) object(row int) (map[string]any, error) {
 	return object, nil
 }
 
-// value returns the value of a row; false for a number that is not finite. A text is the program's
+// value returns the value of a row.
+func (e *Encoder) value(field *codec.Field, view *codec.View, row int) (any, error) {
+	switch {
+	case field.Items != nil:
+		return e.items(field.Items, view, row)
+	case field.Document:
+		text := []byte(view.Text(row))
+		if document.Weigh(revision.DocumentFormatJson, text) > document.MaximumWeight(len(text)) {
+			return nil, document.TooHeavy(len(text))
+		}
+		return document.Read(revision.DocumentFormatJson, text)
+	}
+	value, finite := scalar(view, row)
+	if !finite {
+		return nil, &failure.NonFiniteNumber{Name: e.path.Name(field.Name), Format: e.form.Name()}
+	}
+	return value, nil
+}
+
+// scalar returns the value of a row; false for a number that is not finite. A text is the program's
 // own, since the columns may end before it.
-func (e *Encoder) value(view *codec.View, row int) (any, bool) {
+func scalar(view *codec.View, row int) (any, bool) {
 	switch view.Kind {
 	case datatype.KindString:
 		return strings.Clone(view.Text(row)), true
@@ -127,8 +146,7 @@ func (e *Encoder) value(view *codec.View, row int) (any, bool) {
 		return value, value-value == 0
 	case datatype.KindF32:
 		return double(view.Single(row))
-	case datatype.KindArray, datatype.KindVec:
-		return e.items(view, row)
+	default:
 	}
 	magnitude, negative := view.Integer(row)
 	switch {
@@ -159,18 +177,18 @@ func double(value float32) (float64, bool) {
 	return wide, err == nil
 }
 
-func (e *Encoder) items(view *codec.View, row int) (any, bool) {
+func (e *Encoder) items(field *codec.Field, view *codec.View, row int) (any, error) {
 	from, end := view.Span(row)
 	list := make([]any, 0, end-from)
 	e.path.Enter()
 	for item := from; item < end; item++ {
 		e.path.At(item - from)
-		value, ok := e.value(view.Items, item)
-		if !ok {
-			return nil, false
+		value, err := e.value(field, view.Items, item)
+		if err != nil {
+			return nil, err
 		}
 		list = append(list, value)
 	}
 	e.path.Leave()
-	return list, true
+	return list, nil
 }

@@ -148,8 +148,9 @@ func TestDecodeRefuses(t *testing.T) {
 func TestPrograms(t *testing.T) {
 	s := codectest.Schema(codectest.Field("a", datatype.KindI64, false))
 	for program, reason := range map[string]string{
-		`empty`:                     "gave no value",
-		`., .`:                      "gave more than one value",
+		`empty`:                     "",
+		`., .`:                      "",
+		`., ., .a.b`:                "failed at `.a.b`: cannot take a member of a number",
 		`error("hunter" + "2")`:     "failed at `error(\"hunter\" + \"2\")`: it raised an error",
 		`., error`:                  "failed at `error`: it raised an error",
 		`.a.b.c`:                    "failed at `.a.b.c`: cannot take a member of a number",

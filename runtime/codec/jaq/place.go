@@ -86,7 +86,8 @@ func (p *program) place(work *budget.Work, input any, weight int, variables []an
 		p.marking, p.expressions = p.another(), failing(reflect.ValueOf(parsed), nil)
 		p.marking.variables, p.marking.marks = p.variables, true
 	}
-	_, _, err := p.marking.take(only, work, input, weight, variables...)
+	drain := func(outputs gojq.Iter) (any, error) { return nil, each(outputs, func(any) error { return nil }) }
+	_, _, err := p.marking.take(drain, work, input, weight, variables...)
 	failed, _ := errors.AsType[raised](err)
 	number, marked := failed.error.(mark)
 	if !marked || int(number) < 0 || int(number) >= len(p.expressions) {

@@ -71,6 +71,24 @@ func (p *program) run(work *budget.Work, input any, weight int, variables ...any
 	return value, size, err
 }
 
+// all is run for any number of values. They count against the memory of the run while it goes on.
+func (p *program) all(work *budget.Work, input any, weight int) (values []any, size int, err error) {
+	_, _, err = p.take(func(outputs gojq.Iter) (any, error) {
+		return nil, each(outputs, func(value any) (err error) {
+			if len(values) == codec.MaximumRecords {
+				return &failure.TooManyRecords{Limit: codec.MaximumRecords}
+			}
+			value, _, err = p.settle(value, 0, &size)
+			values = append(values, value)
+			return err
+		})
+	}, work, input, weight)
+	if err != nil {
+		return nil, 0, p.explain(err, work, input, weight)
+	}
+	return values, size, nil
+}
+
 // take is run with a choice among the values. An error that the program has not caught is of type raised.
 func (p *program) take(choose func(gojq.Iter) (any, error), work *budget.Work, input any, weight int, variables ...any) (value any, size int, err error) {
 	if p.code == nil {
@@ -115,6 +133,19 @@ func only(outputs gojq.Iter) (any, error) {
 		}
 		return nil, failed("gave more than one value")
 	}
+}
+
+// each passes on the values of a run, up to the first failure.
+func each(outputs gojq.Iter, take func(value any) error) error {
+	for value, more := outputs.Next(); more; value, more = outputs.Next() {
+		if err, is := value.(error); is {
+			return raised{err}
+		}
+		if err := take(value); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func failed(reason string) error { return &failure.TransformationFailed{Reason: reason} }

@@ -9,6 +9,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
 	"nervix/runtime/text/charset"
+	"nervix/runtime/text/jsonpath"
 )
 
 // White space outside of strings, as bit masks by character. A newline ends a record of lines.
@@ -32,6 +33,15 @@ type Decoder struct {
 	serial  uint64
 	scratch []byte
 
+	// paths are those of the nested fields, and places where each field's leads; both are nil without one.
+	paths  *Paths
+	places []Place
+	// found has 1 more than the index of each node that the text has, and below is the node of the last undeclared key.
+	found []int
+	below *node
+	// lenient passes over a member that a path has met before.
+	lenient bool
+
 	// text is what is scanned now, blank its white space, path the element that is scanned, err why
 	// scanning failed.
 	text  []byte
@@ -51,6 +61,8 @@ type member struct {
 	seen uint64
 	// after came behind this one the last time. Records mostly repeat the order of those before.
 	after *member
+	// below is nil unless a path leads through its key.
+	below *node
 }
 
 // NewDecoder compiles a decoder. The failure is CodecMismatch when the codec is not of this format
@@ -64,11 +76,19 @@ func NewDecoder(from *revision.Codec, schema *revision.Schema) (*Decoder, error)
 	if err != nil {
 		return nil, err
 	}
-	d := &Decoder{fields: fields, index: make(map[string]int, len(fields)), strict: wire.Strict, columns: columns}
+	d := &Decoder{fields: fields, index: memberIndex(fields), strict: wire.Strict, columns: columns}
 	for i := range fields {
-		if !fields[i].Others {
-			d.index[fields[i].Name] = i
+		if !fields[i].Nested {
+			continue
 		}
+		path, fault := jsonpath.Parse(fields[i].Name)
+		if fault != nil || path.Every() >= 0 && fields[i].Items == nil {
+			return nil, &failure.CodecMismatch{Codec: from.Name, Name: fields[i].Name}
+		}
+		if d.paths == nil {
+			d.paths, d.places = new(Paths), make([]Place, len(fields))
+		}
+		d.places[i] = d.paths.Add(path)
 	}
 	d.begin()
 	return d, nil
@@ -76,7 +96,7 @@ func NewDecoder(from *revision.Codec, schema *revision.Schema) (*Decoder, error)
 
 // Another implements codec.Decoder.
 func (d *Decoder) Another() codec.Decoder {
-	made := &Decoder{fields: d.fields, index: d.index, strict: d.strict, columns: d.columns.Another()}
+	made := &Decoder{fields: d.fields, index: d.index, strict: d.strict, columns: d.columns.Another(), paths: d.paths, places: d.places}
 	made.begin()
 	return made
 }
@@ -90,10 +110,22 @@ func (d *Decoder) begin() {
 		m.key, m.field, m.column = keys[i], &d.fields[i], d.columns.Column(i)
 		if m.field.Others {
 			d.others, d.strict = m, false
-			continue
+		} else if !m.field.Nested {
+			m.below = d.through([]byte(m.field.Name))
+			last.after, last = m, m
 		}
-		last.after, last = m, m
 	}
+	if d.paths != nil {
+		d.found = make([]int, d.paths.last+1)
+	}
+}
+
+// through returns the node of a member of the record; nil unless a path leads through it.
+func (d *Decoder) through(name []byte) *node {
+	if d.paths == nil {
+		return nil
+	}
+	return d.paths.root.find(jsonpath.Member, name)
 }
 
 // Rows is the number of decoded records that wait for Finish.
@@ -198,9 +230,13 @@ func (d *Decoder) record(at, row int) (int, bool) {
 	}
 	d.serial++
 	d.path.Reset()
+	if d.paths != nil {
+		clear(d.found)
+		d.found[d.paths.root.id] = at + 1
+	}
 	found, last := 0, &d.start
 	if at = d.skipBlank(at + 1); at < len(text) && text[at] == '}' {
-		return at + 1, d.fillMissing(found, row)
+		return d.complete(at+1, found, row)
 	}
 	for {
 		next, ok, began := last.after, true, at
@@ -225,6 +261,11 @@ func (d *Decoder) record(at, row int) (int, bool) {
 				last.after = next
 			}
 			last = next
+			if next.below != nil {
+				if end, ok := d.walk(next.below, at, 1); !ok {
+					return end, false
+				}
+			}
 			at, ok = d.value(at, row, next.field, next.column)
 		}
 		if !ok {
@@ -238,7 +279,7 @@ func (d *Decoder) record(at, row int) (int, bool) {
 		case ',':
 			at = d.skipBlank(at + 1)
 		case '}':
-			return at + 1, d.fillMissing(found, row)
+			return d.complete(at+1, found, row)
 		default:
 			return at, d.fail(at, missingComma)
 		}
@@ -247,15 +288,18 @@ func (d *Decoder) record(at, row int) (int, bool) {
 
 // undeclared scans the value of a member that began at an index and that no field names.
 func (d *Decoder) undeclared(began, at, row int) (int, bool) {
-	end, ok := d.skipValue(at, 1)
-	if !ok || d.others == nil {
+	end, ok := d.walk(d.below, at, 1)
+	m := d.others
+	if !ok || m == nil {
 		return end, ok
 	}
-	if d.others.seen == d.serial {
-		d.others.column.Text = append(d.others.column.Text, ',')
+	if m.seen == d.serial {
+		m.column.Text = append(m.column.Text, ',')
+	} else if m.field.Document {
+		m.column.Text = append(m.column.Text, '{')
 	}
-	d.others.seen = d.serial
-	return end, d.keep(d.text[began:end], row, d.others.column)
+	m.seen = d.serial
+	return end, d.keep(d.text[began:end], row, m.field, m.column)
 }
 
 const missingComma = "a comma or closing brace is missing"
@@ -264,8 +308,8 @@ func startsWith(text []byte, prefix string) bool {
 	return len(text) >= len(prefix) && string(text[:len(prefix)]) == prefix
 }
 
-// key scans a key and its colon. which is nil for an undeclared field.
-func (d *Decoder) key(at int) (which *member, next int, ok bool) {
+// name scans a key and its colon. The name is valid until the next string is scanned.
+func (d *Decoder) name(at int) (name []byte, next int, ok bool) {
 	text := d.text
 	if at == len(text) || text[at] != '"' {
 		return nil, at, d.fail(at, "a key is missing")
@@ -274,7 +318,7 @@ func (d *Decoder) key(at int) (which *member, next int, ok bool) {
 	if !ok {
 		return nil, end, d.failString(end)
 	}
-	name := text[at+1 : end]
+	name = text[at+1 : end]
 	if !plain {
 		if d.scratch, ok = unescape(d.scratch[:0], text[at:end+1]); !ok {
 			return nil, at, d.fail(at, "the key has an invalid escape or is not UTF-8")
@@ -285,35 +329,54 @@ func (d *Decoder) key(at int) (which *member, next int, ok bool) {
 	if colon == len(text) || text[colon] != ':' {
 		return nil, colon, d.fail(colon, "a colon is missing")
 	}
-	if which, declared := d.index[string(name)]; declared {
-		return &d.members[which], colon + 1, true
+	return name, colon + 1, true
+}
+
+// key scans a key and its colon. which is nil for an undeclared field.
+func (d *Decoder) key(at int) (which *member, next int, ok bool) {
+	name, next, ok := d.name(at)
+	if !ok {
+		return nil, next, false
 	}
-	if d.strict {
+	if which, declared := d.index[string(name)]; declared {
+		return &d.members[which], next, true
+	}
+	if d.below = d.through(name); d.strict && d.below == nil {
 		d.err = codec.Undeclared(name)
 		return nil, at, false
 	}
-	return nil, colon + 1, true
+	return nil, next, true
 }
 
-// fillMissing makes the optional fields that a record does not hold null.
-func (d *Decoder) fillMissing(found, row int) bool {
+// complete gives a value to the fields that are no member of a record with an end: the nested ones, the rest, and null
+// to the optional ones that it lacks.
+func (d *Decoder) complete(end, found, row int) (int, bool) {
 	if found == len(d.members) {
-		return true
+		return end, true
 	}
 	for i := range d.members {
-		m := &d.members[i]
-		if m.seen == d.serial {
-			continue
-		}
-		if !m.field.Optional {
+		switch m := &d.members[i]; {
+		case m.field.Others && m.field.Document:
+			if m.seen != d.serial {
+				m.column.Text = append(m.column.Text, '{')
+			}
+			if m.column.Text = append(m.column.Text, '}'); !m.column.EndText(row) {
+				return end, d.full()
+			}
+		case m.seen == d.serial:
+		case m.field.Nested && d.found[d.places[i].node.id] != 0:
+			if at, ok := d.placed(&d.places[i], d.found[d.places[i].node.id]-1, row, m.field, m.column); !ok {
+				d.failed = m
+				return at, false
+			}
+		case !m.field.Optional:
 			d.err = &failure.MissingField{Name: m.field.Name}
-			return false
-		}
-		if !d.columns.Null(m.column, row) {
-			return d.full()
+			return end, false
+		case !d.columns.Null(m.column, row):
+			return end, d.full()
 		}
 	}
-	return true
+	return end, true
 }
 
 // notAnObject tells another JSON value at the top from bytes that are no JSON.

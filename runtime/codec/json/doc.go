@@ -12,5 +12,8 @@
 // What is accepted is RFC 8259 as jsontext reads it: valid UTF-8, no control characters in
 // strings, paired surrogates, exact number syntax, nothing behind the value. On top of that an
 // object must stand at the top and no declared field may repeat. Failures name fields, types and
-// offsets, never values. Nested documents and jaq programs are not handled here.
+// offsets, never values. jaq programs are not handled here.
+//
+// Paths are found while the members that they lead through are checked, and only the values at their ends are read
+// again. Scanner and Writer do the same for the documents of expressions.
 package json

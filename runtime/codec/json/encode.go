@@ -2,6 +2,7 @@ package json
 
 import (
 	"strconv"
+	"unsafe"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -18,7 +19,19 @@ type Encoder struct {
 	keys    []key
 	views   []*codec.View
 	records codec.Records
-	path    codec.Path
+	Writer
+	// index has the names that the members of a REST field must leave to others.
+	index map[string]int
+	rest  Scanner
+}
+
+// Writer writes single values as an Encoder does. The zero Writer is ready.
+type Writer struct{ path codec.Path }
+
+// Append writes the value of a row, which is not null; false for a number that is not finite.
+func (e *Writer) Append(to []byte, field *codec.Field, view *codec.View, row int) ([]byte, bool) {
+	e.path.Reset()
+	return e.append(to, field, view, row)
 }
 
 // NewEncoder compiles an encoder, with the failures of NewDecoder.
@@ -27,7 +40,7 @@ func NewEncoder(to *revision.Codec, schema *revision.Schema) (*Encoder, error) {
 	if err != nil {
 		return nil, err
 	}
-	e := &Encoder{fields: fields, keys: keys(fields), views: make([]*codec.View, len(fields))}
+	e := &Encoder{fields: fields, keys: keys(fields), index: memberIndex(fields), views: make([]*codec.View, len(fields))}
 	for i := range e.views {
 		e.views[i] = codec.NewView(&schema.Fields[i].Type)
 	}
@@ -46,6 +59,7 @@ func (e *Encoder) Encode(columns []arrow.Array, rows int, selection []int32) (bu
 	for _, view := range e.views {
 		view.Release()
 	}
+	e.rest.Release()
 	return e.records.Buffer, e.records.Ends, e.records.Errors
 }
 
@@ -63,6 +77,13 @@ func (e *Encoder) record(row int) {
 			}
 			continue
 		}
+		if field.Others && field.Document {
+			text := view.Text(row)
+			if to, err = e.rest.appendRest(to, start, field, unsafe.Slice(unsafe.StringData(text), len(text)), e.index); err != nil {
+				break
+			}
+			continue
+		}
 		key := &e.keys[i]
 		to = reserve(to, 1+max(keySize, len(key.text)))
 		used := len(to)
@@ -72,10 +93,6 @@ func (e *Encoder) record(row int) {
 		}
 		if !field.Others {
 			to = to[:used+key.put(to[used:cap(to)])]
-		}
-		if field.Verbatim {
-			to = append(to, view.Text(row)...)
-			continue
 		}
 		var ok bool
 		if to, ok = e.append(to, field, view, row); !ok && field.Infinite {
@@ -91,12 +108,13 @@ func (e *Encoder) record(row int) {
 }
 
 // append writes the value of a row; false for a non-finite number.
-func (e *Encoder) append(to []byte, field *codec.Field, view *codec.View, row int) ([]byte, bool) {
+func (e *Writer) append(to []byte, field *codec.Field, view *codec.View, row int) ([]byte, bool) {
 	switch field.Kind {
 	case datatype.KindString:
+		if field.Verbatim {
+			return append(to, view.Text(row)...), true
+		}
 		return appendString(to, view.Text(row)), true
-	case datatype.KindU64:
-		return appendInteger(to, view.Bits64(row), false), true
 	case datatype.KindF64:
 		return appendDouble(to, view.Double(row))
 	case datatype.KindF32:
@@ -105,13 +123,18 @@ func (e *Encoder) append(to []byte, field *codec.Field, view *codec.View, row in
 		if field.Epoch != 0 {
 			return appendEpoch(to, field, int64(view.Bits64(row))), true
 		}
-		to = append(to, '"')
+		if to = append(to, '"'); field.Date {
+			return append(instant.AppendDate(to, int64(view.Bits64(row))), '"'), true
+		}
 		return append(instant.Append(to, int64(view.Bits64(row))), '"'), true
 	case datatype.KindBool:
 		return strconv.AppendBool(to, view.Bool(row)), true
 	case datatype.KindArray, datatype.KindVec:
 		return e.items(to, field.Items, view, row)
 	default:
+		if field.Decimal {
+			return appendPlaces(to, field, view, row), true
+		}
 		magnitude, negative := view.Integer(row)
 		return appendInteger(to, magnitude, negative), true
 	}
@@ -131,7 +154,7 @@ func appendInfinity(to []byte, view *codec.View, row int) ([]byte, bool) {
 	return append(to, plusInfinity...), value > 0
 }
 
-func (e *Encoder) items(to []byte, items *codec.Field, view *codec.View, row int) ([]byte, bool) {
+func (e *Writer) items(to []byte, items *codec.Field, view *codec.View, row int) ([]byte, bool) {
 	to = append(to, '[')
 	from, end := view.Span(row)
 	e.path.Enter()

@@ -21,6 +21,20 @@ func compile(from *revision.Codec, schema *revision.Schema) (*revision.FieldWire
 	return wire, fields, err
 }
 
+// memberIndex returns the indexes of the fields that are members of a record, by their names.
+func memberIndex(fields []codec.Field) map[string]int {
+	index := make(map[string]int, len(fields))
+	for i := range fields {
+		if !fields[i].Others && !fields[i].Nested {
+			index[fields[i].Name] = i
+		}
+	}
+	return index
+}
+
+// AppendKey writes the name of a member with its colon.
+func AppendKey(to []byte, name string) []byte { return append(appendString(to, name), ':') }
+
 // keySize is the size of keys that are compared and written by words.
 const keySize = 16
 
@@ -34,7 +48,7 @@ type key struct {
 func keys(fields []codec.Field) []key {
 	made := make([]key, len(fields))
 	for i := range fields {
-		text := append(appendString(nil, fields[i].Name), ':')
+		text := AppendKey(nil, fields[i].Name)
 		made[i].text = string(text)
 		for at := range min(len(text), keySize) {
 			made[i].words[at/8] |= uint64(text[at]) << (at % 8 * 8)

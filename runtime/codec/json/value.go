@@ -22,7 +22,7 @@ func (d *Decoder) value(at, row int, field *codec.Field, column *codec.Column) (
 	switch field.Kind {
 	case datatype.KindString:
 		if field.Verbatim {
-			return d.verbatimValue(at, row, column)
+			return d.verbatimValue(at, row, field, column)
 		}
 		return d.stringValue(at, row, field, column)
 	case datatype.KindF64, datatype.KindF32:
@@ -33,10 +33,16 @@ func (d *Decoder) value(at, row int, field *codec.Field, column *codec.Column) (
 		if field.Epoch != 0 {
 			return d.epochValue(at, row, field, column)
 		}
+		if field.Date {
+			return d.encodedValue(at, row, field, column)
+		}
 		return d.datetimeValue(at, row, field, column)
 	case datatype.KindArray, datatype.KindVec:
 		return d.items(at, row, field, column)
 	default:
+		if field.Decimal {
+			return d.encodedValue(at, row, field, column)
+		}
 		return d.integerValue(at, row, field, column)
 	}
 }
@@ -44,6 +50,9 @@ func (d *Decoder) value(at, row int, field *codec.Field, column *codec.Column) (
 func (d *Decoder) null(at, row int, field *codec.Field, column *codec.Column) (int, bool) {
 	if !startsWith(d.text[at:], "null") {
 		return at, d.fail(at, "an unknown literal")
+	}
+	if field.Document && !field.Optional {
+		return d.verbatimValue(at, row, field, column)
 	}
 	if !field.Optional {
 		d.err = &failure.NullField{Name: d.path.Name(field.Name)}
@@ -56,16 +65,19 @@ func (d *Decoder) null(at, row int, field *codec.Field, column *codec.Column) (i
 }
 
 // verbatimValue keeps the text of any value.
-func (d *Decoder) verbatimValue(at, row int, column *codec.Column) (int, bool) {
+func (d *Decoder) verbatimValue(at, row int, field *codec.Field, column *codec.Column) (int, bool) {
 	end, ok := d.skipValue(at, 1)
-	return end, ok && d.keep(d.text[at:end], row, column)
+	return end, ok && d.keep(d.text[at:end], row, field, column)
 }
 
-// keep appends valid JSON to the text of a row, without its line ends.
-func (d *Decoder) keep(text []byte, row int, column *codec.Column) bool {
-	if d.blank == blanks {
+// keep appends valid JSON to the text of a row, without its line ends, and a document without any blank.
+func (d *Decoder) keep(text []byte, row int, field *codec.Field, column *codec.Column) bool {
+	switch {
+	case field.Document:
+		column.Text = appendCompact(column.Text, text)
+	case d.blank == blanks:
 		column.Text = append(column.Text, text...)
-	} else {
+	default:
 		for line := range bytes.Lines(text) {
 			column.Text = append(column.Text, bytes.Trim(line, " \t\r\n")...)
 		}

@@ -25,8 +25,8 @@ const (
 	headerRecordBatch = 3
 )
 
-// Decode reads the schema and the one record batch of a stream. Metadata of schema and fields is
-// not kept. The record's memory is ordinary and independent of data; releasing it is allowed,
+// Decode reads the schema and the one record batch of a stream. Of the metadata of schema and fields only
+// columnar.DocumentMark is kept. The record's memory is ordinary and independent of data; releasing it is allowed,
 // never needed. Every error is ErrMalformed.
 func Decode(data []byte) (arrow.RecordBatch, error) { return decode(data, false) }
 

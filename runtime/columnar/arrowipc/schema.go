@@ -4,6 +4,8 @@ import (
 	"strconv"
 
 	"github.com/apache/arrow-go/v18/arrow"
+
+	"nervix/runtime/columnar"
 )
 
 const (
@@ -91,6 +93,9 @@ func (r *schemaReader) field(t table, depth int) (arrow.Field, error) {
 	if dictionary, err := t.field(4, 4); err != nil || dictionary != 0 {
 		return field, malformed("dictionaries are not accepted")
 	}
+	if field.Metadata, err = documentMark(t); err != nil {
+		return field, err
+	}
 	children, err := r.fields(t, 5, depth-1)
 	if err != nil {
 		return field, err
@@ -107,6 +112,28 @@ func (r *schemaReader) field(t table, depth int) (arrow.Field, error) {
 	}
 	field.Type, err = scalarType(kind, details)
 	return field, err
+}
+
+// documentMark returns the metadata of a field if it is columnar.DocumentMark, and else none.
+func documentMark(field table) (none arrow.Metadata, _ error) {
+	first, count, err := field.vector(6, 4)
+	if err != nil || count != 1 {
+		return none, err
+	}
+	at, err := follow(field.data, first)
+	if err != nil {
+		return none, err
+	}
+	pair, err := tableAt(field.data, at)
+	if err != nil {
+		return none, err
+	}
+	for slot, wanted := range []string{columnar.DocumentMark.Keys()[0], columnar.DocumentMark.Values()[0]} {
+		if text, err := pair.text(slot); err != nil || text != wanted {
+			return none, err
+		}
+	}
+	return columnar.DocumentMark, nil
 }
 
 func listType(kind int64, details table, element arrow.Field) (arrow.DataType, error) {

@@ -40,14 +40,15 @@ func (b *buffer) discard(count int) {
 // fill reads on. A stream goes on with whatever arrived. A body of known length fills a piece, and so does
 // every body in ACK mode, where each piece costs a round trip through the graph.
 func (r *request) fill() error {
-	for {
+	for !r.ended {
 		if err := r.read(); err != nil {
 			return err
 		}
-		if r.ended || len(r.text) >= r.server.options.Piece || r.length < 0 && !r.awaits() {
-			return nil
+		if len(r.text) >= r.server.options.Piece || r.length < 0 && !r.awaits() {
+			break
 		}
 	}
+	return nil
 }
 
 // read appends what arrived to the text. It waits for room in the buffers of

@@ -14,5 +14,7 @@
 //
 // A compressed body is unpacked while it is read, and the limits count what comes out.
 //
-// It decodes no records, reads no files and keeps no payload after the answer.
+// A signed body is read as a whole, and no record of it is taken unless its signature holds (signature.go).
+//
+// It decodes no records, reads no file but the key of signatures, and keeps no payload after the answer.
 package intake

@@ -3,6 +3,7 @@ package intake
 import (
 	"bytes"
 	"io"
+	"net/http"
 	"slices"
 
 	"nervix/generated/failure"
@@ -23,7 +24,7 @@ func (r *request) take(declaredLines bool) error {
 		framing = min(framing, source.framing)
 	}
 	whole := framing <= connector.FramingMessages && !declaredLines
-	if r.limit = r.server.options.MaximumLines; whole {
+	if r.limit = r.server.options.MaximumLines; whole || len(r.proofs) > 0 {
 		r.limit = int64(r.server.options.MaximumRecord)
 	}
 	if r.length > r.limit {
@@ -33,6 +34,9 @@ func (r *request) take(declaredLines bool) error {
 		return err
 	}
 	defer r.giveBuffer()
+	if err := r.prove(); err != nil {
+		return err
+	}
 	if whole && framing == connector.FramingMessages {
 		return r.messages()
 	}
@@ -92,7 +96,11 @@ func (r *request) readAsUTF8() error {
 	if err := r.charge(len(r.text)); err != nil {
 		return err
 	}
-	r.body = charset.Reader(io.MultiReader(bytes.NewReader(slices.Clone(r.text)), r.body))
+	rest := r.body
+	if r.ended {
+		rest = http.NoBody
+	}
+	r.body = charset.Reader(io.MultiReader(bytes.NewReader(slices.Clone(r.text)), rest))
 	r.text, r.total, r.ended = r.text[:0], 0, false
 	return r.fill()
 }

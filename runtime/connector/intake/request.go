@@ -35,6 +35,7 @@ type request struct {
 	admitted  bool  // a part of the body was admitted to at least one source
 	from      *http.Request
 	token     string               // taken from the headers when an endpoint asks for one
+	proofs    []*proof             // of the signatures that endpoints ask for
 	headers   [][]connector.Header // those of the request as the only list; nil until a source reads them
 
 	*buffer

@@ -52,6 +52,8 @@ func (s *Senders) asking(certificates *Certificates) *tls.Config {
 type denial struct {
 	status int
 	reason string
+	// signed tells that the endpoint asks for a signature, and for no token.
+	signed bool
 }
 
 func (d *denial) Error() string { return d.reason }
@@ -65,13 +67,13 @@ func (s *Senders) check(r *request, to *Source) *denial {
 		r.token = takeToken(r.from)
 	}
 	if r.token == "" || s.Token == nil {
-		return &denial{http.StatusUnauthorized, "the endpoint needs the header 'Authorization: Bearer TOKEN'"}
+		return &denial{status: http.StatusUnauthorized, reason: "the endpoint needs the header 'Authorization: Bearer TOKEN'"}
 	}
 	switch valid, allowed := s.Token(r.token, to.domain, to.senders.Users); {
 	case !valid:
-		return &denial{http.StatusUnauthorized, "the token is unknown or has expired"}
+		return &denial{status: http.StatusUnauthorized, reason: "the token is unknown or has expired"}
 	case !allowed:
-		return &denial{http.StatusForbidden, "the user of the token may not post to this endpoint"}
+		return &denial{status: http.StatusForbidden, reason: "the user of the token may not post to this endpoint"}
 	}
 	return nil
 }
@@ -89,7 +91,7 @@ func takeToken(r *http.Request) string {
 
 func (s *Senders) checkCertificate(r *http.Request, to *Source) *denial {
 	if r.TLS == nil || len(r.TLS.PeerCertificates) == 0 {
-		return &denial{http.StatusForbidden, "the endpoint needs a client certificate"}
+		return &denial{status: http.StatusForbidden, reason: "the endpoint needs a client certificate"}
 	}
 	stored, _ := s.trusted.Load(to.domain)
 	list, _ := stored.([]Trusted)
@@ -98,7 +100,7 @@ func (s *Senders) checkCertificate(r *http.Request, to *Source) *denial {
 			return nil
 		}
 	}
-	return &denial{http.StatusForbidden, "the client certificate is not valid now, is not for clients, or has an unknown issuer"}
+	return &denial{status: http.StatusForbidden, reason: "the client certificate is not valid now, is not for clients, or has an unknown issuer"}
 }
 
 // denied returns why the request may not post to a source, or nil. It is asked for every piece of a body, so a long
@@ -107,12 +109,20 @@ func (r *request) denied(to *Source) *denial {
 	if to.senders == nil {
 		return nil
 	}
+	if to.senders.Signature != nil {
+		return r.checkSignature(to)
+	}
 	return r.server.options.Senders.check(r, to)
 }
 
 // deny answers a sender that may not post, and ends its connection: only a new one can bring a certificate.
 func (t tally) deny(w http.ResponseWriter, d *denial) {
-	if d.status == http.StatusUnauthorized {
+	switch {
+	case d.signed:
+		w.Header().Set("Www-Authenticate", `HMAC-SHA256 realm="nervix"`)
+	case d.status == http.StatusServiceUnavailable:
+		w.Header().Set("Retry-After", "1")
+	case d.status == http.StatusUnauthorized:
 		w.Header()["Www-Authenticate"] = []string{`Bearer realm="nervix"`, `Basic realm="nervix"`}
 	}
 	w.Header().Set("Connection", "close")

@@ -14,6 +14,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/net/socket"
+	"nervix/runtime/store/content"
 	"nervix/runtime/watermark"
 )
 
@@ -30,6 +31,7 @@ type Source struct {
 	secure    bool // requests arrive on the HTTPS listener
 	vhost     string
 	senders   *revision.Senders // nil when anybody may post
+	secrets   content.Secrets
 	quiesce   revision.Quiesce
 	headers   bool // those of requests are read
 	framing   connector.Framing
@@ -49,6 +51,7 @@ type Source struct {
 	aborted   context.Context // ends when the drain took too long
 
 	held     atomic.Pointer[connector.Held]
+	keyless  atomic.Bool  // the secret of signatures could not be read the last time
 	buffered atomic.Int64 // bytes that wait for the end of a hold
 
 	mu     sync.Mutex
@@ -72,7 +75,7 @@ func System(table *Table) connector.System {
 			s := &Source{
 				table: table, domain: config.Domain, ingestor: config.Ingestor, hosts: config.Endpoint.Hosts, path: config.Endpoint.Path,
 				secure: config.Endpoint.Secure, vhost: config.Endpoint.Vhost, senders: config.Endpoint.Senders, framing: config.Framing, progress: config.Progress,
-				sockets: config.Endpoint.Sockets, signaling: config.Signaling,
+				sockets: config.Endpoint.Sockets, signaling: config.Signaling, secrets: config.Secrets,
 				quiesce: config.Quiesce, headers: config.Headers, ready: make(chan struct{}), slots: make(chan struct{}, table.concurrent),
 			}
 			if config.Delivery.Mode == revision.AckModeParallel {
@@ -94,8 +97,11 @@ func (s *Source) Run(ctx context.Context, admission connector.Admission) error {
 	defer abort()
 	s.admission, s.stopping, s.aborted = admission, ctx, aborted
 	defer s.watch()()
-	s.table.bind(s)
 	admission.Unready(nil, 0)
+	if s.senders != nil && s.senders.Signature != nil {
+		_, _ = s.key() // it tells the failure
+	}
+	s.table.bind(s)
 	close(s.ready)
 	<-ctx.Done()
 	s.table.withdraw(s)

@@ -38,12 +38,23 @@ CREATE EMITTER out FROM totals TO KAFKA log TOPIC out $WRITE total_json INHERIT 
 CREATE EMITTER copied FROM lists TO KAFKA failing TOPIC copies $WRITE json INHERIT ALL $FLUSH ON GENERAL ERROR LOG;
 COMMIT;`
 
-func TestKillsCountEachElementOnce(t *testing.T) {
+func TestKillsCountEachElementOnce(t *testing.T) { countElementsAcrossAKill(t, unnestingGraph) }
+
+// Here a program makes a record of each element, and the junction only unwraps it.
+func TestKillsCountEachRecordOfAPayloadOnce(t *testing.T) {
+	countElementsAcrossAKill(t, strings.NewReplacer(
+		"DECODE USING json", "DECODE USING each",
+		"CREATE SCHEMA row", "CREATE CODEC each FROM JSON TO SCHEMA list WITH JAQ TRANSFORMATIONS ON INGESTION '{ids: (.ids[] | [.])}';\nCREATE SCHEMA row",
+		"UNNEST ids AS id UNBRANCHED TO rows INHERIT ALL", "UNBRANCHED TO rows SET id = first(input.ids)",
+	).Replace(unnestingGraph))
+}
+
+func countElementsAcrossAKill(t *testing.T, graph string) {
 	p := begun(t)
 	ctx, cancel := context.WithTimeout(t.Context(), 4*time.Minute)
 	defer cancel()
 	b := startCountingBrokers(t)
-	graph := strings.NewReplacer("$LOG", b.log.ListenAddrs()[0], "$FAILING", b.failing.ListenAddrs()[0]).Replace(countingClauses.Replace(unnestingGraph))
+	graph = strings.NewReplacer("$LOG", b.log.ListenAddrs()[0], "$FAILING", b.failing.ListenAddrs()[0]).Replace(countingClauses.Replace(graph))
 	completed(t, ctx, sessionOf(t, ctx, p, client.Config{Domain: "served"}), "CREATE DOMAIN served;", graph, "START;")
 	produced := 0
 	// round writes one list of further ids, and checks the windows that are full by then.

@@ -1,7 +1,6 @@
-package datafile
+package csv
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"unicode"
@@ -11,10 +10,11 @@ import (
 
 // Identifier returns a name in lower case, with one underscore for each run of characters that NSPL has not in names.
 func Identifier(name string) string {
-	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !inIdentifier(r) }), "_")
+	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !InIdentifier(r) }), "_")
 }
 
-func inIdentifier(r rune) bool { return r == '_' || r >= 'a' && r <= 'z' || r >= '0' && r <= '9' }
+// InIdentifier reports whether an Identifier keeps a character.
+func InIdentifier(r rune) bool { return r == '_' || r >= 'a' && r <= 'z' || r >= '0' && r <= '9' }
 
 var respelled = strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "ß", "ss", "æ", "ae", "œ", "oe", "ø", "o", "ł", "l", "đ", "d", "ð", "d", "þ", "th", "ı", "i")
 
@@ -34,28 +34,17 @@ func Find(names []string, name string) int {
 	column := slices.Index(names, name)
 	for _, plain := range []func(string) string{strings.ToLower, Identifier, Latin} {
 		if column < 0 && plain(name) != "" {
-			wanted, own := plain(name), signs(name)
+			wanted, own := plain(name), Signs(name)
 			column = slices.IndexFunc(names, func(other string) bool {
-				return plain(other) == wanted && (own == "" || signs(other) == "" || signs(other) == own)
+				return plain(other) == wanted && (own == "" || Signs(other) == "" || Signs(other) == own)
 			})
 		}
 	}
 	return column
 }
 
-// distinct adds the number of its column to each name that is taken, or that an earlier column has.
-func distinct(names []string, taken map[string]bool) []string {
-	for i := range names {
-		for taken[names[i]] {
-			names[i] = fmt.Sprintf("%s_%d", strings.TrimPrefix(names[i]+"_column", "_"), i+1)
-		}
-		taken[names[i]] = true
-	}
-	return names
-}
-
-// signs returns what has a meaning in a name, and no place in its Latin form: symbols, and letters of other scripts.
-func signs(name string) string {
+// Signs returns what has a meaning in a name, and no place in its Latin form: symbols, and letters of other scripts.
+func Signs(name string) string {
 	return strings.Map(func(r rune) rune {
 		if unicode.IsSymbol(r) || r == '%' || r == '#' || unicode.IsLetter(r) && !unicode.Is(unicode.Latin, r) {
 			return r

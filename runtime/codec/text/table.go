@@ -1,0 +1,168 @@
+package text
+
+import (
+	"bytes"
+	"slices"
+	"strconv"
+	"strings"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/codec"
+	"nervix/runtime/text/charset"
+	"nervix/runtime/text/csv"
+)
+
+const (
+	// MaximumColumns bounds the cells of a row. Spreadsheets have no more.
+	MaximumColumns = 16384
+	// maximumHeader bounds the bytes of a header, each of which is compared with every field.
+	maximumHeader = 256 << 10
+	// fieldBytes is about what a field takes in a row, however little its cell has.
+	fieldBytes = 8
+)
+
+// table decodes CSV. It is a codec.Sequencer of one file, whose header counts for all of its rows.
+type table struct {
+	cells
+	wire    *revision.TextWire
+	scanner csv.Scanner
+	row     []csv.Cell
+	// header is the text of the last header that fitted. places has the column of each field under it, -1 for none,
+	// and width the number of its columns.
+	header []byte
+	places []int
+	width  int
+	// optional tells that a row of nulls is a row.
+	optional bool
+	// headed tells that the header of the file is read, and lines counts those that are.
+	headed bool
+	lines  int
+}
+
+func newTable(cells cells, wire *revision.TextWire) *table {
+	t := &table{
+		cells: cells, wire: wire, scanner: csv.Scanner{Separator: wire.Separator, Most: MaximumColumns + 1}, width: len(cells.fields),
+		optional: !slices.ContainsFunc(cells.fields, func(field codec.Field) bool { return !field.Optional }),
+	}
+	for i := range cells.fields {
+		t.places = append(t.places, i)
+	}
+	return t
+}
+
+// Another implements codec.Decoder.
+func (t *table) Another() codec.Decoder { return newTable(t.another(), t.wire) }
+
+// AppendLines implements codec.Decoder: every line is a payload.
+func (t *table) AppendLines(body []byte, onError func(record int, err error)) int {
+	return codec.Lines(t, body, onError)
+}
+
+// Append implements codec.Decoder.
+func (t *table) Append(payload []byte) (err error) {
+	if len(bytes.TrimSpace(payload)) == 0 {
+		return malformed("the payload is empty")
+	}
+	t.headed, t.lines = false, 0
+	before := t.Rows()
+	for text := charset.UTF8(payload); len(text) > 0 && err == nil; {
+		var size int
+		if size, err = t.AppendFirst(text); err == nil && t.Rows()-before > codec.MaximumRecords {
+			err = &failure.TooManyRecords{Limit: codec.MaximumRecords}
+		}
+		text = text[size:]
+	}
+	if err != nil {
+		t.columns.Keep(before)
+		return err
+	}
+	t.Swelling().Bytes += (t.Rows() - before) * len(t.fields) * fieldBytes
+	return nil
+}
+
+// AppendFirst implements codec.Sequencer. The header and blank rows count for the row behind them.
+func (t *table) AppendFirst(sequence []byte) (size int, err error) {
+	for before := t.Rows(); size < len(sequence) && t.Rows() == before; {
+		var length int
+		t.row, length, err = t.scanner.Scan(sequence[size:], true, t.row[:0])
+		text := sequence[size : size+length]
+		switch awaitsHeader := t.wire.Header && !t.headed; {
+		case err != nil:
+		case len(t.row) > MaximumColumns:
+			err = malformed("a row has more than " + strconv.Itoa(MaximumColumns) + " cells")
+		case csv.Blank(t.row) && (awaitsHeader || !t.optional || len(t.row) == 1):
+		case awaitsHeader:
+			t.headed, err = true, t.match(text)
+		default:
+			t.columns.Begin()
+			err = t.end(t.record())
+		}
+		if err != nil {
+			return 0, (&failure.InPayload{Line: t.lines + 1}).WithCause(err)
+		}
+		size, t.lines = size+length, t.lines+max(1, bytes.Count(text, []byte("\n")))
+	}
+	return size, nil
+}
+
+func malformed(reason string) error { return &failure.MalformedPayload{Format: "CSV", Reason: reason} }
+
+// match finds the columns of the fields in the row, which is the header with a text. Payloads mostly repeat it.
+func (t *table) match(text []byte) error {
+	switch {
+	case bytes.Equal(text, t.header):
+		return nil
+	case charset.Wide(text):
+		return malformed(codec.WideText)
+	case len(text) > maximumHeader:
+		return malformed("the header has more than " + strconv.Itoa(maximumHeader) + " bytes")
+	}
+	names := make([]string, len(t.row))
+	for i, cell := range t.row {
+		names[i] = string(bytes.TrimSpace(cell.Text))
+	}
+	t.header, t.width = t.header[:0], len(names)
+	for i := range t.fields {
+		field := &t.fields[i]
+		switch t.places[i] = csv.Find(names, field.Name); {
+		case t.places[i] < 0 && !field.Optional:
+			return malformed("the header has no column for field '" + field.Name + "'" + separatorAdvice(names))
+		case t.places[i] >= 0 && slices.Contains(names[t.places[i]+1:], names[t.places[i]]):
+			return &failure.DuplicateKey{Name: field.Name}
+		}
+	}
+	if slices.Max(t.places) < 0 {
+		return malformed("the header has no column for any field" + separatorAdvice(names))
+	}
+	t.header = append(t.header, text...)
+	return nil
+}
+
+// separatorAdvice ends the failure of a header that seems to have another separator.
+func separatorAdvice(names []string) string {
+	at := strings.IndexAny(names[0], ",;\t|")
+	if len(names) > 1 || at < 0 {
+		return ""
+	}
+	return "; the codec may need SEPARATOR " + strconv.QuoteRune(rune(names[0][at]))
+}
+
+// record writes the row. Cells that are missing at its end have no value, and so must further ones.
+func (t *table) record() error {
+	if len(t.row) > t.width && !csv.Blank(t.row[t.width:]) {
+		return malformed("the row has " + strconv.Itoa(len(t.row)) + " cells instead of " + strconv.Itoa(t.width))
+	}
+	for i, place := range t.places {
+		var err error
+		if place < 0 || place >= len(t.row) {
+			err = t.absent(i)
+		} else {
+			err = t.set(i, t.row[place])
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,13 @@
+group: json
+doc: |
+  Functions about [JSON](../manual/expressions.md#json). A path is `$` and up to 64 steps: `.name`, `["any name"]`, `[0]`, and one `[*]`
+  for all elements of a list.
+functions:
+  - {name: json_value, id: JSONValue, signatures: ["(JSON, const STRING) -> field", "(STRING, const STRING) -> field"], null_rule: always, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, lowered: true, doc: "Written JSON_VALUE(doc, '$.a.b' AS I64). The value at a path; null where it is missing or null. A value of another type fails the row, and so does a text that is no JSON."}
+  - {name: try_json_value, id: TryJSONValue, signatures: ["(JSON, const STRING) -> field", "(STRING, const STRING) -> field"], null_rule: always, volatility: immutable, contexts: [everywhere], supported: true, lowered: true, doc: "Like JSON_VALUE, but null where that fails."}
+  - {name: json_exists, id: JSONExists, signatures: ["(JSON, const STRING) -> BOOL", "(STRING, const STRING) -> BOOL"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, lowered: true, doc: "Whether the document has a value at a path, even null. A text that is no JSON fails the row."}
+  - {name: json_object, id: JSONObject, signatures: ["() -> JSON", "(const STRING, any...) -> JSON"], null_rule: never, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, lowered: true, doc: "An object of pairs of a constant name and a value, in their order; nulls are left out."}
+  - {name: json_merge, id: JSONMerge, signatures: ["(JSON, JSON) -> JSON"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, lowered: true, doc: "The first document patched with the second, as RFC 7396 says: objects are merged, a member null is removed, and anything else replaces."}
+  - {name: to_json, id: ToJSON, signatures: ["(any) -> JSON"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, lowered: true, doc: "The value as a JSON codec writes it; a number that is not finite fails the row."}
+  - {name: parse_json, id: ParseJSON, signatures: ["(STRING) -> JSON"], null_rule: strict, volatility: immutable, may_error: true, contexts: [everywhere], supported: true, lowered: true, doc: "The document that a text spells; a text that is no JSON fails the row."}
+  - {name: json_text, id: JSONText, signatures: ["(JSON) -> STRING"], null_rule: strict, volatility: immutable, contexts: [everywhere], supported: true, lowered: true, doc: "A string without its quotes and escapes, and any other document as JSON."}
