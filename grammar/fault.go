@@ -115,10 +115,12 @@ func (r *reader) describe(tokens []antlr.Token, at int) string {
 			return strings.TrimPrefix(nspl.TokenOf(token.GetTokenType()).Text, "a ")
 		}
 	}
-	if at > 0 && tokens[at-1].GetTokenType() == nspl.NsplLexerPASSWORD && nspl.IsWord(token.GetTokenType()) {
-		return "word" // a password may spell a keyword
+	// A password may spell a keyword. One in capitals is taken for the keyword.
+	text := r.text[token.GetStart() : token.GetStop()+1]
+	if nspl.IsWord(token.GetTokenType()) && text != strings.ToUpper(text) && confidential(tokens[:at]) {
+		return "word"
 	}
-	return strconv.Quote(clip(r.text[token.GetStart() : token.GetStop()+1]))
+	return strconv.Quote(clip(text))
 }
 
 // confidential reports whether what follows the tokens may be a password.
