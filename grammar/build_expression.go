@@ -131,6 +131,9 @@ func (b primaries) VisitUdfCall(call nspl.IUdfCallContext) model.Expression {
 }
 
 func (b primaries) VisitCall(call nspl.ICallContext) model.Expression {
+	if call.DISTINCT() != nil {
+		return b.distinctCall(call)
+	}
 	if cast := b.castCall(call); cast != nil {
 		return cast
 	}
@@ -143,11 +146,24 @@ func (b primaries) VisitCall(call nspl.ICallContext) model.Expression {
 	} else if built.Function != countFunction {
 		b.fault(&failure.Syntax{Found: "'*'", Expected: "an expression; only count takes '*'", Place: placeOf(star)})
 	}
+	// count(DISTINCT(x)) looks like the call of a function, but none has that name.
+	if built.Function == countFunction && len(built.Arguments) == 1 {
+		if inner, is := built.Arguments[0].(*model.Call); is && inner.Function == "distinct" {
+			built.Function, built.Arguments = countDistinctFunction, inner.Arguments
+		}
+	}
 	return built
 }
 
-// countFunction is written with a star where it has no argument.
-const countFunction = "count"
+func (b primaries) distinctCall(call nspl.ICallContext) model.Expression {
+	if b.folded(join(b.path, "function"), call.FunctionName()) != countFunction {
+		b.fault(&failure.Syntax{Found: "DISTINCT", Expected: "an expression; only count takes DISTINCT", Place: placeOf(call.DISTINCT().GetSymbol())})
+	}
+	return &model.Call{Function: countDistinctFunction, Arguments: b.exprs(b.path, "arguments", []nspl.IExprContext{call.Expr()}, b.depth)}
+}
+
+// countFunction is written with a star where it has no argument. With DISTINCT it is countDistinctFunction.
+const countFunction, countDistinctFunction = "count", "count_distinct"
 
 func (b primaries) VisitArray(tree nspl.IArrayContext) model.Expression {
 	return &model.ArrayLiteral{Items: b.exprs(b.path, "items", tree.AllExpr(), b.depth)}

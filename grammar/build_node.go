@@ -1,7 +1,6 @@
 package grammar
 
 import (
-	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/nspl"
 	"nervix/grammar/quantity"
@@ -62,17 +61,13 @@ func (b *builder) reorderer(tree nspl.ICreateReordererContext, detached bool) mo
 }
 
 func (b *builder) window(tree nspl.ICreateWindowContext, detached bool) model.Model {
-	extent := tree.WindowExtent()
 	inputs, collect := b.inputs("", tree.Inputs())
 	result := &model.WindowProcessor{
 		Name: b.folded("name", tree.FreshName()), Detached: detached,
 		Inputs: inputs, Collect: collect, Filter: b.filter(tree.Filter()),
-		Width:     b.windowBound("width", extent.WindowBounds(0)),
-		Step:      b.windowBound("step", extent.WindowBounds(1)),
 		Branching: b.ownBranching(tree.Branching()), States: b.states(tree.AllStateDependency()),
 	}
-	b.checkStep(result, extent)
-	result.Alignment = b.alignment(extent.WindowAlignment())
+	b.extent(result, tree.WindowExtent())
 	for i, route := range tree.AllWindowRoute() {
 		at := list("", "routes", i)
 		b.mark(at, route)
@@ -80,63 +75,10 @@ func (b *builder) window(tree nspl.ICreateWindowContext, detached bool) model.Mo
 			Relay: b.target(at, route),
 			Set:   b.set(at, route.SetClause()), Where: b.where(join(at, "where"), route.WhereClause()),
 			MessageError: b.messageError(join(at, "message_error"), route.MessageError()),
+			Ranking:      b.ranking(join(at, "ranking"), route.Ranking()),
 		})
 	}
 	return result
-}
-
-func (b *builder) windowBound(path string, tree nspl.IWindowBoundsContext) model.WindowBound {
-	b.mark(path, tree)
-	var bound model.WindowBound
-	if messages := tree.MessageBound(); messages != nil {
-		b.mark(join(path, "messages"), messages)
-		value, err := quantity.Count(b.source(messages.Unsigned()))
-		if err != nil {
-			b.invalid("number", messages.Unsigned(), err)
-		}
-		bound.Messages = value
-	}
-	if span := tree.DurationBound(); span != nil {
-		duration := b.duration(join(path, "duration"), span.Duration())
-		bound.Duration = &duration
-	}
-	return bound
-}
-
-func (b *builder) alignment(tree nspl.IWindowAlignmentContext) *model.WindowAlignment {
-	if tree == nil {
-		return nil
-	}
-	b.mark("alignment", tree)
-	result := &model.WindowAlignment{}
-	if offset := tree.WindowOffset(); offset != nil {
-		result.Offset = new(b.duration("alignment.offset", offset.Duration()))
-	}
-	if lateness := tree.WindowLateness(); lateness != nil {
-		result.Lateness = new(b.duration("alignment.lateness", lateness.Duration()))
-	}
-	return result
-}
-
-// checkStep refuses a STEP of a kind that WIDTH does not have, or beyond it.
-func (b *builder) checkStep(window *model.WindowProcessor, tree nspl.IWindowExtentContext) {
-	step := tree.WindowBounds(1)
-	refuse := func(reason string) {
-		b.fault(&failure.InvalidClause{Clause: "STEP", Reason: reason, Place: b.place(step)})
-	}
-	switch width := window.Width; {
-	case step.MessageBound() != nil && tree.WindowBounds(0).MessageBound() == nil:
-		refuse("uses MESSAGES, which WIDTH does not")
-	case window.Step.Messages > width.Messages && width.Messages > 0:
-		refuse("has more MESSAGES than WIDTH")
-	}
-	switch width := window.Width; {
-	case window.Step.Duration == nil:
-	case width.Duration == nil:
-		refuse("uses DURATION, which WIDTH does not")
-	case window.Step.Duration.Nanoseconds > width.Duration.Nanoseconds:
-		refuse("has a longer DURATION than WIDTH")
-	}
 }
 
 func (b *builder) correlator(tree nspl.ICreateCorrelatorContext, detached bool) model.Model {

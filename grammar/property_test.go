@@ -38,7 +38,14 @@ func express(m model.Model) model.Model {
 		if m.Width.Messages == 0 && m.Width.Duration == nil {
 			m.Width.Messages = 1
 		}
-		m.Step = m.Width
+		switch m.Step = m.Width; {
+		case m.All:
+			m.Width, m.Step, m.Alignment, m.Session = model.WindowBound{}, model.WindowBound{}, nil, nil
+		case m.Session != nil:
+			m.Width, m.Step, m.Alignment = model.WindowBound{Duration: &m.Session.Gap}, model.WindowBound{}, nil
+		case m.Alignment != nil && m.Alignment.LatenessAll:
+			m.Alignment.Lateness = nil
+		}
 	case *model.Emitter:
 		expressSink(m)
 	case *model.UDF:

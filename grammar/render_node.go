@@ -2,6 +2,7 @@ package grammar
 
 import (
 	"fmt"
+	"strings"
 
 	"nervix/generated/model"
 	"nervix/generated/nspl"
@@ -58,8 +59,35 @@ func (r renderer) VisitReorderer(m *model.Reorderer) string {
 // VisitWindowProcessor renders CREATE WINDOW PROCESSOR.
 func (r renderer) VisitWindowProcessor(m *model.WindowProcessor) string {
 	return r.create(m.Detached, "WINDOW PROCESSOR", m.Name) + r.from(m.Inputs, m.Collect, m.Filter) +
-		" WIDTH" + windowBound(m.Width) + " STEP" + windowBound(m.Step) + windowAlignment(m.Alignment) +
+		windowExtent(m) + prefixed(" GROUP BY ", strings.Join(m.Groups, ", ")) +
 		" " + renderBranching(m.Branching) + r.states(m.States) + each(m.Routes, "", r.windowRoute)
+}
+
+func windowExtent(m *model.WindowProcessor) string {
+	switch {
+	case m.All:
+		return " WIDTH ALL"
+	case m.Session != nil:
+		return " GAP " + m.Session.Gap.Text + " WIDTH" + windowBound(m.Width) + " LATENESS " + m.Session.Lateness.Text
+	}
+	return " WIDTH" + windowBound(m.Width) + " STEP" + windowBound(m.Step) + windowAlignment(m.Alignment)
+}
+
+// RenderRanking renders ORDER BY of a window route; nil gives no text.
+func RenderRanking(m *model.Ranking) string {
+	if m == nil {
+		return ""
+	}
+	text := "ORDER BY " + each(m.Keys, ", ", func(key model.RankingKey) string {
+		if key.Descending {
+			return RenderExpr(key.Value) + " DESC"
+		}
+		return RenderExpr(key.Value)
+	})
+	if m.Limit > 0 {
+		text += fmt.Sprintf(" LIMIT %d", m.Limit)
+	}
+	return text + prefixed(" RANK AS ", m.Field)
 }
 
 func windowAlignment(m *model.WindowAlignment) string {
@@ -70,7 +98,9 @@ func windowAlignment(m *model.WindowAlignment) string {
 	if m.Offset != nil {
 		text += " OFFSET " + m.Offset.Text
 	}
-	if m.Lateness != nil {
+	if m.LatenessAll {
+		text += " LATENESS ALL"
+	} else if m.Lateness != nil {
 		text += " LATENESS " + m.Lateness.Text
 	}
 	return text

@@ -39,7 +39,8 @@ func (r renderer) setRoute(route model.SetRoute) string {
 
 // windowRoute renders one TO of a window processor with a leading blank.
 func (r renderer) windowRoute(route model.WindowRoute) string {
-	return " TO " + route.Relay + r.assignments(route.Set, route.Where) + " " + model.VisitMessageError(route.MessageError, r)
+	return " TO " + route.Relay + r.assignments(route.Set, route.Where) + prefixed(" ", RenderRanking(route.Ranking)) +
+		" " + model.VisitMessageError(route.MessageError, r)
 }
 
 // guestRoute renders one TO of a WASM processor with a leading blank.

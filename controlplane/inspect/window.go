@@ -16,12 +16,7 @@ func (d *description) window(m *model.WindowProcessor) {
 	d.placement()
 	d.line("from", from(m.Inputs))
 	d.line("mode", attachment(m.Detached))
-	d.line("width", bound(m.Width))
-	d.line("step", bound(m.Step))
-	if aligned := m.Alignment; aligned != nil {
-		none := &model.Duration{Text: "0s"}
-		d.line("aligned", "OFFSET "+cmp.Or(aligned.Offset, none).Text+" LATENESS "+cmp.Or(aligned.Lateness, none).Text)
-	}
+	d.extent(m)
 	d.line("filter-where", presence(m.Filter != nil))
 	d.line("branch-local", true)
 	structures := structuresOf(m)
@@ -29,6 +24,9 @@ func (d *description) window(m *model.WindowProcessor) {
 	d.line("outputs", len(m.Routes))
 	for i, route := range m.Routes {
 		d.output(i, route.Relay, "present", routeBranch(m.Branching), nil)
+		if route.Ranking != nil {
+			d.line(fmt.Sprintf("output %d ranking", i), grammar.RenderRanking(route.Ranking))
+		}
 	}
 	for i, s := range structures {
 		d.lines = append(d.lines, fmt.Sprintf("structure %d:", i))
@@ -48,6 +46,31 @@ func (d *description) window(m *model.WindowProcessor) {
 		}
 	}
 	d.localMetrics()
+}
+
+func (d *description) extent(m *model.WindowProcessor) {
+	switch {
+	case m.All:
+		d.line("width", "ALL")
+	case m.Session != nil:
+		d.line("gap", m.Session.Gap.Text)
+		d.line("width", bound(m.Width))
+		d.line("lateness", m.Session.Lateness.Text)
+	default:
+		d.line("width", bound(m.Width))
+		d.line("step", bound(m.Step))
+	}
+	if aligned := m.Alignment; aligned != nil {
+		none := &model.Duration{Text: "0s"}
+		lateness := cmp.Or(aligned.Lateness, none).Text
+		if aligned.LatenessAll {
+			lateness = "ALL"
+		}
+		d.line("aligned", "OFFSET "+cmp.Or(aligned.Offset, none).Text+" LATENESS "+lateness)
+	}
+	if len(m.Groups) > 0 {
+		d.line("group by", strings.Join(m.Groups, ", "))
+	}
 }
 
 func bound(b model.WindowBound) string {
@@ -77,6 +100,8 @@ var histogram = [4]string{"buckets", "min", "max", "delay"}
 var storages = map[string]string{
 	"count": "counter", "sum": "sum", "min": "sorted map", "max": "sorted map", "first": "sequence", "last": "sequence",
 	"percentile_linear_histogram": "linear histogram", "avg": "sum", "stddev": "sequence", "count_distinct": "sorted map",
+	"count_if": "counter", "bool_and": "sorted map", "bool_or": "sorted map", "arg_min": "sorted map", "arg_max": "sorted map",
+	"var_pop": "sequence", "var_samp": "sequence", "stddev_pop": "sequence", "stddev_samp": "sequence", "median": "sequence", "percentile": "sequence", "collect": "sequence",
 }
 
 // structuresOf lists the accumulators that the aggregates of all routes share, in order of first

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"nervix/controlplane/registry/typing"
+	"nervix/generated/revision"
 )
 
 // identity returns a text that is equal for equal expressions, and reports whether an equal one may
@@ -60,7 +61,9 @@ func write(text *strings.Builder, e typing.Expression) {
 	case *typing.Lookup:
 		head = "lookup " + strconv.Quote(e.Map.Name) + " " + strconv.FormatUint(uint64(e.Field), 10)
 	case *typing.Aggregate:
-		head = "aggregate " + e.Function.String()
+		if head = "aggregate " + e.Function.String(); e.Function == revision.AggregateQuantile {
+			head += " " + strconv.FormatFloat(e.Percent, 'g', -1, 64)
+		}
 	case *typing.Percentile:
 		h := e.Histogram
 		head = "percentile"

@@ -136,7 +136,7 @@ func (t *tables) ingestor(m *contract.Ingestor) *revision.Ingestor {
 func (t *tables) route(m *contract.Route, aggregates *accumulators) revision.Route {
 	lowered := revision.Route{
 		Relay: t.relay(m.Relay.Model.Name), Construction: t.construction(&m.Construction, aggregates),
-		Flush: flush(m.Flush), OnError: t.policy(&m.OnError),
+		Flush: flush(m.Flush), OnError: t.policy(&m.OnError), Ranking: t.ranking(m.Ranking),
 	}
 	if m.Keys != nil {
 		keys := t.construction(m.Keys, nil)

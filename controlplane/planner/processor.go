@@ -70,6 +70,12 @@ func (l *operationLowering) VisitWindow(m *contract.Window) {
 	if aligned := alignment(m); aligned != nil {
 		l.saved = append(l.saved, fmt.Sprintf("ALIGNED OFFSET %d ns", aligned.Offset))
 	}
+	if m.Session != nil {
+		l.saved = append(l.saved, fmt.Sprintf("GAP %d ns", m.Session.Gap.Nanoseconds))
+	}
+	for _, group := range m.Groups {
+		l.saved = append(l.saved, "GROUP BY "+structure(group.Argument))
+	}
 }
 
 func (l *operationLowering) VisitInference(inference *contract.Inference) {

@@ -151,8 +151,7 @@ func (r *region) step(e typing.Expression) revision.Step {
 	case *typing.Column:
 		return r.load(e)
 	case *typing.Aggregate:
-		accumulator := revision.Accumulator{Aggregate: e.Function}
-		return &revision.Load{Source: revision.ColumnSourceAggregate, Column: r.accumulators.column(e, e.Argument, accumulator)}
+		return &revision.Load{Source: revision.ColumnSourceAggregate, Column: r.accumulators.aggregate(e)}
 	case *typing.Percentile:
 		accumulator := revision.Accumulator{Aggregate: revision.AggregatePercentile, Histogram: &revision.Histogram{
 			Percent: e.Histogram.Percent, Buckets: e.Histogram.Buckets,

@@ -3,9 +3,13 @@ package planner
 import (
 	"fmt"
 
+	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/contract"
 	"nervix/controlplane/registry/typing"
+	"nervix/controlplane/registry/violation"
 	"nervix/generated/datatype"
+	"nervix/generated/failure"
+	"nervix/generated/model"
 	"nervix/generated/revision"
 )
 
@@ -25,10 +29,14 @@ func newAccumulators() *accumulators {
 	return &accumulators{columns: map[string]uint32{}, indexes: map[string]uint32{}}
 }
 
+func (a *accumulators) aggregate(e *typing.Aggregate) uint32 {
+	return a.column(e, e.Argument, revision.Accumulator{Aggregate: e.Function, Percent: e.Percent})
+}
+
 // column returns the index of an aggregate over an argument in the AGGREGATE source.
 func (a *accumulators) column(e, argument typing.Expression, made revision.Accumulator) uint32 {
 	key, fresh := structure(e), false
-	typing.Walk(argument, func(part typing.Expression) { fresh = fresh || isVolatile(part) })
+	typing.Walk(e, func(part typing.Expression) { fresh = fresh || isVolatile(part) })
 	if column, known := a.columns[key]; known && !fresh {
 		return column
 	}
@@ -36,6 +44,9 @@ func (a *accumulators) column(e, argument typing.Expression, made revision.Accum
 	made.Type = *kindOf(e).Clone()
 	if made.Aggregate != revision.AggregateWindowStart && made.Aggregate != revision.AggregateWindowEnd && made.Aggregate != revision.AggregateRows {
 		made.Argument = a.argument(argument, fresh)
+	}
+	if by, is := e.(*typing.Aggregate); is && by.By != nil {
+		made.By = a.argument(by.By, fresh)
 	}
 	a.list = append(a.list, made)
 	a.columns[key] = column
@@ -57,9 +68,14 @@ func (a *accumulators) argument(e typing.Expression, fresh bool) uint32 {
 
 // window returns the operation after all routes were lowered.
 func (a *accumulators) window(t *tables, m *contract.Window) *revision.WindowProcessor {
-	lowered := &revision.WindowProcessor{
-		Width: bound(m.Width), Step: bound(m.Step), Arguments: t.values(a.arguments), Accumulators: a.list, Alignment: alignment(m),
+	lowered := &revision.WindowProcessor{Width: bound(m.Width), Step: bound(m.Step), Alignment: alignment(m), UntilEnd: m.UntilEnd}
+	for _, group := range m.Groups {
+		lowered.Groups = append(lowered.Groups, a.aggregate(group))
 	}
+	if m.Session != nil {
+		lowered.Gap, lowered.Alignment = m.Session.Gap.Nanoseconds, &revision.Alignment{Lateness: m.Session.Lateness.Nanoseconds}
+	}
+	lowered.Arguments, lowered.Accumulators = t.values(a.arguments), a.list
 	for _, argument := range a.arguments {
 		lowered.ArgumentTypes = append(lowered.ArgumentTypes, *kindOf(argument).Clone())
 	}
@@ -78,6 +94,31 @@ func alignment(m *contract.Window) *revision.Alignment {
 		lowered.Lateness = lateness.Nanoseconds
 	}
 	return lowered
+}
+
+func (t *tables) ranking(m *contract.Ranking) *revision.Ranking {
+	if m == nil {
+		return nil
+	}
+	lowered := &revision.Ranking{Keys: t.values(m.Keys), Limit: m.Model.Limit, Column: m.Column}
+	for i, key := range m.Model.Keys {
+		if key.Descending {
+			lowered.Descending = append(lowered.Descending, uint32(i))
+		}
+	}
+	return lowered
+}
+
+// Endless lists the windows of a graph that wait for the end of their input, one failure.EndlessInput for each.
+func Endless(graph *registry.Graph) (list []error) {
+	for _, m := range graph.Models() {
+		if window, is := m.(*model.WindowProcessor); is && window.All {
+			list = append(list, &failure.EndlessInput{Node: violation.Owner(m.ModelKey()), Clause: "WIDTH ALL"})
+		} else if is && window.Alignment != nil && window.Alignment.LatenessAll {
+			list = append(list, &failure.EndlessInput{Node: violation.Owner(m.ModelKey()), Clause: "LATENESS ALL"})
+		}
+	}
+	return list
 }
 
 // kindOf returns the type that a value has in a revision.

@@ -47,6 +47,8 @@ func TestShortStatementsAreTheirFullForms(t *testing.T) {
 			"CREATE DEDUPLICATOR d FROM orders DEDUPLICATE ON amount MAX TIME 1h" + branched + " TO r INHERIT card LEAK SENSITIVE, amount",
 		"CREATE WINDOW PROCESSOR w FROM orders WIDTH 2 MESSAGES STEP 2 MESSAGES INTO r SET amount = max(amount), least = min(amount), span = amount - least, note = last(note)": derived("amount I32, least I32, span I32, note STRING OPTIONAL") +
 			"CREATE WINDOW PROCESSOR w FROM orders WIDTH 2 MESSAGES STEP 2 MESSAGES" + branched + " TO r SET amount = max(input.amount), least = min(input.amount), span = amount - least, note = last(input.note)",
+		"CREATE WINDOW PROCESSOR w FROM orders WIDTH 1m ALIGNED GROUP BY note, card, tenant INTO r SET n = sum(amount), tenant = length(tenant) ORDER BY n DESC RANK AS place": derived("note STRING OPTIONAL, card STRING SENSITIVE, tenant I64, n I32, place I64") +
+			"CREATE WINDOW PROCESSOR w FROM orders WIDTH 1m ALIGNED GROUP BY note, card, tenant" + branched + " TO r SET n = sum(input.amount), tenant = length(tenant) ORDER BY n DESC RANK AS place",
 		"CREATE BRANCH b (amount I32) TTL 1h; CREATE REINGESTOR m FROM orders INTO r MATERIALIZED INHERIT amount BRANCHED BY b; CREATE GENERATOR g USING MATERIALIZED STATE r EACH 1s INTO q SET n = relay_state.r.amount": `
 			CREATE BRANCH b (amount I32) TTL 1h; CREATE RELAY r (amount I32) BRANCHED BY b WITH MATERIALIZED STATE LAST BY TIMESTAMP; CREATE RELAY q (n I32) BRANCHED BY b;
 			CREATE REINGESTOR m FROM orders TO r INHERIT amount BRANCHED BY b SET amount = output.amount;

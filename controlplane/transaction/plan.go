@@ -210,7 +210,7 @@ func (s *simulation) options() registry.Options {
 // executable refuses a graph that needs engines which do not exist, or a listener that is off, with
 // all of them (EP-021).
 func (s *simulation) executable(graph *registry.Graph) error {
-	missing := planner.Missing(graph)
+	missing := append(planner.Missing(graph), planner.Endless(graph)...)
 	if !s.in.View.Raised() && slices.ContainsFunc(graph.Keys(), func(key model.Key) bool { return key.Kind == model.KindWasmProcessor }) {
 		missing = append(missing, &failure.ReleasePending{Feature: "a WASM processor that runs"})
 	}

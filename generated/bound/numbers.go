@@ -17,8 +17,8 @@ var Span = Bound{"a duration", "292y", 9214819200000000000}
 // memory budget bounds what is held.
 var Size = Bound{"a size", "7EiB", 8070450532247928832}
 
-// Count bounds a count. CAPACITY, PARALLEL MAX, MAX BATCH and the MESSAGES of a window. Nothing
-// is allocated in advance.
+// Count bounds a count. CAPACITY, PARALLEL MAX, MAX BATCH, and the MESSAGES and LIMIT of a
+// window. Nothing is allocated in advance.
 var Count = Bound{"a count", "9223372036854775807", 9223372036854775807}
 
 // Instances bounds INSTANCES. Each instance of a source has its own goroutine and its own
@@ -1191,6 +1191,9 @@ func modelWindowProcessor(v *model.WindowProcessor, path string, visit func(Numb
 	if v.Alignment != nil {
 		modelWindowAlignment(v.Alignment, path+"alignment.", visit)
 	}
+	if v.Session != nil {
+		modelWindowSession(v.Session, path+"session.", visit)
+	}
 }
 
 // modelCorrelator visits the numbers in field order; their paths begin with path.
@@ -1359,6 +1362,9 @@ func modelWindowRoute(v *model.WindowRoute, path string, visit func(Number)) {
 		modelExpression(v.Where, path+"where.", visit)
 	}
 	modelMessageError(v.MessageError, path+"message_error.", visit)
+	if v.Ranking != nil {
+		modelRanking(v.Ranking, path+"ranking.", visit)
+	}
 }
 
 // modelWindowAlignment visits the numbers in field order; their paths begin with path.
@@ -1369,6 +1375,12 @@ func modelWindowAlignment(v *model.WindowAlignment, path string, visit func(Numb
 	if v.Lateness != nil {
 		modelDuration(v.Lateness, path+"lateness.", visit)
 	}
+}
+
+// modelWindowSession visits the numbers in field order; their paths begin with path.
+func modelWindowSession(v *model.WindowSession, path string, visit func(Number)) {
+	modelDuration(&v.Gap, path+"gap.", visit)
+	modelDuration(&v.Lateness, path+"lateness.", visit)
 }
 
 // modelCorrelatorSide visits the numbers in field order; their paths begin with path.
@@ -1433,7 +1445,20 @@ func modelFIFOGroupValue(v *model.FIFOGroupValue, path string, visit func(Number
 	modelExpression(v.Value, path+"value.", visit)
 }
 
+// modelRanking visits the numbers in field order; their paths begin with path.
+func modelRanking(v *model.Ranking, path string, visit func(Number)) {
+	for i := range v.Keys {
+		modelRankingKey(&v.Keys[i], path+"keys["+strconv.Itoa(i)+"].", visit)
+	}
+	visit(number(Count, path+"limit", v, &v.Limit))
+}
+
 // modelTensorDimension visits the numbers in field order; their paths begin with path.
 func modelTensorDimension(v *model.TensorDimension, path string, visit func(Number)) {
 	visit(number(Elements, path+"length", v, &v.Length))
+}
+
+// modelRankingKey visits the numbers in field order; their paths begin with path.
+func modelRankingKey(v *model.RankingKey, path string, visit func(Number)) {
+	modelExpression(v.Value, path+"value.", visit)
 }

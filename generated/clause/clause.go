@@ -215,11 +215,15 @@ var (
 	}
 	// AggregateArgument: an argument of a window aggregate.
 	AggregateArgument = &Clause{
-		Context:  function.ContextAggregateArgument,
-		Text:     "an aggregate argument",
-		readings: map[model.Scope]Reading{model.ScopeInput: Input},
+		Context: function.ContextAggregateArgument,
+		Text:    "an aggregate argument",
+		readings: map[model.Scope]Reading{
+			model.ScopeBare:  Input,
+			model.ScopeInput: Input,
+		},
 	}
-	// WindowSet: SET of a window processor outside of aggregate arguments.
+	// WindowSet: SET of a window processor outside of aggregate arguments. It also reads the fields
+	// of GROUP BY, bare or as those of input.
 	WindowSet = &Clause{
 		Context: function.ContextWindowSet,
 		Text:    "SET",
@@ -466,6 +470,15 @@ var (
 		Context: function.ContextInvoke,
 		Text:    "INVOKE",
 	}
+	// RankingKey: ORDER BY of a window processor's route.
+	RankingKey = &Clause{
+		Context: function.ContextRankingKey,
+		Text:    "ORDER BY",
+		readings: map[model.Scope]Reading{
+			model.ScopeBare:   Finished,
+			model.ScopeOutput: Finished,
+		},
+	}
 	// FunctionBody: the expression of a UDF; its arguments are the row.
 	FunctionBody = &Clause{
 		Context:  function.ContextFunctionBody,
@@ -476,5 +489,5 @@ var (
 
 // All lists the clauses in the order of the reference page.
 func All() []*Clause {
-	return []*Clause{IngestorFilter, IngestorSet, IngestorWhere, IngestorBranch, SourcePredicate, Filter, DeduplicateKey, OrderKey, RouteSet, RouteWhere, ReingestorBranch, GeneratorSet, GeneratorWhere, AggregateArgument, WindowSet, WindowWhere, TensorInput, GeneratedSet, GeneratedWhere, LeftPredicate, RightPredicate, Correlation, CorrelatorSet, CorrelatorWhere, EmitterPredicate, EmitterSet, EmitterWhere, HeaderArgument, RequestPart, Values, DirectWhere, GroupKey, Subscription, ErrorSet, GeneralErrorSet, StateDefault, Invoke, FunctionBody}
+	return []*Clause{IngestorFilter, IngestorSet, IngestorWhere, IngestorBranch, SourcePredicate, Filter, DeduplicateKey, OrderKey, RouteSet, RouteWhere, ReingestorBranch, GeneratorSet, GeneratorWhere, AggregateArgument, WindowSet, WindowWhere, TensorInput, GeneratedSet, GeneratedWhere, LeftPredicate, RightPredicate, Correlation, CorrelatorSet, CorrelatorWhere, EmitterPredicate, EmitterSet, EmitterWhere, HeaderArgument, RequestPart, Values, DirectWhere, GroupKey, Subscription, ErrorSet, GeneralErrorSet, StateDefault, Invoke, RankingKey, FunctionBody}
 }

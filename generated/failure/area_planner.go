@@ -231,6 +231,65 @@ func (f *NoSchedulableNode) WithCause(cause error) *NoSchedulableNode {
 	return f
 }
 
+// EndlessInput reports: a domain that runs, or is to run, has a window that would never close.
+//
+// Code endless_input, class Unsupported.
+type EndlessInput struct {
+	// Node: kind and name of the model.
+	Node   string
+	Clause string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *EndlessInput) Message() string {
+	return f.Node + " has " + f.Clause + ", which waits for the end of the input, and that of a server never ends"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *EndlessInput) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives endless_input.
+func (f *EndlessInput) Code() Code {
+	return CodeEndlessInput
+}
+
+// Class gives Unsupported.
+func (f *EndlessInput) Class() Class {
+	return ClassUnsupported
+}
+
+// Hint advises what to do.
+func (f *EndlessInput) Hint() string {
+	return "write a duration in place of ALL, or run the graph on files with nervix-cli run"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *EndlessInput) Fields() []Field {
+	return []Field{
+		{"Node", f.Node},
+		{"Clause", f.Clause},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *EndlessInput) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *EndlessInput) Is(target error) bool {
+	return target == CodeEndlessInput || target == ClassUnsupported
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *EndlessInput) WithCause(cause error) *EndlessInput {
+	f.cause = cause
+	return f
+}
+
 // EngineMissing reports: a domain that runs, or is to run, needs something that has no engine.
 // Every missing one is reported and nothing changes.
 //

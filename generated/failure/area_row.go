@@ -288,7 +288,8 @@ func (f *Finalization) WithCause(cause error) *Finalization {
 	return f
 }
 
-// LateRow reports: the watermark had passed all ALIGNED windows of a row when it came.
+// LateRow reports: the watermark had passed all ALIGNED windows of a row, or its session, when it
+// came.
 //
 // Code late_row, class Row.
 type LateRow struct {

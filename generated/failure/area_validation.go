@@ -2061,6 +2061,142 @@ func (f *MissingAggregate) Locate(place Place) {
 	f.Place = place
 }
 
+// UngroupedField reports: SET of a window reads a field of the input outside of an aggregate.
+//
+// Code ungrouped_field, class Validation.
+type UngroupedField struct {
+	Name string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *UngroupedField) Message() string {
+	return "field '" + f.Name + "' is not in GROUP BY, so the rows of a group have several values of it"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UngroupedField) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives ungrouped_field.
+func (f *UngroupedField) Code() Code {
+	return CodeUngroupedField
+}
+
+// Class gives Validation.
+func (f *UngroupedField) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *UngroupedField) Hint() string {
+	if f.Name == "" {
+		return ""
+	}
+	return "add it to GROUP BY, or aggregate it, as in first(" + f.Name + ")"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UngroupedField) Fields() []Field {
+	return []Field{
+		{"Name", f.Name},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UngroupedField) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UngroupedField) Is(target error) bool {
+	return target == CodeUngroupedField || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UngroupedField) WithCause(cause error) *UngroupedField {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *UngroupedField) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *UngroupedField) Locate(place Place) {
+	f.Place = place
+}
+
+// MisplacedGroups reports: sessions and windows that start at their first row have no groups.
+//
+// Code misplaced_groups, class Validation.
+type MisplacedGroups struct {
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *MisplacedGroups) Message() string {
+	return "GROUP BY needs ALIGNED windows or WIDTH ALL"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *MisplacedGroups) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives misplaced_groups.
+func (f *MisplacedGroups) Code() Code {
+	return CodeMisplacedGroups
+}
+
+// Class gives Validation.
+func (f *MisplacedGroups) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do.
+func (f *MisplacedGroups) Hint() string {
+	return "to give each key sessions or windows of its own, make it the key of a branch"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *MisplacedGroups) Fields() []Field {
+	return nil
+}
+
+// Unwrap gives the cause, or nil.
+func (f *MisplacedGroups) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *MisplacedGroups) Is(target error) bool {
+	return target == CodeMisplacedGroups || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *MisplacedGroups) WithCause(cause error) *MisplacedGroups {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *MisplacedGroups) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *MisplacedGroups) Locate(place Place) {
+	f.Place = place
+}
+
 // NestedAggregate reports: aggregates nest.
 //
 // Code nested_aggregate, class Validation.

@@ -289,6 +289,7 @@ const (
 	CodeUnplacedNode      Code = "unplaced_node"
 	CodeDigestFailed      Code = "digest_failed"
 	CodeNoSchedulableNode Code = "no_schedulable_node"
+	CodeEndlessInput      Code = "endless_input"
 	CodeEngineMissing     Code = "engine_missing"
 
 	// Area registry.
@@ -462,6 +463,8 @@ const (
 	CodeDuplicateField             Code = "duplicate_field"
 	CodeInheritMismatch            Code = "inherit_mismatch"
 	CodeMissingAggregate           Code = "missing_aggregate"
+	CodeUngroupedField             Code = "ungrouped_field"
+	CodeMisplacedGroups            Code = "misplaced_groups"
 	CodeNestedAggregate            Code = "nested_aggregate"
 	CodeUninitializedRead          Code = "uninitialized_read"
 	CodeExpressionTooDeep          Code = "expression_too_deep"
@@ -3353,6 +3356,18 @@ func All() []Description {
 		{
 			Area:    "planner",
 			Class:   ClassUnsupported,
+			Code:    CodeEndlessInput,
+			Hint:    "write a duration in place of ALL, or run the graph on files with nervix-cli run",
+			Meaning: "A domain that runs, or is to run, has a window that would never close.",
+			Message: "{Node} has {Clause}, which waits for the end of the input, and that of a server never ends",
+			Name:    "EndlessInput",
+			New: func() Failure {
+				return &EndlessInput{}
+			},
+		},
+		{
+			Area:    "planner",
+			Class:   ClassUnsupported,
 			Code:    CodeEngineMissing,
 			Hint:    "the definition is kept; the domain can run without it",
 			Meaning: "A domain that runs, or is to run, needs something that has no engine. Every missing one is reported and nothing changes.",
@@ -3852,7 +3867,7 @@ func All() []Description {
 			Class:   ClassRow,
 			Code:    CodeLateRow,
 			Hint:    "declare a larger LATENESS, or keep such rows with ON MESSAGE ERROR SEND TO",
-			Meaning: "The watermark had passed all ALIGNED windows of a row when it came.",
+			Meaning: "The watermark had passed all ALIGNED windows of a row, or its session, when it came.",
 			Message: "the row is late: every window that covers its time has closed",
 			Name:    "LateRow",
 			New: func() Failure {
@@ -5132,6 +5147,30 @@ func All() []Description {
 			Name:    "MissingAggregate",
 			New: func() Failure {
 				return &MissingAggregate{}
+			},
+		},
+		{
+			Area:    "validation",
+			Class:   ClassValidation,
+			Code:    CodeUngroupedField,
+			Hint:    "add it to GROUP BY, or aggregate it, as in first({Name})",
+			Meaning: "SET of a window reads a field of the input outside of an aggregate.",
+			Message: "field '{Name}' is not in GROUP BY, so the rows of a group have several values of it",
+			Name:    "UngroupedField",
+			New: func() Failure {
+				return &UngroupedField{}
+			},
+		},
+		{
+			Area:    "validation",
+			Class:   ClassValidation,
+			Code:    CodeMisplacedGroups,
+			Hint:    "to give each key sessions or windows of its own, make it the key of a branch",
+			Meaning: "Sessions and windows that start at their first row have no groups.",
+			Message: "GROUP BY needs ALIGNED windows or WIDTH ALL",
+			Name:    "MisplacedGroups",
+			New: func() Failure {
+				return &MisplacedGroups{}
 			},
 		},
 		{

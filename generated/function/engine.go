@@ -561,13 +561,41 @@ type AggregateEngine[A any] interface {
 	Avg(argument datatype.Type) (A, error)
 	// Stddev: sample standard deviation (divided by n - 1); 0 for a single row.
 	Stddev(argument datatype.Type) (A, error)
-	// CountDistinct: exact number of different values; all NaNs are one value, and so are both zeros.
+	// CountDistinct: exact number of different values, also written count(DISTINCT x); all NaNs are
+	// one value, and so are both zeros.
 	CountDistinct(argument datatype.Type) (A, error)
-	// WindowStart: start of the window; without a DURATION, the earliest time of its rows.
+	// WindowStart: start of the window; of a session, and without a DURATION, the earliest time of
+	// its rows.
 	WindowStart(argument datatype.Type) (A, error)
-	// WindowEnd: start plus WIDTH, which the window does not cover; without a DURATION, the latest
-	// time of its rows.
+	// WindowEnd: start plus WIDTH, which the window does not cover; of a session, its last time plus
+	// GAP if that is earlier; without a DURATION, the latest time of its rows.
 	WindowEnd(argument datatype.Type) (A, error)
+	// CountIf: number of rows in which the condition is true.
+	CountIf(argument datatype.Type) (A, error)
+	// BoolAnd: whether all values are true.
+	BoolAnd(argument datatype.Type) (A, error)
+	// BoolOr: whether any value is true.
+	BoolOr(argument datatype.Type) (A, error)
+	// ArgMin: the first argument in the row with the smallest second one; of several, the earliest.
+	// Rows in which either is null are left out.
+	ArgMin(argument datatype.Type) (A, error)
+	// ArgMax: the first argument in the row with the largest second one; of several, the earliest.
+	// Rows in which either is null are left out.
+	ArgMax(argument datatype.Type) (A, error)
+	// VarPop: population variance (divided by n).
+	VarPop(argument datatype.Type) (A, error)
+	// VarSamp: sample variance (divided by n - 1); null for a single value.
+	VarSamp(argument datatype.Type) (A, error)
+	// StddevPop: population standard deviation.
+	StddevPop(argument datatype.Type) (A, error)
+	// StddevSamp: sample standard deviation; null for a single value.
+	StddevSamp(argument datatype.Type) (A, error)
+	// Median: the middle value, or the mean of the two in the middle.
+	Median(argument datatype.Type) (A, error)
+	// Percentile: exact percentile from 0 to 100, interpolated between the two nearest values.
+	Percentile(argument datatype.Type) (A, error)
+	// Collect: the values in order of event time and arrival.
+	Collect(argument datatype.Type) (A, error)
 }
 
 // Accumulator makes the accumulator of an aggregate. An id that this release does not execute
@@ -609,6 +637,42 @@ func Accumulator[A any](engine AggregateEngine[A], id ID, argument datatype.Type
 		return result, true, err
 	case WindowEnd:
 		result, err = engine.WindowEnd(argument)
+		return result, true, err
+	case CountIf:
+		result, err = engine.CountIf(argument)
+		return result, true, err
+	case BoolAnd:
+		result, err = engine.BoolAnd(argument)
+		return result, true, err
+	case BoolOr:
+		result, err = engine.BoolOr(argument)
+		return result, true, err
+	case ArgMin:
+		result, err = engine.ArgMin(argument)
+		return result, true, err
+	case ArgMax:
+		result, err = engine.ArgMax(argument)
+		return result, true, err
+	case VarPop:
+		result, err = engine.VarPop(argument)
+		return result, true, err
+	case VarSamp:
+		result, err = engine.VarSamp(argument)
+		return result, true, err
+	case StddevPop:
+		result, err = engine.StddevPop(argument)
+		return result, true, err
+	case StddevSamp:
+		result, err = engine.StddevSamp(argument)
+		return result, true, err
+	case Median:
+		result, err = engine.Median(argument)
+		return result, true, err
+	case Percentile:
+		result, err = engine.Percentile(argument)
+		return result, true, err
+	case Collect:
+		result, err = engine.Collect(argument)
 		return result, true, err
 	}
 	return result, false, nil

@@ -1034,6 +1034,40 @@ func (v *WindowAlignment) Clone() *WindowAlignment {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *WindowSession) Clone() *WindowSession {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Gap = *v.Gap.Clone()
+	c.Lateness = *v.Lateness.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *RankingKey) Clone() *RankingKey {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Value = CloneExpression(v.Value)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Ranking) Clone() *Ranking {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Keys = slices.Clone(v.Keys)
+	for i := range c.Keys {
+		c.Keys[i] = *v.Keys[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *WindowRoute) Clone() *WindowRoute {
 	if v == nil {
 		return nil
@@ -1045,6 +1079,7 @@ func (v *WindowRoute) Clone() *WindowRoute {
 	}
 	c.Where = CloneExpression(v.Where)
 	c.MessageError = CloneMessageError(v.MessageError)
+	c.Ranking = v.Ranking.Clone()
 	return &c
 }
 
@@ -1072,6 +1107,8 @@ func (v *WindowProcessor) Clone() *WindowProcessor {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
 	c.Alignment = v.Alignment.Clone()
+	c.Groups = slices.Clone(v.Groups)
+	c.Session = v.Session.Clone()
 	return &c
 }
 

@@ -1719,9 +1719,19 @@ func (v *WindowBound) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *WindowAlignment) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 2)
+	if v.LatenessAll {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *WindowAlignment) Encode() ([]byte, error) {
-	return canonical.Encode("WindowAlignment", modelwire.NewRootWindowAlignment, v.ToWire)
+	return canonical.Encode("WindowAlignment", canonical.Root[modelwire.WindowAlignment](v.WireSize()), v.ToWire)
 }
 
 // DecodeWindowAlignment reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1739,8 +1749,75 @@ func (v *WindowAlignment) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *WindowSession) Encode() ([]byte, error) {
+	return canonical.Encode("WindowSession", modelwire.NewRootWindowSession, v.ToWire)
+}
+
+// DecodeWindowSession reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeWindowSession(data []byte) (*WindowSession, error) {
+	v := new(WindowSession)
+	if err := canonical.Decode("WindowSession", data, modelwire.ReadRootWindowSession, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *WindowSession) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *RankingKey) Encode() ([]byte, error) {
+	return canonical.Encode("RankingKey", modelwire.NewRootRankingKey, v.ToWire)
+}
+
+// DecodeRankingKey reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRankingKey(data []byte) (*RankingKey, error) {
+	v := new(RankingKey)
+	if err := canonical.Decode("RankingKey", data, modelwire.ReadRootRankingKey, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *RankingKey) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Ranking) Encode() ([]byte, error) {
+	return canonical.Encode("Ranking", modelwire.NewRootRanking, v.ToWire)
+}
+
+// DecodeRanking reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRanking(data []byte) (*Ranking, error) {
+	v := new(Ranking)
+	if err := canonical.Decode("Ranking", data, modelwire.ReadRootRanking, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Ranking) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *WindowRoute) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 4)
+	if v.Ranking != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
+	return size
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *WindowRoute) Encode() ([]byte, error) {
-	return canonical.Encode("WindowRoute", modelwire.NewRootWindowRoute, v.ToWire)
+	return canonical.Encode("WindowRoute", canonical.Root[modelwire.WindowRoute](v.WireSize()), v.ToWire)
 }
 
 // DecodeWindowRoute reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1763,6 +1840,15 @@ func (v *WindowProcessor) WireSize() canonical.Size {
 	size := canonical.SizeOf(1, 9)
 	if v.Alignment != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 10))
+	}
+	if len(v.Groups) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 11))
+	}
+	if v.All {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	if v.Session != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 12))
 	}
 	return size
 }

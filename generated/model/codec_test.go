@@ -793,6 +793,33 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*model.WindowAlignment).Equal,
 		})
 	})
+	t.Run("WindowSession", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WindowSession]{
+			Clone:  (*model.WindowSession).Clone,
+			Decode: model.DecodeWindowSession,
+			Draw:   modeltest.WindowSession(),
+			Encode: (*model.WindowSession).Encode,
+			Equal:  (*model.WindowSession).Equal,
+		})
+	})
+	t.Run("RankingKey", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.RankingKey]{
+			Clone:  (*model.RankingKey).Clone,
+			Decode: model.DecodeRankingKey,
+			Draw:   modeltest.RankingKey(),
+			Encode: (*model.RankingKey).Encode,
+			Equal:  (*model.RankingKey).Equal,
+		})
+	})
+	t.Run("Ranking", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Ranking]{
+			Clone:  (*model.Ranking).Clone,
+			Decode: model.DecodeRanking,
+			Draw:   modeltest.Ranking(),
+			Encode: (*model.Ranking).Encode,
+			Equal:  (*model.Ranking).Equal,
+		})
+	})
 	t.Run("WindowRoute", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WindowRoute]{
 			Clone:  (*model.WindowRoute).Clone,

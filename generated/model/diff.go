@@ -958,6 +958,13 @@ func (a *WindowRoute) diff(b *WindowRoute, path string, changes []Change) []Chan
 		Level:  LevelEntityPause,
 		Path:   path + "message_error",
 	}, LevelDynamic, changes)
+	if !a.Ranking.Equal(b.Ranking) {
+		changes = append(changes, Change{
+			Aspect: "route construction",
+			Level:  LevelDynamic,
+			Path:   path + "ranking",
+		})
+	}
 	return changes
 }
 
@@ -1040,6 +1047,27 @@ func (a *WindowProcessor) diff(b *WindowProcessor, path string, changes []Change
 			Aspect: "window model",
 			Level:  LevelEntityPause,
 			Path:   path + "alignment",
+		})
+	}
+	if !slices.Equal(a.Groups, b.Groups) {
+		changes = append(changes, Change{
+			Aspect: "window model",
+			Level:  LevelEntityPause,
+			Path:   path + "groups",
+		})
+	}
+	if a.All != b.All {
+		changes = append(changes, Change{
+			Aspect: "window model",
+			Level:  LevelEntityPause,
+			Path:   path + "all",
+		})
+	}
+	if !a.Session.Equal(b.Session) {
+		changes = append(changes, Change{
+			Aspect: "window model",
+			Level:  LevelEntityPause,
+			Path:   path + "session",
 		})
 	}
 	return changes

@@ -938,7 +938,38 @@ func (a *WindowAlignment) Equal(b *WindowAlignment) bool {
 		return a == b
 	}
 	return a.Offset.Equal(b.Offset) &&
-		a.Lateness.Equal(b.Lateness)
+		a.Lateness.Equal(b.Lateness) &&
+		a.LatenessAll == b.LatenessAll
+}
+
+// Equal compares all fields deeply.
+func (a *WindowSession) Equal(b *WindowSession) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Gap.Equal(&b.Gap) &&
+		a.Lateness.Equal(&b.Lateness)
+}
+
+// Equal compares all fields deeply.
+func (a *RankingKey) Equal(b *RankingKey) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return EqualExpression(a.Value, b.Value) &&
+		a.Descending == b.Descending
+}
+
+// Equal compares all fields deeply.
+func (a *Ranking) Equal(b *Ranking) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return slices.EqualFunc(a.Keys, b.Keys, func(x, y RankingKey) bool {
+		return x.Equal(&y)
+	}) &&
+		a.Limit == b.Limit &&
+		a.Field == b.Field
 }
 
 // Equal compares all fields deeply.
@@ -951,7 +982,8 @@ func (a *WindowRoute) Equal(b *WindowRoute) bool {
 			return x.Equal(&y)
 		}) &&
 		EqualExpression(a.Where, b.Where) &&
-		EqualMessageError(a.MessageError, b.MessageError)
+		EqualMessageError(a.MessageError, b.MessageError) &&
+		a.Ranking.Equal(b.Ranking)
 }
 
 // Equal compares all fields deeply.
@@ -975,7 +1007,10 @@ func (a *WindowProcessor) Equal(b *WindowProcessor) bool {
 		slices.EqualFunc(a.Routes, b.Routes, func(x, y WindowRoute) bool {
 			return x.Equal(&y)
 		}) &&
-		a.Alignment.Equal(b.Alignment)
+		a.Alignment.Equal(b.Alignment) &&
+		slices.Equal(a.Groups, b.Groups) &&
+		a.All == b.All &&
+		a.Session.Equal(b.Session)
 }
 
 // Equal compares all fields deeply.

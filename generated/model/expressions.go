@@ -265,6 +265,18 @@ func (v *Reorderer) expressions(path string, visit func(path string, e Expressio
 	}
 }
 
+func (v *RankingKey) expressions(path string, visit func(path string, e Expression)) {
+	if v.Value != nil {
+		visit(path+"value", v.Value)
+	}
+}
+
+func (v *Ranking) expressions(path string, visit func(path string, e Expression)) {
+	for i := range v.Keys {
+		v.Keys[i].expressions(path+"keys["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
 func (v *WindowRoute) expressions(path string, visit func(path string, e Expression)) {
 	for i := range v.Set {
 		v.Set[i].expressions(path+"set["+strconv.Itoa(i)+"].", visit)
@@ -273,6 +285,9 @@ func (v *WindowRoute) expressions(path string, visit func(path string, e Express
 		visit(path+"where", v.Where)
 	}
 	expressionsMessageError(v.MessageError, path+"message_error.", visit)
+	if v.Ranking != nil {
+		v.Ranking.expressions(path+"ranking.", visit)
+	}
 }
 
 func (v *WindowProcessor) expressions(path string, visit func(path string, e Expression)) {

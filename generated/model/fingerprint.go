@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "e094c11f529dd1e3622ab3a041be64c76a1256b896fffa285b37948957c31583"
+const Fingerprint = "7efd39e3ebffe60c34022c825d8e0c33811488263c2ac20c7e66d696a8ed4569"

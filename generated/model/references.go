@@ -408,6 +408,16 @@ func (v *Reorderer) references(path string, visit func(Reference)) {
 	}
 }
 
+func (v *RankingKey) references(path string, visit func(Reference)) {
+	referencesExpression(v.Value, path+"value.", visit)
+}
+
+func (v *Ranking) references(path string, visit func(Reference)) {
+	for i := range v.Keys {
+		v.Keys[i].references(path+"keys["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
 func (v *WindowRoute) references(path string, visit func(Reference)) {
 	if v.Relay != "" {
 		visit(Reference{
@@ -422,6 +432,9 @@ func (v *WindowRoute) references(path string, visit func(Reference)) {
 	}
 	referencesExpression(v.Where, path+"where.", visit)
 	referencesMessageError(v.MessageError, path+"message_error.", visit)
+	if v.Ranking != nil {
+		v.Ranking.references(path+"ranking.", visit)
+	}
 }
 
 func (v *WindowProcessor) references(path string, visit func(Reference)) {

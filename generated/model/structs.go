@@ -1136,7 +1136,8 @@ func (m *Reorderer) ModelKey() Key {
 	}
 }
 
-// WindowBound: A bound of WIDTH or STEP; a zero part is not written, and at least one is.
+// WindowBound: A bound of WIDTH or STEP; a zero part is not written. WIDTH ALL has neither bound,
+// and sessions have no STEP.
 type WindowBound struct {
 	// Messages: Row count; 0 when absent.
 	Messages uint64
@@ -1151,6 +1152,36 @@ type WindowAlignment struct {
 	Offset *Duration
 	// Lateness: How far the watermark must have passed the end of a window; 0 when absent.
 	Lateness *Duration
+	// LatenessAll: LATENESS ALL: every window stays open until the input ends.
+	LatenessAll bool
+}
+
+// WindowSession: GAP: a window ends where its branch pauses, or when it has its WIDTH. The
+// watermark closes it.
+type WindowSession struct {
+	// Gap: A row that lies so far behind the last one begins a new session.
+	Gap Duration
+	// Lateness: How far the watermark must have passed the end of a session.
+	Lateness Duration
+}
+
+// RankingKey: One item of ORDER BY; nulls come last in both directions.
+type RankingKey struct {
+	// Value: A scalar of the finished row.
+	Value Expression
+	// Descending: DESC.
+	Descending bool
+}
+
+// Ranking: ORDER BY of a window route. It sorts the rows of one window after WHERE; ties go by
+// the grouped fields.
+type Ranking struct {
+	// Keys: In written order.
+	Keys []RankingKey
+	// Limit: The most rows of one window; 0 when absent.
+	Limit uint64
+	// Field: RANK AS: the I64 field that numbers the rows from 1; empty when absent.
+	Field string
 }
 
 // WindowRoute: One TO of a window processor, which emits by its STEP and not by a flush.
@@ -1163,6 +1194,8 @@ type WindowRoute struct {
 	Where Expression
 	// MessageError: Policy for failed rows.
 	MessageError MessageError
+	// Ranking: Absent for groups in the order of their first rows.
+	Ranking *Ranking
 }
 
 // WindowProcessor: Aggregates over windows of rows.
@@ -1191,6 +1224,13 @@ type WindowProcessor struct {
 	Routes []WindowRoute
 	// Alignment: Absent for windows that start at their first row.
 	Alignment *WindowAlignment
+	// Groups: GROUP BY: fields of the input. A route that does not set the field of the same name
+	// gets their values there.
+	Groups []string
+	// All: WIDTH ALL: one window that the end of the input closes.
+	All bool
+	// Session: Present for GAP; Width then holds a duration.
+	Session *WindowSession
 }
 
 // ModelKind gives the kind of this Model.

@@ -444,6 +444,15 @@ func (v *Reorderer) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *WindowAlignment) Unreleased() string {
+	if v.LatenessAll {
+		return "WindowAlignment.LatenessAll"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *WindowRoute) Unreleased() string {
 	for i := range v.Set {
 		if name := v.Set[i].Unreleased(); name != "" {
@@ -455,6 +464,9 @@ func (v *WindowRoute) Unreleased() string {
 	}
 	if name := UnreleasedMessageError(v.MessageError); name != "" {
 		return name
+	}
+	if v.Ranking != nil {
+		return "WindowRoute.Ranking"
 	}
 	return ""
 }
@@ -479,6 +491,20 @@ func (v *WindowProcessor) Unreleased() string {
 		if name := v.Routes[i].Unreleased(); name != "" {
 			return name
 		}
+	}
+	if v.Alignment != nil {
+		if name := v.Alignment.Unreleased(); name != "" {
+			return name
+		}
+	}
+	if len(v.Groups) > 0 {
+		return "WindowProcessor.Groups"
+	}
+	if v.All {
+		return "WindowProcessor.All"
+	}
+	if v.Session != nil {
+		return "WindowProcessor.Session"
 	}
 	return ""
 }

@@ -1317,6 +1317,9 @@ func (v *WindowAlignment) ToWire(w modelwire.WindowAlignment, e *canonical.Encod
 	if v.Lateness != nil {
 		canonical.PutStruct(e, "lateness", w.NewLateness, v.Lateness.ToWire)
 	}
+	if v.LatenessAll {
+		w.SetLatenessAll(v.LatenessAll)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -1329,6 +1332,45 @@ func (v *WindowAlignment) FromWire(w modelwire.WindowAlignment, d *canonical.Dec
 		v.Lateness = new(Duration)
 		canonical.Struct(d, "lateness", w.Lateness, v.Lateness.FromWire)
 	}
+	v.LatenessAll = w.LatenessAll()
+}
+
+// ToWire fills the wire form of the record.
+func (v *WindowSession) ToWire(w modelwire.WindowSession, e *canonical.Encoder) {
+	canonical.PutStruct(e, "gap", w.NewGap, v.Gap.ToWire)
+	canonical.PutStruct(e, "lateness", w.NewLateness, v.Lateness.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *WindowSession) FromWire(w modelwire.WindowSession, d *canonical.Decoder) {
+	canonical.Struct(d, "gap", w.Gap, v.Gap.FromWire)
+	canonical.Struct(d, "lateness", w.Lateness, v.Lateness.FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *RankingKey) ToWire(w modelwire.RankingKey, e *canonical.Encoder) {
+	canonical.PutUnion(e, "value", v.Value, w.NewValue, ExpressionToWire)
+	w.SetDescending(v.Descending)
+}
+
+// FromWire reads the wire form of the record.
+func (v *RankingKey) FromWire(w modelwire.RankingKey, d *canonical.Decoder) {
+	v.Value = canonical.Union(d, "value", w.Value, ExpressionFromWire)
+	v.Descending = w.Descending()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Ranking) ToWire(w modelwire.Ranking, e *canonical.Encoder) {
+	canonical.PutStructs(e, "keys", v.Keys, w.NewKeys, (*RankingKey).ToWire)
+	w.SetLimit(v.Limit)
+	e.Text("field", v.Field, w.SetField)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Ranking) FromWire(w modelwire.Ranking, d *canonical.Decoder) {
+	v.Keys = canonical.Structs(d, "keys", w.Keys, (*RankingKey).FromWire)
+	v.Limit = w.Limit()
+	v.Field = d.Text("field", w.Field)
 }
 
 // ToWire fills the wire form of the record.
@@ -1339,6 +1381,9 @@ func (v *WindowRoute) ToWire(w modelwire.WindowRoute, e *canonical.Encoder) {
 		canonical.PutUnion(e, "where", v.Where, w.NewWhere, ExpressionToWire)
 	}
 	canonical.PutUnion(e, "message_error", v.MessageError, w.NewMessageError, MessageErrorToWire)
+	if v.Ranking != nil {
+		canonical.PutStruct(e, "ranking", w.NewRanking, v.Ranking.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -1349,6 +1394,10 @@ func (v *WindowRoute) FromWire(w modelwire.WindowRoute, d *canonical.Decoder) {
 		v.Where = canonical.Union(d, "where", w.Where, ExpressionFromWire)
 	}
 	v.MessageError = canonical.Union(d, "message_error", w.MessageError, MessageErrorFromWire)
+	if w.HasRanking() {
+		v.Ranking = new(Ranking)
+		canonical.Struct(d, "ranking", w.Ranking, v.Ranking.FromWire)
+	}
 }
 
 // ToWire fills the wire form of the record.
@@ -1366,9 +1415,16 @@ func (v *WindowProcessor) ToWire(w modelwire.WindowProcessor, e *canonical.Encod
 	canonical.PutStruct(e, "step", w.NewStep, v.Step.ToWire)
 	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
 	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
-	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*WindowRoute).ToWire)
+	canonical.PutStructs(e, "routes", v.Routes, canonical.SizedList(w.Segment(), v.Routes, (*WindowRoute).WireSize, w.SetRoutes), (*WindowRoute).ToWire)
 	if v.Alignment != nil {
-		canonical.PutStruct(e, "alignment", w.NewAlignment, v.Alignment.ToWire)
+		canonical.PutStruct(e, "alignment", canonical.Sized(w.Segment(), v.Alignment.WireSize(), w.SetAlignment), v.Alignment.ToWire)
+	}
+	canonical.PutTexts(e, "groups", v.Groups, w.NewGroups)
+	if v.All {
+		w.SetAll(v.All)
+	}
+	if v.Session != nil {
+		canonical.PutStruct(e, "session", w.NewSession, v.Session.ToWire)
 	}
 }
 
@@ -1392,6 +1448,12 @@ func (v *WindowProcessor) FromWire(w modelwire.WindowProcessor, d *canonical.Dec
 	if w.HasAlignment() {
 		v.Alignment = new(WindowAlignment)
 		canonical.Struct(d, "alignment", w.Alignment, v.Alignment.FromWire)
+	}
+	v.Groups = canonical.Texts(d, "groups", w.Groups)
+	v.All = w.All()
+	if w.HasSession() {
+		v.Session = new(WindowSession)
+		canonical.Struct(d, "session", w.Session, v.Session.FromWire)
 	}
 }
 

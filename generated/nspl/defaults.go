@@ -55,6 +55,12 @@ var DefaultEndpointQuiesce = Default[IQuiesceContext]{"ON QUIESCE REJECT RETRY A
 // DefaultPushedQuiesce stands for a missing ON QUIESCE and MODE of any other source.
 var DefaultPushedQuiesce = Default[IQuiesceContext]{"ON QUIESCE BUFFER MAX SIZE 16MiB ON OVERFLOW DROP OLDEST", (*NsplParser).Quiesce}
 
+// DefaultSessionWidth stands for a missing WIDTH behind GAP.
+var DefaultSessionWidth = Default[ISessionWidthContext]{"WIDTH 1d", (*NsplParser).SessionWidth}
+
+// DefaultSessionLateness stands for a missing LATENESS behind GAP.
+var DefaultSessionLateness = Default[IWindowLatenessContext]{"LATENESS 1m", (*NsplParser).WindowLateness}
+
 // DefaultFlush stands for a missing FLUSH.
 var DefaultFlush = Default[IFlushContext]{"FLUSH IMMEDIATE", (*NsplParser).Flush}
 

@@ -65,9 +65,9 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','", "';'",
-		"'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='",
-		"'+'", "'*'", "'/'", "'%'", "'=='", "'<>'", "'||'",
+		"", "", "", "", "", "", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'",
+		"','", "';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'",
+		"'>='", "'<='", "'+'", "'*'", "'/'", "'%'", "'=='", "'<>'", "'||'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -118,17 +118,18 @@ func nspllexerLexerInit() {
 		"TEXT", "TRANSACTION", "TRANSACTIONS", "CSV", "DATE", "DECIMAL", "FORM",
 		"HEADER", "REST", "SECRET", "SEPARATOR", "SIGNATURE", "WITHOUT", "ALIGNED",
 		"LATENESS", "KEEP", "TOMBSTONE", "UNNEST", "EPOCH", "EPOCH_MS", "BETWEEN",
-		"DISTINCT", "ILIKE", "IS", "LIKE", "ADMIN", "CERTIFICATE", "CHANGE",
-		"EXPIRES", "GRANT", "GRANTS", "READ", "REVOKE", "TOKEN", "TOKENS", "USERS",
-		"MODELS", "REBALANCE", "ROTO_0_13", "CASE", "WHEN", "THEN", "ELSE",
-		"END", "INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE", "UINT8",
-		"INT8", "UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64", "FLOAT32",
-		"FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE",
-		"COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
-		"LEFT_PARENTHESIS", "RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK",
-		"COLON", "DOT", "MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
-		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL",
-		"LESS_OR_GREATER", "DOUBLE_BAR", "UNKNOWN",
+		"DISTINCT", "ILIKE", "IS", "LIKE", "ASC", "DESC", "GAP", "LIMIT", "ORDER",
+		"ADMIN", "CERTIFICATE", "CHANGE", "EXPIRES", "GRANT", "GRANTS", "READ",
+		"REVOKE", "TOKEN", "TOKENS", "USERS", "MODELS", "REBALANCE", "ROTO_0_13",
+		"CASE", "WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT",
+		"RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32",
+		"UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL",
+		"QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE",
+		"LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS", "RIGHT_PARENTHESIS",
+		"COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT", "MINUS", "EQUAL",
+		"NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL", "LESS_OR_EQUAL",
+		"PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL", "LESS_OR_GREATER",
+		"DOUBLE_BAR", "UNKNOWN",
 	}
 	staticData.RuleNames = []string{
 		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
@@ -140,7 +141,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 419, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 424, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -159,11 +160,11 @@ func nspllexerLexerInit() {
 		18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20, 1, 20, 1, 21, 1, 21, 1, 22, 1, 22,
 		1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1, 24, 1, 25, 1, 25, 1, 26, 1, 26, 1,
 		27, 1, 27, 1, 28, 1, 28, 1, 28, 1, 29, 1, 29, 1, 29, 1, 30, 1, 30, 1, 30,
-		1, 31, 1, 31, 0, 0, 32, 1, 388, 3, 389, 5, 390, 7, 391, 9, 392, 11, 393,
-		13, 394, 15, 395, 17, 396, 19, 397, 21, 398, 23, 399, 25, 400, 27, 401,
-		29, 402, 31, 403, 33, 404, 35, 405, 37, 406, 39, 407, 41, 408, 43, 409,
-		45, 410, 47, 411, 49, 412, 51, 413, 53, 414, 55, 415, 57, 416, 59, 417,
-		61, 418, 63, 419, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
+		1, 31, 1, 31, 0, 0, 32, 1, 393, 3, 394, 5, 395, 7, 396, 9, 397, 11, 398,
+		13, 399, 15, 400, 17, 401, 19, 402, 21, 403, 23, 404, 25, 405, 27, 406,
+		29, 407, 31, 408, 33, 409, 35, 410, 37, 411, 39, 412, 41, 413, 43, 414,
+		45, 415, 47, 416, 49, 417, 51, 418, 53, 419, 55, 420, 57, 421, 59, 422,
+		61, 423, 63, 424, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
 		65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57, 2, 0, 10, 10, 39,
 		39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133, 133, 160, 160, 5760,
 		5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287, 12288, 12288, 2,
@@ -621,72 +622,77 @@ const (
 	NsplLexerILIKE             = 351
 	NsplLexerIS                = 352
 	NsplLexerLIKE              = 353
-	NsplLexerADMIN             = 354
-	NsplLexerCERTIFICATE       = 355
-	NsplLexerCHANGE            = 356
-	NsplLexerEXPIRES           = 357
-	NsplLexerGRANT             = 358
-	NsplLexerGRANTS            = 359
-	NsplLexerREAD              = 360
-	NsplLexerREVOKE            = 361
-	NsplLexerTOKEN             = 362
-	NsplLexerTOKENS            = 363
-	NsplLexerUSERS             = 364
-	NsplLexerMODELS            = 365
-	NsplLexerREBALANCE         = 366
-	NsplLexerROTO_0_13         = 367
-	NsplLexerCASE              = 368
-	NsplLexerWHEN              = 369
-	NsplLexerTHEN              = 370
-	NsplLexerELSE              = 371
-	NsplLexerEND               = 372
-	NsplLexerINPUT             = 373
-	NsplLexerMETADATA          = 374
-	NsplLexerPARTIAL_OUTPUT    = 375
-	NsplLexerRELAY_STATE       = 376
-	NsplLexerUINT8             = 377
-	NsplLexerINT8              = 378
-	NsplLexerUINT16            = 379
-	NsplLexerINT16             = 380
-	NsplLexerUINT32            = 381
-	NsplLexerINT32             = 382
-	NsplLexerUINT64            = 383
-	NsplLexerINT64             = 384
-	NsplLexerFLOAT32           = 385
-	NsplLexerFLOAT64           = 386
-	NsplLexerUTF8              = 387
-	NsplLexerWORD              = 388
-	NsplLexerNUMERAL           = 389
-	NsplLexerQUOTED            = 390
-	NsplLexerDOLLAR_QUOTED     = 391
-	NsplLexerSPACE             = 392
-	NsplLexerCOMMENT           = 393
-	NsplLexerLEFT_BRACE        = 394
-	NsplLexerRIGHT_BRACE       = 395
-	NsplLexerLEFT_BRACKET      = 396
-	NsplLexerRIGHT_BRACKET     = 397
-	NsplLexerLEFT_PARENTHESIS  = 398
-	NsplLexerRIGHT_PARENTHESIS = 399
-	NsplLexerCOMMA             = 400
-	NsplLexerSEMICOLON         = 401
-	NsplLexerSCOPE_MARK        = 402
-	NsplLexerCOLON             = 403
-	NsplLexerDOT               = 404
-	NsplLexerMINUS             = 405
-	NsplLexerEQUAL             = 406
-	NsplLexerNOT_EQUAL         = 407
-	NsplLexerGREATER           = 408
-	NsplLexerLESS              = 409
-	NsplLexerGREATER_OR_EQUAL  = 410
-	NsplLexerLESS_OR_EQUAL     = 411
-	NsplLexerPLUS              = 412
-	NsplLexerSTAR              = 413
-	NsplLexerSLASH             = 414
-	NsplLexerPERCENT           = 415
-	NsplLexerDOUBLE_EQUAL      = 416
-	NsplLexerLESS_OR_GREATER   = 417
-	NsplLexerDOUBLE_BAR        = 418
-	NsplLexerUNKNOWN           = 419
+	NsplLexerASC               = 354
+	NsplLexerDESC              = 355
+	NsplLexerGAP               = 356
+	NsplLexerLIMIT             = 357
+	NsplLexerORDER             = 358
+	NsplLexerADMIN             = 359
+	NsplLexerCERTIFICATE       = 360
+	NsplLexerCHANGE            = 361
+	NsplLexerEXPIRES           = 362
+	NsplLexerGRANT             = 363
+	NsplLexerGRANTS            = 364
+	NsplLexerREAD              = 365
+	NsplLexerREVOKE            = 366
+	NsplLexerTOKEN             = 367
+	NsplLexerTOKENS            = 368
+	NsplLexerUSERS             = 369
+	NsplLexerMODELS            = 370
+	NsplLexerREBALANCE         = 371
+	NsplLexerROTO_0_13         = 372
+	NsplLexerCASE              = 373
+	NsplLexerWHEN              = 374
+	NsplLexerTHEN              = 375
+	NsplLexerELSE              = 376
+	NsplLexerEND               = 377
+	NsplLexerINPUT             = 378
+	NsplLexerMETADATA          = 379
+	NsplLexerPARTIAL_OUTPUT    = 380
+	NsplLexerRELAY_STATE       = 381
+	NsplLexerUINT8             = 382
+	NsplLexerINT8              = 383
+	NsplLexerUINT16            = 384
+	NsplLexerINT16             = 385
+	NsplLexerUINT32            = 386
+	NsplLexerINT32             = 387
+	NsplLexerUINT64            = 388
+	NsplLexerINT64             = 389
+	NsplLexerFLOAT32           = 390
+	NsplLexerFLOAT64           = 391
+	NsplLexerUTF8              = 392
+	NsplLexerWORD              = 393
+	NsplLexerNUMERAL           = 394
+	NsplLexerQUOTED            = 395
+	NsplLexerDOLLAR_QUOTED     = 396
+	NsplLexerSPACE             = 397
+	NsplLexerCOMMENT           = 398
+	NsplLexerLEFT_BRACE        = 399
+	NsplLexerRIGHT_BRACE       = 400
+	NsplLexerLEFT_BRACKET      = 401
+	NsplLexerRIGHT_BRACKET     = 402
+	NsplLexerLEFT_PARENTHESIS  = 403
+	NsplLexerRIGHT_PARENTHESIS = 404
+	NsplLexerCOMMA             = 405
+	NsplLexerSEMICOLON         = 406
+	NsplLexerSCOPE_MARK        = 407
+	NsplLexerCOLON             = 408
+	NsplLexerDOT               = 409
+	NsplLexerMINUS             = 410
+	NsplLexerEQUAL             = 411
+	NsplLexerNOT_EQUAL         = 412
+	NsplLexerGREATER           = 413
+	NsplLexerLESS              = 414
+	NsplLexerGREATER_OR_EQUAL  = 415
+	NsplLexerLESS_OR_EQUAL     = 416
+	NsplLexerPLUS              = 417
+	NsplLexerSTAR              = 418
+	NsplLexerSLASH             = 419
+	NsplLexerPERCENT           = 420
+	NsplLexerDOUBLE_EQUAL      = 421
+	NsplLexerLESS_OR_GREATER   = 422
+	NsplLexerDOUBLE_BAR        = 423
+	NsplLexerUNKNOWN           = 424
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

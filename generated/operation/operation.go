@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "ddf25361bac96f7391f2d8697de152b93b5fb8a247c9b6a4850c0f745cf1fdac"
+const Fingerprint = "1652d6a459f6acf23d07ba6fb90c5226610cacded853058f6a80455652309c64"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"

@@ -872,6 +872,22 @@ func (v *Route) Clone() *Route {
 	c.Keys = v.Keys.Clone()
 	c.Flush = v.Flush.Clone()
 	c.OnError = *v.OnError.Clone()
+	c.Ranking = v.Ranking.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Ranking) Clone() *Ranking {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Keys = *v.Keys.Clone()
+	c.Descending = slices.Clone(v.Descending)
+	if v.Column != nil {
+		copied := *v.Column
+		c.Column = &copied
+	}
 	return &c
 }
 
@@ -1184,6 +1200,7 @@ func (v *WindowProcessor) Clone() *WindowProcessor {
 	}
 	c.StateFingerprint = slices.Clone(v.StateFingerprint)
 	c.Alignment = v.Alignment.Clone()
+	c.Groups = slices.Clone(v.Groups)
 	return &c
 }
 

@@ -3,6 +3,7 @@
 package revision
 
 import (
+	"math"
 	"nervix/generated/canonical"
 	"nervix/generated/revision/revisionwire"
 )
@@ -1616,9 +1617,19 @@ func (v *StateDependency) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Route) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 4)
+	if v.Ranking != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Route) Encode() ([]byte, error) {
-	return canonical.Encode("Route", revisionwire.NewRootRoute, v.ToWire)
+	return canonical.Encode("Route", canonical.Root[revisionwire.Route](v.WireSize()), v.ToWire)
 }
 
 // DecodeRoute reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1632,6 +1643,25 @@ func DecodeRoute(data []byte) (*Route, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Route) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Ranking) Encode() ([]byte, error) {
+	return canonical.Encode("Ranking", revisionwire.NewRootRanking, v.ToWire)
+}
+
+// DecodeRanking reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRanking(data []byte) (*Ranking, error) {
+	v := new(Ranking)
+	if err := canonical.Decode("Ranking", data, revisionwire.ReadRootRanking, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Ranking) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
@@ -2131,9 +2161,22 @@ func (v *Histogram) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Accumulator) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if v.By != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
+	if math.Float64bits(v.Percent) != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(3, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Accumulator) Encode() ([]byte, error) {
-	return canonical.Encode("Accumulator", revisionwire.NewRootAccumulator, v.ToWire)
+	return canonical.Encode("Accumulator", canonical.Root[revisionwire.Accumulator](v.WireSize()), v.ToWire)
 }
 
 // DecodeAccumulator reads canonical bytes and refuses any others with a *canonical.Error.
@@ -2156,6 +2199,15 @@ func (v *WindowProcessor) WireSize() canonical.Size {
 	size := canonical.SizeOf(0, 6)
 	if v.Alignment != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 7))
+	}
+	if len(v.Groups) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 8))
+	}
+	if v.Gap != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	if v.UntilEnd {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
 	}
 	return size
 }

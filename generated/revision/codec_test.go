@@ -694,6 +694,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.Route).Equal,
 		})
 	})
+	t.Run("Ranking", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Ranking]{
+			Clone:  (*revision.Ranking).Clone,
+			Decode: revision.DecodeRanking,
+			Draw:   revisiontest.Ranking(),
+			Encode: (*revision.Ranking).Encode,
+			Equal:  (*revision.Ranking).Equal,
+		})
+	})
 	t.Run("Retry", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Retry]{
 			Clone:  (*revision.Retry).Clone,

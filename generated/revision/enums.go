@@ -1191,10 +1191,30 @@ const (
 	AggregateWindowEnd
 	// Number of rows; it has no argument.
 	AggregateRows
+	// The value that the rows of a group share.
+	AggregateGrouped
+	// True values.
+	AggregateCountIf
+	// Value of the row with the least key.
+	AggregateArgMin
+	// Value of the row with the greatest key.
+	AggregateArgMax
+	// Population variance.
+	AggregateVarPop
+	// Sample variance.
+	AggregateVarSamp
+	// Population standard deviation.
+	AggregateStddevPop
+	// Sample standard deviation; null for one value.
+	AggregateStddevSamp
+	// Interpolated percentile.
+	AggregateQuantile
+	// The values in order of time.
+	AggregateCollect
 )
 
 // aggregateTotal is the number of values of Aggregate.
-const aggregateTotal = 13
+const aggregateTotal = 23
 
 var aggregateNames = [aggregateTotal]string{
 	"COUNT",
@@ -1210,6 +1230,16 @@ var aggregateNames = [aggregateTotal]string{
 	"WINDOW_START",
 	"WINDOW_END",
 	"ROWS",
+	"GROUPED",
+	"COUNT_IF",
+	"ARG_MIN",
+	"ARG_MAX",
+	"VAR_POP",
+	"VAR_SAMP",
+	"STDDEV_POP",
+	"STDDEV_SAMP",
+	"QUANTILE",
+	"COLLECT",
 }
 var aggregateTexts = [aggregateTotal]string{
 	"COUNT",
@@ -1225,6 +1255,16 @@ var aggregateTexts = [aggregateTotal]string{
 	"WINDOW_START",
 	"WINDOW_END",
 	"ROWS",
+	"GROUPED",
+	"COUNT_IF",
+	"ARG_MIN",
+	"ARG_MAX",
+	"VAR_POP",
+	"VAR_SAMP",
+	"STDDEV_POP",
+	"STDDEV_SAMP",
+	"QUANTILE",
+	"COLLECT",
 }
 
 // Valid tells whether v is a declared value.

@@ -822,7 +822,19 @@ func (a *Route) Equal(b *Route) bool {
 		a.Construction.Equal(&b.Construction) &&
 		a.Keys.Equal(b.Keys) &&
 		a.Flush.Equal(b.Flush) &&
-		a.OnError.Equal(&b.OnError)
+		a.OnError.Equal(&b.OnError) &&
+		a.Ranking.Equal(b.Ranking)
+}
+
+// Equal compares all fields deeply.
+func (a *Ranking) Equal(b *Ranking) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Keys.Equal(&b.Keys) &&
+		slices.Equal(a.Descending, b.Descending) &&
+		a.Limit == b.Limit &&
+		(a.Column == nil) == (b.Column == nil) && (a.Column == nil || *a.Column == *b.Column)
 }
 
 // Equal compares all fields deeply.
@@ -1102,7 +1114,9 @@ func (a *Accumulator) Equal(b *Accumulator) bool {
 	return a.Histogram.Equal(b.Histogram) &&
 		a.Aggregate == b.Aggregate &&
 		a.Argument == b.Argument &&
-		a.Type.Equal(&b.Type)
+		a.Type.Equal(&b.Type) &&
+		a.By == b.By &&
+		math.Float64bits(a.Percent) == math.Float64bits(b.Percent)
 }
 
 // Equal compares all fields deeply.
@@ -1120,7 +1134,10 @@ func (a *WindowProcessor) Equal(b *WindowProcessor) bool {
 			return x.Equal(&y)
 		}) &&
 		bytes.Equal(a.StateFingerprint, b.StateFingerprint) &&
-		a.Alignment.Equal(b.Alignment)
+		a.Alignment.Equal(b.Alignment) &&
+		slices.Equal(a.Groups, b.Groups) &&
+		a.Gap == b.Gap &&
+		a.UntilEnd == b.UntilEnd
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "b482936227b0eb16b1d3a28ca60691d16fbf27142a112c58b846456501412f79"
+const Fingerprint = "d2765140f6d131c2f5cdf0d2f9869a1dc9242a45c20da403af05e12571db14f7"

@@ -788,6 +788,21 @@ type Route struct {
 	Flush *Flush
 	// OnError: Failed rows.
 	OnError ErrorPolicy
+	// Ranking: Of a window processor.
+	Ranking *Ranking
+}
+
+// Ranking: Sorts the finished rows of each window. Nulls come last, and ties go by the grouped
+// values.
+type Ranking struct {
+	// Keys: They read OUTPUT.
+	Keys Values
+	// Descending: The keys with DESC.
+	Descending []uint32
+	// Limit: The most rows of one window; 0 for all.
+	Limit uint64
+	// Column: The I64 column that numbers the rows from 1.
+	Column *uint32
 }
 
 // Retry: Delays that double from Backoff to Max.
@@ -1075,6 +1090,10 @@ type Accumulator struct {
 	Argument uint32
 	// Type: Result type.
 	Type datatype.Type
+	// By: Index in Arguments of the key of ARG_MIN and ARG_MAX.
+	By uint32
+	// Percent: Of QUANTILE.
+	Percent float64
 }
 
 // WindowProcessor: Processor plan of a window processor.
@@ -1091,11 +1110,18 @@ type WindowProcessor struct {
 	Accumulators []Accumulator
 	// StateFingerprint: Identity of the window model; retained rows of another one are not restored.
 	StateFingerprint []byte
-	// Alignment: Absent for windows that start at their first row.
+	// Alignment: Present for ALIGNED windows and for sessions.
 	Alignment *Alignment
+	// Groups: The GROUPED accumulators in the order of GROUP BY.
+	Groups []uint32
+	// Gap: Nanoseconds of the pause that ends a session; 0 for other windows.
+	Gap int64
+	// UntilEnd: Only the end of a replay's input closes windows.
+	UntilEnd bool
 }
 
-// Alignment: Windows that start at multiples of their step.
+// Alignment: Windows that the watermark closes. Unless they are sessions, they start at multiples
+// of their step.
 type Alignment struct {
 	// Offset: Nanoseconds by which every start is later; less than the step.
 	Offset int64

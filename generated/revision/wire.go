@@ -3,6 +3,7 @@
 package revision
 
 import (
+	"math"
 	"nervix/generated/canonical"
 	"nervix/generated/datatype"
 	"nervix/generated/revision/revisionwire"
@@ -1202,6 +1203,9 @@ func (v *Route) ToWire(w revisionwire.Route, e *canonical.Encoder) {
 		canonical.PutStruct(e, "flush", w.NewFlush, v.Flush.ToWire)
 	}
 	canonical.PutStruct(e, "on_error", w.NewOnError, v.OnError.ToWire)
+	if v.Ranking != nil {
+		canonical.PutStruct(e, "ranking", w.NewRanking, v.Ranking.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -1217,6 +1221,32 @@ func (v *Route) FromWire(w revisionwire.Route, d *canonical.Decoder) {
 		canonical.Struct(d, "flush", w.Flush, v.Flush.FromWire)
 	}
 	canonical.Struct(d, "on_error", w.OnError, v.OnError.FromWire)
+	if w.HasRanking() {
+		v.Ranking = new(Ranking)
+		canonical.Struct(d, "ranking", w.Ranking, v.Ranking.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *Ranking) ToWire(w revisionwire.Ranking, e *canonical.Encoder) {
+	canonical.PutStruct(e, "keys", w.NewKeys, v.Keys.ToWire)
+	canonical.PutScalars(e, "descending", v.Descending, w.NewDescending)
+	w.SetLimit(v.Limit)
+	if v.Column != nil {
+		w.SetColumnPresent(true)
+		w.SetColumn(*v.Column)
+	}
+}
+
+// FromWire reads the wire form of the record.
+func (v *Ranking) FromWire(w revisionwire.Ranking, d *canonical.Decoder) {
+	canonical.Struct(d, "keys", w.Keys, v.Keys.FromWire)
+	v.Descending = canonical.Scalars[uint32](d, "descending", w.Descending)
+	v.Limit = w.Limit()
+	if w.ColumnPresent() {
+		value := w.Column()
+		v.Column = &value
+	}
 }
 
 // ToWire fills the wire form of the record.
@@ -1403,7 +1433,7 @@ func (v *Ingestor) ToWire(w revisionwire.Ingestor, e *canonical.Encoder) {
 	if v.Filter != nil {
 		canonical.PutStruct(e, "filter", w.NewFilter, v.Filter.ToWire)
 	}
-	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*Route).ToWire)
+	canonical.PutStructs(e, "routes", v.Routes, canonical.SizedList(w.Segment(), v.Routes, (*Route).WireSize, w.SetRoutes), (*Route).ToWire)
 	canonical.PutEnum(e, "general_error", v.GeneralError, w.SetGeneralError)
 	if v.GeneralRoute != nil {
 		canonical.PutStruct(e, "general_route", w.NewGeneralRoute, v.GeneralRoute.ToWire)
@@ -1633,6 +1663,12 @@ func (v *Accumulator) ToWire(w revisionwire.Accumulator, e *canonical.Encoder) {
 	canonical.PutEnum(e, "aggregate", v.Aggregate, w.SetAggregate)
 	w.SetArgument(v.Argument)
 	canonical.PutStruct(e, "type", w.NewType, v.Type.ToWire)
+	if v.By != 0 {
+		w.SetBy(v.By)
+	}
+	if math.Float64bits(v.Percent) != 0 {
+		w.SetPercent(v.Percent)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -1644,6 +1680,8 @@ func (v *Accumulator) FromWire(w revisionwire.Accumulator, d *canonical.Decoder)
 	v.Aggregate = canonical.Enum[Aggregate](d, "aggregate", w.Aggregate())
 	v.Argument = w.Argument()
 	canonical.Struct(d, "type", w.Type, v.Type.FromWire)
+	v.By = w.By()
+	v.Percent = w.Percent()
 }
 
 // ToWire fills the wire form of the record.
@@ -1652,10 +1690,17 @@ func (v *WindowProcessor) ToWire(w revisionwire.WindowProcessor, e *canonical.En
 	canonical.PutStruct(e, "step", w.NewStep, v.Step.ToWire)
 	canonical.PutStruct(e, "arguments", w.NewArguments, v.Arguments.ToWire)
 	canonical.PutStructs(e, "argument_types", v.ArgumentTypes, w.NewArgumentTypes, (*datatype.Type).ToWire)
-	canonical.PutStructs(e, "accumulators", v.Accumulators, w.NewAccumulators, (*Accumulator).ToWire)
+	canonical.PutStructs(e, "accumulators", v.Accumulators, canonical.SizedList(w.Segment(), v.Accumulators, (*Accumulator).WireSize, w.SetAccumulators), (*Accumulator).ToWire)
 	e.Bytes("state_fingerprint", v.StateFingerprint, w.SetStateFingerprint)
 	if v.Alignment != nil {
 		canonical.PutStruct(e, "alignment", w.NewAlignment, v.Alignment.ToWire)
+	}
+	canonical.PutScalars(e, "groups", v.Groups, w.NewGroups)
+	if v.Gap != 0 {
+		w.SetGap(v.Gap)
+	}
+	if v.UntilEnd {
+		w.SetUntilEnd(v.UntilEnd)
 	}
 }
 
@@ -1671,6 +1716,9 @@ func (v *WindowProcessor) FromWire(w revisionwire.WindowProcessor, d *canonical.
 		v.Alignment = new(Alignment)
 		canonical.Struct(d, "alignment", w.Alignment, v.Alignment.FromWire)
 	}
+	v.Groups = canonical.Scalars[uint32](d, "groups", w.Groups)
+	v.Gap = w.Gap()
+	v.UntilEnd = w.UntilEnd()
 }
 
 // ToWire fills the wire form of the record.
@@ -1695,7 +1743,7 @@ func (v *Processor) ToWire(w revisionwire.Processor, e *canonical.Encoder) {
 		canonical.PutStruct(e, "filter", w.NewFilter, v.Filter.ToWire)
 	}
 	canonical.PutUnion(e, "operation", v.Operation, w.NewOperation, ProcessorOperationToWire)
-	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*Route).ToWire)
+	canonical.PutStructs(e, "routes", v.Routes, canonical.SizedList(w.Segment(), v.Routes, (*Route).WireSize, w.SetRoutes), (*Route).ToWire)
 }
 
 // FromWire reads the wire form of the record.

@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "e5b0911cbb2e46314a8c8263951b114651af09155ce8b58a42c351288df73283"
+const Fingerprint = "a0032605b9cc3b51161beb77e1a44888cd56a6ca435fc6b300e7579309a806cc"

@@ -13,6 +13,7 @@ var simple = map[int]*clause.Clause{
 	nspl.NsplParserRULE_defaultSet:         clause.StateDefault,
 	nspl.NsplParserRULE_deduplicateOn:      clause.DeduplicateKey,
 	nspl.NsplParserRULE_orderBy:            clause.OrderKey,
+	nspl.NsplParserRULE_rankingKey:         clause.RankingKey,
 	nspl.NsplParserRULE_tensorInput:        clause.TensorInput,
 	nspl.NsplParserRULE_valueItem:          clause.Values,
 	nspl.NsplParserRULE_httpSink:           clause.RequestPart,

@@ -16,6 +16,8 @@ func (r *reading) dead(word string) bool {
 		return slices.Contains([]string{"DOMAIN", "PACED", "UNPACED", "USER", "RESOURCE"}, word)
 	case word == "IF" && r.within(nspl.NsplParserRULE_dropStatement):
 		return slices.Contains(r.words(1), "exists")
+	case word == "DISTINCT" && r.behind(1) == "(":
+		return r.behind(2) != "count"
 	case word == "AS" && r.levels[0].Rule == nspl.NsplParserRULE_call: // where it fits, a cast offers it
 		return true
 	case r.levels[0].Rule == nspl.NsplParserRULE_nestedType:
@@ -74,7 +76,11 @@ func (r *reading) deadStep(word string) bool {
 	extent, _ := r.in(nspl.NsplParserRULE_windowExtent)
 	words := r.words(extent.Start)
 	step := slices.Index(words, "step")
-	return step >= 0 && !slices.Contains(words[step:], "aligned") && (word == "MESSAGES" || word == "DURATION") && !slices.Contains(words[:step], strings.ToLower(word))
+	if step < 0 || slices.Contains(words[step:], "aligned") {
+		return false
+	}
+	counted := slices.Contains(words[:step], "messages")
+	return word == "MESSAGES" && !counted || word == "DURATION" && counted && step == 3 // WIDTH n MESSAGES alone
 }
 
 // words returns the tokens from one on.

@@ -191,13 +191,13 @@ var contents = map[int]string{
 
 // fits replaces what the grammar allows and a check behind it refuses.
 var fits = strings.NewReplacer("QOS 1 RETRY", "QOS 0 RETRY", "DURATION STEP 1 MESSAGES", "DURATION STEP 1s DURATION",
-	"MESSAGES STEP 5s DURATION", "MESSAGES STEP 1 MESSAGES",
+	"MESSAGES STEP 5s DURATION", "MESSAGES STEP 1 MESSAGES", "WIDTH 5s STEP 5s 1 MESSAGES", "WIDTH 5s 1 MESSAGES STEP 5s 1 MESSAGES",
 	"QUEUE 1 1", "QUEUE 11", "QUEUE 1 w", "QUEUE 1w", "OR REPLACE RESOURCE ", "OR REPLACE VHOST v ",
 	"CLEAN MODE ACK", "CLEAN MODE NO_ACK PARALLEL", "CLEAN QOS 1 MODE ACK", "CLEAN QOS 1 MODE NO_ACK PARALLEL",
 	"ENDPOINT x5 ON QUIESCE SUSPEND", "HTTP x5 EVERY 5s ON QUIESCE SUSPEND")
 
-// starred is a call with a star, which only count takes.
-var starred = regexp.MustCompile(`\w+ \( \* \)`)
+// starred is a call with a star or DISTINCT, which only count takes.
+var starred = regexp.MustCompile(`\w+ \( (\* \)|DISTINCT)`)
 
 // typed begins a call with a type that no cast has, which only JSON_VALUE takes.
 var typed = regexp.MustCompile(`\w+ \( AS `)
@@ -211,7 +211,7 @@ func sentence(pieces []piece) string {
 		}
 		text.WriteString(strings.ReplaceAll(p.text, "?", strconv.Itoa(i)))
 	}
-	return typed.ReplaceAllLiteralString(starred.ReplaceAllString(fits.Replace(text.String()), "count ( * )"), "json_value ( x , 'p' AS ")
+	return typed.ReplaceAllLiteralString(starred.ReplaceAllString(fits.Replace(text.String()), "count ( $1"), "json_value ( x , 'p' AS ")
 }
 
 // branch is one alternative of the grammar: an edge, or one token of an edge that takes several.

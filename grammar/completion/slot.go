@@ -149,6 +149,8 @@ func (r *reading) declared(around int) []Column {
 		return instants(r.last(nspl.SlotSchema))
 	case nspl.NsplParserRULE_timestamp:
 		return instants(r.input())
+	case nspl.NsplParserRULE_groupBy:
+		return r.input()
 	case nspl.NsplParserRULE_branchBinding:
 		level, _ := r.in(nspl.NsplParserRULE_describeStatement)
 		return r.fields(nspl.SlotBranch, r.c.catalogue.Branch(nspl.SlotRelay, r.nameIn(nspl.SlotRelay, level)))

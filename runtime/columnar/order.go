@@ -15,6 +15,10 @@ import (
 // numbers by value with NaN last, text by its bytes. Its memory is reused; it belongs to one
 // goroutine.
 type RowOrder struct {
+	// Descending turns the order of the values of some columns round. NullsLast holds in either direction.
+	Descending []bool
+	NullsLast  bool
+
 	keys RowKeys
 	text []byte
 	ends []int
@@ -42,7 +46,13 @@ func (o *RowOrder) encode(columns []arrow.Array) {
 	o.text, o.ends = o.text[:0], append(o.ends[:0], 0)
 	for row := range columns[0].Len() {
 		for i := range o.keys.columns {
-			o.text = o.keys.columns[i].appendOrdered(o.text, row, kinds[i])
+			start := len(o.text)
+			if o.text = o.keys.columns[i].appendOrdered(o.text, row, kinds[i]); o.NullsLast {
+				o.text[start] ^= 1
+			}
+			for at := start + 1; i < len(o.Descending) && o.Descending[i] && at < len(o.text); at++ {
+				o.text[at] = ^o.text[at]
+			}
 		}
 		o.ends = append(o.ends, len(o.text))
 	}

@@ -187,6 +187,7 @@ func BenchmarkWindow(b *testing.B) {
 				Arguments: revision.Values{Registers: 1, Blocks: []revision.Block{
 					{Instructions: benchLoad(0, revision.ColumnSourceInput, 1, datatype.KindI64)},
 				}},
+				ArgumentTypes: []datatype.Type{number},
 				Accumulators: []revision.Accumulator{
 					{Aggregate: revision.AggregateSum, Type: number},
 					{Aggregate: revision.AggregateMax, Type: number},

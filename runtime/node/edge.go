@@ -24,6 +24,8 @@ type edge struct {
 	// flow is what DESCRIBE shows. It outlives the node, and all its edges of one direction to one
 	// relay share it.
 	flow *summary.Flow
+	// unread tells of a replay, whose measurements nobody sees.
+	unread bool
 }
 
 func newEdge(env *Environment, identity revision.Identity, relay string, sent bool) *edge {
@@ -38,7 +40,7 @@ func newEdge(env *Environment, identity revision.Identity, relay string, sent bo
 	if relay != metric.None {
 		labels.PeerKind, labels.Peer = revision.NodeKindRelay.String(), relay
 	}
-	e := &edge{flow: env.flow(identity, relay, sent)}
+	e := &edge{flow: env.flow(identity, relay, sent), unread: env.Replayed}
 	e.messages = env.Metrics.MessagesTotal.With(labels)
 	e.bytes = env.Metrics.BytesTotal.With(labels)
 	if relay != metric.None || sent {
@@ -59,7 +61,7 @@ func (e *edge) count(b *batch.Batch) {
 
 // pass measures records by their times.
 func (e *edge) pass(times []int64, bytes int) {
-	if len(times) == 0 {
+	if len(times) == 0 || e.unread {
 		return
 	}
 	now := time.Now().UnixNano()

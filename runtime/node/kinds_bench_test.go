@@ -185,6 +185,18 @@ var benchAggregates = map[function.ID]revision.Accumulator{
 	function.CountDistinct: {Aggregate: revision.AggregateCountDistinct, Type: datatype.Type{Kind: datatype.KindI64}},
 	function.WindowStart:   {Aggregate: revision.AggregateWindowStart, Type: datatype.Type{Kind: datatype.KindDatetime}},
 	function.WindowEnd:     {Aggregate: revision.AggregateWindowEnd, Type: datatype.Type{Kind: datatype.KindDatetime}},
+	function.CountIf:       {Aggregate: revision.AggregateCountIf, Type: datatype.Type{Kind: datatype.KindI64}},
+	function.BoolAnd:       {Aggregate: revision.AggregateMin, Type: datatype.Type{Kind: datatype.KindBool}},
+	function.BoolOr:        {Aggregate: revision.AggregateMax, Type: datatype.Type{Kind: datatype.KindBool}},
+	function.ArgMin:        {Aggregate: revision.AggregateArgMin, Type: datatype.Type{Kind: datatype.KindI64}},
+	function.ArgMax:        {Aggregate: revision.AggregateArgMax, Type: datatype.Type{Kind: datatype.KindI64}},
+	function.VarPop:        {Aggregate: revision.AggregateVarPop, Type: datatype.Type{Kind: datatype.KindF64}},
+	function.VarSamp:       {Aggregate: revision.AggregateVarSamp, Type: datatype.Type{Kind: datatype.KindF64}},
+	function.StddevPop:     {Aggregate: revision.AggregateStddevPop, Type: datatype.Type{Kind: datatype.KindF64}},
+	function.StddevSamp:    {Aggregate: revision.AggregateStddevSamp, Type: datatype.Type{Kind: datatype.KindF64}},
+	function.Median:        {Aggregate: revision.AggregateQuantile, Type: datatype.Type{Kind: datatype.KindF64}, Percent: 50},
+	function.Percentile:    {Aggregate: revision.AggregateQuantile, Type: datatype.Type{Kind: datatype.KindF64}, Percent: 95},
+	function.Collect:       {Aggregate: revision.AggregateCollect, Type: datatype.Type{Kind: datatype.KindVec, Element: &datatype.Type{Kind: datatype.KindI64}}},
 	function.PercentileLinearHistogram: {
 		Aggregate: revision.AggregatePercentile, Type: datatype.Type{Kind: datatype.KindF64},
 		Histogram: &revision.Histogram{Percent: 95, Buckets: 100, Maximum: 1e5},
@@ -209,18 +221,18 @@ func BenchmarkAggregate(b *testing.B) {
 				env.Revision.Schemas[2].Fields = []revision.Field{{Name: "result", Type: accumulator.Type}}
 				env.Relays[2] = relay.New("sums", columnar.ArrowSchema(&env.Revision.Schemas[2]), 1)
 				argument := benchLoad(0, revision.ColumnSourceInput, 1, datatype.KindI64)
-				if accumulator.Histogram != nil {
+				if accumulator.Histogram != nil || accumulator.Type.Kind == datatype.KindBool {
 					argument = append(argument, revision.Instruction{Register: 1, Type: accumulator.Type, Step: &revision.CastStep{}})
 				}
 				result := revision.Construction{Registers: 1, Operations: []revision.ConstructionOperation{&revision.AssignColumn{
-					Output: 0, Value: revision.Block{Instructions: benchLoad(0, revision.ColumnSourceAggregate, 0, accumulator.Type.Kind)},
+					Output: 0, Value: revision.Block{Instructions: []revision.Instruction{{Type: accumulator.Type, Step: &revision.Load{Source: revision.ColumnSourceAggregate}}}},
 				}}}
 				benchTake(b, env, clock, &revision.Processor{
 					Inputs: []revision.Input{{Relay: 0}}, Routes: []revision.Route{{Relay: 2, Construction: result}},
 					Operation: &revision.WindowProcessor{
 						Width: revision.WindowBound{Messages: 100}, Step: revision.WindowBound{Messages: step},
-						Arguments:    revision.Values{Registers: 2, Blocks: []revision.Block{{Instructions: argument, Result: uint32(len(argument) - 1)}}},
-						Accumulators: []revision.Accumulator{accumulator},
+						Arguments:     revision.Values{Registers: 2, Blocks: []revision.Block{{Instructions: argument, Result: uint32(len(argument) - 1)}}},
+						ArgumentTypes: []datatype.Type{argument[len(argument)-1].Type}, Accumulators: []revision.Accumulator{accumulator},
 					},
 				}, 10)
 			})

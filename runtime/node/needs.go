@@ -34,6 +34,9 @@ func (needsOf) VisitGuest(*revision.Guest) Needs               { return needsPos
 
 func (needsOf) VisitWindowProcessor(plan *revision.WindowProcessor) Needs {
 	needs := needsPositions
+	if plan.UntilEnd {
+		return needs
+	}
 	if plan.Width.Duration > 0 {
 		needs |= needsProgress
 	}

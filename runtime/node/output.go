@@ -33,10 +33,12 @@ type output struct {
 	timedBuffer
 	// order sorts what leaves the buffer, whose rows carry their tuples behind the columns of the
 	// target; nil keeps the order of arrival.
-	order  *columnar.RowOrder
-	tuple  []datatype.Type
-	failed *errorRoute
-	sent   *edge
+	order *columnar.RowOrder
+	tuple []datatype.Type
+	// ranking is nil unless the route of a window has ORDER BY.
+	ranking *ranking
+	failed  *errorRoute
+	sent    *edge
 	// activated is when the cadence of a generator began; nil elsewhere, and before.
 	activated *int64
 	// partial is the shape of PARTIAL_OUTPUT when this is the send side of an error route.

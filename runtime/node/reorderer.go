@@ -105,11 +105,7 @@ func (r *rows) orderOf(selected []int32) []arrow.Array {
 // sorted sorts buffered rows by the tuples behind their columns, which it removes. Rows of one
 // branch with equal tuples keep the order of their arrival.
 func (o *output) sorted(b *batch.Batch) *batch.Batch {
-	rows := make([]int32, b.Rows)
-	for i := range rows {
-		rows[i] = int32(i)
-	}
-	width := o.target.Schema.NumFields()
+	rows, width := ascending(b.Rows), o.target.Schema.NumFields()
 	o.order.Sort(b.Columns[width:], rows)
 	b.Columns = b.Columns[:width]
 	for i, row := range rows {

@@ -207,7 +207,7 @@ func (t *Task) Left() (retained, waiting int) {
 }
 
 // HeldBy returns the first task that holds the ALIGNED windows of this one open with rows that no time sets free: they
-// wait for state, or for a window to fill. It returns nil when there is none.
+// wait for state, for a window to fill, or for the end of the input. It returns nil when there is none.
 func (t *Task) HeldBy() *Task {
 	if t.needs&needsMarks == 0 {
 		return nil
@@ -223,7 +223,7 @@ func (t *Task) HeldBy() *Task {
 func (t *Task) stuck() bool {
 	_, pending := t.deadline()
 	retained, _ := t.holds()
-	return t.states != nil && t.states.parked.Bytes() > 0 || !pending && retained > 0
+	return t.states != nil && t.states.parked.Bytes() > 0 || !pending && retained > 0 || t.awaitsEnd()
 }
 
 // Overtake lets windows close without the rows that the task retains.

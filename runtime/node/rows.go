@@ -24,7 +24,7 @@ type rows struct {
 	marks     []int64
 	keys      batch.Keys
 	acks      ack.Set
-	// order holds the tuples of the selected rows of a reorderer.
+	// order holds the tuples of the selected rows of a reorderer, or those of a ranking.
 	order []arrow.Array
 	// scriptFailure is shared by the parts of a split batch. It holds why a function has failed one of them.
 	scriptFailure *error

@@ -2,6 +2,8 @@ package node
 
 import (
 	"context"
+	"math"
+	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/prometheus/client_golang/prometheus"
@@ -11,6 +13,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
+	"nervix/runtime/columnar"
 	"nervix/runtime/node/window"
 	"nervix/runtime/program"
 	"nervix/runtime/watermark"
@@ -35,6 +38,8 @@ type windowProcessor struct {
 	listeners watermark.Listeners
 	expected  int64
 	lateRows  prometheus.Counter
+	// concluded tells that the end of the input has closed the windows that waited for it.
+	concluded bool
 }
 
 func (w *windowProcessor) process(ctx context.Context, r *rows) {
@@ -125,13 +130,51 @@ func (w *windowProcessor) emit(ctx context.Context, now int64, from *program.Fra
 		}
 	}
 	if r.count() > 0 {
-		w.task.fanOut(ctx, r)
+		w.route(ctx, r, done.Windows)
 	}
+}
+
+// route runs every route over the rows of finished windows, which have no shares. A window is ranked as a whole.
+func (w *windowProcessor) route(ctx context.Context, r *rows, windows []int32) {
+	parts := []*rows{r}
+	if r.count() > mostEmissions && slices.ContainsFunc(w.task.outputs, func(out *output) bool { return out.ranking == nil }) {
+		selected := r.frame.Selection
+		if parts = nil; selected == nil {
+			selected = ascending(r.frame.Rows)
+		}
+		for some := range slices.Chunk(selected, mostEmissions) {
+			parts = append(parts, r.part(some, 0))
+		}
+	}
+	for _, out := range w.task.outputs {
+		if out.ranking == nil {
+			for _, part := range parts {
+				out.run(ctx, part.fork())
+			}
+			continue
+		}
+		ranked := r.fork()
+		ranked.order = []arrow.Array{columnar.Fixed(arrow.PrimitiveTypes.Int32, len(windows), nil, arrow.GetBytes(windows))}
+		for _, accumulator := range w.plan.Groups {
+			ranked.order = append(ranked.order, r.frame.Aggregate[accumulator])
+		}
+		ranked.order = columnar.TakeAll(ranked.order, r.frame.Selection)
+		out.rank(ctx, ranked)
+	}
+}
+
+func (w *windowProcessor) earliest() int64 {
+	switch {
+	case !w.plan.UntilEnd:
+		return w.windows.Earliest()
+	case w.concluded:
+		return math.MaxInt64
+	}
+	return watermark.None
 }
 
 func (w *windowProcessor) holds() (int, int64)       { return w.windows.Size() }
 func (w *windowProcessor) holdsAcknowledged() bool   { return w.windows.Pinned() }
-func (w *windowProcessor) earliest() int64           { return w.windows.Earliest() }
 func (w *windowProcessor) savedPart() savedTransform { return w.windows }
 func (w *windowProcessor) forgetEnded()              { w.drop(w.windows.Evicted()) }
 func (w *windowProcessor) takeState() stoppedState   { return stoppedWindows{w.windows} }
@@ -142,7 +185,7 @@ func (w *windowProcessor) drop(keys []*branch.Key) {
 
 func (w *windowProcessor) stop(error) {
 	w.readClock(w.task.clock.Now(), w.task.upstream.Load())
-	if w.plan.Alignment != nil {
+	if w.plan.Alignment != nil && !w.plan.UntilEnd {
 		w.followSources(w.task.upstream.Load())
 	}
 	w.windows.Stop()

@@ -29,6 +29,9 @@ func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) 
 		})
 	}
 	w.keySchema = b.derivedRoutes(program.Schemas{Input: b.input, Branch: b.key, Aggregate: aggregateSchema(plan), State: b.state})
+	for i, out := range b.task.outputs {
+		out.ranking = b.ranking(&b.plan.Routes[i])
+	}
 	return w
 }
 

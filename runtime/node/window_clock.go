@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"time"
@@ -69,7 +70,7 @@ const (
 // that nobody has set.
 const unsetClock = int64(365 * 24 * time.Hour)
 
-// mostEmissions bounds the windows that time closes in one batch.
+// mostEmissions bounds the rows of a batch of results. Time closes no further window once it has so many.
 const mostEmissions = 4096
 
 // domainTime converts a span of wall time.
@@ -91,6 +92,8 @@ func (w *windowProcessor) start() {
 func (w *windowProcessor) deadline() (int64, bool) {
 	due, pending := w.windows.Deadline()
 	switch {
+	case w.plan.UntilEnd:
+		return 0, false
 	case w.overdue():
 		return math.MinInt64, true
 	case w.probe.barrier != nil:
@@ -120,8 +123,8 @@ func (w *windowProcessor) urgentFrom(now int64) (int64, bool) {
 
 // pace allows batches for windows that are told by the rows alone, unless a branch can end while its window is open.
 func (w *windowProcessor) pace() Pace {
-	aligned := w.plan.Alignment
-	if aligned != nil && w.task.outlives(clock.Add(w.plan.Width.Duration, aligned.Lateness)) || w.plan.Width.Duration == 0 && w.task.branches == nil {
+	aligned, open := w.plan.Alignment, cmp.Or(w.plan.Gap, w.plan.Width.Duration)
+	if w.plan.UntilEnd || aligned != nil && w.task.outlives(clock.Add(open, aligned.Lateness)) || w.plan.Width.Duration == 0 && w.task.branches == nil {
 		return ByBatch
 	}
 	return ByInstant

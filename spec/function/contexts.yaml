@@ -29,8 +29,8 @@ contexts:
   - {name: ReingestorBranch, text: BRANCHED BY … SET, doc: "Key construction of a reingestor's route; relay_state is that of the incoming branch.", scopes: {bare: Built, branch: Built, message: Finished, output: Finished, input: Input, relay_state: State}}
   - {name: GeneratorSet, text: SET, doc: "SET of a generator's route.", scopes: {bare: Built, output: Built, branch: Branch, relay_state: State}}
   - {name: GeneratorWhere, text: WHERE, doc: "WHERE of a generator's route.", scopes: {bare: Finished, output: Finished, branch: Branch, relay_state: State}}
-  - {name: AggregateArgument, text: an aggregate argument, doc: "An argument of a window aggregate.", scopes: {input: Input}}
-  - {name: WindowSet, text: SET, doc: "SET of a window processor outside of aggregate arguments.", scopes: {bare: Built, output: Built, branch: Branch, relay_state: State}}
+  - {name: AggregateArgument, text: an aggregate argument, doc: "An argument of a window aggregate.", scopes: {bare: Input, input: Input}}
+  - {name: WindowSet, text: SET, doc: "SET of a window processor outside of aggregate arguments. It also reads the fields of GROUP BY, bare or as those of input.", scopes: {bare: Built, output: Built, branch: Branch, relay_state: State}}
   - {name: WindowWhere, text: WHERE, doc: "WHERE of a window processor's route.", scopes: {bare: Finished, output: Finished, branch: Branch, relay_state: State}}
   - {name: TensorInput, text: INPUTS, doc: "Input tensor of an inferencer.", scopes: {bare: Input, input: Input, branch: Branch, relay_state: State}}
   - {name: GeneratedSet, text: SET, doc: "SET of a route of an inferencer or WASM processor.", scopes: {bare: Generated, output: Built, branch: Branch, relay_state: State}}
@@ -53,6 +53,7 @@ contexts:
   - {name: GeneralErrorSet, text: ON GENERAL ERROR, doc: "SET of the route for records that an ingestor refuses.", scopes: {bare: Built, error: Error}}
   - {name: StateDefault, text: DEFAULT, doc: "DEFAULT record of a materialized dependency.", constant: true, scopes: {bare: Built, output: Built}}
   - {name: Invoke, text: INVOKE, doc: "A complete INVOKE call."}
+  - {name: RankingKey, text: ORDER BY, doc: "ORDER BY of a window processor's route.", scopes: {bare: Finished, output: Finished}}
   - {name: FunctionBody, text: the body of a function, doc: "The expression of a UDF; its arguments are the row.", scopes: {bare: Input}}
 sets:
   - {name: everywhere, except: [Invoke]}

@@ -5,7 +5,7 @@ package: statement
 bounds:
   - {name: Span, subject: a duration, most: 9214819200000000000, text: 292y, doc: "Every duration: timeouts, intervals, TTL, MAX TIME, windows, PERIOD and SKEW."}
   - {name: Size, subject: a size, most: 8070450532247928832, text: 7EiB, doc: "Every size of a batch or buffer. Nothing is allocated in advance; the memory budget bounds what is held."}
-  - {name: Count, subject: a count, most: 9223372036854775807, doc: "CAPACITY, PARALLEL MAX, MAX BATCH and the MESSAGES of a window. Nothing is allocated in advance."}
+  - {name: Count, subject: a count, most: 9223372036854775807, doc: "CAPACITY, PARALLEL MAX, MAX BATCH, and the MESSAGES and LIMIT of a window. Nothing is allocated in advance."}
   - {name: Instances, subject: INSTANCES, most: 1024, doc: Each instance of a source has its own goroutine and its own subscription or connections.}
   - {name: Elements, subject: the number of elements, most: 2097152, doc: "An ARRAY with all its dimensions multiplied, or an axis of a tensor. A null ARRAY takes as much memory as any other."}
   - {name: Buckets, subject: the buckets of a histogram, most: 65536, doc: Every window of every branch holds them.}

@@ -48,7 +48,7 @@ structs:
       - {name: States, type: "[]StateDependency", quiesce: ENTITY_PAUSE, aspect: materialized dependencies, doc: Dependencies in written order.}
       - {name: Routes, type: "[]Route", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one.}
   - name: WindowBound
-    doc: A bound of WIDTH or STEP; a zero part is not written, and at least one is.
+    doc: A bound of WIDTH or STEP; a zero part is not written. WIDTH ALL has neither bound, and sessions have no STEP.
     fields:
       - {name: Messages, type: u64, bound: Count, doc: Row count; 0 when absent.}
       - {name: Duration, type: "?Duration", doc: Event time span.}
@@ -57,6 +57,21 @@ structs:
     fields:
       - {name: Offset, type: "?Duration", doc: "Moves every start to a later time; 22h gives the days of UTC+2."}
       - {name: Lateness, type: "?Duration", doc: How far the watermark must have passed the end of a window; 0 when absent.}
+      - {name: LatenessAll, type: bool, doc: "LATENESS ALL: every window stays open until the input ends."}
+  - name: WindowSession
+    doc: "GAP: a window ends where its branch pauses, or when it has its WIDTH. The watermark closes it."
+    fields:
+      - {name: Gap, type: Duration, doc: A row that lies so far behind the last one begins a new session.}
+      - {name: Lateness, type: Duration, doc: How far the watermark must have passed the end of a session.}
+  - name: RankingKey
+    doc: One item of ORDER BY; nulls come last in both directions.
+    fields: [{name: Value, type: Expression, doc: A scalar of the finished row.}, {name: Descending, type: bool, doc: DESC.}]
+  - name: Ranking
+    doc: ORDER BY of a window route. It sorts the rows of one window after WHERE; ties go by the grouped fields.
+    fields:
+      - {name: Keys, type: "[]RankingKey", min: 1, doc: In written order.}
+      - {name: Limit, type: u64, bound: Count, doc: The most rows of one window; 0 when absent.}
+      - {name: Field, type: string, pattern: "(name)?", doc: "RANK AS: the I64 field that numbers the rows from 1; empty when absent."}
   - name: WindowRoute
     doc: One TO of a window processor, which emits by its STEP and not by a flush.
     fields:
@@ -64,6 +79,7 @@ structs:
       - {name: Set, type: "[]Assignment", min: 1, quiesce: ENTITY_PAUSE, aspect: aggregates, doc: Assignments in written order with at least one aggregate.}
       - {name: Where, type: "?Expression", quiesce: DYNAMIC, aspect: route construction, doc: Route predicate on the finished output.}
       - {name: MessageError, type: MessageError, quiesce: NESTED, aspect: error policy, otherwise: ENTITY_PAUSE, untargeted: DYNAMIC, doc: Policy for failed rows.}
+      - {name: Ranking, type: "?Ranking", quiesce: DYNAMIC, aspect: route construction, doc: Absent for groups in the order of their first rows.}
   - name: WindowProcessor
     kind: WINDOW_PROCESSOR
     doc: Aggregates over windows of rows.
@@ -79,6 +95,9 @@ structs:
       - {name: States, type: "[]StateDependency", quiesce: ENTITY_PAUSE, aspect: materialized dependencies, doc: Dependencies in written order.}
       - {name: Routes, type: "[]WindowRoute", min: 1, quiesce: NESTED, aspect: routes, otherwise: ENTITY_PAUSE, doc: At least one.}
       - {name: Alignment, type: "?WindowAlignment", quiesce: ENTITY_PAUSE, aspect: window model, doc: Absent for windows that start at their first row.}
+      - {name: Groups, type: "[]string", pattern: name, quiesce: ENTITY_PAUSE, aspect: window model, doc: "GROUP BY: fields of the input. A route that does not set the field of the same name gets their values there."}
+      - {name: All, type: bool, quiesce: ENTITY_PAUSE, aspect: window model, doc: "WIDTH ALL: one window that the end of the input closes."}
+      - {name: Session, type: "?WindowSession", quiesce: ENTITY_PAUSE, aspect: window model, doc: Present for GAP; Width then holds a duration.}
   - name: TimeoutDrop
     doc: A row without partner is dropped.
     fields: []

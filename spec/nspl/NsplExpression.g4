@@ -40,8 +40,9 @@ primary
 
 literal : NUMERAL | QUOTED | TRUE | FALSE | NULL ;
 udfCall : UDF '::' ident '(' arguments ')' ;
-// Only count takes the star, and only JSON_VALUE and TRY_JSON_VALUE take a type that no cast has.
-call : functionName '(' ( star = '*' | arguments ( AS nestedType )? ) ')' ;
+// Only count takes the star or DISTINCT, which is a field where it can be one.
+// Only JSON_VALUE and TRY_JSON_VALUE take a type that no cast has.
+call : functionName '(' ( star = '*' | arguments ( AS nestedType )? | DISTINCT expr ) ')' ;
 nestedType : JSON | ARRAY '<' nervixType ( ',' dimension )+ '>' | VEC '<' nervixType '>' ;
 functionName : ident ;
 arguments : ( expr ( ',' expr )* ','? )? ;

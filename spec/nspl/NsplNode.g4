@@ -47,16 +47,23 @@ createWindow
     : WINDOW PROCESSOR freshName FROM inputs filter? windowExtent branching? stateDependency*
       windowRoute+
     ;
-windowExtent : WIDTH windowBounds STEP windowBounds windowAlignment? ;
-windowAlignment : ALIGNED windowOffset? windowLateness? ;
+// The checks behind the grammar say which windows take GROUP BY.
+windowExtent : ( WIDTH ( ALL | windowBounds windowStep? windowAlignment? ) | windowSession ) groupBy? ;
+windowStep : STEP windowBounds ;
+windowAlignment : ALIGNED windowOffset? ( windowLateness | LATENESS ALL )? ;
 windowOffset : OFFSET duration ;
 windowLateness : LATENESS duration ;
+windowSession : GAP duration sessionWidth? windowLateness? ;
+sessionWidth : WIDTH durationBound ;
+groupBy : GROUP BY field ( ',' field )* ;
+ranking : ORDER BY rankingKey ( ',' rankingKey )* ( LIMIT count )? ( RANK AS freshField )? ;
+rankingKey : expr ( ASC | DESC )? ;
 windowBounds
     : messageBound durationBound?
     | durationBound messageBound?
     ;
 messageBound : unsigned MESSAGES ;
-durationBound : duration DURATION ;
+durationBound : duration DURATION? ;
 
 createCorrelator
     : CORRELATOR freshName LEFT FROM inputs RIGHT FROM inputs CORRELATE whereClause

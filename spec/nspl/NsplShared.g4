@@ -76,7 +76,7 @@ entryRoute : ( TO relayRef | into ) construction entryBranch? flush? messageErro
 entryBranch : BRANCHED BY branchRef ( SET branchSet ( ',' branchSet )* )? | UNBRANCHED ;
 branchSet : ( ident | BRANCH '.' ident ) '=' expr ;
 setRoute : ( TO relayRef | into ) setClause whereClause? flush? messageError? ;
-windowRoute : ( TO relayRef | into ) setClause whereClause? messageError? ;
+windowRoute : ( TO relayRef | into ) setClause whereClause? ranking? messageError? ;
 wasmRoute : TO relayRef setClause? whereClause? messageError? ;
 // The routes of an ALTER lead to relays that exist.
 addedRoute : TO relayRef construction flush? messageError? ;

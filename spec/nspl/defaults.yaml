@@ -16,6 +16,8 @@ defaults:
   - {name: WaitingQuiesce, rule: quiesce, text: ON QUIESCE SUSPEND, without: "`ON QUIESCE` and `MODE` of a source that can wait"}
   - {name: EndpointQuiesce, rule: quiesce, text: ON QUIESCE REJECT RETRY AFTER 1s, without: "`ON QUIESCE` and `MODE` of an endpoint"}
   - {name: PushedQuiesce, rule: quiesce, text: ON QUIESCE BUFFER MAX SIZE 16MiB ON OVERFLOW DROP OLDEST, without: "`ON QUIESCE` and `MODE` of any other source"}
+  - {name: SessionWidth, rule: sessionWidth, text: WIDTH 1d, without: "`WIDTH` behind `GAP`"}
+  - {name: SessionLateness, rule: windowLateness, text: LATENESS 1m, without: "`LATENESS` behind `GAP`"}
   - {name: Flush, rule: flush, text: FLUSH IMMEDIATE, without: "`FLUSH`"}
   - {name: TableFlush, rule: flush, text: FLUSH EACH 10ms MAX BATCH SIZE 1MiB, without: "`FLUSH` of an emitter to a table"}
   - {name: MaxBatch, rule: maxBatch, text: WITH MAX BATCH 1000, without: "`WITH MAX BATCH`"}

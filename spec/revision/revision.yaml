@@ -49,7 +49,10 @@ enums:
     values: [{name: BACKPRESSURE, doc: The sender waits.}, {name: OLDEST, doc: The oldest record is dropped.}, {name: NEWEST, doc: The newest record is dropped.}]
   - name: Aggregate
     doc: Window accumulators.
-    values: [{name: COUNT, doc: Values.}, {name: SUM, doc: Checked sum.}, {name: MIN, doc: Least value.}, {name: MAX, doc: Greatest value.}, {name: FIRST, doc: Value of the earliest row.}, {name: LAST, doc: Value of the latest row.}, {name: PERCENTILE, doc: Percentile of a linear histogram.}, {name: AVG, doc: Mean.}, {name: STDDEV, doc: Sample standard deviation.}, {name: COUNT_DISTINCT, doc: Different values.}, {name: WINDOW_START, doc: Start of the window; it has no argument.}, {name: WINDOW_END, doc: End of the window; it has no argument.}, {name: ROWS, doc: Number of rows; it has no argument.}]
+    values: [{name: COUNT, doc: Values.}, {name: SUM, doc: Checked sum.}, {name: MIN, doc: Least value.}, {name: MAX, doc: Greatest value.}, {name: FIRST, doc: Value of the earliest row.}, {name: LAST, doc: Value of the latest row.}, {name: PERCENTILE, doc: Percentile of a linear histogram.}, {name: AVG, doc: Mean.}, {name: STDDEV, doc: Sample standard deviation.}, {name: COUNT_DISTINCT, doc: Different values.}, {name: WINDOW_START, doc: Start of the window; it has no argument.}, {name: WINDOW_END, doc: End of the window; it has no argument.}, {name: ROWS, doc: Number of rows; it has no argument.},
+      {name: GROUPED, doc: The value that the rows of a group share.}, {name: COUNT_IF, doc: True values.}, {name: ARG_MIN, doc: Value of the row with the least key.}, {name: ARG_MAX, doc: Value of the row with the greatest key.},
+      {name: VAR_POP, doc: Population variance.}, {name: VAR_SAMP, doc: Sample variance.}, {name: STDDEV_POP, doc: Population standard deviation.}, {name: STDDEV_SAMP, doc: Sample standard deviation; null for one value.},
+      {name: QUANTILE, doc: Interpolated percentile.}, {name: COLLECT, doc: The values in order of time.}]
   - name: StateAbsence
     doc: What happens to rows whose branch has no materialized state.
     values: [{name: WAIT, doc: They wait for it.}, {name: SKIP, doc: They are dropped and succeed.}, {name: DEFAULT, doc: A constant record stands for it.}]
@@ -256,6 +259,14 @@ structs:
       - {name: Keys, type: "?Construction", doc: "Builds the key columns of the target's branch; reads INPUT, STATE, OUTPUT (finished row) and BRANCH (earlier keys). Ingestors and reingestors only; without it rows keep their branch, or lose it when the target has none."}
       - {name: Flush, type: "?Flush", doc: Absent for window processors.}
       - {name: OnError, type: ErrorPolicy, doc: Failed rows.}
+      - {name: Ranking, type: "?Ranking", doc: Of a window processor.}
+  - name: Ranking
+    doc: Sorts the finished rows of each window. Nulls come last, and ties go by the grouped values.
+    fields:
+      - {name: Keys, type: Values, doc: They read OUTPUT.}
+      - {name: Descending, type: "[]u32", doc: The keys with DESC.}
+      - {name: Limit, type: u64, doc: The most rows of one window; 0 for all.}
+      - {name: Column, type: "?u32", doc: The I64 column that numbers the rows from 1.}
   - name: Retry
     doc: Delays that double from Backoff to Max.
     fields: [{name: Backoff, type: i64, doc: Nanoseconds.}, {name: Max, type: i64, doc: Nanoseconds.}]
@@ -380,7 +391,7 @@ structs:
       - {name: Delay, type: i64, doc: Nanoseconds for which values count after they left the window.}
   - name: Accumulator
     doc: One shared aggregate.
-    fields: [{name: Histogram, type: "?Histogram", doc: For PERCENTILE only.}, {name: Aggregate, type: Aggregate, doc: The function.}, {name: Argument, type: u32, doc: Index of its value in Arguments.}, {name: Type, type: datatype.Type, doc: Result type.}]
+    fields: [{name: Histogram, type: "?Histogram", doc: For PERCENTILE only.}, {name: Aggregate, type: Aggregate, doc: The function.}, {name: Argument, type: u32, doc: Index of its value in Arguments.}, {name: Type, type: datatype.Type, doc: Result type.}, {name: By, type: u32, doc: Index in Arguments of the key of ARG_MIN and ARG_MAX.}, {name: Percent, type: f64, doc: Of QUANTILE.}]
   - name: WindowProcessor
     doc: Processor plan of a window processor.
     fields:
@@ -390,9 +401,12 @@ structs:
       - {name: ArgumentTypes, type: "[]datatype.Type", doc: Their types.}
       - {name: Accumulators, type: "[]Accumulator", doc: "Columns of the AGGREGATE source, in order."}
       - {name: StateFingerprint, type: bytes, doc: Identity of the window model; retained rows of another one are not restored.}
-      - {name: Alignment, type: "?Alignment", doc: Absent for windows that start at their first row.}
+      - {name: Alignment, type: "?Alignment", doc: Present for ALIGNED windows and for sessions.}
+      - {name: Groups, type: "[]u32", doc: The GROUPED accumulators in the order of GROUP BY.}
+      - {name: Gap, type: i64, doc: Nanoseconds of the pause that ends a session; 0 for other windows.}
+      - {name: UntilEnd, type: bool, doc: Only the end of a replay's input closes windows.}
   - name: Alignment
-    doc: Windows that start at multiples of their step.
+    doc: Windows that the watermark closes. Unless they are sessions, they start at multiples of their step.
     fields: [{name: Offset, type: i64, doc: Nanoseconds by which every start is later; less than the step.}, {name: Lateness, type: i64, doc: Nanoseconds by which the watermark must have passed an end.}]
   - name: Processor
     doc: What all processors share.

@@ -30,8 +30,9 @@ Records arrive at their own times, and the clock jumps from one to the next: an 
 gives what that hour would have given live, without the wait. At the end of the input every
 window with a duration closes.
 
-Without a graph, --where and --set describe one junction, and --window makes it a window
-processor. The schema is inferred from the first records.
+Without a graph, --where and --set describe one junction. --window makes it a window
+processor, and --by or an aggregate alone gives the totals of the whole input. The schema is
+inferred from the first records.
 
 Files are JSON lines, CSV, TSV, Arrow or Parquet, by their names or their content. Access logs
 of web servers and plain lines can be read. Files may be compressed: .gz, .zst, .xz and .lz4,
@@ -45,6 +46,7 @@ graph or a file is unusable; 6 the graph needs what this release does not run; 1
 
 const replayExamples = `  nervix-cli run --where 'amount > 100' --set 'item = upper(item)' < orders.jsonl
   nervix-cli run access.log.gz --where 'status >= 500' --window 1m --by host
+  nervix-cli run orders.csv --by item --set 'total = sum(amount)' --order 'total DESC' --limit 5
   nervix-cli run orders.csv --out orders.parquet
   nervix-cli run graph.nspl orders.jsonl --out large_orders
   nervix-cli run graph.nspl --in prices=prices.csv --in orders=- --out totals=totals.csv`
@@ -71,7 +73,7 @@ type running struct {
 }
 
 // shortFlags describe the graph of the short form.
-var shortFlags = []string{"where", "set", "fields", "window", "step", "lateness", "by", "type", "print-schema", "print-graph"}
+var shortFlags = []string{"where", "set", "fields", "window", "step", "lateness", "by", "order", "limit", "type", "print-schema", "print-graph"}
 
 func (a *application) replayCommand() *cobra.Command {
 	r := &running{application: a, failed: map[failure.Code]int{}}
@@ -98,12 +100,14 @@ func (a *application) replayCommand() *cobra.Command {
 	r.reading.declare(flags)
 	flags.StringVar(&r.start, "start", "", "Instant at which records without a time arrive. Default: now.")
 	flags.Var(&conjunction{joined: &r.short.Where}, "where", "Keeps the records for which this expression is true. May be repeated; all must be true.")
-	flags.StringArrayVar(&r.short.Set, "set", nil, "Assignments, such as 'total = price * 2'; with --window of aggregates. May be repeated.")
+	flags.StringArrayVar(&r.short.Set, "set", nil, "Assignments, such as 'total = price * 2', or of aggregates, such as 'n = count(*)'. May be repeated.")
 	flags.StringSliceVar(&r.short.Fields, "fields", nil, "Writes only these fields, in this order.")
 	flags.StringVar(&r.window, "window", "", "Width of windows at full units of time, such as 1m. Without --set they count records.")
 	flags.StringVar(&r.step, "step", "", "Time from the start of one window to that of the next. Default: the width.")
-	flags.StringVar(&r.lateness, "lateness", "1m", "How far a record may lie behind the latest one and still count in its window.")
-	flags.StringSliceVar(&r.short.By, "by", nil, "Fields whose values each have windows of their own.")
+	flags.StringVar(&r.lateness, "lateness", "1m", "How far a record may lie behind the latest one and still count in its window. Unless it is given, none is late in regular files.")
+	flags.StringSliceVar(&r.short.By, "by", nil, "Fields whose values each get a row: in every window, or without --window for the whole input.")
+	flags.StringVar(&r.short.Order, "order", "", "Sorts the rows of each window, or the totals, by what they have, such as 'count DESC, host'.")
+	flags.Uint64Var(&r.short.Limit, "limit", 0, "Keeps only so many rows of each --order.")
 	flags.IntVar(&r.job.Sample, "sample", replay.DefaultSample, "Records of each file from which the schema is inferred.")
 	flags.BoolVar(&r.printSchema, "print-schema", false, "Prints the inferred schema as NSPL instead of running.")
 	flags.BoolVar(&r.printGraph, "print-graph", false, "Prints the graph that the flags stand for instead of running.")
@@ -155,6 +159,7 @@ func (r *running) run(ctx context.Context, arguments []string, given func(flag s
 		return err
 	}
 	if graph == nil {
+		r.short.UntilEnd = !given("lateness") && !slices.ContainsFunc(r.inputs, func(in *datafile.Input) bool { return !in.Regular() })
 		var err error
 		if graph, err = r.draw(given("sample")); graph == nil {
 			return err
@@ -216,8 +221,10 @@ func (r *running) configure(given func(flag string) bool) (err error) {
 		}
 	}
 	switch {
-	case r.short.Window == 0 && (given("step") || given("lateness") || given("by")):
-		return misuse("--step, --lateness and --by need --window")
+	case r.short.Window == 0 && (given("step") || given("lateness")):
+		return misuse("--step and --lateness need --window")
+	case given("limit") && (r.short.Limit == 0 || strings.TrimSpace(r.short.Order) == ""):
+		return misuse("--limit is at least 1, and needs --order")
 	case r.short.Window > 0 && given("fields"):
 		return misuse("--fields does not go with --window, which writes the fields of --by and --set")
 	case r.job.Sample < 1:
@@ -248,7 +255,7 @@ func (r *running) draw(patient bool) (*replay.Graph, error) {
 		r.short.Stored = r.short.Stored || format == datafile.Arrow || format == datafile.Parquet
 		inference.Spelled = inference.Spelled || format == datafile.JSON
 	}
-	writesAll := r.short.Window == 0 && len(r.short.Fields) == 0
+	writesAll := !r.short.Aggregates() && len(r.short.Fields) == 0
 	inference.Typed, inference.Spelled = writesAll && r.short.Stored || r.printSchema || r.printGraph, writesAll && inference.Spelled
 	for _, in := range r.inputs {
 		if err := inference.Sample(in, r.job.Sample); err != nil {

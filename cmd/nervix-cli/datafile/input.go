@@ -158,6 +158,9 @@ func (in *Input) skipLines() error {
 	return nil
 }
 
+// Regular reports whether the input is a file, and thus ends without waiting for anybody.
+func (in *Input) Regular() bool { return in.pipe == nil }
+
 // watch counts what is read, and lets the context end a read that waits.
 func (in *Input) watch(ctx context.Context) {
 	if file, is := in.reader.(*os.File); is {

@@ -80,7 +80,7 @@ func (s *scope) noteReads(e model.Expression) {
 	for _, field := range fieldsOf(e) {
 		// An output that has got no value is inherited, and one of a window may be its key.
 		isKey := slices.ContainsFunc(s.key, func(key revision.Field) bool { return key.Name == field.Field })
-		if field.Scope == model.ScopeInput || field.Scope == model.ScopeOutput && (isKey || !slices.Contains(s.assigned, field.Field)) {
+		if field.Scope == model.ScopeInput && !s.keys[field] || field.Scope == model.ScopeOutput && (isKey || !slices.Contains(s.assigned, field.Field)) {
 			s.drawn.used[field.Field] = true
 			s.drawn.typed[field.Field] = s.drawn.typed[field.Field] || !untyped[field]
 		}
@@ -157,7 +157,7 @@ func (s *scope) guessedIntegers(e model.Expression) (names []string) {
 		case *model.Cast, *model.TryCast, *model.In, *model.Between:
 			return false
 		case *model.Call:
-			return part.Function != "count"
+			return part.Function != "count" && part.Function != "count_if"
 		case *model.Binary:
 			return grammar.Compared(part) == nil
 		case *model.FieldReference:

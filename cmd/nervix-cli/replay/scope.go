@@ -21,7 +21,7 @@ import (
 // that was assigned to it before, and else the input. It is written with its scope, because a route could not
 // read the input of a field whose type it changes.
 type scope struct {
-	// key is nil in a junction, and not nil in a window processor.
+	// key has the fields of --by. It is nil in a junction, and not nil in a window processor.
 	input, key, output []revision.Field
 	// assigned are the names that have got a value, and assignments the texts.
 	assigned, assignments []string
@@ -29,11 +29,13 @@ type scope struct {
 	spelled []string
 	// guessed holds, for each assigned name, the guessed integers that its value is made of.
 	guessed map[string][]string
-	drawn   *Drawn
+	// keys are the references that only pass a field of --by on, so that its type does not matter.
+	keys  map[*model.FieldReference]bool
+	drawn *Drawn
 }
 
 func newScope(d *Drawn, key []revision.Field) *scope {
-	return &scope{input: d.input.schema, key: key, guessed: map[string][]string{}, drawn: d}
+	return &scope{input: d.input.schema, key: key, guessed: map[string][]string{}, keys: map[*model.FieldReference]bool{}, drawn: d}
 }
 
 func view(name string, fields []revision.Field, source revision.ColumnSource, prefix string) typing.View {
@@ -51,10 +53,14 @@ func (s *scope) environment(clause *clauses.Clause) *typing.Environment {
 		return env
 	}
 	env.Scopes[model.ScopeOutput] = view("the output", s.output, revision.ColumnSourceOutput, "output")
-	if clause == clauses.WindowSet {
+	if s.key != nil {
 		delete(env.Scopes, model.ScopeInput)
-		env.Scopes[model.ScopeBranch] = view("the fields of --by", s.key, revision.ColumnSourceBranch, "branch")
+	}
+	if clause == clauses.WindowSet {
 		env.Aggregates = s.environment(clauses.AggregateArgument)
+		for _, field := range s.key {
+			env.Groups = append(env.Groups, field.Name)
+		}
 	}
 	return env
 }
@@ -69,6 +75,11 @@ func (s *scope) qualify(e model.Expression, aggregated bool) {
 	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
 		switch part := part.(type) {
 		case *model.FieldReference:
+			// The flags name a field of --by as the key of a branch.
+			if part.Scope == model.ScopeBranch && len(s.key) > 0 && !aggregated {
+				part.Scope = model.ScopeInput
+				s.keys[part] = true
+			}
 			if part.Scope != model.ScopeBare && part.Scope != model.ScopeMessage {
 				break
 			}

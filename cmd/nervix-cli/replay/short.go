@@ -25,7 +25,13 @@ type Short struct {
 	Fields []string
 	// Window is the width of aligned windows, or 0. Step is the same unless it is set.
 	Window, Step, Lateness time.Duration
-	By                     []string
+	// UntilEnd stands in place of Lateness: every window waits for the end of the input.
+	UntilEnd bool
+	// By are the grouped fields. Without Window they, or an aggregate in Set, give totals.
+	By []string
+	// Order lists the keys by which the rows of a window are sorted, such as "n DESC, host". Limit is 0 for all rows.
+	Order string
+	Limit uint64
 	// Time names the field of the event time, or a date and a time of day with a comma between them. Windows take the
 	// first field with instants without it.
 	Time string
@@ -43,6 +49,8 @@ type Short struct {
 	loose bool
 	// timing is the expression of Set that makes the field Time; empty if the input has it.
 	timing string
+	// totals tells that Set has an aggregate, although there is no Window.
+	totals bool
 }
 
 // inferred is a column as the graph reads it, with the name of its field.
@@ -103,9 +111,16 @@ func (m *Mistake) names(field string) bool {
 func (s Short) Draw(columns []datafile.Column) (*Drawn, error) {
 	s.columns = named(columns)
 	flags := s.texts()
-	s.takeTiming()
-	search := readings{short: s, columns: columns, seen: map[string]bool{}}
-	drawn, err := search.from(make([]byte, len(columns)))
+	attempt := func(s Short) (*Drawn, error) {
+		s.takeTiming()
+		search := readings{short: s, columns: columns, seen: map[string]bool{}}
+		return search.from(make([]byte, len(columns)))
+	}
+	drawn, err := attempt(s)
+	if !s.Aggregates() && callsAggregate(err) {
+		s.totals = true
+		drawn, err = attempt(s)
+	}
 	if mistake, is := errors.AsType[*Mistake](err); is && !errors.Is(err, failure.CodeUnknownFunction) && !errors.Is(err, failure.CodeSyntax) {
 		for _, column := range drawn.short.columns {
 			if mistake.names(column.field) {
@@ -130,7 +145,7 @@ func (s Short) draw() (*Drawn, error) {
 			d.reshaping.Lifted = append(d.reshaping.Lifted, column.Name)
 		}
 	}
-	s.Where, s.Set = d.input.flatten(s.Where), slices.Clone(s.Set)
+	s.Where, s.Order, s.Set = d.input.flatten(s.Where), d.input.flatten(s.Order), slices.Clone(s.Set)
 	for i := range s.Set {
 		s.Set[i] = d.input.flatten(s.Set[i])
 	}
@@ -150,7 +165,7 @@ func (s Short) draw() (*Drawn, error) {
 	}
 	d.Schema += d.input.codec()
 	draw := s.junction
-	if s.Window > 0 {
+	if s.Aggregates() {
 		draw = s.windows
 	}
 	nodes, err := draw(d)
@@ -195,7 +210,7 @@ var word = regexp.MustCompile(`[a-z_][a-z0-9_]*`)
 func (d *Drawn) Lean(columns []datafile.Column) (*Drawn, error) {
 	s := d.short
 	words := word.FindAllString(strings.ToLower(d.input.flatten(strings.Join(slices.Concat(s.Set, s.By, s.Fields, []string{s.Where}), " "))), -1)
-	selects := s.Window > 0 || len(s.Fields) > 0
+	selects := s.Aggregates() || len(s.Fields) > 0
 	var originals []inferred
 	s.columns, s.loose = nil, selects
 	for i, column := range d.short.columns {
@@ -209,7 +224,7 @@ func (d *Drawn) Lean(columns []datafile.Column) (*Drawn, error) {
 			d.remark("the values of '%s' have no type of NSPL, so expressions see their JSON text", column.field)
 		case used:
 			d.remark("%s", column.Doubt(true, s.Stored))
-			if original := s.passed(columns[i]); s.Window == 0 && s.keepsOriginal(&column.Column, &original) {
+			if original := s.passed(columns[i]); !s.Aggregates() && s.keepsOriginal(&column.Column, &original) {
 				d.remark("%s", original.Nulled(&column.Column))
 				original.Name, column.original = datafile.Original+original.Name, fmt.Sprintf("__0_%d", i)
 				originals = append(originals, inferred{Column: original, field: column.original})

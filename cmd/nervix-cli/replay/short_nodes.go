@@ -30,6 +30,9 @@ func (s *Short) junction(d *Drawn) (string, error) {
 	if err := scope.assignAll(s.Set); err != nil {
 		return "", err
 	}
+	if s.Order != "" {
+		return "", usage("--order sorts the results of --by, of --window or of aggregates in --set")
+	}
 	var inherited []string
 	for i, field := range d.input.schema {
 		if slices.Contains(scope.assigned, field.Name) {
@@ -89,16 +92,29 @@ func (s *Short) windows(d *Drawn) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	if zone := s.Times.Zone; zone.Shifts(cmp.Or(s.Step, s.Window)) {
+	if len(s.Fields) > 0 {
+		return "", usage("--fields does not go with totals, which have the fields of --by and --set")
+	}
+	if zone := s.Times.Zone; s.Window > 0 && zone.Shifts(cmp.Or(s.Step, s.Window)) {
 		d.remark("the windows begin by the clocks of UTC, and not by those of %s; without --zone, times that have no offset keep their day and hour", zone.Name())
 	}
-	key, sets := []revision.Field{}, []string{"window_start = window_start()"}
+	key, extent := []revision.Field{}, "ALL"
+	var sets, groups []string
+	if s.Window > 0 {
+		lateness := span(s.Lateness)
+		if s.UntilEnd {
+			lateness = "ALL"
+		}
+		sets = []string{"window_start = window_start()"}
+		extent = fmt.Sprintf("%s DURATION STEP %s DURATION ALIGNED LATENESS %s", span(s.Window), span(cmp.Or(s.Step, s.Window)), lateness)
+	}
 	for _, name := range s.By {
 		at, err := d.input.field("--by", name)
 		if err != nil {
 			return "", err
 		}
-		key, sets = append(key, d.input.schema[at]), append(sets, fmt.Sprintf("%[1]s = branch.%[1]s", d.input.schema[at].Name))
+		field := d.input.schema[at]
+		key, groups, sets = append(key, field), append(groups, field.Name), append(sets, fmt.Sprintf("%[1]s = branch.%[1]s", field.Name))
 	}
 	if sets = append(sets, s.Set...); len(s.Set) == 0 {
 		sets = append(sets, "count = count(*)")
@@ -107,23 +123,23 @@ func (s *Short) windows(d *Drawn) (string, error) {
 	if err := scope.assignAll(sets); err != nil {
 		return "", err
 	}
+	ranking, err := scope.ranking(s.Order, s.Limit)
+	if err != nil {
+		return "", err
+	}
 	for name := range d.names {
 		if !slices.ContainsFunc(key, func(f revision.Field) bool { return f.Name == name && name != d.input.time }) {
 			delete(d.names, name)
 		}
 	}
 	scope.spell(d.names)
-	text, branched := "", "UNBRANCHED"
-	if len(key) > 0 {
-		// A branch outlives its windows by far, so that records may be fed in batches.
-		text, branched = fmt.Sprintf("CREATE SCHEMA groups %s;\nCREATE BRANCH groups SCHEMA groups TTL %s;\n",
-			declare(key), span(2*(s.Window+s.Lateness+time.Second))), "BRANCHED BY groups"
+	if len(groups) > 0 {
+		extent += " GROUP BY " + strings.Join(groups, ", ")
 	}
-	text += "CREATE RELAY records SCHEMA records " + branched + ";\n"
-	text += d.input.ingestor("localhost", "records INHERIT ALL"+where+" "+branching("groups", key))
-	return text + fmt.Sprintf("CREATE SCHEMA result %s;\nCREATE RELAY result SCHEMA result %s;\n"+
-		"CREATE WINDOW PROCESSOR result FROM records\n  WIDTH %s DURATION STEP %s DURATION ALIGNED LATENESS %s %[2]s\n  TO result%[6]s\n    ON MESSAGE ERROR LOG;\n",
-		declare(scope.output), branched, span(s.Window), span(cmp.Or(s.Step, s.Window)), span(s.Lateness), clause("SET", scope.assignments)), nil
+	text := "CREATE RELAY records SCHEMA records UNBRANCHED;\n" + d.input.ingestor("localhost", "records INHERIT ALL"+where+" UNBRANCHED")
+	return text + fmt.Sprintf("CREATE SCHEMA result %s;\nCREATE RELAY result SCHEMA result UNBRANCHED;\n"+
+		"CREATE WINDOW PROCESSOR result FROM records\n  WIDTH %s UNBRANCHED\n  TO result%s%s\n    ON MESSAGE ERROR LOG;\n",
+		declare(scope.output), extent, clause("SET", scope.assignments), ranking), nil
 }
 
 // span writes a duration in its largest unit.

@@ -51,7 +51,7 @@ func (s *Short) takeTiming() {
 				s.Time, s.timing = strings.ToLower(s.Time), value
 				s.columns = append(s.columns, inferred{Column: datafile.Column{Name: name[1], Type: datatype.Type{Kind: datatype.KindDatetime}, Lifted: true}, field: s.Time})
 			}
-			if !timed || s.Window == 0 {
+			if !timed || !s.Aggregates() {
 				kept = append(kept, name[0]+value)
 			}
 		}

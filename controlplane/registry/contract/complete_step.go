@@ -26,6 +26,8 @@ type outlet struct {
 	set     []model.Assignment
 	// finished are the expressions that read the finished row.
 	finished []model.Expression
+	// ranking is that of a window's route; it may be nil.
+	ranking *model.Ranking
 	// entry is nil unless the route chooses its branch.
 	entry *model.EntryRoute
 }
@@ -98,7 +100,7 @@ func setOutlet(path string, m *model.SetRoute) outlet {
 }
 
 func windowOutlet(path string, m *model.WindowRoute) outlet {
-	return outlet{path: path, built: path, relay: &m.Relay, set: m.Set, finished: []model.Expression{m.Where}}
+	return outlet{path: path, built: path, relay: &m.Relay, set: m.Set, finished: []model.Expression{m.Where}, ranking: m.Ranking}
 }
 
 // opened returns the routes that leave something open. Both lists are in written order.

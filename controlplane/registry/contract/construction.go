@@ -29,6 +29,8 @@ type site struct {
 	attributes []string
 	// filled outputs get every field that no assignment sets from the node itself.
 	filled bool
+	// rank is the field of RANK AS.
+	rank string
 }
 
 // transforms reports whether the route makes its rows from input rows.
@@ -45,6 +47,7 @@ func (r *resolver) construct(path string, m *model.Construction, s *site) Constr
 	if m.Inherit != nil {
 		built.Steps = r.inherit(path+".inherit", m.Inherit, s, output)
 	}
+	built.Steps = append(built.Steps, r.giveFields(path, m.Set, s, &around)...)
 	if len(m.Set) > 0 {
 		env := r.environment(s.set, &around)
 		for i := range m.Set {

@@ -85,6 +85,11 @@ type Reorderer struct {
 type Window struct {
 	Width, Step model.WindowBound
 	Alignment   *model.WindowAlignment
+	Session     *model.WindowSession
+	// UntilEnd tells of WIDTH ALL or LATENESS ALL.
+	UntilEnd bool
+	// Groups are the values of GROUP BY.
+	Groups []*typing.Aggregate
 }
 
 // Inference runs a model over rows.
@@ -175,6 +180,8 @@ type Route struct {
 	// Flush is nil for window and WASM processors.
 	Flush   model.Flush
 	OnError ErrorPolicy
+	// Ranking is nil unless the route of a window has ORDER BY.
+	Ranking *Ranking
 }
 
 // Construction builds the rows of a shape.

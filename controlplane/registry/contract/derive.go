@@ -5,19 +5,24 @@ import (
 
 	"nervix/controlplane/registry/typing"
 	"nervix/generated/clause"
+	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/function"
 	"nervix/generated/model"
 	"nervix/generated/revision"
 )
 
-// derive returns the schema of the rows that a route constructs: the inherited fields, then the assigned ones, each with the exact
+// derive returns the schema of the rows that a route constructs: the inherited or grouped fields, the assigned ones, then the rank, each with the exact
 // facts of its value. It rewrites the route so that it means the same as a route TO a relay of that schema.
 func (c *completer) derive(name string, route outlet, s *site) *model.Schema {
 	if s.transforms() && *route.inherit == nil && len(route.set) == 0 {
 		*route.inherit = &model.InheritAll{}
 	}
 	fields := c.inherited(route, s)
+	for _, name := range s.groups {
+		index, _ := s.input.Find(name)
+		fields = append(fields, s.input.Fields[index])
+	}
 	inherited := len(fields)
 	// ready has the names that read the output. An inherited field that is assigned too may change its type, so it waits for that.
 	ready, known := map[string]bool{}, map[string]bool{}
@@ -28,6 +33,9 @@ func (c *completer) derive(name string, route outlet, s *site) *model.Schema {
 		if ready[assignment.Target] = leaks(route, assignment.Target); !known[assignment.Target] {
 			fields, known[assignment.Target] = append(fields, typing.Field{Name: assignment.Target}), true
 		}
+	}
+	if route.ranking != nil && route.ranking.Field != "" && !known[route.ranking.Field] {
+		fields = append(fields, typing.Field{Name: route.ranking.Field, Facts: typing.Facts{Type: typing.Scalar(datatype.KindI64)}})
 	}
 	if len(fields) == 0 {
 		c.report.Add(route.built, &failure.MissingPart{Part: "field"})
@@ -54,7 +62,7 @@ func (c *completer) derive(name string, route outlet, s *site) *model.Schema {
 		if field := &fields[index]; !ready[field.Name] {
 			before := *field
 			field.Facts, ready[field.Name] = facts, true
-			if int(index) < inherited && (!typing.Alike(&before, field) || before.Sensitive && !facts.Sensitive) {
+			if int(index) < inherited && route.inherit != nil && (!typing.Alike(&before, field) || before.Sensitive && !facts.Sensitive) {
 				disinherit(route.inherit, field.Name)
 			}
 		} else {

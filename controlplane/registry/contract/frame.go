@@ -30,6 +30,8 @@ type frame struct {
 	states map[string]typing.View
 	// headers tells that the rows come from a source that has headers.
 	headers bool
+	// groups are the fields of GROUP BY.
+	groups []string
 }
 
 // environment returns what expressions of a clause may use within a frame.
@@ -44,7 +46,7 @@ func (r *resolver) environment(c *clause.Clause, f *frame) *typing.Environment {
 		env.States = f.states
 	}
 	if c == clause.WindowSet {
-		env.Aggregates = r.environment(clause.AggregateArgument, f)
+		env.Aggregates, env.Groups = r.environment(clause.AggregateArgument, f), f.groups
 	}
 	return env
 }

@@ -32,14 +32,15 @@ type form struct {
 	flushed bool
 	failed  model.MessageError
 	// late tells that the error route gets late rows, which it must be able to read.
-	late bool
+	late    bool
+	ranking *model.Ranking
 }
 
 func routeForms(routes []model.Route) []form {
 	forms := make([]form, len(routes))
 	for i := range routes {
 		route, path := &routes[i], at("", "routes", i)
-		forms[i] = form{path, route.Relay, route.Construction, path + ".construction", route.Flush, true, route.MessageError, false}
+		forms[i] = form{path, route.Relay, route.Construction, path + ".construction", route.Flush, true, route.MessageError, false, nil}
 	}
 	return forms
 }
@@ -48,7 +49,7 @@ func setRouteForms(routes []model.SetRoute) []form {
 	forms := make([]form, len(routes))
 	for i := range routes {
 		route, path := &routes[i], at("", "routes", i)
-		forms[i] = form{path, route.Relay, model.Construction{Set: route.Set, Where: route.Where}, path, route.Flush, true, route.MessageError, false}
+		forms[i] = form{path, route.Relay, model.Construction{Set: route.Set, Where: route.Where}, path, route.Flush, true, route.MessageError, false, nil}
 	}
 	return forms
 }
@@ -147,7 +148,11 @@ func (r *resolver) route(m *form, branch string, around *frame, place func(*fram
 	}
 	r.sameBranch(m.path+".relay", relay, branch)
 	where := place(around, relay)
+	if m.ranking != nil {
+		where.rank = m.ranking.Field
+	}
 	resolved := Route{Relay: relay, Flush: m.flush, Construction: r.construct(m.constructionPath, &m.construction, where)}
+	resolved.Ranking = r.ranking(m.path, m.ranking, &resolved.Construction)
 	failed := frame{left: around.left, right: around.right, states: around.states}
 	if where.set != clause.WindowSet || m.late {
 		// A row of a window has many inputs.

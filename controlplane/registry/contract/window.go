@@ -1,6 +1,8 @@
 package contract
 
 import (
+	"slices"
+
 	"nervix/controlplane/registry/typing"
 	"nervix/generated/bound"
 	"nervix/generated/clause"
@@ -10,20 +12,20 @@ import (
 
 // VisitWindowProcessor checks the window bounds and that every route aggregates.
 func (r *resolver) VisitWindowProcessor(m *model.WindowProcessor) Contract {
-	r.bound("width", "WIDTH", &m.Width)
-	r.bound("step", "STEP", &m.Step)
-	r.withinWidth(&m.Width, &m.Step)
-	r.aligned(m)
+	r.extent(m)
 	forms := make([]form, len(m.Routes))
 	for i := range m.Routes {
 		route, path := &m.Routes[i], at("", "routes", i)
 		forms[i] = form{path: path, relay: route.Relay, construction: model.Construction{Set: route.Set, Where: route.Where}, constructionPath: path, failed: route.MessageError}
-		forms[i].late = m.Alignment != nil
+		forms[i].late, forms[i].ranking = m.Alignment != nil || m.Session != nil, route.Ranking
 	}
 	before := r.report.Count()
 	resolved := r.processor(
 		&common{m.Detached, m.Inputs, m.Collect, m.Filter, m.Branching.Branch, m.States, forms},
-		func(*frame) Operation { return &Window{Width: m.Width, Step: m.Step, Alignment: m.Alignment} },
+		func(f *frame) Operation {
+			untilEnd := m.All || m.Alignment != nil && m.Alignment.LatenessAll
+			return &Window{Width: m.Width, Step: m.Step, Alignment: m.Alignment, Session: m.Session, UntilEnd: untilEnd, Groups: r.groups(m.Groups, f)}
+		},
 		func(f *frame, relay *Relay) *site {
 			return &site{frame: *f, node: "a window processor", output: relay.Shape, set: clause.WindowSet, where: clause.WindowWhere}
 		},
@@ -32,6 +34,47 @@ func (r *resolver) VisitWindowProcessor(m *model.WindowProcessor) Contract {
 		r.aggregated(window)
 	}
 	return resolved
+}
+
+// extent checks that the windows are of one kind, and the bounds of that.
+func (r *resolver) extent(m *model.WindowProcessor) {
+	if len(m.Groups) > 0 && m.Alignment == nil && !m.All {
+		r.report.Add("groups", &failure.MisplacedGroups{})
+	}
+	stepless := m.Step == model.WindowBound{} && m.Width.Messages == 0 && m.Alignment == nil
+	switch {
+	case m.All && (!stepless || m.Width.Duration != nil || m.Session != nil):
+		r.report.Add("all", &failure.OutOfRange{Subject: "WIDTH ALL", Requirement: "takes no other bound"})
+	case m.All:
+	case m.Session != nil && (!stepless || m.Width.Duration == nil):
+		r.report.Add("session", &failure.OutOfRange{Subject: "GAP", Requirement: "needs a WIDTH of DURATION, and no other bound"})
+	case m.Session != nil:
+		r.positive("session.gap", "GAP", m.Session.Gap.Nanoseconds)
+		r.bound("width", "WIDTH", &m.Width)
+	default:
+		r.bound("width", "WIDTH", &m.Width)
+		r.bound("step", "STEP", &m.Step)
+		r.withinWidth(&m.Width, &m.Step)
+		r.aligned(m)
+	}
+}
+
+// groups checks that GROUP BY names scalar fields of the input, each once, and lets the routes read them.
+func (r *resolver) groups(names []string, f *frame) (values []*typing.Aggregate) {
+	env := r.environment(clause.AggregateArgument, f)
+	for i, name := range names {
+		path := at("", "groups", i)
+		switch column := typing.Check(r.report, env, path, &model.FieldReference{Scope: model.ScopeInput, Field: name}); {
+		case column == nil:
+		case slices.Contains(f.groups, name):
+			r.report.Add(path, &failure.DuplicateField{Name: name, Construct: "GROUP BY"})
+		case !typing.HasEquality(column.Facts().Type):
+			r.report.Add(path, &failure.UnsupportedType{Construct: "GROUP BY", Type: typing.TypeText(column.Facts().Type)})
+		default:
+			values, f.groups = append(values, typing.Grouped(column)), append(f.groups, name)
+		}
+	}
+	return values
 }
 
 // aggregated checks that every route reads an aggregate.

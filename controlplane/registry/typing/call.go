@@ -21,7 +21,7 @@ func (v *visitor) VisitCall(e *model.Call) Expression {
 		case v.env.Clause == clause.AggregateArgument:
 			v.report.Add(v.path, &failure.NestedAggregate{Function: aggregate.Name})
 			return nil
-		case v.env.Clause == clause.WindowWhere:
+		case v.env.Clause == clause.WindowWhere, v.env.Clause == clause.RankingKey:
 			v.report.Add(v.path, &failure.UnsupportedFunctionContext{Function: aggregate.Name, Context: v.env.Clause.Text})
 			return nil
 		}
@@ -157,9 +157,6 @@ func advice(name string) string {
 	}
 	if name == "secret" {
 		return "secret('name') stands only as the first argument of hmac_sha256"
-	}
-	if name == "percentile" {
-		return "use PERCENTILE_LINEAR_HISTOGRAM"
 	}
 	var names []string
 	for _, candidate := range function.All() {

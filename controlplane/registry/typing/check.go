@@ -33,6 +33,8 @@ type Environment struct {
 	// Aggregates, when present, lets window aggregates and array literals stand in the expression;
 	// it is the environment of the arguments of aggregates.
 	Aggregates *Environment
+	// Groups are the fields of GROUP BY, which the expression may read outside of aggregates.
+	Groups []string
 	// Headers tells that the rows come from a source that has headers.
 	Headers bool
 	// Library finds what the expression calls besides the built-ins; nil for nothing.
@@ -183,6 +185,13 @@ func (v *visitor) VisitNullLiteral(*model.NullLiteral) Expression {
 }
 
 func (v *visitor) VisitFieldReference(e *model.FieldReference) Expression {
+	if v.readsGroup(e) {
+		return v.grouped(e)
+	}
+	if e.Scope == model.ScopeBare && v.env.Clause == clause.AggregateArgument && v.report.Upgrading {
+		v.report.Add(v.path, &failure.ReleasePending{Feature: "a bare field name in an aggregate"})
+		return nil
+	}
 	view := v.view(e)
 	if view == nil {
 		return nil

@@ -84,6 +84,9 @@ type Aggregate struct {
 	facts
 	Function revision.Aggregate
 	Argument Expression
+	// By is the key of ARG_MIN and ARG_MAX, and nil elsewhere. Percent is that of QUANTILE.
+	By      Expression
+	Percent float64
 }
 
 // Percentile reads a percentile of a window's linear histogram.
@@ -155,6 +158,9 @@ func Children(e Expression) []Expression {
 	case *Call:
 		return e.Arguments
 	case *Aggregate:
+		if e.By != nil {
+			return []Expression{e.Argument, e.By}
+		}
 		return []Expression{e.Argument}
 	case *Percentile:
 		return []Expression{e.Argument}

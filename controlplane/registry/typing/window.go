@@ -13,8 +13,7 @@ import (
 	"nervix/grammar/quantity"
 )
 
-// aggregate types a window aggregate. Its first argument reads input rows only, the others are
-// constants.
+// aggregate types a window aggregate. Its arguments read input rows only, or are constants.
 func (v *visitor) aggregate(e *model.Call, called *function.Function) Expression {
 	outer := v.env
 	v.env = outer.Aggregates
@@ -35,15 +34,60 @@ func (v *visitor) aggregate(e *model.Call, called *function.Function) Expression
 		// Every aggregate has an argument to walk through. This one is never computed.
 		arguments = []Expression{&Constant{facts: facts{Facts{Type: datatype.Type{Kind: datatype.KindI64}}}}}
 	}
-	known := facts{combine(called, result, arguments[:1])}
-	if called.ID == function.PercentileLinearHistogram {
+	typed := &Aggregate{facts: facts{combine(called, result, arguments[:1])}, Function: kind, Argument: arguments[0]}
+	switch called.ID {
+	case function.PercentileLinearHistogram:
 		histogram, ok := v.histogram(called, arguments)
 		if !ok {
 			return nil
 		}
-		return &Percentile{facts: known, Argument: arguments[0], Histogram: histogram}
+		return &Percentile{facts: typed.facts, Argument: arguments[0], Histogram: histogram}
+	case function.ArgMin, function.ArgMax:
+		typed.value, typed.By = combine(called, result, arguments), arguments[1]
+	case function.Median:
+		typed.Percent = 50
+	case function.Percentile:
+		if typed.Percent, ok = constantNumber(arguments[1]); !ok || typed.Percent < 0 || typed.Percent > 100 {
+			v.report.Add(indexed(v.path, "arguments", 1), &failure.ConstantArgument{Function: called.Name, Position: "2", Requirement: "a numeric constant from 0 to 100"})
+			return nil
+		}
 	}
-	return &Aggregate{facts: known, Function: kind, Argument: arguments[0]}
+	return typed
+}
+
+// readsGroup reports whether a reference in SET of a window with groups means a field of the input. A bare name does
+// until the route has set it.
+func (v *visitor) readsGroup(e *model.FieldReference) bool {
+	if len(v.env.Groups) == 0 || e.Scope != model.ScopeBare {
+		return len(v.env.Groups) > 0 && e.Scope == model.ScopeInput
+	}
+	if built, readable := v.env.Scopes[model.ScopeBare]; readable {
+		if _, outcome := built.read(e.Field); outcome == found {
+			return false
+		}
+	}
+	_, outcome := v.env.Aggregates.Scopes[model.ScopeInput].read(e.Field)
+	return outcome == found
+}
+
+// grouped types the value that the rows of a group share.
+func (v *visitor) grouped(e *model.FieldReference) Expression {
+	outer := v.env
+	v.env = outer.Aggregates
+	column := v.VisitFieldReference(e)
+	if v.env = outer; column == nil {
+		return nil
+	}
+	if !slices.Contains(outer.Groups, e.Field) {
+		v.report.Add(v.path, &failure.UngroupedField{Name: e.Field})
+		return nil
+	}
+	return Grouped(column)
+}
+
+// Grouped returns the value of a field of GROUP BY.
+func Grouped(column Expression) *Aggregate {
+	return &Aggregate{facts: facts{column.Facts()}, Function: revision.AggregateGrouped, Argument: column}
 }
 
 // MayBeEmpty reports whether an expression is null in a window where the argument of an aggregate is null in every row.
@@ -51,7 +95,8 @@ func (v *visitor) aggregate(e *model.Call, called *function.Function) Expression
 func MayBeEmpty(e Expression) bool {
 	switch e := e.(type) {
 	case *Aggregate:
-		return e.Function != revision.AggregateCount && e.Function != revision.AggregateCountDistinct && e.Argument.Facts().Nullable
+		never := []revision.Aggregate{revision.AggregateCount, revision.AggregateCountDistinct, revision.AggregateCountIf, revision.AggregateGrouped}
+		return !slices.Contains(never, e.Function) && !e.Facts().Nullable && slices.ContainsFunc(Children(e), func(part Expression) bool { return part.Facts().Nullable })
 	case *Percentile:
 		return e.Argument.Facts().Nullable
 	case *Call:
@@ -79,6 +124,19 @@ var aggregateKinds = map[function.ID]revision.Aggregate{
 	function.CountDistinct: revision.AggregateCountDistinct,
 	function.WindowStart:   revision.AggregateWindowStart,
 	function.WindowEnd:     revision.AggregateWindowEnd,
+
+	function.CountIf:    revision.AggregateCountIf,
+	function.BoolAnd:    revision.AggregateMin,
+	function.BoolOr:     revision.AggregateMax,
+	function.ArgMin:     revision.AggregateArgMin,
+	function.ArgMax:     revision.AggregateArgMax,
+	function.VarPop:     revision.AggregateVarPop,
+	function.VarSamp:    revision.AggregateVarSamp,
+	function.StddevPop:  revision.AggregateStddevPop,
+	function.StddevSamp: revision.AggregateStddevSamp,
+	function.Median:     revision.AggregateQuantile,
+	function.Percentile: revision.AggregateQuantile,
+	function.Collect:    revision.AggregateCollect,
 }
 
 // histogram reads the constants of a percentile; false after recording violations.
@@ -113,6 +171,9 @@ func (v *visitor) histogram(called *function.Function, arguments []Expression) (
 		fault(5, "a constant duration, such as '10s'")
 	} else {
 		read.Delay = delay.Nanoseconds
+	}
+	if read.Delay > 0 && len(v.env.Groups) > 0 {
+		fault(5, "'0s' in a window with GROUP BY, whose groups end with it")
 	}
 	return read, v.report.Count() == before
 }

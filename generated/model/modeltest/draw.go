@@ -1586,6 +1586,55 @@ func DrawWindowAlignment(t *rapid.T, depth int) *model.WindowAlignment {
 		Lateness: canonicaltest.Maybe(t, "Lateness", depth > 0, func() *model.Duration {
 			return DrawDuration(t, depth-1)
 		}),
+		LatenessAll: rapid.Bool().Draw(t, "LatenessAll"),
+	}
+}
+
+// WindowSession draws values of any shape.
+func WindowSession() *rapid.Generator[*model.WindowSession] {
+	return rapid.Custom(func(t *rapid.T) *model.WindowSession {
+		return DrawWindowSession(t, canonicaltest.Depth)
+	})
+}
+
+// DrawWindowSession draws a value that nests freely for depth levels.
+func DrawWindowSession(t *rapid.T, depth int) *model.WindowSession {
+	return &model.WindowSession{
+		Gap:      *DrawDuration(t, depth-1),
+		Lateness: *DrawDuration(t, depth-1),
+	}
+}
+
+// RankingKey draws values of any shape.
+func RankingKey() *rapid.Generator[*model.RankingKey] {
+	return rapid.Custom(func(t *rapid.T) *model.RankingKey {
+		return DrawRankingKey(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRankingKey draws a value that nests freely for depth levels.
+func DrawRankingKey(t *rapid.T, depth int) *model.RankingKey {
+	return &model.RankingKey{
+		Value:      DrawExpression(t, depth-1),
+		Descending: rapid.Bool().Draw(t, "Descending"),
+	}
+}
+
+// Ranking draws values of any shape.
+func Ranking() *rapid.Generator[*model.Ranking] {
+	return rapid.Custom(func(t *rapid.T) *model.Ranking {
+		return DrawRanking(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRanking draws a value that nests freely for depth levels.
+func DrawRanking(t *rapid.T, depth int) *model.Ranking {
+	return &model.Ranking{
+		Keys: canonicaltest.List(t, "Keys", 1, max(1, min(3, depth)), func() model.RankingKey {
+			return *DrawRankingKey(t, depth-1)
+		}),
+		Limit: rapid.Uint64().Draw(t, "Limit"),
+		Field: rapid.StringMatching("((?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message))?").Draw(t, "Field"),
 	}
 }
 
@@ -1607,6 +1656,9 @@ func DrawWindowRoute(t *rapid.T, depth int) *model.WindowRoute {
 			return DrawExpression(t, depth-1)
 		}),
 		MessageError: DrawMessageError(t, depth-1),
+		Ranking: canonicaltest.Maybe(t, "Ranking", depth > 0, func() *model.Ranking {
+			return DrawRanking(t, depth-1)
+		}),
 	}
 }
 
@@ -1642,6 +1694,13 @@ func DrawWindowProcessor(t *rapid.T, depth int) *model.WindowProcessor {
 		}),
 		Alignment: canonicaltest.Maybe(t, "Alignment", depth > 0, func() *model.WindowAlignment {
 			return DrawWindowAlignment(t, depth-1)
+		}),
+		Groups: canonicaltest.List(t, "Groups", 0, 3, func() string {
+			return rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Groups")
+		}),
+		All: rapid.Bool().Draw(t, "All"),
+		Session: canonicaltest.Maybe(t, "Session", depth > 0, func() *model.WindowSession {
+			return DrawWindowSession(t, depth-1)
 		}),
 	}
 }

@@ -1242,7 +1242,8 @@ struct Reorderer {
 }
 
 struct WindowBound {
-  # A bound of WIDTH or STEP; a zero part is not written, and at least one is.
+  # A bound of WIDTH or STEP; a zero part is not written. WIDTH ALL has neither bound, and sessions
+  # have no STEP.
   messages @0 :UInt64;
   # Row count; 0 when absent.
   duration @1 :Duration;
@@ -1256,6 +1257,35 @@ struct WindowAlignment {
   # Moves every start to a later time; 22h gives the days of UTC+2.
   lateness @1 :Duration;
   # How far the watermark must have passed the end of a window; 0 when absent.
+  latenessAll @2 :Bool;
+  # LATENESS ALL: every window stays open until the input ends.
+}
+
+struct WindowSession {
+  # GAP: a window ends where its branch pauses, or when it has its WIDTH. The watermark closes it.
+  gap @0 :Duration;
+  # A row that lies so far behind the last one begins a new session.
+  lateness @1 :Duration;
+  # How far the watermark must have passed the end of a session.
+}
+
+struct RankingKey {
+  # One item of ORDER BY; nulls come last in both directions.
+  value @0 :Expression;
+  # A scalar of the finished row.
+  descending @1 :Bool;
+  # DESC.
+}
+
+struct Ranking {
+  # ORDER BY of a window route. It sorts the rows of one window after WHERE; ties go by the grouped
+  # fields.
+  keys @0 :List(RankingKey);
+  # In written order.
+  limit @1 :UInt64;
+  # The most rows of one window; 0 when absent.
+  field @2 :Text;
+  # RANK AS: the I64 field that numbers the rows from 1; empty when absent.
 }
 
 struct WindowRoute {
@@ -1268,6 +1298,8 @@ struct WindowRoute {
   # Route predicate on the finished output.
   messageError @3 :MessageError;
   # Policy for failed rows.
+  ranking @4 :Ranking;
+  # Absent for groups in the order of their first rows.
 }
 
 struct WindowProcessor {
@@ -1296,6 +1328,13 @@ struct WindowProcessor {
   # At least one.
   alignment @10 :WindowAlignment;
   # Absent for windows that start at their first row.
+  groups @11 :List(Text);
+  # GROUP BY: fields of the input. A route that does not set the field of the same name gets their
+  # values there.
+  all @12 :Bool;
+  # WIDTH ALL: one window that the end of the input closes.
+  session @13 :WindowSession;
+  # Present for GAP; Width then holds a duration.
 }
 
 struct TimeoutDrop {

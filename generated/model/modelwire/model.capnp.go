@@ -10488,12 +10488,12 @@ type WindowAlignment capnp.Struct
 const WindowAlignment_TypeID = 0xbcf817a001b18b7b
 
 func NewWindowAlignment(s *capnp.Segment) (WindowAlignment, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
 	return WindowAlignment(st), err
 }
 
 func NewRootWindowAlignment(s *capnp.Segment) (WindowAlignment, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
 	return WindowAlignment(st), err
 }
 
@@ -10572,13 +10572,303 @@ func (s WindowAlignment) NewLateness() (Duration, error) {
 	return ss, err
 }
 
+func (s WindowAlignment) LatenessAll() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s WindowAlignment) SetLatenessAll(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
 // WindowAlignment_List is a list of WindowAlignment.
 type WindowAlignment_List = capnp.StructList[WindowAlignment]
 
 // NewWindowAlignment creates a new list of WindowAlignment.
 func NewWindowAlignment_List(s *capnp.Segment, sz int32) (WindowAlignment_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
 	return capnp.StructList[WindowAlignment](l), err
+}
+
+type WindowSession capnp.Struct
+
+// WindowSession_TypeID is the unique identifier for the type WindowSession.
+const WindowSession_TypeID = 0xa6c5e31d34ec4604
+
+func NewWindowSession(s *capnp.Segment) (WindowSession, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return WindowSession(st), err
+}
+
+func NewRootWindowSession(s *capnp.Segment) (WindowSession, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return WindowSession(st), err
+}
+
+func ReadRootWindowSession(msg *capnp.Message) (WindowSession, error) {
+	root, err := msg.Root()
+	return WindowSession(root.Struct()), err
+}
+
+func (s WindowSession) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (WindowSession) DecodeFromPtr(p capnp.Ptr) WindowSession {
+	return WindowSession(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s WindowSession) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s WindowSession) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s WindowSession) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s WindowSession) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s WindowSession) Gap() (Duration, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Duration(p.Struct()), err
+}
+
+func (s WindowSession) HasGap() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s WindowSession) SetGap(v Duration) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewGap sets the gap field to a newly
+// allocated Duration struct, preferring placement in s's segment.
+func (s WindowSession) NewGap() (Duration, error) {
+	ss, err := NewDuration(capnp.Struct(s).Segment())
+	if err != nil {
+		return Duration{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s WindowSession) Lateness() (Duration, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Duration(p.Struct()), err
+}
+
+func (s WindowSession) HasLateness() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s WindowSession) SetLateness(v Duration) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewLateness sets the lateness field to a newly
+// allocated Duration struct, preferring placement in s's segment.
+func (s WindowSession) NewLateness() (Duration, error) {
+	ss, err := NewDuration(capnp.Struct(s).Segment())
+	if err != nil {
+		return Duration{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// WindowSession_List is a list of WindowSession.
+type WindowSession_List = capnp.StructList[WindowSession]
+
+// NewWindowSession creates a new list of WindowSession.
+func NewWindowSession_List(s *capnp.Segment, sz int32) (WindowSession_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[WindowSession](l), err
+}
+
+type RankingKey capnp.Struct
+
+// RankingKey_TypeID is the unique identifier for the type RankingKey.
+const RankingKey_TypeID = 0xe939963cc514dcca
+
+func NewRankingKey(s *capnp.Segment) (RankingKey, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return RankingKey(st), err
+}
+
+func NewRootRankingKey(s *capnp.Segment) (RankingKey, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return RankingKey(st), err
+}
+
+func ReadRootRankingKey(msg *capnp.Message) (RankingKey, error) {
+	root, err := msg.Root()
+	return RankingKey(root.Struct()), err
+}
+
+func (s RankingKey) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (RankingKey) DecodeFromPtr(p capnp.Ptr) RankingKey {
+	return RankingKey(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s RankingKey) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s RankingKey) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s RankingKey) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s RankingKey) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s RankingKey) Value() (Expression, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Expression(p.Struct()), err
+}
+
+func (s RankingKey) HasValue() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RankingKey) SetValue(v Expression) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewValue sets the value field to a newly
+// allocated Expression struct, preferring placement in s's segment.
+func (s RankingKey) NewValue() (Expression, error) {
+	ss, err := NewExpression(capnp.Struct(s).Segment())
+	if err != nil {
+		return Expression{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s RankingKey) Descending() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s RankingKey) SetDescending(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+// RankingKey_List is a list of RankingKey.
+type RankingKey_List = capnp.StructList[RankingKey]
+
+// NewRankingKey creates a new list of RankingKey.
+func NewRankingKey_List(s *capnp.Segment, sz int32) (RankingKey_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[RankingKey](l), err
+}
+
+type Ranking capnp.Struct
+
+// Ranking_TypeID is the unique identifier for the type Ranking.
+const Ranking_TypeID = 0xb523a815f22e9ae2
+
+func NewRanking(s *capnp.Segment) (Ranking, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Ranking(st), err
+}
+
+func NewRootRanking(s *capnp.Segment) (Ranking, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Ranking(st), err
+}
+
+func ReadRootRanking(msg *capnp.Message) (Ranking, error) {
+	root, err := msg.Root()
+	return Ranking(root.Struct()), err
+}
+
+func (s Ranking) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Ranking) DecodeFromPtr(p capnp.Ptr) Ranking {
+	return Ranking(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Ranking) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Ranking) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Ranking) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Ranking) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Ranking) Keys() (RankingKey_List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return RankingKey_List(p.List()), err
+}
+
+func (s Ranking) HasKeys() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Ranking) SetKeys(v RankingKey_List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewKeys sets the keys field to a newly
+// allocated RankingKey_List, preferring placement in s's segment.
+func (s Ranking) NewKeys(n int32) (RankingKey_List, error) {
+	l, err := NewRankingKey_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return RankingKey_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+func (s Ranking) Limit() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Ranking) SetLimit(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Ranking) Field() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Ranking) HasField() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Ranking) FieldBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Ranking) SetField(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// Ranking_List is a list of Ranking.
+type Ranking_List = capnp.StructList[Ranking]
+
+// NewRanking creates a new list of Ranking.
+func NewRanking_List(s *capnp.Segment, sz int32) (Ranking_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[Ranking](l), err
 }
 
 type WindowRoute capnp.Struct
@@ -10587,12 +10877,12 @@ type WindowRoute capnp.Struct
 const WindowRoute_TypeID = 0xb58217123a0aa60f
 
 func NewWindowRoute(s *capnp.Segment) (WindowRoute, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5})
 	return WindowRoute(st), err
 }
 
 func NewRootWindowRoute(s *capnp.Segment) (WindowRoute, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5})
 	return WindowRoute(st), err
 }
 
@@ -10712,12 +11002,36 @@ func (s WindowRoute) NewMessageError() (MessageError, error) {
 	return ss, err
 }
 
+func (s WindowRoute) Ranking() (Ranking, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return Ranking(p.Struct()), err
+}
+
+func (s WindowRoute) HasRanking() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s WindowRoute) SetRanking(v Ranking) error {
+	return capnp.Struct(s).SetPtr(4, capnp.Struct(v).ToPtr())
+}
+
+// NewRanking sets the ranking field to a newly
+// allocated Ranking struct, preferring placement in s's segment.
+func (s WindowRoute) NewRanking() (Ranking, error) {
+	ss, err := NewRanking(capnp.Struct(s).Segment())
+	if err != nil {
+		return Ranking{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // WindowRoute_List is a list of WindowRoute.
 type WindowRoute_List = capnp.StructList[WindowRoute]
 
 // NewWindowRoute creates a new list of WindowRoute.
 func NewWindowRoute_List(s *capnp.Segment, sz int32) (WindowRoute_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5}, sz)
 	return capnp.StructList[WindowRoute](l), err
 }
 
@@ -10727,12 +11041,12 @@ type WindowProcessor capnp.Struct
 const WindowProcessor_TypeID = 0xa29ca306befa32f7
 
 func NewWindowProcessor(s *capnp.Segment) (WindowProcessor, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 10})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 12})
 	return WindowProcessor(st), err
 }
 
 func NewRootWindowProcessor(s *capnp.Segment) (WindowProcessor, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 10})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 12})
 	return WindowProcessor(st), err
 }
 
@@ -11002,12 +11316,67 @@ func (s WindowProcessor) NewAlignment() (WindowAlignment, error) {
 	return ss, err
 }
 
+func (s WindowProcessor) Groups() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(10)
+	return capnp.TextList(p.List()), err
+}
+
+func (s WindowProcessor) HasGroups() bool {
+	return capnp.Struct(s).HasPtr(10)
+}
+
+func (s WindowProcessor) SetGroups(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(10, v.ToPtr())
+}
+
+// NewGroups sets the groups field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s WindowProcessor) NewGroups(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(10, l.ToPtr())
+	return l, err
+}
+func (s WindowProcessor) All() bool {
+	return capnp.Struct(s).Bit(1)
+}
+
+func (s WindowProcessor) SetAll(v bool) {
+	capnp.Struct(s).SetBit(1, v)
+}
+
+func (s WindowProcessor) Session() (WindowSession, error) {
+	p, err := capnp.Struct(s).Ptr(11)
+	return WindowSession(p.Struct()), err
+}
+
+func (s WindowProcessor) HasSession() bool {
+	return capnp.Struct(s).HasPtr(11)
+}
+
+func (s WindowProcessor) SetSession(v WindowSession) error {
+	return capnp.Struct(s).SetPtr(11, capnp.Struct(v).ToPtr())
+}
+
+// NewSession sets the session field to a newly
+// allocated WindowSession struct, preferring placement in s's segment.
+func (s WindowProcessor) NewSession() (WindowSession, error) {
+	ss, err := NewWindowSession(capnp.Struct(s).Segment())
+	if err != nil {
+		return WindowSession{}, err
+	}
+	err = capnp.Struct(s).SetPtr(11, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // WindowProcessor_List is a list of WindowProcessor.
 type WindowProcessor_List = capnp.StructList[WindowProcessor]
 
 // NewWindowProcessor creates a new list of WindowProcessor.
 func NewWindowProcessor_List(s *capnp.Segment, sz int32) (WindowProcessor_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 10}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 12}, sz)
 	return capnp.StructList[WindowProcessor](l), err
 }
 

@@ -1359,6 +1359,30 @@ func DrawRoute(t *rapid.T, depth int) *revision.Route {
 			return DrawFlush(t, depth-1)
 		}),
 		OnError: *DrawErrorPolicy(t, depth-1),
+		Ranking: canonicaltest.Maybe(t, "Ranking", depth > 0, func() *revision.Ranking {
+			return DrawRanking(t, depth-1)
+		}),
+	}
+}
+
+// Ranking draws values of any shape.
+func Ranking() *rapid.Generator[*revision.Ranking] {
+	return rapid.Custom(func(t *rapid.T) *revision.Ranking {
+		return DrawRanking(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRanking draws a value that nests freely for depth levels.
+func DrawRanking(t *rapid.T, depth int) *revision.Ranking {
+	return &revision.Ranking{
+		Keys: *DrawValues(t, depth-1),
+		Descending: canonicaltest.List(t, "Descending", 0, 3, func() uint32 {
+			return rapid.Uint32().Draw(t, "Descending")
+		}),
+		Limit: rapid.Uint64().Draw(t, "Limit"),
+		Column: canonicaltest.Pointer(t, "Column", true, func() uint32 {
+			return rapid.Uint32().Draw(t, "Column")
+		}),
 	}
 }
 
@@ -1802,9 +1826,11 @@ func DrawAccumulator(t *rapid.T, depth int) *revision.Accumulator {
 		Histogram: canonicaltest.Maybe(t, "Histogram", depth > 0, func() *revision.Histogram {
 			return DrawHistogram(t, depth-1)
 		}),
-		Aggregate: revision.Aggregate(rapid.Uint8Range(0, 12).Draw(t, "Aggregate")),
+		Aggregate: revision.Aggregate(rapid.Uint8Range(0, 22).Draw(t, "Aggregate")),
 		Argument:  rapid.Uint32().Draw(t, "Argument"),
 		Type:      *datatypetest.DrawType(t, depth-1),
+		By:        rapid.Uint32().Draw(t, "By"),
+		Percent:   canonicaltest.Float64().Draw(t, "Percent"),
 	}
 }
 
@@ -1831,6 +1857,11 @@ func DrawWindowProcessor(t *rapid.T, depth int) *revision.WindowProcessor {
 		Alignment: canonicaltest.Maybe(t, "Alignment", depth > 0, func() *revision.Alignment {
 			return DrawAlignment(t, depth-1)
 		}),
+		Groups: canonicaltest.List(t, "Groups", 0, 3, func() uint32 {
+			return rapid.Uint32().Draw(t, "Groups")
+		}),
+		Gap:      rapid.Int64().Draw(t, "Gap"),
+		UntilEnd: rapid.Bool().Draw(t, "UntilEnd"),
 	}
 }
 

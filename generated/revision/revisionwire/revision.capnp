@@ -311,6 +311,26 @@ enum Aggregate {
   # End of the window; it has no argument.
   rows @12;
   # Number of rows; it has no argument.
+  grouped @13;
+  # The value that the rows of a group share.
+  countIf @14;
+  # True values.
+  argMin @15;
+  # Value of the row with the least key.
+  argMax @16;
+  # Value of the row with the greatest key.
+  varPop @17;
+  # Population variance.
+  varSamp @18;
+  # Sample variance.
+  stddevPop @19;
+  # Population standard deviation.
+  stddevSamp @20;
+  # Sample standard deviation; null for one value.
+  quantile @21;
+  # Interpolated percentile.
+  collect @22;
+  # The values in order of time.
 }
 
 enum StateAbsence {
@@ -1137,6 +1157,22 @@ struct Route {
   # Absent for window processors.
   onError @4 :ErrorPolicy;
   # Failed rows.
+  ranking @5 :Ranking;
+  # Of a window processor.
+}
+
+struct Ranking {
+  # Sorts the finished rows of each window. Nulls come last, and ties go by the grouped values.
+  keys @0 :Values;
+  # They read OUTPUT.
+  descending @1 :List(UInt32);
+  # The keys with DESC.
+  limit @2 :UInt64;
+  # The most rows of one window; 0 for all.
+  columnPresent @3 :Bool;
+  # Whether column has a value.
+  column @4 :UInt32;
+  # The I64 column that numbers the rows from 1.
 }
 
 struct Retry {
@@ -1429,6 +1465,10 @@ struct Accumulator {
   # Index of its value in Arguments.
   type @3 :Datatype.Type;
   # Result type.
+  by @4 :UInt32;
+  # Index in Arguments of the key of ARG_MIN and ARG_MAX.
+  percent @5 :Float64;
+  # Of QUANTILE.
 }
 
 struct WindowProcessor {
@@ -1446,11 +1486,18 @@ struct WindowProcessor {
   stateFingerprint @5 :Data;
   # Identity of the window model; retained rows of another one are not restored.
   alignment @6 :Alignment;
-  # Absent for windows that start at their first row.
+  # Present for ALIGNED windows and for sessions.
+  groups @7 :List(UInt32);
+  # The GROUPED accumulators in the order of GROUP BY.
+  gap @8 :Int64;
+  # Nanoseconds of the pause that ends a session; 0 for other windows.
+  untilEnd @9 :Bool;
+  # Only the end of a replay's input closes windows.
 }
 
 struct Alignment {
-  # Windows that start at multiples of their step.
+  # Windows that the watermark closes. Unless they are sessions, they start at multiples of their
+  # step.
   offset @0 :Int64;
   # Nanoseconds by which every start is later; less than the step.
   lateness @1 :Int64;

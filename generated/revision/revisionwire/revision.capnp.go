@@ -1098,6 +1098,16 @@ const (
 	Aggregate_windowStart   Aggregate = 10
 	Aggregate_windowEnd     Aggregate = 11
 	Aggregate_rows          Aggregate = 12
+	Aggregate_grouped       Aggregate = 13
+	Aggregate_countIf       Aggregate = 14
+	Aggregate_argMin        Aggregate = 15
+	Aggregate_argMax        Aggregate = 16
+	Aggregate_varPop        Aggregate = 17
+	Aggregate_varSamp       Aggregate = 18
+	Aggregate_stddevPop     Aggregate = 19
+	Aggregate_stddevSamp    Aggregate = 20
+	Aggregate_quantile      Aggregate = 21
+	Aggregate_collect       Aggregate = 22
 )
 
 // String returns the enum's constant name.
@@ -1129,6 +1139,26 @@ func (c Aggregate) String() string {
 		return "windowEnd"
 	case Aggregate_rows:
 		return "rows"
+	case Aggregate_grouped:
+		return "grouped"
+	case Aggregate_countIf:
+		return "countIf"
+	case Aggregate_argMin:
+		return "argMin"
+	case Aggregate_argMax:
+		return "argMax"
+	case Aggregate_varPop:
+		return "varPop"
+	case Aggregate_varSamp:
+		return "varSamp"
+	case Aggregate_stddevPop:
+		return "stddevPop"
+	case Aggregate_stddevSamp:
+		return "stddevSamp"
+	case Aggregate_quantile:
+		return "quantile"
+	case Aggregate_collect:
+		return "collect"
 
 	default:
 		return ""
@@ -1165,6 +1195,26 @@ func AggregateFromString(c string) Aggregate {
 		return Aggregate_windowEnd
 	case "rows":
 		return Aggregate_rows
+	case "grouped":
+		return Aggregate_grouped
+	case "countIf":
+		return Aggregate_countIf
+	case "argMin":
+		return Aggregate_argMin
+	case "argMax":
+		return Aggregate_argMax
+	case "varPop":
+		return Aggregate_varPop
+	case "varSamp":
+		return Aggregate_varSamp
+	case "stddevPop":
+		return Aggregate_stddevPop
+	case "stddevSamp":
+		return Aggregate_stddevSamp
+	case "quantile":
+		return Aggregate_quantile
+	case "collect":
+		return Aggregate_collect
 
 	default:
 		return 0
@@ -8706,12 +8756,12 @@ type Route capnp.Struct
 const Route_TypeID = 0xb5f6b87911ae84de
 
 func NewRoute(s *capnp.Segment) (Route, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
 	return Route(st), err
 }
 
 func NewRootRoute(s *capnp.Segment) (Route, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
 	return Route(st), err
 }
 
@@ -8846,13 +8896,159 @@ func (s Route) NewOnError() (ErrorPolicy, error) {
 	return ss, err
 }
 
+func (s Route) Ranking() (Ranking, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return Ranking(p.Struct()), err
+}
+
+func (s Route) HasRanking() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s Route) SetRanking(v Ranking) error {
+	return capnp.Struct(s).SetPtr(4, capnp.Struct(v).ToPtr())
+}
+
+// NewRanking sets the ranking field to a newly
+// allocated Ranking struct, preferring placement in s's segment.
+func (s Route) NewRanking() (Ranking, error) {
+	ss, err := NewRanking(capnp.Struct(s).Segment())
+	if err != nil {
+		return Ranking{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // Route_List is a list of Route.
 type Route_List = capnp.StructList[Route]
 
 // NewRoute creates a new list of Route.
 func NewRoute_List(s *capnp.Segment, sz int32) (Route_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5}, sz)
 	return capnp.StructList[Route](l), err
+}
+
+type Ranking capnp.Struct
+
+// Ranking_TypeID is the unique identifier for the type Ranking.
+const Ranking_TypeID = 0xbdc988a4c8680151
+
+func NewRanking(s *capnp.Segment) (Ranking, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return Ranking(st), err
+}
+
+func NewRootRanking(s *capnp.Segment) (Ranking, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return Ranking(st), err
+}
+
+func ReadRootRanking(msg *capnp.Message) (Ranking, error) {
+	root, err := msg.Root()
+	return Ranking(root.Struct()), err
+}
+
+func (s Ranking) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Ranking) DecodeFromPtr(p capnp.Ptr) Ranking {
+	return Ranking(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Ranking) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Ranking) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Ranking) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Ranking) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Ranking) Keys() (Values, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Values(p.Struct()), err
+}
+
+func (s Ranking) HasKeys() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Ranking) SetKeys(v Values) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewKeys sets the keys field to a newly
+// allocated Values struct, preferring placement in s's segment.
+func (s Ranking) NewKeys() (Values, error) {
+	ss, err := NewValues(capnp.Struct(s).Segment())
+	if err != nil {
+		return Values{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Ranking) Descending() (capnp.UInt32List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return capnp.UInt32List(p.List()), err
+}
+
+func (s Ranking) HasDescending() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Ranking) SetDescending(v capnp.UInt32List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewDescending sets the descending field to a newly
+// allocated capnp.UInt32List, preferring placement in s's segment.
+func (s Ranking) NewDescending(n int32) (capnp.UInt32List, error) {
+	l, err := capnp.NewUInt32List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.UInt32List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s Ranking) Limit() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Ranking) SetLimit(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Ranking) ColumnPresent() bool {
+	return capnp.Struct(s).Bit(64)
+}
+
+func (s Ranking) SetColumnPresent(v bool) {
+	capnp.Struct(s).SetBit(64, v)
+}
+
+func (s Ranking) Column() uint32 {
+	return capnp.Struct(s).Uint32(12)
+}
+
+func (s Ranking) SetColumn(v uint32) {
+	capnp.Struct(s).SetUint32(12, v)
+}
+
+// Ranking_List is a list of Ranking.
+type Ranking_List = capnp.StructList[Ranking]
+
+// NewRanking creates a new list of Ranking.
+func NewRanking_List(s *capnp.Segment, sz int32) (Ranking_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
+	return capnp.StructList[Ranking](l), err
 }
 
 type Retry capnp.Struct
@@ -11249,12 +11445,12 @@ type Accumulator capnp.Struct
 const Accumulator_TypeID = 0x82fb59c54a444e5d
 
 func NewAccumulator(s *capnp.Segment) (Accumulator, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2})
 	return Accumulator(st), err
 }
 
 func NewRootAccumulator(s *capnp.Segment) (Accumulator, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2})
 	return Accumulator(st), err
 }
 
@@ -11349,12 +11545,28 @@ func (s Accumulator) NewType() (datatypewire.Type, error) {
 	return ss, err
 }
 
+func (s Accumulator) By() uint32 {
+	return capnp.Struct(s).Uint32(8)
+}
+
+func (s Accumulator) SetBy(v uint32) {
+	capnp.Struct(s).SetUint32(8, v)
+}
+
+func (s Accumulator) Percent() float64 {
+	return math.Float64frombits(capnp.Struct(s).Uint64(16))
+}
+
+func (s Accumulator) SetPercent(v float64) {
+	capnp.Struct(s).SetUint64(16, math.Float64bits(v))
+}
+
 // Accumulator_List is a list of Accumulator.
 type Accumulator_List = capnp.StructList[Accumulator]
 
 // NewAccumulator creates a new list of Accumulator.
 func NewAccumulator_List(s *capnp.Segment, sz int32) (Accumulator_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2}, sz)
 	return capnp.StructList[Accumulator](l), err
 }
 
@@ -11364,12 +11576,12 @@ type WindowProcessor capnp.Struct
 const WindowProcessor_TypeID = 0x89857842c013ba7a
 
 func NewWindowProcessor(s *capnp.Segment) (WindowProcessor, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 7})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 8})
 	return WindowProcessor(st), err
 }
 
 func NewRootWindowProcessor(s *capnp.Segment) (WindowProcessor, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 7})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 8})
 	return WindowProcessor(st), err
 }
 
@@ -11555,12 +11767,51 @@ func (s WindowProcessor) NewAlignment() (Alignment, error) {
 	return ss, err
 }
 
+func (s WindowProcessor) Groups() (capnp.UInt32List, error) {
+	p, err := capnp.Struct(s).Ptr(7)
+	return capnp.UInt32List(p.List()), err
+}
+
+func (s WindowProcessor) HasGroups() bool {
+	return capnp.Struct(s).HasPtr(7)
+}
+
+func (s WindowProcessor) SetGroups(v capnp.UInt32List) error {
+	return capnp.Struct(s).SetPtr(7, v.ToPtr())
+}
+
+// NewGroups sets the groups field to a newly
+// allocated capnp.UInt32List, preferring placement in s's segment.
+func (s WindowProcessor) NewGroups(n int32) (capnp.UInt32List, error) {
+	l, err := capnp.NewUInt32List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.UInt32List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(7, l.ToPtr())
+	return l, err
+}
+func (s WindowProcessor) Gap() int64 {
+	return int64(capnp.Struct(s).Uint64(0))
+}
+
+func (s WindowProcessor) SetGap(v int64) {
+	capnp.Struct(s).SetUint64(0, uint64(v))
+}
+
+func (s WindowProcessor) UntilEnd() bool {
+	return capnp.Struct(s).Bit(64)
+}
+
+func (s WindowProcessor) SetUntilEnd(v bool) {
+	capnp.Struct(s).SetBit(64, v)
+}
+
 // WindowProcessor_List is a list of WindowProcessor.
 type WindowProcessor_List = capnp.StructList[WindowProcessor]
 
 // NewWindowProcessor creates a new list of WindowProcessor.
 func NewWindowProcessor_List(s *capnp.Segment, sz int32) (WindowProcessor_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 7}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 8}, sz)
 	return capnp.StructList[WindowProcessor](l), err
 }
 

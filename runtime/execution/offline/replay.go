@@ -164,7 +164,7 @@ func (r *Replay) Finish(ctx context.Context) ([]Leftover, error) {
 }
 
 // runOut lets time pass until nothing has a deadline. Rows that no time sets free hold windows open only as long as
-// anything else still moves.
+// anything else still moves. Windows that wait for the end of the input close when no more rows can reach them.
 func (r *Replay) runOut(ctx context.Context) {
 	for r.err == nil {
 		var holder *node.Task
@@ -173,10 +173,20 @@ func (r *Replay) runOut(ctx context.Context) {
 			holder = cmp.Or(holder, by)
 			return by != nil
 		})
-		switch next, pending := r.nextStop(free); {
-		case pending && next <= lastTime:
+		next, pending := r.nextStop(free)
+		if pending && next <= lastTime {
 			r.clock.Advance(next)
 			r.settle(ctx)
+			continue
+		}
+		switch ending := node.NextToConclude(r.tasks); {
+		case ending != nil:
+			if pending {
+				r.empty(ctx)
+			}
+			for more := true; more && r.err == nil; r.settle(ctx) {
+				more = ending.Conclude(ctx)
+			}
 		case holder != nil:
 			holder.Overtake()
 		default:

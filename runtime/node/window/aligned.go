@@ -13,11 +13,14 @@ import (
 type grid struct{ width, step, offset int64 }
 
 func gridOf(plan *revision.WindowProcessor) grid {
-	if plan.Alignment == nil {
+	if plan.Alignment == nil || plan.Gap > 0 {
 		return grid{}
 	}
 	return grid{plan.Width.Duration, plan.Step.Duration, plan.Alignment.Offset}
 }
+
+// overlap returns the most windows that cover one time.
+func (g grid) overlap() int64 { return (g.width-1)/g.step + 1 }
 
 // last returns the start of the last window that covers a time.
 func (g grid) last(at int64) int64 {
@@ -38,13 +41,17 @@ func (g grid) first(at int64) int64 {
 	return clock.Sub(last, (g.width-1-(at-last))/g.step*g.step)
 }
 
-// arriveAligned adds a row to those of its windows that are open, and reports whether there were any. mark is the
-// watermark of its partition.
+// arriveAligned adds a row to those of its windows that are open, and reports whether there were any. Windows are over
+// up to closed.
 //
 // A row is stored once, in the pane of the rows that count in the same windows.
-func (w *Set) arriveAligned(state *window, at, mark int64, values arguments, row int, now int64) bool {
-	first, last := w.grid.first(at), w.grid.last(at)
-	if closed := max(w.Closed, clock.Sub(mark, w.plan.Alignment.Lateness)); clock.Add(first, w.grid.width) <= closed {
+func (w *Set) arriveAligned(state *window, at, closed int64, values arguments, row int) bool {
+	last := w.grid.last(at)
+	first := last
+	if w.grid.width > w.grid.step {
+		first = w.grid.first(at)
+	}
+	if clock.Add(first, w.grid.width) <= closed {
 		w.Late++
 		first = w.grid.first(closed)
 		if first > last {
@@ -55,38 +62,53 @@ func (w *Set) arriveAligned(state *window, at, mark int64, values arguments, row
 		state.start = first
 		w.due.Arm(state, clock.Add(first, w.grid.width))
 	}
-	w.retain(state, state.paneOf(first, last, len(values), &w.spare), at, values, row)
-	if at > w.Latest && at <= now {
-		w.Latest, w.arrived = at, w.Running
-		w.beyond = w.beyond || w.DueAt(clock.Sub(at, w.plan.Alignment.Lateness))
-	}
+	before := len(state.panes)
+	p := w.paneOf(state, first, last)
+	state.slide.expect(p, len(state.panes) > before)
+	w.retain(state, p, at, values, row)
 	return true
 }
 
 // paneOf returns the pane of the rows that count in the windows with starts from first to last.
-func (w *window) paneOf(first, last int64, arguments int, spare *sparePanes) *pane {
-	if n := len(w.panes); n > 0 && w.panes[n-1].last == last && w.panes[n-1].first == first {
-		return w.panes[n-1]
+func (w *Set) paneOf(state *window, first, last int64) *pane {
+	at, found := len(state.panes), false
+	if at > 0 && state.panes[at-1].last == last && state.panes[at-1].first == first {
+		return state.panes[at-1]
 	}
-	at, found := slices.BinarySearchFunc(w.panes, last, func(p *pane, last int64) int {
-		return cmp.Or(cmp.Compare(p.last, last), cmp.Compare(p.first, first))
-	})
-	if !found {
-		w.panes = slices.Insert(w.panes, at, spare.take(arguments))
-		w.panes[at].first, w.panes[at].last = first, last
+	if state.unsorted == nil {
+		if at, found = slices.BinarySearchFunc(state.panes, last, func(p *pane, last int64) int {
+			return cmp.Or(cmp.Compare(p.last, last), cmp.Compare(p.first, first))
+		}); found {
+			return state.panes[at]
+		}
+	} else if p := state.unsorted[[2]int64{last, first}]; p != nil {
+		return p
 	}
-	return w.panes[at]
+	p := w.spare.take(len(w.plan.ArgumentTypes))
+	p.first, p.last = first, last
+	if w.plan.UntilEnd && len(state.panes)-at > mostMoved {
+		state.unsorted, at = make(map[[2]int64]*pane, len(state.panes)), len(state.panes)
+		for _, known := range state.panes {
+			state.unsorted[[2]int64{known.last, known.first}] = known
+		}
+	}
+	if state.panes = slices.Insert(state.panes, at, p); state.unsorted != nil {
+		state.unsorted[[2]int64{last, first}] = p
+	}
+	return p
 }
 
-// sparePanes are emptied panes. With many branches and few rows in each window, making panes costs as much as filling them.
-type sparePanes struct{ list []*pane }
+// mostMoved bounds the panes that a new one moves aside under LATENESS ALL, where a file may come in any order.
+const mostMoved = 1024
 
-const (
-	// mostSparePanes bounds the spare panes, and spareRows the room of each.
-	mostSparePanes, spareRows = 4096, 32
-	// fewPanes is the length up to which a list of panes keeps its storage when the first one leaves.
-	fewPanes = 8
-)
+// sparePanes are emptied panes. With many branches and few rows in each window, making panes costs as much as filling them.
+type sparePanes struct {
+	list []*pane
+	room int // in rows
+}
+
+// mostSparePanes bounds the spare panes, and spareRows the room of all.
+const mostSparePanes, spareRows = 4096, 1 << 17
 
 func (s *sparePanes) take(arguments int) (p *pane) {
 	last := len(s.list) - 1
@@ -94,47 +116,44 @@ func (s *sparePanes) take(arguments int) (p *pane) {
 		return &pane{values: make([]series, arguments)}
 	}
 	p, s.list = s.list[last], s.list[:last]
+	s.room -= cap(p.times)
 	return p
 }
 
 // keep empties a pane for the next window, and reports whether it was wanted.
 func (s *sparePanes) keep(p *pane) bool {
-	if len(s.list) == mostSparePanes || cap(p.times) > spareRows {
+	if len(s.list) == mostSparePanes || s.room+cap(p.times) > spareRows {
 		return false
 	}
 	p.leave(p.rows())
-	p.bytes, p.saved, s.list = 0, 0, append(s.list, p)
+	*p = pane{times: p.times, values: p.values}
+	s.list, s.room = append(s.list, p), s.room+cap(p.times)
 	return true
 }
 
 // closeAligned emits the earliest window of a branch, and forgets the rows for which it was the last one.
 func (w *Set) closeAligned(state *window, now int64) {
 	w.saved.change(state)
+	if state.unsorted != nil {
+		slices.SortFunc(state.panes, func(a, b *pane) int { return cmp.Or(cmp.Compare(a.last, b.last), cmp.Compare(a.first, b.first)) })
+		state.unsorted = nil
+	}
 	start, end := state.start, clock.Add(state.start, w.grid.width)
-	w.finish(state, state.covered(start, end), end, now)
+	w.finishAligned(closing{state: state, start: start, end: end, at: end, now: now})
 	for len(state.panes) > 0 && state.panes[0].last <= start {
 		p := state.panes[0]
 		w.depart(state, p, p.rows(), end)
-		w.rows, w.bytes = w.rows-p.rows(), w.bytes-p.bytes
-		state.panes[0] = nil
-		if len(state.panes) <= fewPanes {
-			state.panes = shift(state.panes, 1)
-		} else {
-			state.panes = state.panes[1:]
-		}
-		if w.saved.checkpointed || !w.spare.keep(p) { // a capture may still list the pane
-			*p = pane{}
-		}
+		w.dismiss(state.slide, p)
+		w.rows, w.bytes = w.rows-p.rows()-p.dropped, w.bytes-p.bytes
+		w.dropFirst(state)
 	}
 	if len(state.panes) == 0 {
-		state.rewritten = true
 		w.due.Disarm(state)
-		w.unpin(state)
 		return
 	}
 	next := int64(math.MaxInt64)
 	for _, p := range state.panes {
-		if clock.Sub(p.last, w.grid.width) >= next {
+		if clock.Sub(p.last, w.grid.width) >= next || next <= clock.Add(start, w.grid.step) {
 			break
 		}
 		next = min(next, p.first)
@@ -143,23 +162,50 @@ func (w *Set) closeAligned(state *window, now int64) {
 	w.due.Arm(state, clock.Add(state.start, w.grid.width))
 }
 
-// covered returns the rows of the earliest window.
-func (w *window) covered(start, end int64) *pane {
-	var list []*pane
-	for _, p := range w.panes {
-		if p.last >= end {
+// dropFirst forgets the first pane of a branch.
+func (w *Set) dropFirst(state *window) {
+	if p := state.panes[0]; w.saved.checkpointed || !w.spare.keep(p) { // a capture may still list the pane
+		*p = pane{}
+	}
+	if state.panes = shift(state.panes, 1); len(state.panes) == 0 {
+		state.rewritten, state.slide = true, nil
+		w.unpin(state)
+	}
+}
+
+// finishAligned emits the earliest window of a branch.
+func (w *Set) finishAligned(c closing) {
+	if w.slides(c.start) {
+		w.finishSlide(c, w.slideTo(c.state))
+		return
+	}
+	c.state.slide = nil
+	covered := w.covered[:0]
+	for _, p := range c.state.panes {
+		if p.last >= c.end {
 			break
 		}
-		if p.first <= start {
-			list = append(list, p)
+		if p.first <= c.start {
+			covered = append(covered, p)
 		}
 	}
-	if len(list) <= 1 {
-		return append(list, w.panes[0])[0] // none only where a start lies before the range of instants
+	switch {
+	case len(covered) <= 1:
+		w.finishPane(c, append(covered, c.state.panes[0])[0]) // none only where a start lies before the range of instants
+	case w.whole.readsRows:
+		all := &pane{values: make([]series, len(covered[0].values))}
+		for _, p := range covered {
+			all.extend(p, 0)
+		}
+		w.finishPane(c, all)
+	default:
+		w.whole.reset()
+		for _, p := range covered {
+			w.whole.add(p)
+		}
+		c.tallied = &w.whole
+		w.finish(&c)
 	}
-	all := &pane{values: make([]series, len(list[0].values))}
-	for _, p := range list {
-		all.extend(p, 0)
-	}
-	return all
+	clear(covered)
+	w.covered = covered
 }

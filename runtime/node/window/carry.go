@@ -59,7 +59,7 @@ func (r *Restoring) From(carry statename.Carry) func(table string, saved nodesta
 				columns = append(columns, columnar.Nulls(shape.Field(savedArguments+i).Type, saved.Rows()))
 			}
 		}
-		if r.set.plan.Alignment != nil {
+		if r.set.grid.step > 0 {
 			columns = append(columns, saved.Columns[len(saved.Columns)-1])
 		}
 		return nodestate.Table{Schema: shape, Columns: columns}

@@ -4,7 +4,6 @@ import (
 	"math"
 
 	"nervix/generated/revision"
-	"nervix/runtime/branch"
 	"nervix/runtime/clock"
 )
 
@@ -71,19 +70,17 @@ func (w *Set) depart(state *window, rows *pane, leaving int, at int64) {
 	}
 }
 
-// percentile appends the midpoint of the bucket that holds the rank.
-func (w *Set) percentile(state *window, rows *pane, index int, at int64, out *outcome) {
-	accumulator := &w.plan.Accumulators[index]
-	h := accumulator.Histogram
+// percentile returns the midpoint of the bucket that holds the rank; false without a value.
+func (w *Set) percentile(state *window, values *tally, index int, at int64) (float64, bool) {
+	h := w.plan.Accumulators[index].Histogram
 	if uint64(cap(w.buckets)) < h.Buckets {
 		w.buckets = make([]uint32, h.Buckets)
 	}
 	w.buckets = w.buckets[:h.Buckets]
 	clear(w.buckets)
-	times, values := rows.present(accumulator.Argument)
-	count := len(times)
-	for row := range times {
-		w.buckets[bucketOf(h, values.number(row))]++
+	count := 0
+	for bucket, rows := range values.numbers {
+		w.buckets[bucket], count = uint32(rows), count+int(rows)
 	}
 	if owner := w.owners[index]; owner >= 0 && state.departed != nil {
 		kept := &state.departed[owner]
@@ -94,8 +91,7 @@ func (w *Set) percentile(state *window, rows *pane, index int, at int64, out *ou
 		}
 	}
 	if count == 0 {
-		out.none()
-		return
+		return 0, false
 	}
 	rank, found := nearestRank(h.Percent, count), 0
 	for passed := 0; ; found++ {
@@ -105,7 +101,7 @@ func (w *Set) percentile(state *window, rows *pane, index int, at int64, out *ou
 		}
 	}
 	middle := h.Minimum + (float64(found)+0.5)*bucketWidth(h)
-	branch.AppendValue(out.builder, accumulator.Type.Kind, min(max(middle, h.Minimum), h.Maximum))
+	return min(max(middle, h.Minimum), h.Maximum), true
 }
 
 // nearestRank returns the rank of a percentile among count values, from 0; halves round up. The last

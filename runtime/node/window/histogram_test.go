@@ -4,8 +4,6 @@ import (
 	"math"
 	"testing"
 
-	"github.com/apache/arrow-go/v18/arrow/array"
-	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/datatype"
@@ -14,7 +12,7 @@ import (
 
 // histograms is a window over one F64 argument with percentiles of ten buckets from 0 to 100.
 func histograms(delay int64, percents ...float64) *Set {
-	plan := &revision.WindowProcessor{}
+	plan := &revision.WindowProcessor{ArgumentTypes: []datatype.Type{f64}}
 	for _, percent := range percents {
 		plan.Accumulators = append(plan.Accumulators, revision.Accumulator{
 			Aggregate: revision.AggregatePercentile, Type: datatype.Type{Kind: datatype.KindF64},
@@ -33,17 +31,17 @@ func arrived(state *window, list ...float64) {
 // percentiles returns the values of all accumulators at a time of the window's clock.
 func percentiles(w *Set, state *window, clock int64) []float64 {
 	var found []float64
+	summary := w.summaryOfRows(&state.pane, 0, state.rows())
 	for i := range w.plan.Accumulators {
-		out := &outcome{builder: array.NewFloat64Builder(memory.DefaultAllocator)}
-		w.percentile(state, &state.pane, i, clock, out)
-		found = append(found, out.builder.NewArray().(*array.Float64).Value(0))
+		value, _ := w.percentile(state, summary.tally(0, &summary.slots[i]), i, clock)
+		found = append(found, value)
 	}
 	return found
 }
 
 // The values are worked examples of the language.
 func TestPercentiles(t *testing.T) {
-	w, state := histograms(0, 50, 90, 0, 100), newWindow(nil, 1)
+	w, state := histograms(0, 50, 90, 0, 100), &window{pane: pane{values: make([]series, 1)}}
 	arrived(state, 10, 20, 30)
 	require.Equal(t, []float64{25, 35, 15, 35}, percentiles(w, state, 0))
 	require.Equal(t, []int{-1, -1, -1, -1}, w.owners)
@@ -54,7 +52,7 @@ func TestPercentiles(t *testing.T) {
 }
 
 func TestDepartedValuesCountForTheirDelay(t *testing.T) {
-	w, state := histograms(10, 0, 100), newWindow(nil, 1)
+	w, state := histograms(10, 0, 100), &window{pane: pane{values: make([]series, 1)}}
 	require.Equal(t, []int{0, 0}, w.owners)
 	arrived(state, 10, 20, 30)
 	w.depart(state, &state.pane, 2, 5)
@@ -77,7 +75,7 @@ func TestBucketsTakeEveryFiniteValue(t *testing.T) {
 
 func TestPercentileTakesTheNearestRank(t *testing.T) {
 	for _, rows := range []int{51, 251, 501} {
-		w, state := histograms(0, 0), newWindow(nil, 1)
+		w, state := histograms(0, 0), &window{pane: pane{values: make([]series, 1)}}
 		for row := range rows {
 			arrived(state, float64(row))
 		}

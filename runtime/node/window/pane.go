@@ -1,18 +1,14 @@
 package window
 
 import (
-	"cmp"
+	"hash/maphash"
 	"math"
-	"math/bits"
 	"strings"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/bitutil"
 
-	"nervix/generated/datatype"
-	"nervix/generated/failure"
-	"nervix/generated/revision"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
@@ -21,20 +17,25 @@ import (
 
 // window is the state of one concrete branch.
 type window struct {
-	// Timer is the end of the earliest ALIGNED window, and otherwise the running time at which silence closes the window.
+	// Timer is the end of the earliest ALIGNED window or session, and otherwise the running time at which silence closes the window.
 	timers.Timer
 	key   *branch.Key
-	start int64 // of the earliest open window; only late rows are older
+	start int64 // of the earliest open window; only late rows are older. Without a duration see finishByRows
 	// pane holds the rows of a window that starts at its first row. ALIGNED windows use panes, by last and first.
 	pane
 	panes []*pane
-	// latest is the latest time of a row, which came at the running time arrived.
+	// unsorted finds the panes by last and first while they are in no order; nil otherwise.
+	unsorted map[[2]int64]*pane
+	slide    *slide
+	// latest is the latest time of a row, which came at the running time arrived. For sessions it is the end of the last one.
 	latest, arrived int64
 	// departed are the values that left and still count, by accumulator; nil without any.
 	departed []departures
 
 	// pinned tells that some row was taken over from its source.
 	pinned bool
+	// held tells that the branch is pinned for its rows wherever they came from.
+	held bool
 	// unsaved tells that the branch has changed, and rewritten that its saved rows no longer count.
 	unsaved, rewritten bool
 	grown              []*pane // those of panes that have rows to be saved
@@ -48,6 +49,9 @@ type pane struct {
 	// first and last are the starts of the ALIGNED windows that count the rows.
 	first, last int64
 	saved       int // the leading rows that were captured
+	// summary stands for the first summed rows, and for dropped ones that only it has. It may be nil.
+	summary         *summary
+	summed, dropped int
 }
 
 // series holds one argument's values of the retained rows, in the slice that fits its type.
@@ -62,17 +66,13 @@ type series struct {
 	lists []arrow.Array
 }
 
-func newWindow(key *branch.Key, arguments int) *window {
-	return &window{key: key, pane: pane{values: make([]series, arguments)}}
-}
-
 // size returns what the branch retains.
 func (w *window) size() (open, rows int, bytes int64) {
-	rows, bytes = w.rows(), w.bytes
+	rows, bytes = w.rows()+w.dropped, w.bytes
 	for _, p := range w.panes {
-		rows, bytes = rows+p.rows(), bytes+p.bytes
+		rows, bytes = rows+p.rows()+p.dropped, bytes+p.bytes
 	}
-	return min(w.rows(), 1) + len(w.panes), rows, bytes
+	return min(w.rows()+w.dropped, 1) + len(w.panes), rows, bytes
 }
 
 func (p *pane) rows() int { return len(p.times) }
@@ -134,24 +134,12 @@ func padded(nulls []bool, rows int) []bool { return append(nulls, make([]bool, r
 
 func (s *series) isNull(row int) bool { return row < len(s.nulls) && s.nulls[row] }
 
-// present returns the rows in which an argument is not null, with that argument alone.
-func (p *pane) present(argument uint32) (times []int64, values *series) {
-	s := &p.values[argument]
-	if len(s.nulls) == 0 {
-		return p.times, s
-	}
-	rows, kept := make([]int32, 0, p.rows()), *s
-	for row := range p.times {
-		if !s.isNull(row) {
-			rows = append(rows, int32(row))
-		}
-	}
-	kept.keep(rows)
-	return batch.Pick(p.times, rows), &kept
-}
-
-// shift drops the first n elements and reuses the storage.
+// shift drops the first n elements and reuses the storage. A long rest stays where it is.
 func shift[T any](list []T, n int) []T {
+	if len(list) > 8*max(n, 1) {
+		clear(list[:n])
+		return list[n:]
+	}
 	rest := copy(list, list[n:])
 	clear(list[rest:])
 	return list[:rest]
@@ -190,7 +178,8 @@ type argument struct {
 	reals    []float64
 	texts    *array.String
 	lists    arrow.Array
-	nulls    []bool // nil without any
+	nulls    []bool       // nil without any
+	recent   *recentTexts // nil unless it is a grouped field
 }
 
 func newArguments(columns []arrow.Array) arguments {
@@ -270,8 +259,7 @@ func (a *argument) appendTo(to *series, others, row int) int64 {
 	case a.reals != nil:
 		to.reals = append(to.reals, a.reals[row])
 	case a.texts != nil:
-		// Texts are cloned so that a window does not keep whole batches alive.
-		text := strings.Clone(a.texts.Value(row))
+		text := a.recent.clone(a.texts.Value(row))
 		to.texts = append(to.texts, text)
 		return 8 + int64(len(text))
 	case a.lists != nil:
@@ -282,181 +270,30 @@ func (a *argument) appendTo(to *series, others, row int) int64 {
 	return 8
 }
 
-// outcome collects the values of one accumulator over finished windows, collections as columns of
-// one row.
-type outcome struct {
-	builder array.Builder
-	lists   []arrow.Array
-}
-
-// column returns the collected values.
-func (o *outcome) column() (arrow.Array, error) {
-	if o.lists != nil {
-		return columnar.Concat(o.lists)
-	}
-	return o.builder.NewArray(), nil
-}
-
-// none appends the result over no value.
-func (o *outcome) none() {
-	if kind := o.builder.Type(); arrow.IsListLike(kind.ID()) {
-		o.lists = append(o.lists, columnar.Nulls(kind, 1))
-	} else {
-		o.builder.AppendNull()
-	}
-}
-
-// aggregate appends the accumulator's value over the retained rows in which its argument is not null.
-func (p *pane) aggregate(plan *revision.Accumulator, out *outcome) failure.Failure {
-	to := out.builder
-	times, s := p.present(plan.Argument)
-	switch {
-	case plan.Aggregate == revision.AggregateCount:
-		branch.AppendValue(to, plan.Type.Kind, int64(len(times)))
-		return nil
-	case plan.Aggregate == revision.AggregateCountDistinct:
-		branch.AppendValue(to, plan.Type.Kind, int64(s.distinct()))
-		return nil
-	case len(times) == 0:
-		out.none()
-		return nil
-	}
-	var at int
-	switch plan.Aggregate {
-	case revision.AggregateSum:
-		return s.sum(plan.Type.Kind, to)
-	case revision.AggregateAvg:
-		return appendFinite(to, "AVG", s.mean(len(times)))
-	case revision.AggregateStddev:
-		return appendFinite(to, "STDDEV", s.deviation(len(times)))
-	case revision.AggregateFirst:
-		at = extreme(len(times), func(a, b int) bool { return times[a] < times[b] })
-	case revision.AggregateLast:
-		at = extreme(len(times), func(a, b int) bool { return times[a] >= times[b] })
-	case revision.AggregateMin:
-		at = extreme(len(times), func(a, b int) bool { return s.compare(a, b) < 0 })
-	case revision.AggregateMax:
-		at = extreme(len(times), func(a, b int) bool { return s.compare(a, b) > 0 })
-	}
-	if s.lists != nil {
-		out.lists = append(out.lists, s.lists[at])
-	} else {
-		branch.AppendValue(to, plan.Type.Kind, s.at(at, plan.Type.Kind))
-	}
-	return nil
-}
-
-// extreme finds the row that beats all others; ties keep the earlier arrival unless beats says so.
-func extreme(rows int, beats func(a, b int) bool) int {
-	best := 0
-	for row := 1; row < rows; row++ {
-		if beats(row, best) {
-			best = row
-		}
-	}
-	return best
-}
-
-func (s *series) compare(a, b int) int {
+// bits returns a value that is no text and no collection.
+func (s *series) bits(row int) uint64 {
 	switch {
 	case s.integers != nil:
-		return cmp.Compare(s.integers[a], s.integers[b])
-	case s.naturals != nil:
-		return cmp.Compare(s.naturals[a], s.naturals[b])
-	case s.reals != nil:
-		return totalOrder(s.reals[a], s.reals[b])
-	}
-	return cmp.Compare(s.texts[a], s.texts[b])
-}
-
-// totalOrder is the IEEE 754 total order: -NaN < -inf … -0 < +0 … +inf < NaN.
-func totalOrder(a, b float64) int {
-	key := func(v float64) int64 {
-		raw := int64(math.Float64bits(v))
-		return raw ^ int64(uint64(raw>>63)>>1)
-	}
-	return cmp.Compare(key(a), key(b))
-}
-
-func (s *series) at(row int, kind datatype.Kind) any {
-	switch {
-	case s.integers != nil:
-		return s.integers[row]
-	case s.naturals != nil && kind == datatype.KindBool:
-		return s.naturals[row] != 0
+		return uint64(s.integers[row])
 	case s.naturals != nil:
 		return s.naturals[row]
-	case s.reals != nil:
-		return s.reals[row]
 	}
-	return s.texts[row]
+	return math.Float64bits(s.reals[row])
 }
 
-// sum adds the values exactly and checks the range of the result type.
-func (s *series) sum(kind datatype.Kind, to array.Builder) failure.Failure {
-	switch {
-	case s.integers != nil:
-		var high, low int64 // 128-bit two's complement, low as unsigned
-		for _, v := range s.integers {
-			sum, carry := bits.Add64(uint64(low), uint64(v), 0)
-			low, high = int64(sum), high+v>>63+int64(carry)
-		}
-		if high != low>>63 || !fitsSigned(low, kind) {
-			return overflowed(to, kind)
-		}
-		branch.AppendValue(to, kind, low)
-	case s.naturals != nil:
-		var total uint64
-		for _, v := range s.naturals {
-			sum, carry := bits.Add64(total, v, 0)
-			total = sum
-			if carry != 0 {
-				return overflowed(to, kind)
-			}
-		}
-		if !fitsUnsigned(total, kind) {
-			return overflowed(to, kind)
-		}
-		branch.AppendValue(to, kind, total)
-	default:
-		total := sumReals(s.reals)
-		if kind == datatype.KindF32 {
-			total = float64(float32(total))
-		}
-		if math.IsNaN(total) || math.IsInf(total, 0) {
-			to.AppendNull()
-			return &failure.InvalidArgument{Operation: "SUM", Reason: "the result is not finite"}
-		}
-		branch.AppendValue(to, kind, total)
-	}
-	return nil
-}
+// recentTexts holds short values that grouped fields have had, by their hashes. They repeat, and need one copy only.
+type recentTexts [4096]string
 
-func overflowed(to array.Builder, kind datatype.Kind) failure.Failure {
-	to.AppendNull()
-	return &failure.Overflow{Operation: "SUM", Type: kind.String()}
-}
+const recentLength = 64
 
-func fitsSigned(v int64, kind datatype.Kind) bool {
-	switch kind {
-	case datatype.KindI8:
-		return v == int64(int8(v))
-	case datatype.KindI16:
-		return v == int64(int16(v))
-	case datatype.KindI32:
-		return v == int64(int32(v))
+// clone returns a copy of a text, so that a window does not keep whole batches alive.
+func (r *recentTexts) clone(text string) string {
+	if r == nil || len(text) > recentLength {
+		return strings.Clone(text)
 	}
-	return true
-}
-
-func fitsUnsigned(v uint64, kind datatype.Kind) bool {
-	switch kind {
-	case datatype.KindU8:
-		return v == uint64(uint8(v))
-	case datatype.KindU16:
-		return v == uint64(uint16(v))
-	case datatype.KindU32:
-		return v == uint64(uint32(v))
+	kept := &r[maphash.String(seed, text)%uint64(len(r))]
+	if *kept != text {
+		*kept = strings.Clone(text)
 	}
-	return true
+	return *kept
 }

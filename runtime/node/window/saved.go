@@ -15,11 +15,12 @@ import (
 	"nervix/runtime/columnar"
 	"nervix/runtime/store/nodestate"
 	"nervix/runtime/store/statename"
+	"nervix/runtime/watermark"
 )
 
 // savedWindows is what a set knows of its saved form: for every branch incarnation the
 // rows of its open window and the values that left it and still count.
-// A write adds the rows that came since the last one. Those of closed ALIGNED windows are left out on restore.
+// A write adds the rows that came since the last one. Those of closed ALIGNED windows and sessions are left out on restore.
 type savedWindows struct {
 	checkpointed bool // a checkpointer saves the windows
 	fresh        []*window
@@ -87,7 +88,7 @@ func windowShape(plan *revision.WindowProcessor) nodestate.Shape {
 	for _, argument := range plan.ArgumentTypes {
 		fields = append(fields, arrow.Field{Name: "argument", Type: seriesType(argument), Nullable: true})
 	}
-	if plan.Alignment != nil {
+	if gridOf(plan).step > 0 {
 		fields = append(fields, arrow.Field{Name: "first window", Type: arrow.PrimitiveTypes.Int64})
 	}
 	return nodestate.Shape{Rows: arrow.NewSchema(fields, nil), Departed: savedDepartures}
@@ -136,10 +137,10 @@ func (w *Set) Capture(whole bool) nodestate.Changes {
 				if open.rewritten && !whole {
 					changes.Gone = append(changes.Gone, open.key.Life())
 				}
-				if open.rows() > 0 || len(open.panes) > 0 || len(open.departed) > 0 {
+				if open.rows() > 0 || len(open.panes) > 0 || len(open.departed) > 0 || w.remembers(open) {
 					cited = append(cited, open.key)
 				}
-				c.add(open, whole || open.rewritten)
+				c.add(open, whole || open.rewritten, w.remembers(open))
 			}
 		}
 		changes.Tables = func() (nodestate.Table, nodestate.Table, error) { return c.tables(windowShape(w.plan).Rows) }
@@ -163,8 +164,11 @@ func (w *Set) Capture(whole bool) nodestate.Changes {
 	return changes
 }
 
+// remembers reports whether a branch has had a session, whose end is saved even without rows.
+func (w *Set) remembers(state *window) bool { return w.plan.Gap > 0 && state.latest != watermark.None }
+
 // add copies the new rows of a branch, or all of it.
-func (c *capturedWindows) add(w *window, all bool) {
+func (c *capturedWindows) add(w *window, all, remembers bool) {
 	panes := w.grown
 	if all {
 		panes = w.panes
@@ -178,7 +182,7 @@ func (c *capturedWindows) add(w *window, all bool) {
 	for _, p := range panes {
 		c.addRows(w, p, all)
 	}
-	if w.rows() > 0 || len(w.panes) > 0 {
+	if w.rows() > 0 || len(w.panes) > 0 || remembers {
 		c.branches = append(c.branches, int64(w.key.Life()), w.start, w.latest, w.arrived, nodestate.Flag(w.pinned))
 	}
 	w.unsaved, w.rewritten, w.grown = false, false, nil
@@ -333,11 +337,13 @@ func (r *Restoring) addRows(from nodestate.Table) {
 	values, aligned := newArguments(from.Columns[savedArguments:firsts]), gridOf(r.set.plan)
 	for row, at := range from.Integers(savedTime) {
 		w := r.window(incarnations.Value(row))
-		if r.set.plan.Alignment != nil {
-			w.paneOf(from.Integers(firsts)[row], aligned.last(at), len(values), new(sparePanes)).append(at, values, row)
+		if aligned.step > 0 {
+			r.set.paneOf(w, from.Integers(firsts)[row], aligned.last(at)).append(at, values, row)
 			continue
 		}
-		w.append(at, values, row)
+		if w.append(at, values, row); r.set.plan.Gap > 0 {
+			continue
+		}
 		if w.rows() == 1 {
 			w.start, w.latest = at, at
 		}
@@ -365,7 +371,7 @@ func (r *Restoring) addDeparted(from nodestate.Table) {
 func (r *Restoring) window(incarnation uint64) *window {
 	w := r.list[incarnation]
 	if w == nil {
-		w = newWindow(nil, len(r.set.plan.Arguments.Blocks))
+		w = r.set.newWindow(nil)
 		r.list[incarnation] = w
 	}
 	return w
@@ -380,9 +386,15 @@ func (r *Restoring) Finish(cited *branch.Cited) *Set {
 			continue
 		}
 		w := r.list[incarnation]
+		if r.set.plan.Gap > 0 {
+			r.set.restoreSessions(w)
+		}
 		_, rows, bytes := w.size()
 		w.key, r.set.windows[key] = key, w
 		r.set.rows, r.set.bytes = r.set.rows+rows, r.set.bytes+bytes
+		if rows > 0 {
+			r.set.hold(w)
+		}
 		if w.pinned {
 			key.Pin()
 			r.set.pins++

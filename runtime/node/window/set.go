@@ -1,18 +1,15 @@
 package window
 
 import (
-	"cmp"
+	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
-	"github.com/apache/arrow-go/v18/arrow/array"
-	"github.com/apache/arrow-go/v18/arrow/memory"
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/clock"
-	"nervix/runtime/columnar"
 	"nervix/runtime/node/timers"
 	"nervix/runtime/store/statename"
 	"nervix/runtime/watermark"
@@ -29,12 +26,22 @@ type Set struct {
 	owners  []int
 	buckets []uint32
 	emitted Emissions
+	// whole is the window that closes, and part one of its parts. The lists are memory that each window uses.
+	whole, part summary
+	covered     []*pane
+	picked      []int32
+	sorted      []float64
+	recent      *recentTexts
+	// drops tells that a pane needs its rows no longer once it has summed them up. Only a replay saves none.
+	drops bool
+	// begun counts the branches that have got rows for WIDTH ALL.
+	begun int64
 
-	// Of the batch in process: its windows in the order of its key table, the arriving row, whether its rows pin their
-	// branches, and whether one of them lies beyond the end of an open ALIGNED window.
-	found       []*window
-	row         int32
-	pin, beyond bool
+	// Of the batch in process: its windows in the order of its key table, the arriving row, and whether its rows pin their
+	// branches.
+	found []*window
+	row   int32
+	pin   bool
 }
 
 // State is what a set passes to its successor.
@@ -57,12 +64,13 @@ type State struct {
 	bytes      int64
 }
 
-// Emissions are finished windows.
+// Emissions are finished windows, with a row for each of their groups.
 type Emissions struct {
 	columns   []outcome // one per accumulator
 	Low, High []int64
 	Keys      []*branch.Key
 	Rows      []int32 // of the batch that completed each; they mean nothing when time did
+	Windows   []int32 // for each row, the first one of its window
 	// Failed are those with an aggregate that failed, each with the first cause.
 	Failed []Failed
 }
@@ -75,7 +83,7 @@ type Failed struct {
 	Cause    failure.Failure
 }
 
-// ErrLate is the cause for a row whose ALIGNED windows have all closed.
+// ErrLate is the cause for a row whose ALIGNED windows have all closed, or whose session has.
 var ErrLate failure.Failure = &failure.LateRow{}
 
 // NewSet returns an empty set; origin is the version of the START AT of its domain.
@@ -83,17 +91,33 @@ func NewSet(plan *revision.WindowProcessor, origin uint64) *Set {
 	w := &Set{plan: plan, grid: gridOf(plan), owners: owners(plan.Accumulators), State: State{
 		windows: map[*branch.Key]*window{}, sources: map[int64]int64{}, Closed: watermark.None, Latest: watermark.None, origin: origin,
 	}}
-	w.reset()
+	w.whole.layout = newLayout(plan)
+	w.part.layout = w.whole.layout
+	w.drops = plan.UntilEnd && !w.whole.readsRows && !slices.ContainsFunc(w.owners, func(owner int) bool { return owner >= 0 })
+	if w.whole.keyTexts > 0 {
+		w.recent = new(recentTexts)
+	}
+	w.reset(0)
 	return w
 }
 
-func (w *Set) reset() {
+// reset begins the next emissions, with room for some rows.
+func (w *Set) reset(rows int) {
 	columns := make([]outcome, len(w.plan.Accumulators))
 	for i := range columns {
-		columns[i].builder = array.NewBuilder(memory.DefaultAllocator, columnar.ArrowType(w.plan.Accumulators[i].Type))
+		columns[i] = outcome{plan: &w.plan.Accumulators[i], form: formOf(w.plan.Accumulators[i].Type)}
+		if columns[i].form < textForm {
+			columns[i].bits = make([]uint64, 0, rows)
+		}
 	}
-	w.emitted = Emissions{columns: columns}
+	w.emitted = Emissions{
+		columns: columns, Low: make([]int64, 0, rows), High: make([]int64, 0, rows), Keys: make([]*branch.Key, 0, rows),
+		Rows: make([]int32, 0, rows), Windows: make([]int32, 0, rows),
+	}
 }
+
+// mostReserved bounds the room for the next emissions, which are taken to be as many as the last ones.
+const mostReserved = 8192
 
 // Take returns the windows that have finished since the last call, with one column for each accumulator.
 func (w *Set) Take() (done Emissions, columns []arrow.Array, err error) {
@@ -101,7 +125,7 @@ func (w *Set) Take() (done Emissions, columns []arrow.Array, err error) {
 		return done, nil, nil
 	}
 	done, columns = w.emitted, make([]arrow.Array, len(w.emitted.columns))
-	w.reset()
+	w.reset(min(len(done.Low), mostReserved))
 	for i := 0; i < len(columns) && err == nil; i++ {
 		columns[i], err = done.columns[i].column()
 	}
@@ -123,23 +147,29 @@ type Rows struct {
 // Add puts rows into their windows, which may finish some. beyond tells that an ALIGNED window may be over now.
 func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 	values := newArguments(r.Arguments)
+	for _, key := range w.whole.keys {
+		values[key.Argument].recent = w.recent
+	}
 	w.find(r.Branches)
-	w.pin, w.beyond = r.Pin, false
+	w.pin = r.Pin
+	latest := w.Latest
 	for i := range r.Count {
 		w.row = batch.RowAt(r.Selection, i)
 		state, mark := w.found[0], watermark.None
 		if r.Branches.Row != nil {
 			state = w.found[r.Branches.Row[w.row]]
 		}
-		if r.Marks != nil {
+		if r.Marks != nil && !w.plan.UntilEnd {
 			mark = r.Marks[w.row]
 		}
 		switch accumulator, cause := w.unfit(values, i); {
 		case cause != nil:
 			refused = append(refused, Failed{w.row, int32(w.plan.Accumulators[accumulator].Argument), cause})
+		case w.plan.Alignment == nil && w.plan.UntilEnd:
+			w.retain(state, &state.pane, r.Times[w.row], values, i)
 		case w.plan.Alignment == nil:
 			w.arrive(state, r.Times[w.row], values, i, now)
-		case !w.arriveAligned(state, r.Times[w.row], mark, values, i, now):
+		case !w.arriveDated(state, r.Times[w.row], mark, values, i, now):
 			refused = append(refused, Failed{w.row, -1, ErrLate})
 		}
 	}
@@ -147,7 +177,21 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 		w.arm(state)
 	}
 	clear(w.found)
-	return refused, w.beyond
+	return refused, w.Latest > latest && w.DueAt(clock.Sub(w.Latest, w.plan.Alignment.Lateness))
+}
+
+// arriveDated adds a row to windows that the watermark closes, and reports whether one was open. mark is the watermark
+// of its partition.
+func (w *Set) arriveDated(state *window, at, mark int64, values arguments, row int, now int64) (added bool) {
+	if closed := max(w.Closed, clock.Sub(mark, w.plan.Alignment.Lateness)); w.plan.Gap > 0 {
+		added = w.arriveInSession(state, at, closed, values, row)
+	} else {
+		added = w.arriveAligned(state, at, closed, values, row)
+	}
+	if added && at > w.Latest && at <= now {
+		w.Latest, w.arrived = at, w.Running
+	}
+	return added
 }
 
 // find looks the windows of a batch up, once per branch.
@@ -160,11 +204,19 @@ func (w *Set) find(keys batch.Keys) {
 	for _, key := range table {
 		state := w.windows[key]
 		if state == nil {
-			state = newWindow(key, len(w.plan.Arguments.Blocks))
+			state = w.newWindow(key)
 			w.windows[key] = state
 		}
 		w.found = append(w.found, state)
 	}
+}
+
+func (w *Set) newWindow(key *branch.Key) *window {
+	state := &window{key: key, pane: pane{values: make([]series, len(w.plan.ArgumentTypes))}}
+	if w.plan.Gap > 0 {
+		state.latest = watermark.None
+	}
+	return state
 }
 
 // unbranched stands for the table of a batch without branches.
@@ -199,7 +251,9 @@ func (w *Set) arrive(state *window, at int64, values arguments, row int, now int
 	}
 	switch {
 	case state.rows() == 0:
-		state.start, state.latest, state.arrived = at, at, w.Running
+		if state.latest, state.arrived = at, w.Running; timed {
+			state.start = at
+		}
 	case at > state.latest:
 		state.latest, state.arrived = at, w.Running
 	case timed && at < state.start:
@@ -218,15 +272,35 @@ func (w *Set) retain(state *window, to *pane, at int64, values arguments, row in
 		state.grown = append(state.grown, to)
 	}
 	before := to.bytes
-	to.append(at, values, row)
+	if to.append(at, values, row); w.drops && to.rows() == droppedRows {
+		w.summarize(to)
+		to.leave(droppedRows)
+		to.summed, to.dropped = 0, to.dropped+droppedRows
+	}
 	w.rows, w.bytes = w.rows+1, w.bytes+to.bytes-before
+	w.hold(state)
 	if w.pin && !state.pinned {
 		state.key.Pin()
 		state.pinned, w.pins = true, w.pins+1
 	}
 }
 
+// droppedRows is the number of rows that a pane sums up and drops at once, so that its memory grows with its groups only.
+const droppedRows = 4096
+
+// hold keeps a branch with rows from expiring where no TTL can be known to outlast its windows.
+func (w *Set) hold(state *window) {
+	if !state.held && (w.plan.Gap > 0 || w.plan.UntilEnd) {
+		state.key.Pin()
+		state.held = true
+	}
+}
+
 func (w *Set) unpin(state *window) {
+	if state.held {
+		state.key.Unpin()
+		state.held = false
+	}
 	if state.pinned {
 		state.key.Unpin()
 		state.pinned, w.pins = false, w.pins-1
@@ -236,12 +310,17 @@ func (w *Set) unpin(state *window) {
 // close emits a window at a time of its clock and steps it.
 func (w *Set) close(state *window, at, now int64) {
 	w.saved.change(state)
-	w.finish(state, &state.pane, at, now)
+	if c := (closing{state: state, start: state.start, end: clock.Add(state.start, w.plan.Width.Duration), at: at, now: now}); w.slidesByRows(state) {
+		w.finishByRows(c)
+	} else {
+		state.slide = nil
+		w.finishPane(c, &state.pane)
+	}
 	before := state.bytes
 	leaving := state.leaving(w.plan.Step, state.full(w.plan.Width))
 	w.depart(state, &state.pane, leaving, at)
 	state.leave(leaving)
-	state.restart()
+	state.restart(w.plan.Width)
 	state.rewritten = true
 	w.rows, w.bytes = w.rows-leaving, w.bytes+state.bytes-before
 	if state.rows() == 0 {
@@ -249,40 +328,17 @@ func (w *Set) close(state *window, at, now int64) {
 	}
 }
 
-// finish computes the aggregates over the rows of the earliest window of a branch.
-func (w *Set) finish(state *window, rows *pane, at, now int64) {
-	index, low := int32(len(w.emitted.Low)), rows.lowest()
-	var cause failure.Failure
-	for i := range w.plan.Accumulators {
-		switch accumulator, out := &w.plan.Accumulators[i], &w.emitted.columns[i]; accumulator.Aggregate {
-		case revision.AggregatePercentile:
-			w.percentile(state, rows, i, at, out)
-		case revision.AggregateRows:
-			branch.AppendValue(out.builder, accumulator.Type.Kind, int64(rows.rows()))
-		case revision.AggregateWindowStart:
-			start, _ := state.bounds(w.plan.Width)
-			branch.AppendValue(out.builder, accumulator.Type.Kind, start)
-		case revision.AggregateWindowEnd:
-			_, end := state.bounds(w.plan.Width)
-			branch.AppendValue(out.builder, accumulator.Type.Kind, end)
-		default:
-			cause = cmp.Or(cause, rows.aggregate(accumulator, out))
-		}
-	}
-	if cause != nil {
-		w.emitted.Failed = append(w.emitted.Failed, Failed{index, -1, cause})
-	}
-	w.emitted.Low = append(w.emitted.Low, low)
-	w.emitted.High = append(w.emitted.High, now)
-	w.emitted.Rows = append(w.emitted.Rows, w.row)
-	w.emitted.Keys = append(w.emitted.Keys, state.key)
-}
-
 // arm schedules the closing of the earliest window of a branch. A timer that is too early stays until it expires:
 // most batches move the end of the silence, and following each cost 3 % of the whole benchmark.
 func (w *Set) arm(state *window) {
 	switch {
 	case w.plan.Width.Duration == 0:
+		if _, armed := state.Due(); state.held && !armed {
+			w.begun++
+			w.due.Arm(state, w.begun) // WIDTH ALL emits its branches in the order in which they began
+		}
+	case len(state.panes) > 0 && w.plan.Gap > 0:
+		w.due.Arm(state, w.end(state.panes[0].first, state.panes[0].last))
 	case len(state.panes) > 0:
 		w.due.Arm(state, clock.Add(state.start, w.plan.Width.Duration))
 	case state.rows() > 0:
@@ -356,8 +412,15 @@ func (w *Set) TakeOver(from *Set, carry statename.Carry, now int64) {
 		clear(w.sources)
 	}
 	for _, state := range w.windows {
-		for i := 0; reopens && i < len(state.panes); i++ {
-			state.panes[i].first = max(state.panes[i].first, state.start) // the rows stay out of the windows that have closed
+		// Summaries have the layout of the plan that made them.
+		state.slide = nil
+		for _, p := range state.panes {
+			if p.summary, p.summed = nil, 0; reopens && w.plan.Gap == 0 {
+				p.first = max(p.first, state.start) // the rows stay out of the windows that have closed
+			}
+		}
+		if reopens && w.plan.Gap > 0 {
+			state.latest, state.rewritten = watermark.None, true
 		}
 		w.arm(state)
 	}

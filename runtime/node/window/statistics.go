@@ -1,97 +1,116 @@
 package window
 
 import (
-	"cmp"
 	"math"
-	"math/bits"
-	"slices"
 
-	"github.com/apache/arrow-go/v18/arrow/array"
-
-	"nervix/generated/failure"
+	"nervix/generated/revision"
 )
 
-// mean returns the mean of the values. Integers are added exactly.
-func (s *series) mean(count int) float64 {
-	n := float64(count)
-	if s.reals != nil {
-		if total := sumReals(s.reals); !math.IsInf(total, 0) {
-			return total / n
-		}
-		mean := 0.0
-		for _, v := range s.reals {
-			mean += v / n
-		}
-		return mean
-	}
-	var high int64
-	var low, carry uint64
-	for _, v := range s.integers {
-		low, carry = bits.Add64(low, uint64(v), 0)
-		high += v>>63 + int64(carry)
-	}
-	for _, v := range s.naturals {
-		low, carry = bits.Add64(low, v, 0)
-		high += int64(carry)
-	}
-	// The low word counts as signed, so that a small negative sum is no difference of two large numbers.
-	return (float64(high+int64(low>>63))*0x1p64 + float64(int64(low))) / n
+// spread is how far some values lie apart. It measures each by half its distance from the first one, which never
+// overflows and keeps large integers apart that a conversion would round together. These are scaled by a power of two,
+// so that no square overflows or vanishes.
+type spread struct {
+	count, first uint64
+	exponent     int
+	// mean is that of the scaled values, and squares sums up their squared distances from it.
+	mean, squares float64
 }
 
-// halfFromFirst returns half the difference of a value from the first one, which never overflows. Large integers that
-// lie close together keep their distance, which a conversion of each would round away.
-func (s *series) halfFromFirst(row int) float64 {
-	var value, first uint64
+const spreadWords = 5
+
+func loadSpread(words []uint64) spread {
+	return spread{words[0], words[1], int(words[2]), math.Float64frombits(words[3]), math.Float64frombits(words[4])}
+}
+
+func (s spread) store(words []uint64) {
+	words[0], words[1], words[2], words[3], words[4] = s.count, s.first, uint64(s.exponent), math.Float64bits(s.mean), math.Float64bits(s.squares)
+}
+
+// half returns half the distance of a value from the first one.
+func (s *spread) half(of form, value uint64) float64 {
 	switch {
-	case s.integers != nil:
-		value, first = uint64(s.integers[row]), uint64(s.integers[0])
-	case s.naturals != nil:
-		value, first = s.naturals[row], s.naturals[0]
-	default:
-		return s.reals[row]/2 - s.reals[0]/2
+	case of == realForm:
+		return math.Float64frombits(value)/2 - math.Float64frombits(s.first)/2
+	case orderOf(of, value) < orderOf(of, s.first):
+		return -float64(s.first-value) / 2
 	}
-	if s.compare(row, 0) < 0 {
-		return -float64(first-value) / 2
-	}
-	return float64(value-first) / 2
+	return float64(value-s.first) / 2
 }
 
-// deviation returns the sample standard deviation. The values are scaled by a power of two, so that no square
-// overflows or vanishes.
-func (s *series) deviation(count int) float64 {
-	largest, mean, squares := 0.0, 0.0, 0.0
-	for row := range count {
-		largest = max(largest, math.Abs(s.halfFromFirst(row)))
+// leastExponent lies below that of every float but 0.
+const leastExponent = -1100
+
+func exponentOf(value float64) int {
+	if value == 0 {
+		return leastExponent
 	}
-	_, exponent := math.Frexp(largest)
-	for row := range count {
-		mean += math.Ldexp(s.halfFromFirst(row), -exponent)
-	}
-	mean /= float64(count)
-	for row := range count {
-		d := math.Ldexp(s.halfFromFirst(row), -exponent) - mean
-		squares += d * d
-	}
-	return math.Ldexp(math.Sqrt(squares/float64(max(1, count-1))), exponent+1)
+	_, exponent := math.Frexp(value)
+	return exponent
 }
 
-// distinct counts the different values.
-func (s *series) distinct() int {
-	return countDistinct(s.integers) + countDistinct(s.naturals) + countDistinct(s.reals) + countDistinct(s.texts)
-}
-
-func countDistinct[T cmp.Ordered](values []T) int {
-	sorted := slices.Clone(values)
-	slices.Sort(sorted)
-	return len(slices.CompactFunc(sorted, func(a, b T) bool { return cmp.Compare(a, b) == 0 })) // NaN equals NaN
-}
-
-// appendFinite appends the F64 result of an aggregate.
-func appendFinite(to array.Builder, operation string, value float64) failure.Failure {
-	if !finite(value) {
-		to.AppendNull()
-		return &failure.InvalidArgument{Operation: operation, Reason: "the result is not finite"}
+// foldSpread walks the rows for the scale, for the mean and for the squares. Invariant: spreads are zero between calls.
+func (s *summary) foldSpread(slot *slot, values *series, from int, groups []int32) {
+	if len(s.spreads) < s.groups {
+		s.spreads = make([]spread, 2*s.groups)
 	}
-	to.(*array.Float64Builder).Append(value)
-	return nil
+	each := func(visit func(group int32, of *spread, value uint64)) {
+		for n, group := range groups {
+			if !values.isNull(from + n) {
+				visit(group, &s.spreads[group], values.bits(from+n))
+			}
+		}
+	}
+	each(func(_ int32, of *spread, value uint64) {
+		if of.count++; of.count == 1 {
+			of.first, of.exponent = value, leastExponent
+		}
+		of.exponent = max(of.exponent, exponentOf(of.half(slot.value, value)))
+	})
+	each(func(_ int32, of *spread, value uint64) {
+		of.mean += math.Ldexp(of.half(slot.value, value), -of.exponent)
+	})
+	each(func(_ int32, of *spread, value uint64) {
+		distance := math.Ldexp(of.half(slot.value, value), -of.exponent) - of.mean/float64(of.count)
+		of.squares += distance * distance
+	})
+	each(func(group int32, of *spread, _ uint64) {
+		if of.count > 0 {
+			words := s.record(int(group))[slot.word:]
+			of.mean /= float64(of.count)
+			loadSpread(words).merged(slot.value, *of).store(words)
+			*of = spread{}
+		}
+	})
+}
+
+// merged returns the spread of the values of both.
+func (s spread) merged(of form, more spread) spread {
+	if s.count == 0 {
+		return more
+	}
+	if more.count == 0 {
+		return s
+	}
+	apart := s.half(of, more.first)
+	exponent, share := max(s.exponent, more.exponent, exponentOf(apart)), float64(more.count)/float64(s.count+more.count)
+	mean := math.Ldexp(s.mean, s.exponent-exponent)
+	distance := math.Ldexp(apart, -exponent) + math.Ldexp(more.mean, more.exponent-exponent) - mean
+	squares := math.Ldexp(s.squares, 2*(s.exponent-exponent)) + math.Ldexp(more.squares, 2*(more.exponent-exponent))
+	return spread{s.count + more.count, s.first, exponent, mean + distance*share, squares + distance*distance*share*float64(s.count)}
+}
+
+// result returns a variance or a standard deviation; false where there are too few values.
+func (s spread) result(aggregate revision.Aggregate) (float64, bool) {
+	freedom := int64(s.count)
+	switch aggregate {
+	case revision.AggregateVarSamp, revision.AggregateStddevSamp:
+		freedom--
+	case revision.AggregateStddev:
+		freedom = max(min(freedom, 1), freedom-1)
+	}
+	variance := s.squares / float64(freedom)
+	if aggregate == revision.AggregateVarPop || aggregate == revision.AggregateVarSamp {
+		return math.Ldexp(variance, 2*(s.exponent+1)), freedom > 0
+	}
+	return math.Ldexp(math.Sqrt(variance), s.exponent+1), freedom > 0
 }

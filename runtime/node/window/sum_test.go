@@ -4,23 +4,21 @@ import (
 	"math"
 	"testing"
 
-	"github.com/apache/arrow-go/v18/arrow/array"
-	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/stretchr/testify/require"
 
-	"nervix/generated/datatype"
 	"nervix/generated/failure"
+	"nervix/generated/revision"
 )
 
 func TestFloatSumFailsOnlyByItsResult(t *testing.T) {
-	to := array.NewFloat64Builder(memory.DefaultAllocator)
-	for want, values := range map[float64][]float64{
-		1e308: {1e308, 1e308, -1e308}, -1e308: {-1e308, -1e308, 1e308}, 5e-324: {1e308, 1e308, 5e-324, -1e308, -1e308},
-	} {
-		require.Nil(t, (&series{reals: values}).sum(datatype.KindF64, to))
-		require.Equal(t, want, to.NewFloat64Array().Value(0))
-	}
-	for _, values := range [][]float64{{1e308, 1e308}, {math.Inf(1), math.Inf(-1)}, {1, math.Inf(1)}, {1e308, 1e308, math.NaN()}} {
-		require.ErrorIs(t, (&series{reals: values}).sum(datatype.KindF64, to), failure.CodeInvalidArgument)
+	for part := 1; part <= 5; part++ {
+		for want, values := range map[float64][]float64{
+			1e308: {1e308, 1e308, -1e308}, -1e308: {-1e308, -1e308, 1e308}, 0x1p1000: {1e308, 1e308, 0x1p1000, -1e308, -1e308},
+		} {
+			require.Equal(t, want, aggregated(revision.AggregateSum, series{reals: values}, part))
+		}
+		for _, values := range [][]float64{{1e308, 1e308}, {math.Inf(1), math.Inf(-1)}, {1, math.Inf(1)}, {1e308, 1e308, math.NaN()}} {
+			require.ErrorIs(t, aggregated(revision.AggregateSum, series{reals: values}, part).(error), failure.CodeInvalidArgument)
+		}
 	}
 }

@@ -28,16 +28,12 @@ func (w *window) full(width revision.WindowBound) bool {
 	return width.Messages > 0 && uint64(len(w.times)) >= width.Messages
 }
 
-// bounds returns the start and the end of the earliest window. Those of a number of rows are their times.
-func (w *window) bounds(width revision.WindowBound) (start, end int64) {
-	if width.Duration == 0 {
-		return w.lowest(), slices.Max(w.times)
-	}
-	return w.start, clock.Add(w.start, width.Duration)
-}
-
 // restart begins the next window at the earliest row that remains.
-func (w *window) restart() { w.start = max(w.start, w.lowest()) }
+func (w *window) restart(width revision.WindowBound) {
+	if width.Duration > 0 {
+		w.start = max(w.start, w.lowest())
+	}
+}
 
 // rewind clamps a window that lies ahead of domain time: the clock was set back, or release 1 has stored a
 // row from the future. The window would otherwise take every row as late and never close.
@@ -84,7 +80,9 @@ func (w *Set) DueAt(at int64) bool { return w.due.Expired(at) != nil }
 // CloseDue finishes the windows that are over, until most wait for Take.
 func (w *Set) CloseDue(now int64, most int) {
 	for state := w.due.Expired(w.Closed); state != nil && len(w.emitted.Low) < most; state = w.due.Expired(w.Closed) {
-		if w.plan.Alignment != nil {
+		if w.plan.Gap > 0 {
+			w.closeSession(state, now)
+		} else if w.plan.Alignment != nil {
 			w.closeAligned(state, now)
 		} else if due := state.silent(w.plan.Width); due > w.Closed {
 			w.due.Arm(state, due)
@@ -93,6 +91,22 @@ func (w *Set) CloseDue(now int64, most int) {
 			w.arm(state)
 		}
 	}
+}
+
+// CloseAll is CloseDue for windows that wait for the end of the input. It reports whether rows are left.
+func (w *Set) CloseAll(now int64, most int) bool {
+	for state := w.due.Expired(math.MaxInt64); state != nil && len(w.emitted.Low) < most; state = w.due.Expired(math.MaxInt64) {
+		if w.plan.Alignment != nil {
+			w.closeAligned(state, now)
+			continue
+		}
+		w.finishPane(closing{state: state, now: now}, &state.pane)
+		w.rows, w.bytes = w.rows-state.rows()-state.dropped, w.bytes-state.bytes
+		state.pane = pane{values: make([]series, len(state.values))}
+		w.due.Disarm(state)
+		w.unpin(state)
+	}
+	return w.rows > 0
 }
 
 // OwnWatermark lets restored windows close as if their source had gone on idling.
@@ -108,6 +122,16 @@ func (w *Set) OwnWatermark(now int64) int64 {
 
 // Earliest returns a time that no later emission is older than.
 func (w *Set) Earliest() int64 {
+	if w.plan.Gap > 0 {
+		low := clock.Sub(w.Closed, w.plan.Gap)
+		if w.rows == 0 && w.Closed == watermark.None {
+			return math.MaxInt64
+		}
+		for _, state := range w.due.All() {
+			low = min(low, state.panes[0].first)
+		}
+		return low
+	}
 	if w.plan.Alignment != nil {
 		if state := w.due.Expired(w.Closed); state != nil {
 			return state.start

@@ -24,6 +24,8 @@ type question struct {
 	// flags follow `nervix-cli run TABLE`, and query reads the view rows.
 	flags []string
 	query string
+	// graph is a file that runs on the table in place of the flags.
+	graph string
 	// zone is that of the session of DuckDB; empty for UTC.
 	zone string
 	// key names the fields by which both answers are sorted. Without any, their order must agree.
@@ -55,7 +57,11 @@ func compare(t *testing.T, questions []question) {
 		t.Run(q.name, func(t *testing.T) {
 			script := fmt.Sprintf("%s SET TimeZone = '%s'; SELECT to_json(answer) FROM (%s) answer", prelude, cmp.Or(q.zone, "UTC"), q.query)
 			want := answer(t, q.key, duckdb, "-no-init", "-bail", "-list", "-noheader", "-c", script)
-			got := answer(t, q.key, cli, slices.Concat(run, q.flags)...)
+			ours := slices.Concat(run, q.flags)
+			if q.graph != "" {
+				ours = []string{"run", q.graph, table}
+			}
+			got := answer(t, q.key, cli, ours...)
 			require.NotEmpty(t, want)
 			require.Equal(t, len(want), len(got), "rows")
 			told := map[string]bool{}

@@ -1,0 +1,73 @@
+package app
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestTotalsOfAFile(t *testing.T) {
+	const rows = "k,v / b,5 / a,1 / ,7 / a, / a,4"
+	csv := func(list ...string) []string { return append(list, "--out-format", "csv") }
+	try(t, map[string]trial{
+		"by a key":         {"a.csv", rows, csv("--by", "k"), 0, "k,count / b,1 / a,3 / ,1", nil},
+		"of all":           {"a.csv", rows, csv("--set", "s = sum(v), m = median(v), d = count(DISTINCT k), e = count(distinct(v))"), 0, "s,m,d,e / 17,4.5,2,4", nil},
+		"ranked":           {"a.csv", rows, csv("--by", "k", "--set", "s = sum(v)", "--order", "s desc", "--limit", "2"), 0, "k,s / ,7 / a,5", nil},
+		"nulls come last":  {"a.csv", rows, csv("--by", "k", "--order", "k DESC"), 0, "k,count / b,1 / a,3 / ,1", nil},
+		"a key that fails": {"a.csv", rows, csv("--by", "k", "--order", "6 / (count - 3), k"), 1, "k,count / b,1 / ,1", []string{"by zero"}},
+		"of a list":        {"a.json", `{"v":[1,2]} / {"v":[3]}`, csv("--set", "s = sum(v)", "--fields", "s"), 0, "s / 3 / 3", nil},
+		"no group":         {"a.csv", rows, flags("--by", "k", "--set", "x = input.v"), 2, "", []string{"ungrouped_field"}},
+		"nothing to order": {"a.csv", rows, flags("--order", "v"), 2, "", []string{"--order sorts"}},
+		"a limit alone":    {"a.csv", rows, flags("--by", "k", "--limit", "1"), 2, "", []string{"needs --order"}},
+	})
+}
+
+func TestTheOrderOfAFileDoesNotMatterToItsWindows(t *testing.T) {
+	const rows = "time,k / 2026-03-01T12:00:00Z,a / 2026-03-01T10:00:00Z,a / 2026-03-01T12:30:00Z,b"
+	const ten, twelve = `{"window_start":"2026-03-01T10:00:00+00:00","count":1}`, `{"window_start":"2026-03-01T12:00:00+00:00","count":2}`
+	try(t, map[string]trial{
+		"a file":        {"a.csv", rows, flags("--window", "1h"), 0, ten + " / " + twelve, nil},
+		"with lateness": {"a.csv", rows, flags("--window", "1h", "--lateness", "1m"), 1, twelve, []string{"1 row(s) were late"}},
+	})
+}
+
+// A window with more groups than a batch has rows is ranked as a whole.
+func TestRankingAgreesWithAPlainLoop(t *testing.T) {
+	random, sums := rand.New(rand.NewPCG(1, 0)), map[int]int{}
+	in, want := []string{"k,v"}, []string{"k,s"}
+	for range 20_000 {
+		key, value := random.IntN(10_000), random.IntN(20)
+		in, sums[key] = append(in, fmt.Sprint(key, ",", value)), sums[key]+value
+	}
+	for _, key := range slices.SortedFunc(maps.Keys(sums), func(a, b int) int { return cmp.Or(sums[b]-sums[a], a-b) })[:5000] {
+		want = append(want, fmt.Sprint(key, ",", sums[key]))
+	}
+	d := newDesk(t, map[string]string{"a.csv": strings.Join(in, "\n") + "\n"})
+	d.gives(strings.Join(want, "\n")+"\n", "", "a.csv", "--by", "k", "--set", "s = sum(v)", "--order", "s DESC", "--limit", "5000", "--out-format", "csv")
+	out, _ := d.ends(0, "", "run", "a.csv", "--by", "k")
+	require.Equal(t, len(sums), strings.Count(out, "\n"))
+}
+
+// Each window closes when all that can reach it has come, in whatever order they are declared. No branch expires before.
+func TestWindowsBehindTotalsWaitForThem(t *testing.T) {
+	d := newDesk(t, map[string]string{
+		"a.csv": "at,k,n\n2026-03-01T10:00:00Z,a,1\n2026-03-01T10:00:30Z,b,2\n2026-03-01T11:00:00Z,b,4\n2026-03-01T12:00:00Z,c,8\n",
+		"a.nspl": strings.NewReplacer("SUMS", "SET at = min(at), k = first(k), n = sum(n) ON MESSAGE ERROR LOG").Replace(`CREATE DOMAIN d; USE d; BEGIN;
+			CREATE SCHEMA row (at DATETIME, k STRING, n I64); CREATE SCHEMA key (k STRING); CREATE BRANCH by_k SCHEMA key TTL 10m;
+			CREATE RELAY rows SCHEMA row BRANCHED BY by_k; CREATE RELAY minutes SCHEMA row BRANCHED BY by_k; CREATE RELAY keys SCHEMA row BRANCHED BY by_k;
+			CREATE RELAY joined SCHEMA row UNBRANCHED; CREATE RELAY hours SCHEMA row UNBRANCHED; CREATE RELAY result SCHEMA row UNBRANCHED;
+			CREATE WINDOW PROCESSOR a_result FROM hours WIDTH ALL UNBRANCHED TO result SET at = max(at), k = last(k), n = 100 * count(*) + sum(n) ON MESSAGE ERROR LOG;
+			CREATE WINDOW PROCESSOR b_hours FROM joined WIDTH 1h ALIGNED UNBRANCHED TO hours SUMS;
+			CREATE REINGESTOR joined FROM keys TO joined INHERIT ALL UNBRANCHED FLUSH EACH 1s MAX BATCH SIZE 1MiB ON MESSAGE ERROR LOG;
+			CREATE WINDOW PROCESSOR c_keys FROM minutes WIDTH ALL BRANCHED BY by_k TO keys SUMS;
+			CREATE WINDOW PROCESSOR d_minutes FROM rows WIDTH 1m ALIGNED BRANCHED BY by_k TO minutes SUMS;
+			COMMIT; START;`),
+	})
+	d.gives(`{"at":"2026-03-01T12:00:00+00:00","k":"c","n":215}`+"\n", "", "a.nspl", "a.csv")
+}

@@ -1,0 +1,73 @@
+package replay
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"nervix/controlplane/registry/typing"
+	clauses "nervix/generated/clause"
+	"nervix/generated/failure"
+	"nervix/generated/function"
+	"nervix/generated/model"
+	"nervix/grammar"
+)
+
+// Aggregates reports whether the flags describe a window processor, as far as that shows without the types of the fields.
+func (s *Short) Aggregates() bool { return s.Window > 0 || s.totals || len(s.By) > 0 }
+
+// callsAggregate reports whether a junction is refused for an aggregate of --set. The name alone does not tell: sum and
+// count also take a list.
+func callsAggregate(err error) bool {
+	mistake, is := errors.AsType[*Mistake](err)
+	if !is || mistake.Flag != "--set" ||
+		!errors.Is(err, failure.CodeUnknownFunction) && !errors.Is(err, failure.CodeUnsupportedFunction) && !errors.Is(err, failure.CodeInvalidFunctionArity) {
+		return false
+	}
+	e, _, err := grammar.ParseExpr(mistake.Text)
+	if err != nil {
+		return false
+	}
+	found := false
+	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
+		if call, is := part.(*model.Call); is && !found {
+			_, found = function.LookupAggregate(call.Function)
+		}
+		return true
+	})
+	return found
+}
+
+var direction = regexp.MustCompile(`(?i)\s+(ASC|DESC)\s*$`)
+
+// ranking returns the clauses of --order and --limit. They read what the scope has assigned.
+func (s *scope) ranking(order string, limit uint64) (string, error) {
+	var keys []string
+	for rest := order; strings.TrimSpace(rest) != ""; {
+		var key string
+		key, rest = cutKey(rest)
+		value, _, err := s.check("--order", direction.ReplaceAllString(key, ""), clauses.RankingKey, typing.Check)
+		if err != nil {
+			return "", err
+		}
+		keys = append(keys, value+strings.ToUpper(direction.FindString(key)))
+	}
+	if limit == 0 {
+		return clause("ORDER BY", keys), nil
+	}
+	return fmt.Sprintf("%s LIMIT %d", clause("ORDER BY", keys), limit), nil
+}
+
+// cutKey cuts a text behind its first key. A comma in quotes or brackets leaves a part that does not parse.
+func cutKey(text string) (key, rest string) {
+	for at, letter := range text {
+		if letter != ',' {
+			continue
+		}
+		if _, _, err := grammar.ParseExpr(direction.ReplaceAllString(text[:at], "")); err == nil {
+			return text[:at], text[at+1:]
+		}
+	}
+	return text, ""
+}

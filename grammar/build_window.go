@@ -1,0 +1,116 @@
+package grammar
+
+import (
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/generated/nspl"
+	"nervix/grammar/quantity"
+)
+
+// extent gives a window processor its bounds and groups.
+func (b *builder) extent(m *model.WindowProcessor, tree nspl.IWindowExtentContext) {
+	switch {
+	case tree.WindowSession() != nil:
+		b.session(m, tree.WindowSession())
+	case b.flag("all", tree.ALL()):
+		m.All = true
+	default:
+		m.Width = b.windowBound("width", tree.WindowBounds())
+		if step := tree.WindowStep(); step != nil {
+			m.Step = b.windowBound("step", step.WindowBounds())
+			b.checkStep(m, tree)
+		} else {
+			b.mark("step", tree.WindowBounds())
+			m.Step = *m.Width.Clone()
+		}
+		m.Alignment = b.alignment(tree.WindowAlignment())
+	}
+	if groups := tree.GroupBy(); groups != nil {
+		b.mark("groups", groups)
+		for i, field := range groups.AllField() {
+			m.Groups = append(m.Groups, b.folded(list("", "groups", i), field))
+		}
+	}
+}
+
+func (b *builder) session(m *model.WindowProcessor, tree nspl.IWindowSessionContext) {
+	b.mark("session", tree)
+	ofWidth, width := filled(b, tree.SessionWidth(), &nspl.DefaultSessionWidth)
+	ofLateness, lateness := filled(b, tree.WindowLateness(), &nspl.DefaultSessionLateness)
+	m.Session = &model.WindowSession{Gap: b.duration("session.gap", tree.Duration()), Lateness: ofLateness.duration("session.lateness", lateness.Duration())}
+	m.Width.Duration = new(ofWidth.duration("width.duration", width.DurationBound().Duration()))
+}
+
+func (b *builder) ranking(path string, tree nspl.IRankingContext) *model.Ranking {
+	if tree == nil {
+		return nil
+	}
+	b.mark(path, tree)
+	result := &model.Ranking{}
+	for i, key := range tree.AllRankingKey() {
+		at := list(path, "keys", i)
+		b.mark(at, key)
+		result.Keys = append(result.Keys, model.RankingKey{Value: b.expr(join(at, "value"), key.Expr(), 0), Descending: b.flag(join(at, "descending"), key.DESC())})
+	}
+	if tree.Count() != nil {
+		result.Limit = b.count(join(path, "limit"), tree.Count())
+	}
+	if tree.FreshField() != nil {
+		result.Field = b.folded(join(path, "field"), tree.FreshField())
+	}
+	return result
+}
+
+func (b *builder) windowBound(path string, tree nspl.IWindowBoundsContext) model.WindowBound {
+	b.mark(path, tree)
+	var bound model.WindowBound
+	if messages := tree.MessageBound(); messages != nil {
+		b.mark(join(path, "messages"), messages)
+		value, err := quantity.Count(b.source(messages.Unsigned()))
+		if err != nil {
+			b.invalid("number", messages.Unsigned(), err)
+		}
+		bound.Messages = value
+	}
+	if span := tree.DurationBound(); span != nil {
+		duration := b.duration(join(path, "duration"), span.Duration())
+		bound.Duration = &duration
+	}
+	return bound
+}
+
+func (b *builder) alignment(tree nspl.IWindowAlignmentContext) *model.WindowAlignment {
+	if tree == nil {
+		return nil
+	}
+	b.mark("alignment", tree)
+	result := &model.WindowAlignment{LatenessAll: b.flag("alignment.lateness_all", tree.ALL())}
+	if offset := tree.WindowOffset(); offset != nil {
+		result.Offset = new(b.duration("alignment.offset", offset.Duration()))
+	}
+	if lateness := tree.WindowLateness(); lateness != nil {
+		result.Lateness = new(b.duration("alignment.lateness", lateness.Duration()))
+	}
+	return result
+}
+
+// checkStep refuses a STEP of a kind that WIDTH does not have, or beyond it.
+func (b *builder) checkStep(window *model.WindowProcessor, tree nspl.IWindowExtentContext) {
+	step := tree.WindowStep().WindowBounds()
+	refuse := func(reason string) {
+		b.fault(&failure.InvalidClause{Clause: "STEP", Reason: reason, Place: b.place(step)})
+	}
+	switch width := window.Width; {
+	case step.MessageBound() != nil && tree.WindowBounds().MessageBound() == nil:
+		refuse("uses MESSAGES, which WIDTH does not")
+	case window.Step.Messages > width.Messages && width.Messages > 0:
+		refuse("has more MESSAGES than WIDTH")
+	}
+	switch width := window.Width; {
+	case window.Step.Duration == nil:
+	case width.Duration == nil:
+		refuse("uses DURATION, which WIDTH does not")
+	case window.Step.Duration.Nanoseconds > width.Duration.Nanoseconds:
+		refuse("has a longer DURATION than WIDTH")
+	}
+}

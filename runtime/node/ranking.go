@@ -1,0 +1,110 @@
+package node
+
+import (
+	"context"
+	"slices"
+
+	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/apache/arrow-go/v18/arrow/array"
+
+	"nervix/generated/revision"
+	"nervix/runtime/batch"
+	"nervix/runtime/columnar"
+	"nervix/runtime/program"
+)
+
+// ranking sorts the rows that a route makes of each window, cuts the list and numbers it.
+type ranking struct {
+	plan  *revision.Ranking
+	keys  *program.Values
+	order columnar.RowOrder
+}
+
+func (b *processorBuilder) ranking(route *revision.Route) *ranking {
+	if route.Ranking == nil {
+		return nil
+	}
+	finished := program.Schemas{Output: b.env.Schema(b.env.Revision.Relays[route.Relay].Schema)}
+	descending := make([]bool, 1+len(route.Ranking.Keys.Blocks)) // the window comes first
+	for _, key := range route.Ranking.Descending {
+		descending[1+key] = true
+	}
+	return &ranking{
+		plan: route.Ranking, keys: b.values(&route.Ranking.Keys, finished, program.OperationWindow),
+		order: columnar.RowOrder{NullsLast: true, Descending: descending},
+	}
+}
+
+// rank is run for a route with a ranking. The rows are whole windows. Their order holds the number of the window, and
+// then the grouped values.
+func (o *output) rank(ctx context.Context, r *rows) {
+	parts := o.candidates(ctx, r, nil)
+	if len(parts) == 0 {
+		return
+	}
+	all, err := batch.Concat(parts)
+	if err != nil {
+		o.task.internal(err, r.count())
+		return
+	}
+	plan, width := o.ranking.plan, o.target.Schema.NumFields()
+	sorted, windows := ascending(all.Rows), all.Columns[width].(*array.Int32).Int32Values()
+	o.ranking.order.Sort(all.Columns[width:], sorted)
+	kept, ranks := sorted[:0], make([]int64, all.Rows)
+	rank, window := int64(0), int32(-1)
+	for _, row := range sorted {
+		if windows[row] != window {
+			rank, window = 0, windows[row]
+		}
+		if rank++; plan.Limit == 0 || uint64(rank) <= plan.Limit {
+			kept, ranks[row] = append(kept, row), rank
+		}
+	}
+	if all.Columns = all.Columns[:width]; plan.Column != nil {
+		all.Columns[*plan.Column] = columnar.Fixed(arrow.PrimitiveTypes.Int64, all.Rows, nil, arrow.GetBytes(ranks))
+	}
+	for _, chunk := range all.Split(slices.Collect(slices.Chunk(kept, mostEmissions))...) {
+		o.add(ctx, chunk)
+	}
+}
+
+// candidates appends the finished rows that pass WHERE. Behind their columns stands what they are sorted by.
+func (o *output) candidates(ctx context.Context, r *rows, parts []*batch.Batch) []*batch.Batch {
+	result, err := o.construct.Run(&o.task.machine, &r.frame)
+	var keys program.Result
+	finished := r
+	if err == nil && result.Rows(&r.frame) > 0 {
+		if result.Selected != nil {
+			finished = &rows{frame: r.frame.Take(result.Selected), keys: r.keys.Take(result.Selected), order: r.orderOf(result.Selected)}
+			finished.low, finished.high = batch.TakeTimes(r.low, r.high, result.Selected)
+		}
+		frame := program.Frame{Rows: finished.frame.Rows, Now: r.frame.Now}
+		frame.Output = result.Columns
+		keys, err = o.ranking.keys.Run(&o.task.machine, &frame)
+	}
+	if err != nil {
+		for _, part := range o.task.halves(r, err) {
+			parts = o.candidates(ctx, part, parts)
+		}
+		return parts
+	}
+	o.failed.handle(ctx, r, &result)
+	if len(keys.Errors) > 0 {
+		failed := failedRows(finished, &keys)
+		o.failed.apply(ctx, finished, failed, columnar.TakeAll(result.Columns, rowsOf(failed)))
+	}
+	if result.Rows(&r.frame) == len(keys.Errors) {
+		return parts
+	}
+	order := columnar.TakeAll(finished.order, keys.Selected)
+	columns := slices.Concat(columnar.TakeAll(result.Columns, keys.Selected), order[:1], keys.Columns, order[1:])
+	return append(parts, finished.gather(o.target.Schema, columns, keys.Selected))
+}
+
+func ascending(count int) []int32 {
+	list := make([]int32, count)
+	for i := range list {
+		list[i] = int32(i)
+	}
+	return list
+}

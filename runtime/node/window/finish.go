@@ -1,0 +1,210 @@
+package window
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+)
+
+// closing is a window whose rows are in Set.whole.
+type closing struct {
+	state *window
+	// start and end are its bounds if it has a duration. at is the time of its clock, and now that of the domain.
+	start, end, at, now int64
+	// tallied has the tallies of its groups.
+	tallied *summary
+	// rows are its rows, where an aggregate reads them.
+	rows *pane
+}
+
+// finishPane emits a window that is one pane.
+func (w *Set) finishPane(c closing, p *pane) {
+	w.whole.reset()
+	w.whole.add(p)
+	c.tallied, c.rows = &w.whole, p
+	w.finish(&c)
+}
+
+// finish emits a row for each group of a window.
+func (w *Set) finish(c *closing) {
+	whole, out := &w.whole, &w.emitted
+	first, failed := len(out.Low), len(out.Failed)
+	low, high := int64(math.MaxInt64), int64(math.MinInt64)
+	for group := range whole.groups {
+		record := whole.record(group)
+		low, high = min(low, int64(record[lowWord])), max(high, int64(record[highWord]))
+		out.Low = append(out.Low, int64(record[lowWord]))
+	}
+	out.High, out.Keys = repeated(out.High, c.now, whole.groups), repeated(out.Keys, c.state.key, whole.groups)
+	out.Rows, out.Windows = repeated(out.Rows, w.row, whole.groups), repeated(out.Windows, int32(first), whole.groups)
+	if w.plan.Width.Duration == 0 {
+		c.start, c.end = low, high
+	}
+	var rows grouped
+	if whole.readsRows {
+		rows = whole.sortRows(c.rows)
+	}
+	for i := range whole.slots {
+		slot, to := &whole.slots[i], &out.columns[i]
+		if whole.plainResults(c, slot, to) {
+			continue
+		}
+		for group := range whole.groups {
+			var cause failure.Failure
+			switch slot.method {
+			case tallying:
+				w.finishTally(c, i, c.tallied.tally(c.tallied.match(whole, group), slot), to)
+			case reading:
+				cause = w.finishRows(slot, c.rows, rows.of(group), to)
+			default:
+				cause = whole.result(slot, group, to)
+			}
+			if cause != nil {
+				out.Failed = append(out.Failed, Failed{int32(first + group), -1, cause})
+			}
+		}
+	}
+	if list := out.Failed[failed:]; len(list) > 1 {
+		slices.SortStableFunc(list, func(a, b Failed) int { return cmp.Compare(a.Row, b.Row) })
+		out.Failed = out.Failed[:failed+len(slices.CompactFunc(list, func(a, b Failed) bool { return a.Row == b.Row }))]
+	}
+}
+
+func repeated[T any](list []T, value T, times int) []T {
+	list = slices.Grow(list, times)[:len(list)+times]
+	for i := len(list) - times; i < len(list); i++ {
+		list[i] = value
+	}
+	return list
+}
+
+// plainResults appends the values of all groups for an aggregate that is never null and never fails. It is false for others.
+func (s *summary) plainResults(c *closing, slot *slot, to *outcome) bool {
+	word := func(at int) {
+		for ; at < len(s.words); at += s.wordsEach {
+			to.bits = append(to.bits, s.words[at])
+		}
+	}
+	switch slot.Aggregate {
+	case revision.AggregateWindowStart:
+		to.bits = repeated(to.bits, uint64(c.start), s.groups)
+	case revision.AggregateWindowEnd:
+		to.bits = repeated(to.bits, uint64(c.end), s.groups)
+	case revision.AggregateRows:
+		word(rowsWord)
+	case revision.AggregateCount:
+		word(slot.word + countWord)
+	case revision.AggregateCountIf:
+		word(slot.word + sumWord)
+	default:
+		return false
+	}
+	to.rows += s.groups
+	return true
+}
+
+// result appends the value of another aggregate that a record holds.
+func (s *summary) result(slot *slot, group int, to *outcome) (cause failure.Failure) {
+	var value uint64
+	switch state := s.words[group*s.wordsEach+slot.word:]; {
+	case state[0] == 0: // every such state begins with a word that is 0 without a value
+		to.none()
+		return nil
+	case slot.Aggregate == revision.AggregateSum:
+		value, cause = s.total(group, slot).sum(slot.value, slot.Type.Kind)
+	case slot.Aggregate == revision.AggregateAvg:
+		value, cause = finiteResult("AVG", s.total(group, slot).divided(slot.value, float64(state[countWord])))
+	case slot.method == spreading:
+		result, exists := loadSpread(state).result(slot.Aggregate)
+		if !exists {
+			to.none()
+			return nil
+		}
+		value, cause = finiteResult(slot.Aggregate.String(), result)
+	case slot.value == textForm:
+		to.text(s.textsOf(group)[slot.text])
+		return nil
+	case slot.value == listForm:
+		to.list(s.listsOf(group)[slot.list])
+		return nil
+	default: // a choice, or a grouped field
+		value = state[valueWord]
+	}
+	to.fixed(value)
+	return cause
+}
+
+func (w *Set) finishTally(c *closing, accumulator int, t *tally, to *outcome) {
+	if w.plan.Accumulators[accumulator].Histogram == nil {
+		to.fixed(uint64(t.distinct()))
+	} else if value, exists := w.percentile(c.state, t, accumulator, c.at); exists {
+		to.fixed(math.Float64bits(value))
+	} else {
+		to.none()
+	}
+}
+
+// grouped are the rows of a pane by group, each in their order.
+type grouped struct{ rows, starts []int32 }
+
+func (g grouped) of(group int) []int32 { return g.rows[g.starts[group]:g.starts[group+1]] }
+
+func (s *summary) sortRows(p *pane) grouped {
+	groups := s.number(p, 0, p.rows())
+	sorted := grouped{make([]int32, len(groups)), make([]int32, s.groups+2)}
+	for _, group := range groups {
+		sorted.starts[group+2]++
+	}
+	for group := 1; group < len(sorted.starts); group++ {
+		sorted.starts[group] += sorted.starts[group-1]
+	}
+	for row, group := range groups {
+		sorted.rows[sorted.starts[group+1]] = int32(row)
+		sorted.starts[group+1]++
+	}
+	return sorted
+}
+
+// finishRows appends the value of an aggregate that reads the rows of a group.
+func (w *Set) finishRows(slot *slot, p *pane, rows []int32, to *outcome) failure.Failure {
+	values := &p.values[slot.Argument]
+	w.picked = slices.DeleteFunc(append(w.picked[:0], rows...), func(row int32) bool { return values.isNull(int(row)) })
+	switch {
+	case len(w.picked) == 0:
+		to.none()
+	case slot.Aggregate == revision.AggregateCollect:
+		p.sortByTime(w.picked)
+		to.collect(values, w.picked)
+	default:
+		w.sorted = w.sorted[:0]
+		for _, row := range w.picked {
+			w.sorted = append(w.sorted, values.number(int(row)))
+		}
+		value, cause := finiteResult("PERCENTILE", quantile(w.sorted, slot.Percent))
+		to.fixed(value)
+		return cause
+	}
+	return nil
+}
+
+// quantile sorts values, with NaNs last, and interpolates between those next to a percentile.
+func quantile(values []float64, percent float64) float64 {
+	slices.Sort(values)
+	nans := 0 // which Sort has put first
+	for nans < len(values) && math.IsNaN(values[nans]) {
+		nans++
+	}
+	rank, fraction := math.Modf(percent * float64(len(values)-1) / 100)
+	below := values[(nans+int(rank))%len(values)]
+	if fraction == 0 {
+		return below
+	}
+	above := values[(nans+int(rank)+1)%len(values)]
+	if !finite(above - below) {
+		return below*(1-fraction) + above*fraction
+	}
+	return below + (above-below)*fraction
+}

@@ -1,0 +1,169 @@
+package window
+
+import (
+	"cmp"
+	"strings"
+
+	"nervix/generated/revision"
+)
+
+// fold adds some rows of a pane.
+func (s *summary) fold(p *pane, from, to int) {
+	groups := s.number(p, from, to)
+	for i, group := range groups {
+		record, at := s.record(int(group)), p.times[from+i]
+		record[rowsWord]++
+		record[lowWord], record[highWord] = uint64(min(int64(record[lowWord]), at)), uint64(max(int64(record[highWord]), at))
+	}
+	for i := range s.slots {
+		switch slot := &s.slots[i]; slot.method {
+		case counting:
+			values := &p.values[slot.Argument]
+			for n, group := range groups {
+				if !values.isNull(from + n) {
+					s.record(int(group))[slot.word]++
+				}
+			}
+		case adding:
+			values := &p.values[slot.Argument]
+			for n, group := range groups {
+				if !values.isNull(from + n) {
+					s.total(int(group), slot).add(slot.value, values.bits(from+n))
+				}
+			}
+		case choosing:
+			s.foldChoice(slot, p, from, groups)
+		case spreading:
+			s.foldSpread(slot, &p.values[slot.Argument], from, groups)
+		case tallying:
+			s.foldTally(slot, &p.values[slot.Argument], from, groups)
+		case stateless, reading:
+		}
+	}
+}
+
+// add adds all rows of a pane, also those that only its summary has.
+func (s *summary) add(p *pane) {
+	if p.summary != nil {
+		s.merge(p.summary)
+		s.count(p.summary, 1)
+	}
+	s.fold(p, p.summed, p.rows())
+}
+
+// merge adds another summary, without its tallies.
+func (s *summary) merge(from *summary) {
+	for other := range from.groups {
+		s.combine(s.match(from, other), from, other)
+	}
+}
+
+// combine adds a record of another summary to one of the same group.
+func (s *summary) combine(group int, from *summary, other int) {
+	record, more := s.record(group), from.record(other)
+	if record[rowsWord] == 0 {
+		s.set(group, from, other)
+		return
+	}
+	record[rowsWord] += more[rowsWord]
+	record[lowWord] = uint64(min(int64(record[lowWord]), int64(more[lowWord])))
+	record[highWord] = uint64(max(int64(record[highWord]), int64(more[highWord])))
+	for i := range s.slots {
+		switch slot := &s.slots[i]; slot.method {
+		case counting:
+			record[slot.word] += more[slot.word]
+		case adding:
+			s.total(group, slot).merge(slot.value, from.total(other, slot))
+		case choosing:
+			s.mergeChoice(slot, group, from, other)
+		case spreading:
+			loadSpread(record[slot.word:]).merged(slot.value, loadSpread(more[slot.word:])).store(record[slot.word:])
+		case stateless, tallying, reading:
+		}
+	}
+}
+
+// The words of a choice, which is the best row so far.
+const (
+	chosenWord = iota // 1 if there is one
+	valueWord
+	orderWord // of its key
+	timeWord
+	choiceWords
+)
+
+// beats reports whether a row that came later takes the place of the chosen one.
+func (s *summary) beats(slot *slot, group int, order uint64, text string, at int64) bool {
+	choice := s.record(group)[slot.word:]
+	compared := cmp.Compare(order, choice[orderWord])
+	if slot.key == textForm {
+		compared = strings.Compare(text, s.textsOf(group)[slot.keyText])
+	}
+	switch {
+	case choice[chosenWord] == 0:
+		return true
+	case compared != 0:
+		return compared > 0 == (slot.Aggregate == revision.AggregateMax || slot.Aggregate == revision.AggregateArgMax)
+	}
+	return at >= int64(choice[timeWord]) == (slot.Aggregate == revision.AggregateLast)
+}
+
+func (s *summary) foldChoice(slot *slot, p *pane, from int, groups []int32) {
+	values, keys := &p.values[slot.Argument], &p.values[slot.by]
+	for n, number := range groups {
+		row, group, order, text := from+n, int(number), uint64(0), ""
+		switch {
+		case values.isNull(row) || keys.isNull(row):
+			continue
+		case slot.key == textForm:
+			text = keys.texts[row]
+		case slot.key != noForm:
+			order = orderOf(slot.key, keys.bits(row))
+		}
+		if !s.beats(slot, group, order, text, p.times[row]) {
+			continue
+		}
+		choice := s.record(group)[slot.word:]
+		if choice[chosenWord], choice[orderWord], choice[timeWord] = 1, order, uint64(p.times[row]); slot.key == textForm {
+			s.textsOf(group)[slot.keyText] = text
+		}
+		switch slot.value {
+		case textForm:
+			s.textsOf(group)[slot.text] = values.texts[row]
+		case listForm:
+			s.listsOf(group)[slot.list] = values.lists[row]
+		default:
+			choice[valueWord] = values.bits(row)
+		}
+	}
+}
+
+func (s *summary) mergeChoice(slot *slot, group int, from *summary, other int) {
+	choice, text := from.record(other)[slot.word:][:choiceWords], ""
+	if slot.key == textForm {
+		text = from.textsOf(other)[slot.keyText]
+	}
+	if choice[chosenWord] == 0 || !s.beats(slot, group, choice[orderWord], text, int64(choice[timeWord])) {
+		return
+	}
+	if copy(s.record(group)[slot.word:], choice); slot.key == textForm {
+		s.textsOf(group)[slot.keyText] = text
+	}
+	if slot.value == textForm {
+		s.textsOf(group)[slot.text] = from.textsOf(other)[slot.text]
+	} else if slot.value == listForm {
+		s.listsOf(group)[slot.list] = from.listsOf(other)[slot.list]
+	}
+}
+
+// orderOf returns a number that is ordered as the values are. Floats have the total order of IEEE 754:
+// -NaN < -inf … -0 < +0 … +inf < NaN.
+func orderOf(of form, value uint64) uint64 {
+	switch {
+	case of == naturalForm:
+		return value
+	case of == realForm && value>>63 != 0:
+		return ^value
+	}
+	return value ^ 1<<63
+}

@@ -1,0 +1,242 @@
+package window
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"nervix/runtime/clock"
+)
+
+// slide gives the overlapping windows of a branch a cost that does not grow with their overlap.
+//
+// Where n windows cover a row, n windows in a row are a block. The parts (panes, or STEP rows) that leave during a block
+// are summed up backwards into tails, and those that join during it into one running summary. A window is one tail merged
+// with that summary. Nothing is subtracted but counts, so floats do not drift.
+//
+// The order of all merges follows from the rows and the grid alone. A slide that is made anew in the middle of a block, as
+// after a restart, therefore gives the same digits.
+type slide struct {
+	// tail sums up the parts that have not left. undone holds the records that each part has replaced in it.
+	tail, undone summary
+	parts        []part // the oldest is the last
+	replaced     []int  // the group of each record of undone
+	// ranks orders the groups of tail by their first rows; rankings holds those of the records of undone.
+	ranks, rankings []int
+	running         summary
+	// tallied has the tallies of the whole window.
+	tallied summary
+
+	valid bool
+	// block is the start of the first window of the block, and at that of the last one emitted.
+	block, at int64
+	// waiting are the panes before horizon that have not joined, in the order in which they will.
+	waiting []*pane
+	horizon int64
+}
+
+// part is what tail and undone had before a part was put in front.
+type part struct {
+	pane                 *pane
+	groups, undone, rank int
+}
+
+const (
+	// leastOverlap is the number of windows over a row from which a slide costs less than folding the row for each.
+	leastOverlap = 5
+	// summedRows is the size from which a pane keeps its summary, which a slide needs up to three times.
+	summedRows = 32
+)
+
+// restart empties the slide of a branch.
+func (w *Set) restart(state *window) *slide {
+	if state.slide == nil {
+		empty := summary{layout: w.whole.layout}
+		state.slide = &slide{tail: empty, undone: empty, running: empty, tallied: empty}
+	}
+	s := state.slide
+	for _, each := range []*summary{&s.tail, &s.undone, &s.running, &s.tallied} {
+		each.reset()
+	}
+	s.parts, s.replaced, s.ranks, s.rankings, s.waiting, s.valid = s.parts[:0], s.replaced[:0], s.ranks[:0], s.rankings[:0], nil, true
+	return s
+}
+
+// prepend puts a part in front of the tail.
+func (s *slide) prepend(p *pane, from *summary) {
+	rank := -from.groups
+	if len(s.parts) > 0 {
+		rank += s.parts[len(s.parts)-1].rank
+	}
+	s.parts = append(s.parts, part{p, s.tail.groups, s.undone.groups, rank})
+	for other := range from.groups {
+		group := s.tail.match(from, other)
+		if group == len(s.ranks) {
+			s.tail.set(group, from, other)
+			s.ranks = append(s.ranks, rank+other)
+			continue
+		}
+		before := s.undone.grow()
+		s.undone.set(before, &s.tail, group)
+		s.tail.set(group, from, other)
+		s.tail.combine(group, &s.undone, before)
+		s.replaced, s.rankings, s.ranks[group] = append(s.replaced, group), append(s.rankings, s.ranks[group]), rank+other
+	}
+	s.tallied.count(from, 1)
+}
+
+// leave takes the oldest part out of the tail. The groups that only it had were added last.
+func (s *slide) leave() {
+	oldest := s.parts[len(s.parts)-1]
+	for before := oldest.undone; before < s.undone.groups; before++ {
+		s.tail.set(s.replaced[before], &s.undone, before)
+		s.ranks[s.replaced[before]] = s.rankings[before]
+	}
+	s.tail.truncate(oldest.groups)
+	s.undone.truncate(oldest.undone)
+	s.parts, s.ranks, s.replaced, s.rankings = s.parts[:len(s.parts)-1], s.ranks[:oldest.groups], s.replaced[:oldest.undone], s.rankings[:oldest.undone]
+}
+
+func (s *slide) join(from *summary) {
+	s.running.merge(from)
+	s.tallied.count(from, 1)
+}
+
+// finishSlide emits the window that a slide stands for.
+func (w *Set) finishSlide(c closing, s *slide) {
+	w.picked = w.picked[:0]
+	for group := range s.tail.groups {
+		w.picked = append(w.picked, int32(group))
+	}
+	slices.SortFunc(w.picked, func(a, b int32) int { return cmp.Compare(s.ranks[a], s.ranks[b]) })
+	w.whole.reset()
+	for _, group := range w.picked {
+		w.whole.set(w.whole.match(&s.tail, int(group)), &s.tail, int(group))
+	}
+	w.whole.merge(&s.running)
+	c.tallied = &s.tallied
+	w.finish(&c)
+}
+
+// summaryOf sums up a pane. The result may be valid until the next call only.
+func (w *Set) summaryOf(p *pane) *summary {
+	if p.summary == nil && p.rows() < summedRows {
+		return w.summaryOfRows(p, 0, p.rows())
+	}
+	w.summarize(p)
+	return p.summary
+}
+
+func (w *Set) summaryOfRows(p *pane, from, to int) *summary {
+	w.part.reset()
+	w.part.fold(p, from, to)
+	return &w.part
+}
+
+// summarize brings the summary of a pane up to date.
+func (w *Set) summarize(p *pane) {
+	if p.summary == nil {
+		p.summary = &summary{layout: w.whole.layout}
+	}
+	p.summary.fold(p, p.summed, p.rows())
+	p.summed = p.rows()
+}
+
+// slides reports whether the ALIGNED window with a start is made by a slide. Near the ends of time no block fits.
+func (w *Set) slides(start int64) bool {
+	reach := clock.Add(w.grid.width, clock.Add(w.grid.width, w.grid.width))
+	return w.grid.overlap() >= leastOverlap && !w.whole.readsRows && reach < math.MaxInt64 &&
+		clock.Add(start, reach) < math.MaxInt64 && clock.Sub(start, reach) > math.MinInt64
+}
+
+// slideTo returns the slide of the earliest ALIGNED window of a branch.
+func (w *Set) slideTo(state *window) *slide {
+	start, span := state.start, w.grid.overlap()*w.grid.step
+	block := grid{step: span, offset: w.grid.offset}.last(start)
+	// A pane of late rows may leave before the block ends, although it joins after the beginning.
+	inTail := func(p *pane) bool { return p.first <= block || p.last < block+span-w.grid.step }
+	s := state.slide
+	for s != nil && s.valid && len(s.waiting) > 0 && s.waiting[0].first <= start {
+		if s.valid = s.block == block && !inTail(s.waiting[0]); s.valid {
+			s.join(w.summaryOf(s.waiting[0]))
+			s.waiting = s.waiting[1:]
+		}
+	}
+	if s == nil || !s.valid || s.block != block {
+		s = w.restart(state)
+		s.block, s.horizon = block, block+span+w.grid.width
+		reached, _ := slices.BinarySearchFunc(state.panes, s.horizon, func(p *pane, last int64) int { return cmp.Compare(p.last, last) })
+		for _, p := range slices.Backward(state.panes[:reached]) {
+			if p.first <= start && inTail(p) {
+				s.prepend(p, w.summaryOf(p))
+			} else {
+				s.waiting = append(s.waiting, p)
+			}
+		}
+		slices.SortFunc(s.waiting, joinOrder)
+		for ; len(s.waiting) > 0 && s.waiting[0].first <= start; s.waiting = s.waiting[1:] {
+			s.join(w.summaryOf(s.waiting[0]))
+		}
+	}
+	s.at = start
+	return s
+}
+
+func joinOrder(a, b *pane) int {
+	return cmp.Or(cmp.Compare(a.first, b.first), cmp.Compare(a.last, b.last))
+}
+
+// expect tells of a pane that gets a row. A nil slide expects nothing.
+func (s *slide) expect(p *pane, fresh bool) {
+	switch {
+	case s == nil || !s.valid:
+	case p.first <= s.at:
+		s.valid = false // windows were opened again
+	case fresh && p.last < s.horizon:
+		at, _ := slices.BinarySearchFunc(s.waiting, p, joinOrder)
+		s.waiting = slices.Insert(s.waiting, at, p)
+	}
+}
+
+// dismiss takes a pane out of the slide of a branch, if it has one. Those of the running summary leave with their block.
+func (w *Set) dismiss(s *slide, p *pane) {
+	if s == nil || !s.valid {
+		return
+	}
+	if s.valid = len(s.parts) > 0 && s.parts[len(s.parts)-1].pane == p; !s.valid {
+		return
+	}
+	if s.leave(); s.tallied.talliesEach > 0 {
+		s.tallied.count(w.summaryOf(p), -1)
+	}
+}
+
+// slidesByRows reports whether the full window of a branch is one of MESSAGES that a slide makes.
+func (w *Set) slidesByRows(state *window) bool {
+	width, step := w.plan.Width, w.plan.Step.Messages
+	return width.Duration == 0 && step > 0 && width.Messages/step >= leastOverlap && !w.whole.readsRows && uint64(state.rows()) == width.Messages
+}
+
+// finishByRows emits such a window. Its start, which is saved, counts the windows of its block before it.
+func (w *Set) finishByRows(c closing) {
+	state, rows, step := c.state, c.state.rows(), int(w.plan.Step.Messages)
+	overlap := int64((rows + step - 1) / step)
+	if state.start < 0 || state.start >= overlap {
+		state.start = 0 // releases 1 and 2 have saved a time there
+	}
+	s, joined := state.slide, rows-step
+	if s == nil || state.start == 0 {
+		s, joined = w.restart(state), rows-int(state.start)*step
+		for from := (joined - 1) / step * step; from >= 0; from -= step {
+			s.prepend(nil, w.summaryOfRows(&state.pane, from, min(from+step, joined)))
+		}
+	}
+	for ; joined < rows; joined += step {
+		s.join(w.summaryOfRows(&state.pane, joined, joined+step))
+	}
+	w.finishSlide(c, s)
+	if s.leave(); s.tallied.talliesEach > 0 {
+		s.tallied.count(w.summaryOfRows(&state.pane, 0, step), -1)
+	}
+	state.start = (state.start + 1) % overlap
+}

@@ -1,0 +1,316 @@
+package window
+
+import (
+	"hash/maphash"
+	"math"
+	"math/bits"
+	"slices"
+
+	"github.com/apache/arrow-go/v18/arrow"
+
+	"nervix/generated/datatype"
+	"nervix/generated/revision"
+)
+
+// summary stands for some rows: it has a record for each of their groups, in the order of their first rows. Rows are
+// folded into it and other summaries merged, each behind what it has. Summaries are never saved.
+type summary struct {
+	*layout
+	groups int
+	// The records lie one after the other in each of these lists.
+	words []uint64
+	texts []string
+	lists []arrow.Array
+	// tallies may end before the last group.
+	tallies []tally
+	// index is an open hash table of the groups, which it counts from 1. Its size is a power of two.
+	index []int32
+}
+
+// The words with which every record begins. Two for each grouped field follow: whether it has a value, and its bits.
+const (
+	hashWord = iota
+	rowsWord
+	lowWord  // the earliest time
+	highWord // the latest time
+	keyWords
+)
+
+// layout tells where a record has the state of each aggregate of a plan.
+type layout struct {
+	slots []slot // by accumulator
+	keys  []*slot
+	// The lengths of a record, and how many of its texts are those of grouped fields.
+	wordsEach, textsEach, listsEach, talliesEach, keyTexts int
+	// readsRows tells that some aggregate has no summary.
+	readsRows bool
+
+	// Memory that all summaries of a set use in turn.
+	numbers    []int32
+	probe      []uint64
+	probeTexts []string
+	spreads    []spread
+}
+
+// slot is the state of one aggregate in a record.
+type slot struct {
+	*revision.Accumulator
+	method method
+	// value is the form of the argument. A choice compares the argument by, in the form key.
+	value, key form
+	by         uint32
+	// The places in the record. Only a text has text or keyText, and only a collection has list.
+	word, text, keyText, list, tally int
+}
+
+// method is how the state of an aggregate takes rows.
+type method uint8
+
+const (
+	stateless method = iota
+	counting         // one word
+	adding           // the words of a total
+	choosing         // those of a choice
+	spreading        // those of a spread
+	tallying
+	reading // the rows of each window
+)
+
+// form is the list of a series that has its values.
+type form uint8
+
+const (
+	noForm form = iota
+	integerForm
+	naturalForm
+	realForm
+	textForm
+	listForm
+)
+
+func formOf(t datatype.Type) form {
+	switch seriesType(t).ID() {
+	case arrow.INT64:
+		return integerForm
+	case arrow.UINT64:
+		return naturalForm
+	case arrow.FLOAT64:
+		return realForm
+	case arrow.STRING:
+		return textForm
+	}
+	return listForm
+}
+
+func newLayout(plan *revision.WindowProcessor) *layout {
+	l := &layout{slots: make([]slot, len(plan.Accumulators)), wordsEach: keyWords}
+	for _, i := range plan.Groups {
+		s := &l.slots[i]
+		s.value, s.word = formOf(plan.Accumulators[i].Type), reserve(&l.wordsEach, 2)
+		if l.keys = append(l.keys, s); s.value == textForm {
+			s.text = reserve(&l.textsEach, 1)
+		}
+	}
+	l.keyTexts, l.probe, l.probeTexts = l.textsEach, make([]uint64, l.wordsEach), make([]string, l.textsEach)
+	for i := range l.slots {
+		s := &l.slots[i]
+		if s.Accumulator = &plan.Accumulators[i]; methodOf(s.Aggregate) != stateless {
+			s.method, s.value = methodOf(s.Aggregate), formOf(plan.ArgumentTypes[s.Argument])
+			l.place(s, plan)
+		}
+	}
+	return l
+}
+
+func reserve(length *int, more int) int {
+	*length += more
+	return *length - more
+}
+
+func methodOf(aggregate revision.Aggregate) method {
+	switch aggregate {
+	case revision.AggregateCount:
+		return counting
+	case revision.AggregateSum, revision.AggregateAvg, revision.AggregateCountIf:
+		return adding
+	case revision.AggregateMin, revision.AggregateMax, revision.AggregateFirst, revision.AggregateLast, revision.AggregateArgMin, revision.AggregateArgMax:
+		return choosing
+	case revision.AggregateStddev, revision.AggregateStddevPop, revision.AggregateStddevSamp, revision.AggregateVarPop, revision.AggregateVarSamp:
+		return spreading
+	case revision.AggregateCountDistinct, revision.AggregatePercentile:
+		return tallying
+	case revision.AggregateQuantile, revision.AggregateCollect:
+		return reading
+	}
+	return stateless
+}
+
+func (l *layout) place(s *slot, plan *revision.WindowProcessor) {
+	switch s.method {
+	case counting:
+		s.word = reserve(&l.wordsEach, 1)
+	case adding:
+		s.word = reserve(&l.wordsEach, totalWords)
+	case spreading:
+		s.word = reserve(&l.wordsEach, spreadWords)
+	case tallying:
+		s.tally = reserve(&l.talliesEach, 1)
+	case reading:
+		l.readsRows = true
+	case choosing:
+		s.word, s.by = reserve(&l.wordsEach, choiceWords), s.Argument
+		if s.Aggregate == revision.AggregateArgMin || s.Aggregate == revision.AggregateArgMax {
+			s.by = s.By
+		}
+		if s.Aggregate != revision.AggregateFirst && s.Aggregate != revision.AggregateLast {
+			s.key = formOf(plan.ArgumentTypes[s.by])
+		}
+		if s.key == textForm {
+			s.keyText = reserve(&l.textsEach, 1)
+		}
+		if s.value == textForm {
+			s.text = reserve(&l.textsEach, 1)
+		} else if s.value == listForm {
+			s.list = reserve(&l.listsEach, 1)
+		}
+	case stateless:
+	}
+}
+
+func (s *summary) record(group int) []uint64 {
+	return s.words[group*s.wordsEach : (group+1)*s.wordsEach]
+}
+
+func (s *summary) textsOf(group int) []string {
+	return s.texts[group*s.textsEach : (group+1)*s.textsEach]
+}
+
+func (s *summary) listsOf(group int) []arrow.Array {
+	return s.lists[group*s.listsEach : (group+1)*s.listsEach]
+}
+
+// reset empties the summary. One large window must not make all later ones pay for its room.
+func (s *summary) reset() {
+	if len(s.index) > 16*max(s.groups, 64) {
+		*s = summary{layout: s.layout}
+	}
+	clear(s.index)
+	for i := range s.tallies {
+		s.tallies[i].reset()
+	}
+	s.tallies = s.tallies[:0]
+	s.truncate(0)
+}
+
+// truncate forgets the last groups. The index is of no use afterwards.
+func (s *summary) truncate(groups int) {
+	clear(s.texts[groups*s.textsEach:])
+	clear(s.lists[groups*s.listsEach:])
+	s.groups, s.words, s.texts, s.lists = groups, s.words[:groups*s.wordsEach], s.texts[:groups*s.textsEach], s.lists[:groups*s.listsEach]
+}
+
+// grow appends a record without rows, which the index does not know.
+func (s *summary) grow() int {
+	s.words = append(s.words, make([]uint64, s.wordsEach)...)
+	// truncate has cleared what lies beyond the ends of these.
+	s.texts, s.lists = slices.Grow(s.texts, s.textsEach)[:len(s.texts)+s.textsEach], slices.Grow(s.lists, s.listsEach)[:len(s.lists)+s.listsEach]
+	record := s.record(s.groups)
+	record[lowWord], record[highWord] = math.MaxInt64, 1<<63
+	return reserve(&s.groups, 1)
+}
+
+// set overwrites a record with one of another summary, without its tallies.
+func (s *summary) set(group int, from *summary, other int) {
+	copy(s.record(group), from.record(other))
+	copy(s.textsOf(group), from.textsOf(other))
+	copy(s.listsOf(group), from.listsOf(other))
+}
+
+// locate returns the group with the hash and the keys of a record. It adds one if there is none.
+func (s *summary) locate(record []uint64, texts []string) int {
+	if len(s.keys) == 0 {
+		if s.groups == 0 {
+			s.grow()
+		}
+		return 0
+	}
+	if 2*s.groups >= len(s.index) {
+		s.reindex()
+	}
+	hash, keys, mask := record[hashWord], record[keyWords:keyWords+2*len(s.keys)], uint64(len(s.index)-1)
+	at := hash & mask
+	for ; s.index[at] != 0; at = (at + 1) & mask {
+		group := int(s.index[at] - 1)
+		if own := s.record(group); own[hashWord] == hash && slices.Equal(own[keyWords:][:len(keys)], keys) && slices.Equal(s.textsOf(group)[:s.keyTexts], texts[:s.keyTexts]) {
+			return group
+		}
+	}
+	group := s.grow()
+	s.index[at], s.record(group)[hashWord] = int32(group+1), hash
+	copy(s.record(group)[keyWords:], keys)
+	copy(s.textsOf(group), texts[:s.keyTexts])
+	return group
+}
+
+// match is locate for a group of another summary.
+func (s *summary) match(from *summary, other int) int {
+	return s.locate(from.record(other), from.textsOf(other))
+}
+
+func (s *summary) reindex() {
+	s.index = make([]int32, max(8, 2*len(s.index)))
+	mask := uint64(len(s.index) - 1)
+	for group := range s.groups {
+		at := s.record(group)[hashWord] & mask
+		for s.index[at] != 0 {
+			at = (at + 1) & mask
+		}
+		s.index[at] = int32(group + 1)
+	}
+}
+
+// seed differs between processes, so that no sender can choose keys that collide. No order depends on it.
+var seed = maphash.MakeSeed()
+
+// number returns the group of each of some rows, until the next call on any summary of the set.
+func (s *summary) number(p *pane, from, to int) []int32 {
+	s.numbers = slices.Grow(s.numbers[:0], to-from)[:to-from]
+	if len(s.keys) == 0 && to > from {
+		s.locate(nil, nil)
+		clear(s.numbers)
+		return s.numbers
+	}
+	for row := from; row < to; row++ {
+		hash := uint64(0)
+		for _, key := range s.keys {
+			values, present, value, text := &p.values[key.Argument], uint64(0), uint64(0), ""
+			switch hash = bits.RotateLeft64(hash, 5) * 0x9e3779b97f4a7c15; {
+			case values.isNull(row):
+			case key.value == textForm:
+				present, text = 1, values.texts[row]
+				hash ^= maphash.String(seed, text)
+			default:
+				present, value = 1, identity(key.value, values.bits(row))
+				hash ^= maphash.Comparable(seed, value)
+			}
+			if s.probe[key.word], s.probe[key.word+1] = present, value; key.value == textForm {
+				s.probeTexts[key.text] = text
+			}
+		}
+		s.probe[hashWord] = hash
+		s.numbers[row-from] = int32(s.locate(s.probe, s.probeTexts))
+	}
+	return s.numbers
+}
+
+// identity gives equal values equal bits: both zeros are one value, and so are all NaNs.
+func identity(of form, value uint64) uint64 {
+	switch real := math.Float64frombits(value); {
+	case of != realForm:
+	case real == 0:
+		return 0
+	case math.IsNaN(real):
+		return math.Float64bits(math.NaN())
+	}
+	return value
+}
