@@ -147,6 +147,7 @@ func TestBuiltIns(t *testing.T) {
 		"substr substring sum tan to_hex translate trim upper uuid_v4 uuid_v7 write_header write_key write_key_base64 write_timestamp write_tombstone write_topic write_retain " +
 		"parse_time strptime try_parse_time try_strptime format_time strftime time_floor time_add time_sub time_diff to_epoch to_epoch_ms " +
 		"from_epoch from_epoch_ms url_encode " +
+		"json_value try_json_value json_exists json_object json_merge to_json parse_json json_text " +
 		"like ilike trunc sign sin atan2 log2 greatest least clamp is_nan is_finite split join concat_ws url_decode sha256 hmac_sha256 " +
 		"regexp_extract min max mean slice date_part date_trunc date_add"
 	known := map[string]bool{}

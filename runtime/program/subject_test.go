@@ -207,9 +207,17 @@ func TestKernelsAllocateNothingPerRow(t *testing.T) {
 	}
 }
 
-// elsewhere are the functions that are not kernels of this package.
+// elsewhere are the functions that are no CallStep.
 var elsewhere = map[function.ID]string{
 	function.LookupHashMap:  "BenchmarkLookup",
+	function.JSONValue:      "BenchmarkDocuments",
+	function.TryJSONValue:   "BenchmarkDocuments",
+	function.JSONExists:     "BenchmarkDocuments",
+	function.JSONObject:     "BenchmarkDocuments",
+	function.JSONMerge:      "BenchmarkDocuments",
+	function.ToJSON:         "BenchmarkDocuments",
+	function.ParseJSON:      "BenchmarkDocuments",
+	function.JSONText:       "BenchmarkDocuments",
 	function.WriteHeader:    "BenchmarkHeaderWrites",
 	function.WriteKey:       "BenchmarkAttributeWrites",
 	function.WriteKeyBase64: "BenchmarkAttributeWrites",
