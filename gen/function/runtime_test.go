@@ -160,10 +160,11 @@ func TestBuiltIns(t *testing.T) {
 		}
 	}
 	require.ElementsMatch(t, strings.Fields(names), slices.Collect(maps.Keys(known)))
-	for _, name := range strings.Fields("count sum min max first last percentile_linear_histogram") {
+	for _, name := range strings.Fields("count sum min max first last percentile_linear_histogram " +
+		"count_if bool_and bool_or arg_min arg_max var_pop var_samp stddev_pop stddev_samp median percentile collect") {
 		_, ok := function.LookupAggregate(name)
 		require.True(t, ok, name)
 	}
-	_, ok := function.LookupAggregate("percentile")
+	_, ok := function.LookupAggregate("upper")
 	require.False(t, ok)
 }
