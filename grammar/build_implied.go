@@ -92,7 +92,13 @@ func (b *builder) decoding(owner string, tree nspl.IDecodingContext) string {
 		return b.folded("codec", named)
 	}
 	b.mark("codec", tree)
-	schema, fields := &model.Schema{Name: owner}, tree.AllDecodedField()
+	var fields []declaredField
+	for _, child := range tree.GetChildren() {
+		if field, is := child.(declaredField); is {
+			fields = append(fields, field)
+		}
+	}
+	schema := &model.Schema{Name: owner}
 	b.imply(tree, func(path string) model.Model {
 		seen := map[string]bool{}
 		for i, field := range fields {
@@ -105,30 +111,39 @@ func (b *builder) decoding(owner string, tree nspl.IDecodingContext) string {
 	if tree.STRICT() != nil {
 		wire.Mode = model.WireModeStrict
 	}
-	b.imply(tree, func(path string) model.Model {
-		for i, field := range fields {
-			at := list(path, "fields", i)
-			b.mark(at, field)
-			for _, option := range field.AllFieldOption() {
-				if named := option.Named(); named != nil {
-					wire.Fields[i].External = b.named(join(at, "external"), named)
-				}
+	if tree.JSON() != nil {
+		b.imply(tree, func(path string) model.Model {
+			for i, field := range tree.AllPlacedField() {
+				b.mark(list(path, "fields", i), field)
+				b.fieldPlace(list(path, "fields", i), field.FieldPlace(), &wire.Fields[i])
 			}
-		}
-		return wire
-	})
+			return wire
+		})
+	}
 	b.imply(tree, func(path string) model.Model {
-		codec.Encodings = nil
+		if codec.Encodings = nil; tree.JSON() == nil {
+			codec.Wire = b.textFormat(join(path, "wire"), tree.TextFormat())
+		}
 		for i, field := range fields {
-			b.encodeField(path, field, &schema.Fields[i], &wire.Fields[i], codec)
+			if !b.encodeField(path, field, &wire.Fields[i], codec) && tree.JSON() != nil && schema.Fields[i].Type.Kind == datatype.KindDatetime {
+				codec.Encodings = append(codec.Encodings, schema.Fields[i].Name)
+			}
 		}
 		return codec
 	})
 	return owner
 }
 
+// declaredField is a field of DECODE in any format.
+type declaredField interface {
+	antlr.ParserRuleContext
+	FreshField() nspl.IFreshFieldContext
+	NervixType() nspl.INervixTypeContext
+	AllFieldOption() []nspl.IFieldOptionContext
+}
+
 // decodedField builds the side of the schema. The options of a field stand in any order, each at most once.
-func (b *builder) decodedField(path string, tree nspl.IDecodedFieldContext) model.SchemaField {
+func (b *builder) decodedField(path string, tree declaredField) model.SchemaField {
 	b.mark(path, tree)
 	field := model.SchemaField{Name: b.folded(join(path, "name"), tree.FreshField()), Type: b.valueType(join(path, "type"), tree.NervixType())}
 	seen := map[string]bool{}
@@ -140,26 +155,25 @@ func (b *builder) decodedField(path string, tree nspl.IDecodedFieldContext) mode
 	return field
 }
 
-// encodeField gives a codec the rule of one field.
-func (b *builder) encodeField(path string, tree nspl.IDecodedFieldContext, field *model.SchemaField, wire *model.WireJSONField, codec *model.Codec) {
+// encodeField gives a codec the rule of one field, and reports whether one is written.
+func (b *builder) encodeField(path string, tree declaredField, wire *model.WireJSONField, codec *model.Codec) bool {
 	for _, option := range tree.AllFieldOption() {
-		switch {
-		case option.RFC3339() != nil:
-			b.mark(list(path, "encodings", len(codec.Encodings)), option)
-			codec.Encodings = append(codec.Encodings, field.Name)
-			return
-		case option.AS() != nil:
-			b.mark(list(path, "epochs", len(codec.Epochs)), option)
-			codec.Epochs = append(codec.Epochs, model.EpochEncoding{Field: field.Name, Milliseconds: option.EPOCH_MS() != nil})
-			if field.Type.Kind == datatype.KindDatetime {
-				wire.Type = model.JSONTypeNumber
-			}
-			return
+		rule := option.FieldEncoding()
+		if rule == nil {
+			continue
 		}
+		b.fieldEncoding(path, rule, codec, func(at string) string {
+			b.mark(at, option)
+			return wire.Name
+		})
+		// A rule that does not fit the type is refused by the registry, once: for any other type the wire stays as it is.
+		epoch := (rule.EPOCH() != nil || rule.EPOCH_MS() != nil) && b.words(tree.NervixType()) == "DATETIME"
+		if epoch || rule.DECIMAL() != nil && wire.Type == model.JSONTypeInteger {
+			wire.Type = model.JSONTypeNumber
+		}
+		return true
 	}
-	if field.Type.Kind == datatype.KindDatetime {
-		codec.Encodings = append(codec.Encodings, field.Name)
-	}
+	return false
 }
 
 // JSONCodec returns the wire schema and the codec that DECODE JSON and ENCODE JSON imply for a schema, under its name.
@@ -199,5 +213,8 @@ func (b *builder) encoding(owner string, tree nspl.IEmitEncodingContext) string 
 	}
 	b.mark("codec", tree)
 	b.abbreviated().Encoding = &statement.OpenEncoding{}
+	if rest := tree.Field(); rest != nil {
+		b.short.Encoding.Rest = b.folded("codec.rest", rest)
+	}
 	return owner
 }

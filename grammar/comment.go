@@ -92,12 +92,44 @@ func (s *scanner) signs(at int, in *segment) bool {
 	if s.budget -= answer.Steps + len(types); !answer.Known {
 		return !spaced
 	}
-	return answer.Furthest == len(types)
+	return answer.Furthest == len(types) && !s.leavesOut(types, len(in.tokens)+2)
+}
+
+// defaulted are the beginnings of the clauses that release 2 required behind an expression, in their order.
+var defaulted = [][]int{
+	{nspl.NsplLexerUNBRANCHED}, {nspl.NsplLexerMODE}, {nspl.NsplLexerFLUSH}, {nspl.NsplLexerON, nspl.NsplLexerMESSAGE},
+}
+
+// leavesOut reports whether the tokens from an index on go on with a statement only because a clause has a default.
+// `a > 1 --sent to billing` has been a comment since release 2, and stays one.
+func (s *scanner) leavesOut(types []int, from int) bool {
+	next := slices.IndexFunc(types[from:], func(kind int) bool {
+		return slices.Contains([]int{nspl.NsplLexerTO, nspl.NsplLexerON, nspl.NsplLexerUSING, nspl.NsplLexerFLUSH, antlr.TokenEOF}, kind)
+	})
+	if next < 0 {
+		return false
+	}
+	at := from + next
+	fits := func(more ...int) bool {
+		tried := slices.Concat(types[:at], more)
+		answer := follow.Walk(s.rule, tried, follow.Options{Budget: max(s.budget, 1)})
+		s.budget -= answer.Steps + len(tried)
+		return answer.Known && answer.Furthest == len(tried)
+	}
+	if fits(nspl.NsplLexerNUMERAL) { // the word is the name of a field
+		return false
+	}
+	for _, clause := range defaulted {
+		if fits(clause...) {
+			return clause[0] != types[at]
+		}
+	}
+	return types[at] == antlr.TokenEOF && fits(nspl.NsplLexerON)
 }
 
 // These do not go on with an expression behind two dashes: `a --b is null` has been a comment since release 2, and stays one.
 var (
-	laterWords = []int{nspl.NsplLexerIS, nspl.NsplLexerIN, nspl.NsplLexerLIKE, nspl.NsplLexerILIKE, nspl.NsplLexerBETWEEN, nspl.NsplLexerINTO}
+	laterWords = []int{nspl.NsplLexerIS, nspl.NsplLexerIN, nspl.NsplLexerLIKE, nspl.NsplLexerILIKE, nspl.NsplLexerBETWEEN, nspl.NsplLexerINTO, nspl.NsplLexerORDER}
 	laterMarks = []int{nspl.NsplLexerDOUBLE_EQUAL, nspl.NsplLexerLESS_OR_GREATER, nspl.NsplLexerDOUBLE_BAR}
 )
 

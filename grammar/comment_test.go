@@ -32,3 +32,22 @@ func TestFormatKeepsAllComments(t *testing.T) {
 		require.Equal(t, want, formatted)
 	}
 }
+
+func TestDefaultsTurnNoCommentIntoMinusSigns(t *testing.T) {
+	const junction, ending = "CREATE JUNCTION j FROM a UNBRANCHED TO b INHERIT ALL WHERE x > 1 ", "FLUSH IMMEDIATE ON MESSAGE ERROR LOG"
+	for text, comments := range map[string]int{
+		junction + "-- large;\n" + ending:         1,
+		junction + "--sent to billing\n" + ending: 1,
+		junction + "--depends on\n" + ending:      1,
+		junction + "--y " + ending:                0,
+		junction + "--to " + ending:               0,
+		junction + "-- y " + ending + ";":         0,
+		"CREATE JUNCTION j FROM a WHERE x --sent to billing\nUNBRANCHED TO b INHERIT ALL " + ending:        1,
+		"CREATE EMITTER e FROM a WHERE x > 1 --y TO KAFKA k TOPIC t\nMODE NO_ACK ENCODE USING c " + ending: 0,
+		"CREATE SUBSCRIPTION s TO r WHERE x > 1 -- y;":                                                     0,
+	} {
+		_, err := grammar.Parse(text)
+		require.NoError(t, err, text)
+		require.Len(t, grammar.Comments(text), comments, text)
+	}
+}

@@ -136,7 +136,7 @@ func (r *reading) input() []Column {
 // decoded returns the fields that DECODE declares itself.
 func (r *reading) decoded() (fields []Column) {
 	for _, n := range r.named {
-		if n.Slot.Rule == nspl.NsplParserRULE_freshField && n.Levels[0].Rule == nspl.NsplParserRULE_decodedField {
+		if n.Slot.Rule == nspl.NsplParserRULE_freshField && (n.Levels[0].Rule == nspl.NsplParserRULE_decodedField || n.Levels[0].Rule == nspl.NsplParserRULE_placedField) {
 			fields = append(fields, Column{r.word(n.Start), strings.ToUpper(r.word(n.Start + 1))})
 		}
 	}

@@ -85,6 +85,9 @@ func statements(t require.TestingT, text string) []statement.Statement {
 	require.NoError(t, err, text)
 	var all []statement.Statement
 	for _, parsed := range request.Statements {
+		if create, is := parsed.Statement.(*statement.CreateModel); is && create.Short != nil {
+			create.Short.Text = "" // the layout is what may change
+		}
 		all = append(all, parsed.Statement)
 	}
 	return all

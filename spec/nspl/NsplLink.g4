@@ -10,10 +10,17 @@ ingestOrigin
     : ( ingestSource | pathSource ) quiesce? decoding
     | clientSource quiesce?
     ;
-// A list of fields implies a schema, a wire schema and a codec with the name of the statement's model.
-decoding : DECODE ( USING codecRef | JSON STRICT? '(' decodedField ( ',' decodedField )* ','? ')' ) ;
+// A list of fields implies a schema and a codec with the name of the statement's model, and for JSON a wire schema.
+decoding
+    : DECODE
+      ( USING codecRef
+      | JSON STRICT? '(' placedField ( ',' placedField )* ','? ')'
+      | textFormat '(' decodedField ( ',' decodedField )* ','? ')'
+      )
+    ;
+placedField : freshField nervixType fieldOption* ( fieldPlace fieldOption* )? ;
 decodedField : freshField nervixType fieldOption* ;
-fieldOption : OPTIONAL | SENSITIVE | named | AS ( RFC3339 | EPOCH | EPOCH_MS ) ;
+fieldOption : OPTIONAL | SENSITIVE | AS fieldEncoding ;
 timestamp : TIMESTAMP ( NOW | AT field ) ;
 
 ingestSource
@@ -110,7 +117,7 @@ emitTarget
     | clientSink construction clientBatch
     ;
 // JSON implies a schema, a wire schema and a codec with the name of the emitter.
-emitEncoding : ENCODE ( USING codecRef | JSON ) ;
+emitEncoding : ENCODE ( USING codecRef | JSON ( REST field )? ) ;
 
 codecSink
     : kafkaSink

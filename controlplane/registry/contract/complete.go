@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"nervix/controlplane/registry/violation"
+	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"
 	"nervix/grammar"
@@ -191,6 +192,13 @@ func (c *completer) closeEmitter() {
 		readInput(where, fieldsOf(schema), request.Method, request.Path)
 	}
 	wire, codec := grammar.JSONCodec(schema)
+	if rest := c.open.Encoding.Rest; rest != "" {
+		if index, known := SchemaShape(schema).Find(rest); known {
+			wire.Fields[index].Rest = true
+		} else {
+			c.report.Add("codec.rest", &failure.UnknownIdentifier{Name: rest, Suggestion: SchemaShape(schema).Suggest(rest)})
+		}
+	}
 	c.implied = append(c.implied, Implied{schema, "codec"}, Implied{wire, "codec"}, Implied{codec, "codec"})
 }
 
