@@ -79,7 +79,7 @@ mutants: ## Take the invariants of replicas out one by one, and see their simula
 	./tools/gate/check/mutants ./runtime/replica TestCopiesSurviveFaults
 
 scenarios-on-three: build ## Run the scenarios of one node on three; SCENARIOFLAGS='-sample -draws 2' runs those that a change touches and a tenth
-	go test -vet=off -tags=invariants -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks)$$' ./tools/test/scenario -nodes 3 $(SCENARIOFLAGS)
+	go test -vet=off -tags=invariants -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks|Jobs)$$' ./tools/test/scenario -nodes 3 $(SCENARIOFLAGS)
 
 mysql: build ## Run the tests that `make test` runs against MariaDB against MySQL; MYSQLD=/path/to/mysqld
 	test -x '$(MYSQLD)' || { echo "MYSQLD must name the program mysqld"; exit 1; }

@@ -120,6 +120,7 @@ func setUp(env *testscript.Env) error {
 		return err
 	}
 	env.Setenv("SMALL_GUEST", small)
+	env.Setenv("DEMO", filepath.Join(filepath.Dir(small), "../../../tools/demo"))
 	env.Setenv("MODELS", filepath.Join(filepath.Dir(small), "../../onnx/testdata"))
 	env.Setenv("PATH", binaries+string(filepath.ListSeparator)+env.Getenv("PATH"))
 	t := env.T()

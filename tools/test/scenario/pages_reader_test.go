@@ -59,7 +59,7 @@ func newReader(t *testing.T) *reader {
 	r.environment = append(r.environment, goSettings(t)...)
 	r.save(".curlrc", fmt.Sprintf("connect-to = \"::%s\"\n", p.intake))
 	// A reader has a clone, and a certificate of their own.
-	for _, name := range []string{"access.log", "errors.nspl", "model/late.onnx", "orders.nspl", "orders_test.yaml"} {
+	for _, name := range []string{"access.log", "model/late.onnx", "orders.nspl", "orders_test.yaml", "shop.jsonl", "shop.nspl"} {
 		r.save("tools/demo/"+name, textOf(t, "tools/demo/"+name))
 	}
 	authority, _ := certificatetest.Mounted(t)

@@ -32,7 +32,7 @@ func TestMQTTWithoutAcknowledgements(t *testing.T) {
 	p := begun(t)
 	b := mqtttest.New(t, "upgrade_outgoing_qos true")
 	b.Record("plant/alarms")
-	startPlant(t, p, "mqtt.md", mqttAddress, b.URL(), "SESSION PERSISTENT QOS 1", "",
+	startPlant(t, p, "mqtt.nspl", mqttAddress, b.URL(), "SESSION PERSISTENT QOS 1", "",
 		"ACK PARALLEL MAX 256 BATCH TIMEOUT 5ms ACK TIMEOUT 30s RETRY POLICY BACKOFF 100ms MAX 5s", "NO_ACK SEQUENTIAL",
 		"SUSPEND", "BUFFER MAX SIZE 1MiB ON OVERFLOW DROP OLDEST", "QOS 1 ACK PARALLEL MAX 256 ACK TIMEOUT 10s", "QOS 0",
 	).passesAndSurvives(b, mqttTopic)
@@ -42,14 +42,14 @@ func TestMQTTCarriesWhatProgramsReshape(t *testing.T) {
 	p := begun(t)
 	b := mqtttest.New(t)
 	b.Record("plant/alarms")
-	reshapes(t, p, b, mqttTopic, "mqtt.md", mqttAddress, b.URL())
+	reshapes(t, p, b, mqttTopic, "mqtt.nspl", mqttAddress, b.URL())
 }
 
 func TestMQTTInstancesShareTheMessages(t *testing.T) {
 	p := begun(t)
 	b := mqtttest.New(t)
 	b.Record("plant/alarms")
-	running := startPlant(t, p, "mqtt.md", mqttAddress, b.URL()+"', 'client_id' = 'n-{{instance}}", "SESSION", "INSTANCES 2 SESSION")
+	running := startPlant(t, p, "mqtt.nspl", mqttAddress, b.URL()+"', 'client_id' = 'n-{{instance}}", "SESSION", "INSTANCES 2 SESSION")
 	running.connected()
 	require.NoError(t, b.Send(mqttTopic, alarms(0, 4)...))
 	running.until(func() (any, bool) { got := b.Recorded(); return got, len(got) >= 4 })
@@ -65,7 +65,7 @@ func TestMQTTKillsLoseNothing(t *testing.T) {
 	p := begun(t)
 	in, out := mqtttest.New(t), mqtttest.New(t)
 	out.Record("plant/alarms")
-	running := startPlant(t, p, "mqtt.md", mqttAddress, in.URL(), "MAX 256", "MAX 4", "TO MQTT broker", "TO MQTT second",
+	running := startPlant(t, p, "mqtt.nspl", mqttAddress, in.URL(), "MAX 256", "MAX 4", "TO MQTT broker", "TO MQTT second",
 		"CREATE EMITTER", "CREATE CLIENT second TYPE MQTT CONFIG {'addr' = '"+out.URL()+"'}; CREATE EMITTER")
 	running.connected()
 	kills := []func(){
@@ -107,7 +107,7 @@ func TestMQTTRowsReadAndChooseTheirTopics(t *testing.T) {
 	p := begun(t)
 	b := mqtttest.New(t)
 	b.Record("alarms/hall")
-	running := startPlant(t, p, "mqtt.md", mqttAddress, b.URL(),
+	running := startPlant(t, p, "mqtt.nspl", mqttAddress, b.URL(),
 		"INHERIT ALL UNBRANCHED", "INHERIT ALL SET sensor = split_part(metadata.topic, '/', 2) UNBRANCHED",
 		"INHERIT ALL FLUSH", "INHERIT ALL INVOKE write_topic(concat('alarms/', input.sensor)), write_retain(true) FLUSH")
 	running.connected()
@@ -121,7 +121,7 @@ func TestMQTTSessionsOutliveChangesAndTheirLossIsTold(t *testing.T) {
 	p := begun(t)
 	in, out := mqtttest.New(t), mqtttest.New(t)
 	out.Record("plant/alarms")
-	running := startPlant(t, p, "mqtt.md", mqttAddress, in.URL(), "TO MQTT broker", "TO MQTT second",
+	running := startPlant(t, p, "mqtt.nspl", mqttAddress, in.URL(), "TO MQTT broker", "TO MQTT second",
 		"CREATE EMITTER", "CREATE CLIENT second TYPE MQTT CONFIG {'addr' = '"+out.URL()+"?clean=1'}; CREATE EMITTER")
 	running.shows("INGESTOR sensors", "ready: true$", "session expiry: never$")
 	running.shows("EMITTER alarms", "connection warning: .*without effect: 'clean'$")
@@ -147,7 +147,7 @@ func TestMQTTARowWithAnInvalidTopicFailsAlone(t *testing.T) {
 	p := begun(t)
 	b := mqtttest.New(t)
 	b.Record("alarms/hall")
-	running := startPlant(t, p, "mqtt.md", mqttAddress, b.URL(),
+	running := startPlant(t, p, "mqtt.nspl", mqttAddress, b.URL(),
 		"INHERIT ALL FLUSH", "INHERIT ALL INVOKE write_topic(concat('alarms/', input.sensor)) FLUSH")
 	running.connected()
 	good := []string{`{"sensor":"hall","celsius":101}`, `{"sensor":"hall","celsius":103}`, `{"sensor":"hall","celsius":104}`}
@@ -162,7 +162,7 @@ func TestMQTTARenamedIngestorGetsWhatWaited(t *testing.T) {
 	p := begun(t)
 	b := mqtttest.New(t)
 	b.Record("plant/alarms")
-	running := startPlant(t, p, "mqtt.md", mqttAddress, b.URL())
+	running := startPlant(t, p, "mqtt.nspl", mqttAddress, b.URL())
 	running.connected()
 	definition := running.run("--domain", "plant", "--output", "plain", "-c", "SHOW CREATE INGESTOR sensors;")
 	running.cli("DROP INGESTOR sensors;")

@@ -20,5 +20,5 @@ func TestRedisCarriesWhatProgramsReshape(t *testing.T) {
 	p := begun(t)
 	s := redistest.New(t)
 	s.Record("plant:alarms")
-	reshapes(t, p, s, "plant:readings", "redis.md", "redis://localhost:6379", s.URL())
+	reshapes(t, p, s, "plant:readings", "redis.nspl", "redis://localhost:6379", s.URL())
 }

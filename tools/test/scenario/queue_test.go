@@ -30,9 +30,14 @@ type plant struct {
 	t *testing.T
 }
 
-// startPlant runs the graph of a page. The pairs of texts replace at least its address.
+// startPlant runs the graph of a page, or its full form in testdata/plant. The pairs of texts replace at least its address.
 func startPlant(t *testing.T, p *process, page string, pairs ...string) plant {
-	graph := blocksOf(t, textOf(t, "generated/manual/"+page))[0].text
+	var graph string
+	if strings.HasSuffix(page, ".md") {
+		graph = strings.Replace(blocksOf(t, textOf(t, "generated/manual/"+page))[0].text, ";", "; USE plant;", 1)
+	} else {
+		graph = textOf(t, "tools/test/scenario/testdata/plant/"+page)
+	}
 	for pair := range slices.Chunk(pairs, 2) {
 		require.Contains(t, graph, pair[0])
 		graph = strings.Replace(graph, pair[0], pair[1], 1)
@@ -101,7 +106,7 @@ func secured(t *testing.T) (directory string, pairs []string) {
 	directory = t.TempDir()
 	require.NoError(t, bundle.Write(directory))
 	return directory, []string{
-		"BEGIN;", "CREATE RESOURCE certs; UPLOAD RESOURCE certs VERSION '" + mine + "'; BEGIN;",
+		"USE plant;", "USE plant; CREATE RESOURCE certs; UPLOAD RESOURCE certs VERSION '" + mine + "';",
 		"CONFIG {", "MOUNT certs CONFIG {'tls_ca_file' = '{{ certs }}/ca.crt', 'tls_cert_file' = '{{ certs }}/tls.crt', 'tls_key_file' = '{{ certs }}/tls.key', ",
 	}
 }
