@@ -140,23 +140,17 @@ func behindTiny(text []byte) []byte {
 }
 
 // nextLong finds a run of digits and points that is longer than decimalDigits; an empty one if there is none. Every such
-// run has a byte at a multiple of that length, so only those are looked at.
+// run holds one of the words of eight bytes into which the text is cut, and ordinary text has few words of digits alone.
 func nextLong(text []byte, behind int) (from, end int) {
 	within := func(b byte) bool { return b-'0' <= 9 || b == '.' }
-	for at := behind + decimalDigits; at < len(text); at = end + decimalDigits + 1 {
-		if from, end = at, at; !within(text[at]) {
+	for at := behind; at+8 <= len(text); at += 8 {
+		if !mayBeDigits(binary.LittleEndian.Uint64(text[at:])) {
 			continue
 		}
-		for from-8 >= behind && eightDigits(text[from-8:]) {
-			from -= 8
-		}
-		for end+8 <= len(text) && eightDigits(text[end:]) {
-			end += 8
-		}
-		for from > behind && within(text[from-1]) {
+		for from = at; from > behind && within(text[from-1]); {
 			from--
 		}
-		for end < len(text) && within(text[end]) {
+		for end = at; end < len(text) && within(text[end]); {
 			end++
 		}
 		if end-from > decimalDigits {
@@ -166,11 +160,10 @@ func nextLong(text []byte, behind int) (from, end int) {
 	return 0, 0
 }
 
-// eightDigits reports whether a text begins with eight digits.
-func eightDigits(text []byte) bool {
+// mayBeDigits reports whether all eight bytes of a word lie between the point and the nine.
+func mayBeDigits(word uint64) bool {
 	const each = 0x0101010101010101
-	word := binary.LittleEndian.Uint64(text)
-	return word&(0xf0*each) == '0'*each && (word+6*each)&(0xf0*each) == '0'*each
+	return (word|(word-'.'*each)|(word+(0x7f-'9')*each))&(0x80*each) == 0
 }
 
 // rounds reports whether digits are too many for a float, as numberColumn judges, or an integer that comes back as another.
