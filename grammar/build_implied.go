@@ -6,6 +6,7 @@ import (
 	"github.com/antlr4-go/antlr/v4"
 
 	"nervix/generated/datatype"
+	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/nspl"
 	"nervix/generated/statement"
@@ -116,6 +117,7 @@ func (b *builder) decoding(owner string, tree nspl.IDecodingContext) string {
 			for i, field := range tree.AllPlacedField() {
 				b.mark(list(path, "fields", i), field)
 				b.fieldPlace(list(path, "fields", i), field.FieldPlace(), &wire.Fields[i])
+				b.refuseCapitals(field)
 			}
 			return wire
 		})
@@ -132,6 +134,15 @@ func (b *builder) decoding(owner string, tree nspl.IDecodingContext) string {
 		return codec
 	})
 	return owner
+}
+
+// refuseCapitals refuses a field that seems to spell its key. Names are folded, so it would read another key, and the
+// member that was meant would stay in the REST, sensitive or not.
+func (b *builder) refuseCapitals(field nspl.IPlacedFieldContext) {
+	if written := b.source(field.FreshField()); field.FieldPlace() == nil && written != strings.ToLower(written) {
+		reason := "reads the key '" + clip(strings.ToLower(written)) + "'; write it so, or add NAMED '" + clip(written) + "' behind its type"
+		b.fault(&failure.InvalidClause{Clause: "the field " + clip(written), Reason: reason, Place: b.place(field.FreshField())})
+	}
 }
 
 // declaredField is a field of DECODE in any format.

@@ -62,9 +62,16 @@ type Outcome struct {
 	Version uint64
 	Rebound []model.Key
 	// Implied lists the other models that a short statement makes or replaces.
-	Implied []model.Key
+	Implied []Implication
 
 	dropped model.Model
+}
+
+// Implication is a model that a short statement has made beside its own.
+type Implication struct {
+	Key model.Key
+	// Replaced tells that a different one had the key.
+	Replaced bool
 }
 
 // Unused lists the models with the name of a dropped one that nothing in a graph uses any more, such as the implied ones.

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"nervix/controlplane/registry/bounds"
 	"nervix/controlplane/registry/contract"
@@ -40,7 +41,7 @@ type openModels struct {
 }
 
 // leaveOpen stores a model whose statement is short, with the implied models that depend on nothing.
-func (b *batch) leaveOpen(s *statement.CreateModel, before, after model.Model) (implied []model.Key) {
+func (b *batch) leaveOpen(s *statement.CreateModel, before, after model.Model) (implied []Implication) {
 	if b.open.byKey == nil {
 		b.open = openModels{
 			byKey: map[model.Key]*openModel{}, waiting: map[model.Key][]*openModel{}, outdated: map[model.Key]*openModel{}, origins: map[model.Key]string{},
@@ -50,8 +51,8 @@ func (b *batch) leaveOpen(s *statement.CreateModel, before, after model.Model) (
 	b.put(after.ModelKey(), after)
 	b.open.byKey[after.ModelKey()], b.open.due = o, append(b.open.due, o)
 	for _, each := range constantModels(s) {
-		if !lacksVhost(each.Model) && b.imply(o, each) {
-			implied = append(implied, each.Model.ModelKey())
+		if !lacksVhost(each.Model) {
+			implied = b.imply(o, each, implied)
 		}
 	}
 	for _, key := range contract.Derived(after, s.Short) {
@@ -102,8 +103,8 @@ func Hosted(s *statement.CreateModel, models iter.Seq2[model.Key, model.Model]) 
 	return all
 }
 
-// imply stores an implied model, and reports whether that changes anything. An equal one is used as it is.
-func (b *batch) imply(o *openModel, implied contract.Implied) bool {
+// imply stores an implied model, and adds that to a list of changes. An equal one is used as it is.
+func (b *batch) imply(o *openModel, implied contract.Implied, changes []Implication) []Implication {
 	key := implied.Model.ModelKey()
 	before, exists := b.models.find(key)
 	// The vhost belongs to all endpoints on it, so no single one replaces it.
@@ -111,18 +112,20 @@ func (b *batch) imply(o *openModel, implied contract.Implied) bool {
 	o.made[key] = true
 	switch {
 	case exists && model.EqualModel(before, implied.Model):
-		return false
+		return changes
 	case exists && (again || !replaces):
-		conflict := &failure.ImpliedConflict{Kind: key.Kind.Text(), Model: key.Name, Advice: "name the one that exists, choose another name, or write CREATE OR REPLACE"}
+		conflict := &failure.ImpliedConflict{Kind: key.Kind.Text(), Model: key.Name, Advice: "name the one that exists, or choose another name"}
 		if again {
 			conflict.Advice = "another clause of this statement implies that one; give the step or the relay another name"
+		} else if b.models.has(model.Key{Kind: model.KindRelay, Name: key.Name}) && strings.HasPrefix(implied.Path, "routes") {
+			conflict.Advice = "TO " + key.Name + " INHERIT ALL sends to the relay that exists; INTO needs another name"
 		}
 		b.fail(o, violated(o.create.Model.ModelKey(), implied.Path, conflict))
-		return false
+		return changes
 	}
 	b.put(key, implied.Model)
 	b.open.origins[key] = implied.Path
-	return true
+	return append(changes, Implication{key, exists})
 }
 
 // fail records why a statement cannot be expanded. What depends on it is not judged.
@@ -175,8 +178,8 @@ func (b *batch) close(o *openModel) {
 	for _, each := range append(Hosted(o.create, b.models.all()), derived...) {
 		if excess, exceeds := errors.AsType[failure.Placed](bounds.Check(&statement.CreateModel{Model: each.Model})); exceeds {
 			b.fail(o, violated(key, each.Path, excess))
-		} else if b.imply(o, each) {
-			outcome.Implied = append(outcome.Implied, each.Model.ModelKey())
+		} else {
+			outcome.Implied = b.imply(o, each, outcome.Implied)
 		}
 	}
 	b.put(key, m)

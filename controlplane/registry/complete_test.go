@@ -140,19 +140,21 @@ func TestMistakesOfShortStatementsPointToTheirClauses(t *testing.T) {
 		at   string
 	}
 	for text, want := range map[string]mistake{
-		"CREATE JUNCTION j FROM orders INTO r SET a = NULL":                                              {failure.CodeUntypedNull, "NULL"},
-		"CREATE JUNCTION j FROM orders INTO r SET a = amont, b = a; CREATE JUNCTION k FROM r INTO q":     {failure.CodeUnknownIdentifier, "amont"},
-		"CREATE JUNCTION j FROM order INTO r; CREATE JUNCTION k FROM r INTO q":                           {failure.CodeUnknownReference, "order"},
-		"CREATE JUNCTION j FROM orders INTO r SET a = udf::f(amount)":                                    {failure.CodeUnknownReference, "f"},
-		"CREATE JUNCTION j FROM a INTO b; CREATE JUNCTION k FROM b INTO a":                               {failure.CodeCircularInto, "j"},
-		"CREATE SCHEMA r (a I64); CREATE JUNCTION j FROM orders INTO r":                                  {failure.CodeImpliedConflict, "r"},
-		"CREATE OR REPLACE JUNCTION j FROM orders INTO r INTO r SET a = 1":                               {failure.CodeImpliedConflict, "r"},
-		"CREATE EMITTER e FROM orders TO HTTP web PATH '/' ENCODE JSON INHERIT card":                     {failure.CodeSensitiveLeak, "card"},
-		"CREATE EMITTER e FROM orders TO POSTGRES db INSERT TO TABLE t":                                  {failure.CodeSensitiveLeak, "POSTGRES db INSERT TO TABLE t"},
-		"CREATE INGESTOR i FROM ENDPOINT '/in' ON site DECODE JSON (a I64) INTO r":                       {failure.CodeUnknownReference, "site"},
-		"CREATE INGESTOR i FROM ENDPOINT '/in' DECODE JSON (a I64 AS EPOCH) INTO r":                      {failure.CodeCodecEncoding, "AS EPOCH"},
-		"CREATE INGESTOR i FROM ENDPOINT '/in' DECODE JSON (a I64) INTO r BRANCHED BY by_tenant":         {failure.CodeMissingSet, "BRANCHED BY by_tenant"},
-		"CREATE JUNCTION j FROM later INTO r; ALTER JUNCTION j SET DETACHED; CREATE RELAY later (a I64)": {failure.CodeUnknownReference, "later"},
+		"CREATE JUNCTION j FROM orders INTO r SET a = NULL":                                                            {failure.CodeUntypedNull, "NULL"},
+		"CREATE JUNCTION j FROM orders INTO r SET a = amont, b = a; CREATE JUNCTION k FROM r INTO q":                   {failure.CodeUnknownIdentifier, "amont"},
+		"CREATE JUNCTION j FROM order INTO r; CREATE JUNCTION k FROM r INTO q":                                         {failure.CodeUnknownReference, "order"},
+		"CREATE JUNCTION j FROM orders INTO r SET a = udf::f(amount)":                                                  {failure.CodeUnknownReference, "f"},
+		"CREATE WINDOW PROCESSOR w FROM orders WIDTH 1m ALIGNED GROUP BY note INTO r SET n = count(*) ORDER BY 2 DESC": {failure.CodeMisplacedClause, "2"},
+		`CREATE WINDOW PROCESSOR w FROM orders WIDTH 1m ALIGNED GROUP BY note INTO r SET n = count(*) ORDER BY n, "n"`: {failure.CodeMisplacedClause, `"n"`},
+		"CREATE JUNCTION j FROM a INTO b; CREATE JUNCTION k FROM b INTO a":                                             {failure.CodeCircularInto, "j"},
+		"CREATE SCHEMA r (a I64); CREATE JUNCTION j FROM orders INTO r":                                                {failure.CodeImpliedConflict, "r"},
+		"CREATE OR REPLACE JUNCTION j FROM orders INTO r INTO r SET a = 1":                                             {failure.CodeImpliedConflict, "r"},
+		"CREATE EMITTER e FROM orders TO HTTP web PATH '/' ENCODE JSON INHERIT card":                                   {failure.CodeSensitiveLeak, "card"},
+		"CREATE EMITTER e FROM orders TO POSTGRES db INSERT TO TABLE t":                                                {failure.CodeSensitiveLeak, "POSTGRES db INSERT TO TABLE t"},
+		"CREATE INGESTOR i FROM ENDPOINT '/in' ON site DECODE JSON (a I64) INTO r":                                     {failure.CodeUnknownReference, "site"},
+		"CREATE INGESTOR i FROM ENDPOINT '/in' DECODE JSON (a I64 AS EPOCH) INTO r":                                    {failure.CodeCodecEncoding, "AS EPOCH"},
+		"CREATE INGESTOR i FROM ENDPOINT '/in' DECODE JSON (a I64) INTO r BRANCHED BY by_tenant":                       {failure.CodeMissingSet, "BRANCHED BY by_tenant"},
+		"CREATE JUNCTION j FROM later INTO r; ALTER JUNCTION j SET DETACHED; CREATE RELAY later (a I64)":               {failure.CodeUnknownReference, "later"},
 	} {
 		request, err := grammar.Parse(text)
 		require.NoError(t, err, text)

@@ -2,6 +2,7 @@ package transaction
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"nervix/controlplane/registry"
@@ -46,12 +47,15 @@ func modelOutcome(graph *registry.Graph, o registry.Outcome) record.Outcome {
 		text = fmt.Sprintf("altered %s '%s' in domain '%s'", kindText(o.Key.Kind), o.Key.Name, domain)
 	}
 	lines := []string{text}
-	if len(o.Implied) > 0 {
-		lines = append(lines, "implied: "+owners(o.Implied))
+	var made, replaced []model.Key
+	for _, implied := range o.Implied {
+		if implied.Replaced {
+			replaced = append(replaced, implied.Key)
+		} else {
+			made = append(made, implied.Key)
+		}
 	}
-	if unused := o.Unused(graph); len(unused) > 0 {
-		lines = append(lines, "no longer used: "+owners(unused))
-	}
+	lines = slices.Concat(lines, listed("implied", made), listed("also replaced", replaced), listed("no longer used", o.Unused(graph)))
 	if stored, exists := graph.Find(o.Key); exists && !o.Dropped && !o.AlreadyExisted {
 		for _, warning := range clientcheck.Warnings(stored) {
 			lines = append(lines, "warning: "+clientcheck.Text(warning))
@@ -60,12 +64,16 @@ func modelOutcome(graph *registry.Graph, o registry.Outcome) record.Outcome {
 	return record.Outcome{Lines: lines, AlreadyExisted: o.AlreadyExisted}
 }
 
-func owners(keys []model.Key) string {
+// listed returns the line that names some models; nil without any.
+func listed(label string, keys []model.Key) []string {
+	if len(keys) == 0 {
+		return nil
+	}
 	names := make([]string, len(keys))
 	for i, key := range keys {
 		names[i] = kindText(key.Kind) + " '" + key.Name + "'"
 	}
-	return strings.Join(names, ", ")
+	return []string{label + ": " + strings.Join(names, ", ")}
 }
 
 // Summarize tells what a statement does and to what, without any value of it, with the model that it

@@ -318,7 +318,10 @@ func (s *simulation) found(step *Step, candidate *registry.Graph, operations ...
 func operations(first int, outcomes []registry.Outcome) []topology.Operation {
 	list := make([]topology.Operation, len(outcomes))
 	for i, o := range outcomes {
-		list[i] = topology.Operation{Number: uint32(first + i + 1), Keys: slices.Concat([]model.Key{o.Key}, o.Rebound, o.Implied)}
+		list[i] = topology.Operation{Number: uint32(first + i + 1), Keys: append([]model.Key{o.Key}, o.Rebound...)}
+		for _, implied := range o.Implied {
+			list[i].Keys = append(list[i].Keys, implied.Key)
+		}
 		if o.Former != "" {
 			list[i].Keys = append(list[i].Keys, model.Key{Kind: o.Key.Kind, Name: o.Former})
 		}

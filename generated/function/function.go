@@ -226,7 +226,7 @@ func (f *Function) Arity() string {
 			texts = append(texts, strconv.Itoa(count))
 		}
 	}
-	return strings.Join(texts, " or ")
+	return strings.Join(slices.Compact(texts), " or ")
 }
 
 // Parameter gives the parameter that takes the argument at an index the signature takes.

@@ -28,6 +28,21 @@ func TestTotalsOfAFile(t *testing.T) {
 	})
 }
 
+func TestTotalsTellOfAnOrderThatMayNotBeMeant(t *testing.T) {
+	const prices = "item,price / pen,$9.50 / desk,$120.00"
+	const newestFirst = "time,v / 2026-03-01T12:00:00Z,300 / 2026-03-01T09:00:00Z,100"
+	csv, letters := func(list ...string) []string { return append(list, "--out-format", "csv") }, []string{"'price' are ordered letter by letter"}
+	try(t, map[string]trial{
+		"a grouped key":   {"a.csv", prices, csv("--by", "price", "--order", "price DESC", "--limit", "1"), 0, "price,count / $9.50,1", letters},
+		"a chosen key":    {"a.csv", prices, csv("--by", "item", "--set", "p = last(price)", "--order", "p DESC", "--limit", "1"), 0, "item,p / pen,$9.50", letters},
+		"arg_max":         {"a.csv", prices, csv("--set", "x = arg_max(item, price)"), 0, "x / pen", letters},
+		"a constant key":  {"a.csv", prices, csv("--by", "item", "--order", "2 DESC"), 2, "", []string{"sorts nothing"}},
+		"last by time":    {"a.csv", newestFirst, csv("--set", "x = last(v), n = count(*)"), 0, "x,n / 300,2", []string{"go by 'time'"}},
+		"a row of sums":   {"a.csv", "k,v / a,1 / b,2 / Total:,3", csv("--set", "s = sum(v), n = count(*)"), 0, "s,n / 6,3", []string{"in line 4, begins with 'Total:'"}},
+		"last of no time": {"a.csv", prices, csv("--set", "x = last(item), n = count(*)"), 0, "x,n / desk,2", nil},
+	})
+}
+
 func TestTheOrderOfAFileDoesNotMatterToItsWindows(t *testing.T) {
 	const rows = "time,k / 2026-03-01T12:00:00Z,a / 2026-03-01T10:00:00Z,a / 2026-03-01T12:30:00Z,b"
 	const ten, twelve = `{"window_start":"2026-03-01T10:00:00+00:00","count":1}`, `{"window_start":"2026-03-01T12:00:00+00:00","count":2}`

@@ -199,6 +199,7 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 	var cells []cell
 	empty := 0 // the line of the first row without a value; -1 once that is told
 	var repeats repeatedHeaders
+	var sums rowOfSums
 	return func() (Piece, error) {
 		group.reset()
 		for full := false; ; {
@@ -228,6 +229,7 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 				in.recode(&group)
 				return group.piece(!full && in.idle), nil
 			case size == 0 && in.ended:
+				sums.tell(in)
 				return Piece{}, io.EOF
 			case size == 0:
 				if err := in.more(patience); err != nil {
@@ -237,6 +239,7 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 			case err != nil:
 				full = group.refuse(in.lines, err)
 			case len(cells) > 0:
+				sums.note(table, cells, in.lines+1)
 				from := len(group.made)
 				group.made = in.appendObject(group.made, members, cells)
 				full = group.add(group.made[from:], connector.Start{Lines: in.lines})

@@ -101,32 +101,39 @@ func (s *scope) noteOrder(e model.Expression) {
 		case *model.Call:
 			if slices.Contains([]string{"min", "max", "least", "greatest"}, part.Function) {
 				operands = part.Arguments
+			} else if (part.Function == "arg_min" || part.Function == "arg_max") && len(part.Arguments) == 2 {
+				operands = part.Arguments[1:]
 			}
 		}
-		var names, types []string
-		further := ""
-		for _, at := range s.columnsOf(operands) {
-			column := &s.drawn.short.columns[at]
-			if kind, has := column.OrderedAs(); has && s.input[at].Type.Kind == datatype.KindString {
-				names, types = append(names, column.field), append(types, column.field+"="+kind.String())
-				if column.Zone != "" {
-					further = ", with --zone for their zone"
-				} else if column.Ambiguous && !column.Instants {
-					further = ", with --time-format for their spelling"
-				}
-			}
-		}
-		if len(names) > 0 {
-			s.drawn.remark("the texts of '%s' are ordered letter by letter; --type %s orders their values%s", strings.Join(names, "' and '"), strings.Join(types, ","), further)
-		}
-		for _, at := range s.columnsOf(operands, textFunctions...) {
-			if column := &s.drawn.short.columns[at]; column.Figured() && s.input[at].Type.Kind == datatype.KindString && !slices.Contains(names, column.field) {
-				s.drawn.remark("the texts of '%s' are ordered letter by letter, so 10 comes before 9; a number that is cut out and cast, "+
-					"as in replace(%[1]s, '$', '') AS F64, has its own order, and --type %[1]s=STRING confirms the letters", column.field)
-			}
-		}
+		s.noteTexts(operands)
 		return true
 	})
+}
+
+// noteTexts tells of the dates and numbers among the operands of an ordering.
+func (s *scope) noteTexts(operands []model.Expression) {
+	var names, types []string
+	further := ""
+	for _, at := range s.columnsOf(operands) {
+		column := &s.drawn.short.columns[at]
+		if kind, has := column.OrderedAs(); has && s.input[at].Type.Kind == datatype.KindString {
+			names, types = append(names, column.field), append(types, column.field+"="+kind.String())
+			if column.Zone != "" {
+				further = ", with --zone for their zone"
+			} else if column.Ambiguous && !column.Instants {
+				further = ", with --time-format for their spelling"
+			}
+		}
+	}
+	if len(names) > 0 {
+		s.drawn.remark("the texts of '%s' are ordered letter by letter; --type %s orders their values%s", strings.Join(names, "' and '"), strings.Join(types, ","), further)
+	}
+	for _, at := range s.columnsOf(operands, textFunctions...) {
+		if column := &s.drawn.short.columns[at]; column.Figured() && s.input[at].Type.Kind == datatype.KindString && !slices.Contains(names, column.field) {
+			s.drawn.remark("the texts of '%s' are ordered letter by letter, so 10 comes before 9; a number that is cut out and cast, "+
+				"as in replace(%[1]s, '$', '') AS F64, has its own order, and --type %[1]s=STRING confirms the letters", column.field)
+		}
+	}
 }
 
 // noteDivisions tells of a division that drops its fraction only because the sample had none.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"nervix/controlplane/registry/typing"
@@ -11,6 +12,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/function"
 	"nervix/generated/model"
+	"nervix/generated/revision"
 	"nervix/grammar"
 )
 
@@ -51,6 +53,7 @@ func (s *scope) ranking(order string, limit uint64) (string, error) {
 		if err != nil {
 			return "", err
 		}
+		s.noteTexts(s.passedOn(value))
 		keys = append(keys, value+strings.ToUpper(direction.FindString(key)))
 	}
 	if limit == 0 {
@@ -58,6 +61,24 @@ func (s *scope) ranking(order string, limit uint64) (string, error) {
 	}
 	return fmt.Sprintf("%s LIMIT %d", clause("ORDER BY", keys), limit), nil
 }
+
+// passedOn returns the input that a key of --order has as it is, by a group or by an aggregate that chooses a row.
+func (s *scope) passedOn(key string) []model.Expression {
+	name := strings.TrimPrefix(key, "output.")
+	if slices.ContainsFunc(s.key, func(field revision.Field) bool { return field.Name == name }) {
+		return []model.Expression{&model.FieldReference{Scope: model.ScopeInput, Field: name}}
+	}
+	if at := slices.Index(s.assigned, name); at >= 0 {
+		e, _, _ := grammar.ParseExpr(strings.TrimPrefix(s.assignments[at], name+" = "))
+		if call, is := e.(*model.Call); is && slices.Contains([]string{"first", "last", "arg_min", "arg_max"}, call.Function) {
+			return call.Arguments[:1]
+		}
+	}
+	return nil
+}
+
+// byTime finds the aggregates whose results depend on the times of the rows.
+var byTime = regexp.MustCompile(`(?i)\b(?:first|last|collect|window_start|window_end)\s*\(`)
 
 // cutKey cuts a text behind its first key. A comma in quotes or brackets leaves a part that does not parse.
 func cutKey(text string) (key, rest string) {

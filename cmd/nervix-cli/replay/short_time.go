@@ -35,7 +35,7 @@ func (s *Short) timeColumns(d *Drawn) (at, clock int, err error) {
 			clock, err = d.input.field("--time", rest)
 		}
 		return at, clock, err
-	case s.Window == 0:
+	case s.Window == 0 && !(s.Aggregates() && slices.ContainsFunc(s.Set, byTime.MatchString)):
 		return -1, -1, nil
 	}
 	var found, clocks []int
@@ -48,7 +48,9 @@ func (s *Short) timeColumns(d *Drawn) (at, clock int, err error) {
 			clocks = append(clocks, i)
 		}
 	}
-	if len(found) == 0 {
+	if len(found) == 0 && s.Window == 0 {
+		return -1, -1, nil // the rows have the order of the file
+	} else if len(found) == 0 {
 		at, err = s.timeless()
 		return at, -1, err
 	}
@@ -60,6 +62,8 @@ func (s *Short) timeColumns(d *Drawn) (at, clock int, err error) {
 	case s.columns[at].Days && len(clocks) == 1 && timeLike.MatchString(s.columns[clocks[0]].field):
 		d.remark("the windows go by '%s' and the time of day in '%s'; --time names one field, or two with a comma", name, s.columns[clocks[0]].field)
 		return at, clocks[0], nil
+	case s.Window == 0:
+		d.remark("first, last and collect go by '%s'; --time names another field", name)
 	case s.columns[at].Days && s.Window < 24*time.Hour && s.columns[at].Dates:
 		d.remark("the windows go by '%s', which has no time of day; --time names another field, and --time %[1]s,FIELD adds one", name)
 	case len(found) > 1 || slices.ContainsFunc(s.columns, rival):

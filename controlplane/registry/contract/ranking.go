@@ -84,6 +84,17 @@ func (r *resolver) ranking(path string, m *model.Ranking, built *Construction) *
 		path := at(path, ".ranking.keys", i) + ".value"
 		ranking.Keys = append(ranking.Keys, r.scalar(path, env, m.Keys[i].Value))
 		withoutRank(path, ranking.Keys[i])
+		if key := ranking.Keys[i]; key != nil && !readsField(key) {
+			r.report.Add(path, &failure.MisplacedClause{Clause: "a constant in ORDER BY", Requirement: "sorts nothing; name a field of the route, without quotes"})
+		}
 	}
 	return ranking
+}
+
+func readsField(e typing.Expression) (reads bool) {
+	typing.Walk(e, func(part typing.Expression) {
+		_, is := part.(*typing.Column)
+		reads = reads || is
+	})
+	return reads
 }

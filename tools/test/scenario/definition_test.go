@@ -39,7 +39,7 @@ func TestApplyAsksAndRefusesADomainThatHasChanged(t *testing.T) {
 	p := begun(t)
 	read, err := os.ReadFile(filepath.Join("..", "..", "demo", "orders.nspl"))
 	require.NoError(t, err)
-	demo := string(read) + "CREATE ENDPOINT spare ON intake PATH '/spare' TYPE HTTP;\n"
+	demo := string(read) + "CREATE ENDPOINT spare ON localhost PATH '/spare' TYPE HTTP;\n"
 	expect := func(text string, answer answering, exit int, says string) {
 		t.Helper()
 		code, out := applied(t, p, text, answer)
@@ -58,7 +58,7 @@ func TestApplyAsksAndRefusesADomainThatHasChanged(t *testing.T) {
 		_, _ = other.Execute(t.Context(), "CREATE SCHEMA meanwhile (a I64);")
 		return "y"
 	}, 1, "domain_changed")
-	require.Contains(t, completed(t, t.Context(), other, "SHOW CREATE SCHEMA order_v1;")[0], "item")
+	require.Contains(t, completed(t, t.Context(), other, "SHOW CREATE SCHEMA orders;")[0], "item")
 	expect(changed, yes, 0, "drops: schema meanwhile\n")
 	expect(changed, nil, 0, "nothing to change")
 }
