@@ -114,3 +114,24 @@ func TestNothingIsHandedOverBeforeTheRaise(t *testing.T) {
 	upgrade()
 	n.must("s", "d", relocate)
 }
+
+func TestShortStatementsAndDocumentsWaitForTheRaise(t *testing.T) {
+	n, upgrade := startUpgrading(t)
+	n.must("s", "", "CREATE DOMAIN d;")
+	for _, constant := range []string{"CREATE SCHEMA s (a I64);", "CREATE RELAY r SCHEMA s;", "CREATE JUNCTION j FROM r UNBRANCHED TO r INHERIT ALL;"} {
+		n.must("s", "d", constant)
+	}
+	newer := []string{"CREATE JUNCTION k FROM r INTO q;", "CREATE SCHEMA nested (body JSON);", "CREATE CODEC c FROM CSV TO SCHEMA s;"}
+	for _, text := range newer {
+		n.must("t", "d", "BEGIN;")
+		for _, session := range []string{"s", "t"} {
+			_, err := n.run(session, "d", text)
+			require.ErrorIs(t, err, failure.CodeReleasePending, "%s in session %s", text, session)
+		}
+		n.must("t", "d", "REVERT;")
+	}
+	upgrade()
+	for _, text := range newer {
+		n.must("s", "d", text)
+	}
+}
