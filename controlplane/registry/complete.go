@@ -234,7 +234,8 @@ func (b *batch) closeBefore(s statement.Statement) {
 	}
 }
 
-// closeAll comes at the end of a batch. It returns the first model that waits for nothing but other open ones, if any does.
+// closeAll closes the models at the end of a batch, and reports the names that the others lack. It returns the first of
+// those others. If the batch has no violation at all, a circle of INTO keeps that model open.
 func (b *batch) closeAll() (waits *openModel) {
 	b.closeDue()
 	promised := map[model.Key]bool{}

@@ -139,8 +139,8 @@ func (c *completer) closeEntries() {
 	c.incomplete = c.incomplete || own.incomplete
 }
 
-// closeKey takes each field of a key from the finished row. It leaves alone what is valid without a key: rows that keep their
-// branch, and an ingestor's key of optional fields, which is then null.
+// closeKey takes each field of a key from the finished row. Two routes are valid without SET, and stay as they are. One keeps
+// the branch of its rows. The other leads from an ingestor TO a relay whose key has only optional fields; that key is null.
 func (c *completer) closeKey(own *resolver, route *model.EntryRoute) {
 	branch, relay := own.branch(route.Branching), own.relay(route.Relay)
 	if branch == nil || relay == nil || route.Branching == c.inputBranch() {
