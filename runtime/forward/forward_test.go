@@ -3,6 +3,7 @@ package forward
 import (
 	"bytes"
 	"context"
+	"errors"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -233,6 +234,28 @@ func TestReportForAnEarlierProcessSettlesNothing(t *testing.T) {
 		old.Acks.Resolve(nil)
 		elapse(time.Minute)
 		require.Equal(w, 1, root.Open())
+	})
+}
+
+// The text of the failure is what the log of the step shows.
+func TestFailedBatchTellsWhyItsNodeWasNotReached(t *testing.T) {
+	calm(t, func(w *world, a, b *process) {
+		b.receiver("r", plain)
+		s := a.sender("r")
+		require.NoError(w, send(w.Context(), s, rowsOf(1)).wait())
+		for _, code := range []failure.Code{failure.CodeDeliveryIndeterminate, failure.CodeDeliveryRefused} {
+			ctx, cancel := context.WithTimeout(w.Context(), time.Minute)
+			on := send(ctx, s, rowsOf(2))
+			elapse(time.Second) // the first of them is received, and waits for room
+			w.Cut("a", "b")
+			err := on.wait()
+			cancel()
+			require.ErrorIs(w, err, code)
+			cause, typed := failure.Of(errors.Unwrap(err))
+			require.True(w, typed, err)
+			require.ErrorIs(w, cause, failure.CodeExchangeTimeout)
+			require.ErrorContains(w, err, cause.Error())
+		}
 	})
 }
 

@@ -211,7 +211,9 @@ func (s *Sender) deliver(ctx context.Context, offer *message.Offer) error {
 			if s.buffer.Len() > operation.RelayDelivery.Limit {
 				return err
 			}
-			s.trouble = err
+			if ctx.Err() == nil || s.trouble == nil { // the end of the wait must not hide why it was so long
+				s.trouble = err
+			}
 			s.reason.Store(&waitsForNode)
 			clock.Sleep(ctx, retryPause)
 			continue
@@ -289,9 +291,9 @@ func (s *Sender) withdraw(ctx context.Context, offer *message.Offer, state machi
 }
 
 func (s *Sender) unreached() error {
-	return &failure.DeliveryRefused{Node: s.channel.Peer, Relay: s.channel.Relay, Reason: "it was not reached in time"}
+	return (&failure.DeliveryRefused{Node: s.channel.Peer, Relay: s.channel.Relay, Reason: "it was not reached in time"}).WithCause(s.trouble)
 }
 
 func (s *Sender) indeterminate() error {
-	return &failure.DeliveryIndeterminate{Node: s.channel.Peer, Relay: s.channel.Relay}
+	return (&failure.DeliveryIndeterminate{Node: s.channel.Peer, Relay: s.channel.Relay}).WithCause(s.trouble)
 }
