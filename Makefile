@@ -6,7 +6,9 @@ export CGO_ENABLED ?= 0
 export GOTOOLCHAIN := $(shell sed -n 's/^toolchain //p' go.mod)
 # Programs, tests and releases have the same flags, so that each package is compiled once.
 # Tables for debuggers would take more than half the time of each link.
-export GOFLAGS := -ldflags=-w $(filter-out -trimpath -ldflags=-w,$(shell go env GOFLAGS)) -trimpath
+# The trace pages of gRPC call methods by name, so the linker would keep every method: a quarter of the server.
+TAGS := grpcnotrace
+export GOFLAGS := -ldflags=-w $(filter-out -trimpath -ldflags=-w -tags=%,$(shell go env GOFLAGS)) -trimpath -tags=$(TAGS)
 BIN := bin
 VERSION ?= $(shell ./tools/pack/version)
 
@@ -51,7 +53,7 @@ install: ## Install the programs, completions, manual pages and the systemd unit
 # Tests start the programs of `make build`, which are the shipped ones. Their own code checks its invariants.
 test scenarios-on-three mysql duckdb compat crowd: export TEST_BINARIES := $(abspath $(BIN))
 SUITE := go run ./tools/gate/suite
-TEST := $(SUITE) -vet=off -tags=invariants -timeout=40m
+TEST := $(SUITE) -vet=off -tags=invariants,$(TAGS) -timeout=40m
 # The packages that mostly wait start first, and have places beside those that compute.
 WAITING := ./tools/test/scenario
 PACKAGES ?= $(WAITING) ./... $(addprefix ./tools/bench/,. crossing engine peers) ./tools/pack ./tools/gate/vulnerability/gate
@@ -79,7 +81,7 @@ mutants: ## Take the invariants of replicas out one by one, and see their simula
 	./tools/gate/check/mutants ./runtime/replica TestCopiesSurviveFaults
 
 scenarios-on-three: build ## Run the scenarios of one node on three; SCENARIOFLAGS='-sample -draws 2' runs those that a change touches and a tenth
-	go test -vet=off -tags=invariants -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks|Jobs)$$' ./tools/test/scenario -nodes 3 $(SCENARIOFLAGS)
+	go test -vet=off -tags=invariants,$(TAGS) -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks|Jobs)$$' ./tools/test/scenario -nodes 3 $(SCENARIOFLAGS)
 
 mysql: build ## Run the tests that `make test` runs against MariaDB against MySQL; MYSQLD=/path/to/mysqld
 	test -x '$(MYSQLD)' || { echo "MYSQLD must name the program mysqld"; exit 1; }
@@ -146,7 +148,7 @@ soak: build ## Run a disturbed server for DURATION and judge it; SOAKFLAGS='-ove
 
 LOSSES ?= 200
 soak-cluster: build ## Kill, freeze, wipe, cut off, drain and alter three nodes for DURATION and at least LOSSES times; needs Linux and iproute2
-	go test -vet=off -tags=invariants -c -o $(BIN)/scenario.test ./tools/test/scenario
+	go test -vet=off -tags=invariants,$(TAGS) -c -o $(BIN)/scenario.test ./tools/test/scenario
 	cd tools/test/scenario && TEST_BINARIES=$(abspath $(BIN)) unshare --net --map-root-user $(abspath $(BIN))/scenario.test -test.v -test.timeout 0 \
 	  -test.run '^TestNoRecordIsLostWithItsNode$$' -namespaces -losses $(LOSSES) -losses-for $(DURATION)
 

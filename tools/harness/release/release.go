@@ -71,8 +71,14 @@ func (t *Tree) unpack(ctx context.Context, repository, folder string) error {
 
 // Build builds programs of one module of the tree, as the product is shipped.
 func (t *Tree) Build(ctx context.Context, module string, packages ...string) error {
-	arguments := append([]string{"build", "-buildvcs=false", "-o", t.Programs + string(filepath.Separator)}, packages...)
-	_, err := run(ctx, filepath.Join(t.Source, module), "go", arguments...)
+	makefile, err := os.ReadFile(filepath.Join(t.Source, "Makefile"))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	_, tags, _ := strings.Cut(string(makefile), "\nTAGS := ")
+	tags, _, _ = strings.Cut(tags, "\n")
+	arguments := append([]string{"build", "-buildvcs=false", "-tags=" + tags, "-o", t.Programs + string(filepath.Separator)}, packages...)
+	_, err = run(ctx, filepath.Join(t.Source, module), "go", arguments...)
 	return err
 }
 
