@@ -42,6 +42,15 @@ type Sequencer interface {
 	AppendFirst(sequence []byte) (size int, err error)
 }
 
+// ShortDigits is the most digits of a short float, which has no exponent either. An F64 gives them all back.
+const ShortDigits = 15
+
+// FloatReader is a decoder that reads floats from their digits.
+type FloatReader interface {
+	// TakeLong reports whether it has read one that is not short since the last call.
+	TakeLong() bool
+}
+
 // Encoder turns columns into records of one format. It belongs to one goroutine.
 type Encoder interface {
 	// Encode writes rows of columns in schema order: all rows, or the selected ones in their order

@@ -34,6 +34,8 @@ type Piece struct {
 	Records int
 	// Refused lists the records that can never be taken, in any order.
 	Refused []Refusal
+	// ShortFloats tells that the decoder vouches for the floats of the group: an F64 gives the digits of each back.
+	ShortFloats bool
 }
 
 // Start counts the lines before a record, and the characters before it on its line.

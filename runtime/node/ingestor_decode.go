@@ -25,6 +25,9 @@ func (n *ingestor) decode(group *decoded, a *arrivals) {
 		records = group.decoder.AppendLines(a.Lines, group.note)
 		a.next = records
 	}
+	if floats, is := group.decoder.(codec.FloatReader); is && a.Piece != nil {
+		a.Piece.ShortFloats = !floats.TakeLong() && (from == 0 || a.Piece.ShortFloats)
+	}
 	rows := group.decoder.Rows() - before
 	for n.positions && len(group.positions) < group.decoder.Rows() { // lines have none of their own
 		group.positions = append(group.positions, n.position(&connector.Payloads{}, 0))

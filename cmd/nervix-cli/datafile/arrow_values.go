@@ -14,6 +14,7 @@ import (
 	"github.com/go-json-experiment/json/jsontext"
 
 	"nervix/generated/datatype"
+	"nervix/runtime/codec"
 	"nervix/runtime/text/instant"
 )
 
@@ -109,7 +110,7 @@ func (t *tally) declaredNumber(as *datatype.Type, value jsontext.Value, at sight
 }
 
 // decimalDigits are the most that every F64 gives back.
-const decimalDigits = 15
+const decimalDigits = codec.ShortDigits
 
 // holds reports whether a type holds a value of an Arrow type as it is.
 func holds(from arrow.DataType, t *datatype.Type, value jsontext.Value) bool {

@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"errors"
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -36,25 +37,37 @@ func (in *Input) tellRounded(cut Cutter, fields []revision.WireField) Cutter {
 		return cut
 	}
 	var finder finder
-	return func() (Piece, error) {
-		piece, err := cut()
-		suspect := mayRound(piece.Lines, floats)
-		for _, record := range piece.Records {
-			suspect = suspect || mayRound(record, floats)
-		}
-		if suspect {
+	var piece Piece
+	return func() (_ Piece, err error) {
+		// A piece is looked at after its decoder, which mostly knows that there is nothing to find.
+		if piece.suspect(floats) {
 			single := piece.Single()
 			for i, record := range single.Records {
 				countRounded(&finder, record, single.Piece.Starts[i].Lines+1, floats)
 			}
 		}
-		for i := range floats { // at the end, and once for a pipe that is silent
-			if f := &floats[i]; f.count > f.told && (errors.Is(err, io.EOF) || piece.Idle && f.told == 0) {
-				f.told = f.count
-				in.notice("'%s' is read as F64, which rounds %d number(s) from line %d on; --type '%[1]s=STRING' keeps their digits, and --sample N looks at more records", f.field, f.count, f.line)
-			}
+		if piece.Idle {
+			in.tellCounts(floats, false)
+		}
+		if piece, err = cut(); errors.Is(err, io.EOF) {
+			in.tellCounts(floats, true)
 		}
 		return piece, err
+	}
+}
+
+func (p *Piece) suspect(floats []rounding) bool {
+	may := func(text []byte) bool { return mayRound(text, floats) }
+	return (p.Piece == nil || !p.Piece.ShortFloats) && (may(p.Lines) || slices.ContainsFunc(p.Records, may))
+}
+
+// tellCounts tells what was rounded at the end, and once for a pipe that is silent.
+func (in *Input) tellCounts(floats []rounding, ended bool) {
+	for i := range floats {
+		if f := &floats[i]; f.count > f.told && (ended || f.told == 0) {
+			f.told = f.count
+			in.notice("'%s' is read as F64, which rounds %d number(s) from line %d on; --type '%[1]s=STRING' keeps their digits, and --sample N looks at more records", f.field, f.count, f.line)
+		}
 	}
 }
 

@@ -27,6 +27,12 @@ func (s *Schemas) Decoder(plain codec.Decoder) codec.Decoder {
 // Another implements codec.Decoder.
 func (d *decoder) Another() codec.Decoder { return d.schemas.Decoder(d.Decoder.Another()) }
 
+// TakeLong implements codec.FloatReader. Another decoder vouches for nothing.
+func (d *decoder) TakeLong() bool {
+	floats, is := d.Decoder.(codec.FloatReader)
+	return !is || floats.TakeLong()
+}
+
 // likelyIDs bounds the ids that are believed without a schema. It keeps UTF-16 text from passing for a header.
 const likelyIDs = 1 << 24
 

@@ -9,6 +9,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/codec"
 	"nervix/runtime/text/charset"
+	"nervix/runtime/text/instant"
 	"nervix/runtime/text/jsonpath"
 )
 
@@ -25,20 +26,26 @@ type Decoder struct {
 	strict  bool
 	columns *codec.Columns
 
-	// start stands for the brace that opens a record, members for the fields.
-	start   member
-	members []member
+	// start stands for the brace that opens a record, members for the fields, and unknown for the last key that is not kept.
+	start, unknown member
+	members        []member
+	// passed are undeclared members that records have had, by name, so that their keys can be expected too.
+	passed map[string]*member
 	// others is the member that takes undeclared ones; nil without it.
-	others  *member
-	serial  uint64
-	scratch []byte
+	others   *member
+	serial   uint64
+	scratch  []byte
+	instants instant.Reader
+	// room takes the plain bytes of a string that is passed over.
+	room [128]byte
+	// long tells of a float that was not short.
+	long bool
 
 	// paths are those of the nested fields, and places where each field's leads; both are nil without one.
 	paths  *Paths
 	places []Place
-	// found has 1 more than the index of each node that the text has, and below is the node of the last undeclared key.
+	// found has 1 more than the index of each node that the text has.
 	found []int
-	below *node
 	// lenient passes over a member that a path has met before.
 	lenient bool
 
@@ -52,7 +59,7 @@ type Decoder struct {
 	failed *member
 }
 
-// member is what a decoder knows of one field.
+// member is what a decoder knows of one field, or of a member that has none.
 type member struct {
 	key    key
 	field  *codec.Field
@@ -133,6 +140,12 @@ func (d *Decoder) Rows() int { return d.columns.Rows() }
 
 // Swelling implements codec.Decoder.
 func (d *Decoder) Swelling() *codec.Swelling { return d.columns.Swelling() }
+
+// TakeLong implements codec.FloatReader.
+func (d *Decoder) TakeLong() (long bool) {
+	long, d.long = d.long, false
+	return long
+}
 
 // Finish hands over the decoded columns in schema order and starts an empty batch.
 func (d *Decoder) Finish() (columns []arrow.Array, rows int) { return d.columns.Finish() }
@@ -240,16 +253,20 @@ func (d *Decoder) record(at, row int) (int, bool) {
 	}
 	for {
 		next, ok, began := last.after, true, at
-		if next != nil && next.key.opens(text[at:]) {
+		if next != nil && (next.key.opensWords(text[at:]) || startsWith(text[at:], next.key.text)) {
 			at += len(next.key.text)
 		} else if next, at, ok = d.key(at); !ok {
 			return at, false
+		} else if next != &d.unknown {
+			last.after = next
 		}
 		if at = d.skipBlank(at); at == len(text) {
 			return at, d.fail(at, "the value is missing")
 		}
-		if next == nil {
-			at, ok = d.undeclared(began, at, row)
+		if last = next; next.field == nil {
+			if at, ok = d.undeclared(next.below, began, at, row); !ok {
+				return at, false
+			}
 		} else {
 			if next.seen == d.serial {
 				d.err = &failure.DuplicateKey{Name: next.field.Name}
@@ -257,20 +274,15 @@ func (d *Decoder) record(at, row int) (int, bool) {
 			}
 			next.seen = d.serial
 			found++
-			if last.after != next {
-				last.after = next
-			}
-			last = next
 			if next.below != nil {
 				if end, ok := d.walk(next.below, at, 1); !ok {
 					return end, false
 				}
 			}
-			at, ok = d.value(at, row, next.field, next.column)
-		}
-		if !ok {
-			d.failed = next
-			return at, false
+			if at, ok = d.value(at, row, next.field, next.column); !ok {
+				d.failed = next
+				return at, false
+			}
 		}
 		if at = d.skipBlank(at); at == len(text) {
 			return at, d.fail(at, missingComma)
@@ -287,8 +299,8 @@ func (d *Decoder) record(at, row int) (int, bool) {
 }
 
 // undeclared scans the value of a member that began at an index and that no field names.
-func (d *Decoder) undeclared(began, at, row int) (int, bool) {
-	end, ok := d.walk(d.below, at, 1)
+func (d *Decoder) undeclared(below *node, began, at, row int) (int, bool) {
+	end, ok := d.walk(below, at, 1)
 	m := d.others
 	if !ok || m == nil {
 		return end, ok
@@ -332,7 +344,10 @@ func (d *Decoder) name(at int) (name []byte, next int, ok bool) {
 	return name, colon + 1, true
 }
 
-// key scans a key and its colon. which is nil for an undeclared field.
+// The bounds of Decoder.passed, whose names a sender chooses.
+const mostPassed, longestPassed = 64, 64
+
+// key scans a key and its colon.
 func (d *Decoder) key(at int) (which *member, next int, ok bool) {
 	name, next, ok := d.name(at)
 	if !ok {
@@ -341,11 +356,23 @@ func (d *Decoder) key(at int) (which *member, next int, ok bool) {
 	if which, declared := d.index[string(name)]; declared {
 		return &d.members[which], next, true
 	}
-	if d.below = d.through(name); d.strict && d.below == nil {
+	if which = d.passed[string(name)]; which != nil {
+		return which, next, true
+	}
+	below := d.through(name)
+	switch {
+	case d.strict && below == nil:
 		d.err = codec.Undeclared(name)
 		return nil, at, false
+	case len(d.passed) == mostPassed || len(name) > longestPassed:
+		d.unknown.below = below
+		return &d.unknown, next, true
+	case d.passed == nil:
+		d.passed = map[string]*member{}
 	}
-	return nil, next, true
+	which = &member{key: keyOf(string(name)), below: below}
+	d.passed[string(name)] = which
+	return which, next, true
 }
 
 // complete gives a value to the fields that are no member of a record with an end: the nested ones, the rest, and null

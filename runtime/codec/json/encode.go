@@ -26,7 +26,10 @@ type Encoder struct {
 }
 
 // Writer writes single values as an Encoder does. The zero Writer is ready.
-type Writer struct{ path codec.Path }
+type Writer struct {
+	path     codec.Path
+	instants instant.Writer
+}
 
 // Append writes the value of a row, which is not null; false for a number that is not finite.
 func (e *Writer) Append(to []byte, field *codec.Field, view *codec.View, row int) ([]byte, bool) {
@@ -126,7 +129,7 @@ func (e *Writer) append(to []byte, field *codec.Field, view *codec.View, row int
 		if to = append(to, '"'); field.Date {
 			return append(instant.AppendDate(to, int64(view.Bits64(row))), '"'), true
 		}
-		return append(instant.Append(to, int64(view.Bits64(row))), '"'), true
+		return append(e.instants.Append(to, int64(view.Bits64(row))), '"'), true
 	case datatype.KindBool:
 		return strconv.AppendBool(to, view.Bool(row)), true
 	case datatype.KindArray, datatype.KindVec:

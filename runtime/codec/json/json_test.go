@@ -191,6 +191,33 @@ func TestLooseIgnoresUndeclaredFields(t *testing.T) {
 	require.Equal(t, 2, d.Rows())
 }
 
+// A decoder expects the undeclared keys of earlier records too, up to a bound.
+func TestUndeclaredKeysThatComeAgainHideNothing(t *testing.T) {
+	d, long := decoder(t, false, declared{"a", datatype.KindU8, false}), strings.Repeat("k", longestPassed+1)
+	text := `"` + strings.Repeat("s", 2*len(d.room)) + `"`
+	for i := range 2 * mostPassed {
+		for _, record := range []string{`{"x":7,"n%d":` + text + `,"a":%d}`, `{"x":7,"` + long + `":%d,"a":%d}`, `{"\u0078":%d,"x":7,"a":%d,"x":8}`} {
+			require.NoError(t, d.Append(fmt.Appendf(nil, record, i, i)))
+		}
+		require.ErrorIs(t, d.Append([]byte(`{"x":7,"a":1,"x":7,"a":1,"pad":12345678}`)), failure.CodeDuplicateKey)
+		require.ErrorIs(t, d.Append([]byte(`{"x":7,"n0":`+text[:len(text)-1]+"\t\",\"a\":1}")), failure.CodeMalformedPayload)
+	}
+	require.Len(t, d.passed, mostPassed)
+	columns, rows := d.Finish()
+	require.Equal(t, 6*mostPassed, rows)
+	for row, value := range columns[0].(*array.Uint8).Uint8Values() {
+		require.EqualValues(t, row/3, value)
+	}
+}
+
+func TestDecoderTellsOfLongFloats(t *testing.T) {
+	d := decoder(t, false, declared{"a", datatype.KindF64, false})
+	for number, long := range map[string]bool{"1.5": false, "-123456789.012345": false, "1234567890123456": true, "1e-400": true} {
+		require.NoError(t, d.Append([]byte(`{"a":`+number+`,"b":1.2345678901234567e5}`)))
+		require.Equal(t, []bool{long, false}, []bool{d.TakeLong(), d.TakeLong()}, number)
+	}
+}
+
 func TestFailuresHoldNoValues(t *testing.T) {
 	d := decoder(t, true, declared{"secret", datatype.KindU8, false}, declared{"when", datatype.KindDatetime, false})
 	for _, payload := range []string{

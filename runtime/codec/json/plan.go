@@ -41,19 +41,27 @@ const keySize = 16
 // key is the quoted name of a field with its colon, as records mostly spell it.
 type key struct {
 	text string
-	// words are the first keySize bytes of text, masks their bits that are text.
+	// words are the bytes of a text of at most keySize, masks their bits that are text.
 	words, masks [2]uint64
 }
 
 func keys(fields []codec.Field) []key {
 	made := make([]key, len(fields))
 	for i := range fields {
-		text := AppendKey(nil, fields[i].Name)
-		made[i].text = string(text)
-		for at := range min(len(text), keySize) {
-			made[i].words[at/8] |= uint64(text[at]) << (at % 8 * 8)
-			made[i].masks[at/8] |= 0xff << (at % 8 * 8)
-		}
+		made[i] = keyOf(fields[i].Name)
+	}
+	return made
+}
+
+func keyOf(name string) key {
+	made := key{text: string(AppendKey(nil, name))}
+	if len(made.text) > keySize {
+		made.words[0] = 1 // which no text has under an empty mask
+		return made
+	}
+	for at := range len(made.text) {
+		made.words[at/8] |= uint64(made.text[at]) << (at % 8 * 8)
+		made.masks[at/8] |= 0xff << (at % 8 * 8)
 	}
 	return made
 }
@@ -68,11 +76,8 @@ func (k *key) put(room []byte) int {
 	return len(k.text)
 }
 
-// opens reports whether text begins with the key.
-func (k *key) opens(text []byte) bool {
-	if len(text) < keySize || len(k.text) > keySize {
-		return len(text) >= len(k.text) && string(text[:len(k.text)]) == k.text
-	}
-	first, second := binary.LittleEndian.Uint64(text), binary.LittleEndian.Uint64(text[8:])
-	return (first^k.words[0])&k.masks[0]|(second^k.words[1])&k.masks[1] == 0
+// opensWords reports whether text begins with the key. It is false for a key beyond keySize, and for a text below it.
+func (k *key) opensWords(text []byte) bool {
+	return len(text) >= keySize &&
+		binary.LittleEndian.Uint64(text)&k.masks[0] == k.words[0] && binary.LittleEndian.Uint64(text[8:])&k.masks[1] == k.words[1]
 }

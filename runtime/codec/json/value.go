@@ -234,7 +234,7 @@ func (d *Decoder) datetimeValue(at, row int, field *codec.Field, column *codec.C
 	// What is an instant needs no look at its characters.
 	shortest := d.text[at+1 : min(at+1+instantRoom, len(d.text))]
 	if end := bytes.IndexByte(shortest, '"'); end > 0 {
-		if nanoseconds, ok := instant.Parse(shortest[:end]); ok {
+		if nanoseconds, ok := d.instants.Parse(shortest[:end]); ok {
 			column.Set64(row, uint64(nanoseconds))
 			return at + end + 2, true
 		}
@@ -348,6 +348,7 @@ func (d *Decoder) floatValue(at, row int, field *codec.Field, column *codec.Colu
 	if !n.ok {
 		return n.end, d.fail(n.end, "an invalid number")
 	}
+	d.long = d.long || n.digits > codec.ShortDigits || n.exponent
 	ok := true
 	if field.Kind == datatype.KindF64 {
 		var value float64
@@ -414,6 +415,9 @@ func (d *Decoder) skipValue(at, depth int) (int, bool) {
 	case c == '[':
 		return d.skipArray(at, depth)
 	case c == '-' || c-'0' <= 9:
+		if _, end := shortInteger(d.text, at); end > 0 {
+			return end, true
+		}
 		n := scanNumber(d.text, at)
 		if !n.ok {
 			d.fail(n.end, "an invalid number")
@@ -429,6 +433,12 @@ func (d *Decoder) skipValue(at, depth int) (int, bool) {
 }
 
 func (d *Decoder) skipString(at int) (int, bool) {
+	for end, count := at+1, len(d.room); count == len(d.room); {
+		count = copyPlain(d.room[:], d.text[end:])
+		if end += count; end < len(d.text) && d.text[end] == '"' {
+			return end + 1, true
+		}
+	}
 	end, plain, ok := scanString(d.text, at+1)
 	if !ok {
 		return end, d.failString(end)

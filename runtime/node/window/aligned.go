@@ -46,8 +46,11 @@ func (g grid) first(at int64) int64 {
 //
 // A row is stored once, in the pane of the rows that count in the same windows.
 func (w *Set) arriveAligned(state *window, at, closed int64, values arguments, row int) bool {
-	last := w.grid.last(at)
-	first := last
+	if at < w.slot || at >= clock.Add(w.slot, w.grid.step) || !w.slotted { // a division takes as long as all the rest
+		w.slot = w.grid.last(at)
+		w.slotted = w.slot != math.MinInt64
+	}
+	first, last := w.slot, w.slot
 	if w.grid.width > w.grid.step {
 		first = w.grid.first(at)
 	}

@@ -1,7 +1,6 @@
 package window
 
 import (
-	"hash/maphash"
 	"math"
 	"strings"
 
@@ -282,18 +281,27 @@ func (s *series) bits(row int) uint64 {
 }
 
 // recentTexts holds short values that grouped fields have had, by their hashes. They repeat, and need one copy only.
-type recentTexts [4096]string
+type recentTexts [1 << recentBits][2]string
 
-const recentLength = 64
+const recentBits, recentLength = 11, 64
 
 // clone returns a copy of a text, so that a window does not keep whole batches alive.
 func (r *recentTexts) clone(text string) string {
 	if r == nil || len(text) > recentLength {
 		return strings.Clone(text)
 	}
-	kept := &r[maphash.String(seed, text)%uint64(len(r))]
-	if *kept != text {
-		*kept = strings.Clone(text)
+	// A collision costs a copy and no more, so the hash is a cheap one. Two places for each keep a pair from taking turns.
+	hash := uint64(0)
+	for i := range len(text) {
+		hash = hash*131 + uint64(text[i])
 	}
-	return *kept
+	kept := &r[hash*0x9e3779b97f4a7c15>>(64-recentBits)]
+	switch text {
+	case kept[0]:
+		return kept[0]
+	case kept[1]:
+		return kept[1]
+	}
+	kept[0], kept[1] = strings.Clone(text), kept[0]
+	return kept[0]
 }

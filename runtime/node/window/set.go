@@ -19,6 +19,9 @@ import (
 type Set struct {
 	plan *revision.WindowProcessor
 	grid grid
+	// slot is the start of the last window of the latest row, if slotted.
+	slot    int64
+	slotted bool
 	State
 	saved savedWindows
 	spare sparePanes

@@ -17,7 +17,18 @@ const (
 // an instant outside of the int64 nanoseconds (about the years 1677 to 2262). Digits beyond the
 // ninth of a fraction are cut off. A leap second counts as the second after it.
 func Parse[Text ~string | ~[]byte](text Text) (int64, bool) {
-	if len(text) < len("2006-01-02T15:04:05Z") || text[10]|0x20 != 't' && text[10] != ' ' {
+	minute, ok := minuteOf(text)
+	if !ok {
+		return 0, false
+	}
+	return within(minute, text)
+}
+
+const shortest = len("2006-01-02T15:04:05Z")
+
+// minuteOf returns the second at which the minute of a text begins, as if it were in UTC.
+func minuteOf[Text ~string | ~[]byte](text Text) (int64, bool) {
+	if len(text) < shortest || text[10]|0x20 != 't' && text[10] != ' ' {
 		return 0, false
 	}
 	date, dated := eight(text, 0, datePattern, dateLimits)
@@ -27,19 +38,25 @@ func Parse[Text ~string | ~[]byte](text Text) (int64, bool) {
 		return 0, false
 	}
 	year, month := int(date&0xff*100+date>>16&0xff), int(date>>40&0xff)
-	hour, minute, second := int(clock&0xff), int(clock>>24&0xff), int(clock>>48&0xff)
-	if month < 1 || month > 12 || day < 1 || day > daysIn(year, month) || hour > 23 || minute > 59 || second > 60 {
+	hour, minute := int(clock&0xff), int(clock>>24&0xff)
+	if month < 1 || month > 12 || day < 1 || day > daysIn(year, month) || hour > 23 || minute > 59 {
 		return 0, false
 	}
+	return days(year, month, day)*secondsPerDay + int64(hour*3600+minute*60), true
+}
+
+// within reads what follows the minute of a text.
+func within[Text ~string | ~[]byte](minute int64, text Text) (int64, bool) {
+	second := pair(text, 17)
 	nanoseconds, at, ok := fraction(text, 19)
-	if !ok {
+	if !ok || text[16] != ':' || second < 0 || second > 60 {
 		return 0, false
 	}
 	offset, ok := zone(text, at)
 	if !ok {
 		return 0, false
 	}
-	seconds := days(year, month, day)*secondsPerDay + int64(hour*3600+minute*60+second) - offset
+	seconds := minute + int64(second) - offset
 	if second == 60 && seconds%secondsPerDay != 0 {
 		return 0, false
 	}
@@ -169,11 +186,10 @@ func days(year, month, day int) int64 {
 var daysBefore = [...]int{306, 337, 0, 31, 61, 92, 122, 153, 184, 214, 245, 275}
 
 // Append writes an instant with the suffix +00:00 and 0, 3, 6 or 9 digits of fraction as needed.
-func Append(to []byte, nanoseconds int64) []byte {
-	seconds, fraction := nanoseconds/1_000_000_000, nanoseconds%1_000_000_000
-	if fraction < 0 {
-		seconds, fraction = seconds-1, fraction+1_000_000_000
-	}
+func Append(to []byte, nanoseconds int64) []byte { return new(Writer).Append(to, nanoseconds) }
+
+// spell returns date and time of a second.
+func spell(seconds int64) [19]byte {
 	// Shifted to the era that began on 0000-03-01, everything is positive and fits 32 bits.
 	shifted := uint64(seconds + epochDay*secondsPerDay)
 	year, month, date := civil(uint32(shifted / secondsPerDay))
@@ -186,24 +202,15 @@ func Append(to []byte, nanoseconds int64) []byte {
 	write(text[11:13], clock/3600)
 	write(text[14:16], clock/60%60)
 	write(text[17:19], clock%60)
-	to = append(to, text[:]...)
-	if fraction != 0 {
-		to = appendFraction(append(to, '.'), uint32(fraction))
-	}
-	return append(to, "+00:00"...)
+	return text
 }
 
 func appendFraction(to []byte, nanoseconds uint32) []byte {
-	width := 9
-	for nanoseconds%1000 == 0 {
-		nanoseconds, width = nanoseconds/1000, width-3
+	for ; nanoseconds != 0; nanoseconds = nanoseconds % 1_000_000 * 1000 {
+		three := nanoseconds / 1_000_000
+		to = append(to, byte('0'+three/100), byte('0'+three/10%10), byte('0'+three%10))
 	}
-	var digits [9]byte
-	for i := width - 1; i >= 0; i-- {
-		digits[i] = byte('0' + nanoseconds%10)
-		nanoseconds /= 10
-	}
-	return append(to, digits[:width]...)
+	return to
 }
 
 // write sets two digits.

@@ -111,3 +111,25 @@ func TestEveryDay(t *testing.T) {
 		day = day.AddDate(0, 0, 1)
 	}
 }
+
+// Each text differs from the one before in a character or two, so that most share their minute and many are no instants.
+func TestSeriesGiveWhatSingleTimesGive(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		var reader Reader
+		var writer Writer
+		valid := rapid.SampledFrom([]string{"2016-12-31T23:59:59.25+01:00", "1970-01-01 00:00:00Z", "1969-12-31T23:59:50.000001Z"}).Draw(t, "first")
+		for range 50 {
+			text := []byte(valid)
+			text[rapid.IntRange(0, len(text)-1).Draw(t, "place")] = rapid.SampledFrom([]byte("01269:-x\x00")).Draw(t, "character")
+			want, ok := Parse(text)
+			for range 2 {
+				got, read := reader.Parse(text)
+				require.Equal(t, []any{want, ok}, []any{got, read}, "%q", text)
+			}
+			if ok {
+				valid = string(text)
+				require.Equal(t, string(Append(nil, want)), string(writer.Append(nil, want)))
+			}
+		}
+	})
+}
