@@ -154,12 +154,19 @@ func (d *disk) write(t *testing.T, set *Set) {
 }
 
 func (d *disk) restore(plan *revision.WindowProcessor) *Set {
-	restoring, set := NewRestoring(plan), NewSet(plan, 0)
+	restoring := NewRestoring(plan)
 	for _, section := range d.sections {
 		restoring.Add(section)
 	}
+	return restoring.Finish(branch.NewCited(nil, 0))
+}
+
+// succeed returns the successor of a set, which begins a new chain.
+func (d *disk) succeed(t *testing.T, from *Set) *Set {
+	set := NewSet(from.plan, 0)
+	set.TakeOver(from, statename.Carry{}, future)
 	d.sections = nil
-	set.TakeOver(restoring.Finish(branch.NewCited(nil, 0)), statename.Carry{}, future)
+	d.write(t, set)
 	return set
 }
 
@@ -183,6 +190,13 @@ func play(t *testing.T, random *rand.Rand, plan *revision.WindowProcessor, rows 
 	if restarts {
 		most = 1 + most/8
 	}
+	// A crash goes back to the last write: no later result was published, and the source brings the later rows again.
+	var rollBack func()
+	written := func() {
+		rowsThen, resultsThen, markThen, lateThen := rows, results, mark, late
+		rollBack = func() { rows, results, mark, late = rowsThen, resultsThen, markThen, lateThen }
+	}
+	written()
 	for len(rows) > 0 {
 		some := rows[:min(len(rows), 1+random.IntN(most))]
 		rows = rows[len(some):]
@@ -195,10 +209,20 @@ func play(t *testing.T, random *rand.Rand, plan *revision.WindowProcessor, rows 
 			set.Closed = mark - plan.Alignment.Lateness
 			set.CloseDue(future, 1+random.IntN(40))
 		}
-		if take(); restarts {
-			if saved.write(t, set); random.IntN(3) == 0 {
-				set = saved.restore(plan)
-			}
+		if take(); !restarts {
+			continue
+		}
+		if random.IntN(2) == 0 {
+			saved.write(t, set)
+			written()
+		}
+		switch random.IntN(8) {
+		case 0, 1:
+			rollBack()
+			set = saved.succeed(t, saved.restore(plan))
+		case 2:
+			set = saved.succeed(t, set)
+			written()
 		}
 	}
 	if set.Closed = future; plan.UntilEnd {
@@ -358,7 +382,7 @@ func plainResults(plan *revision.WindowProcessor, windows []plainWindow) (result
 func agree(t *testing.T, random *rand.Rand, plan *revision.WindowProcessor, rows []tableRow) {
 	got, late := play(t, random, plan, rows, false)
 	again, lateAgain := play(t, random, plan, rows, !plan.UntilEnd)
-	require.Equal(t, got, again, "in other batches, with restarts")
+	require.Equal(t, got, again, "in other batches, with crashes and successors")
 	windows, wantLate := plainWindows(plan, rows)
 	require.Equal(t, []int{wantLate, wantLate}, []int{late, lateAgain})
 	want := plainResults(plan, windows)
