@@ -65,6 +65,9 @@ func (w *Set) arriveAligned(state *window, at, closed int64, values arguments, r
 		state.start = first
 		w.due.Arm(state, clock.Add(first, w.grid.width))
 	}
+	if state.slide != nil && first <= state.slide.at {
+		state.slide = nil // windows were opened again
+	}
 	before := len(state.panes)
 	p := w.paneOf(state, first, last)
 	state.slide.expect(p, len(state.panes) > before)
@@ -146,7 +149,7 @@ func (w *Set) closeAligned(state *window, now int64) {
 	for len(state.panes) > 0 && state.panes[0].last <= start {
 		p := state.panes[0]
 		w.depart(state, p, p.rows(), end)
-		w.dismiss(state.slide, p)
+		state.slide.dismiss(p)
 		w.rows, w.bytes = w.rows-p.rows()-p.dropped, w.bytes-p.bytes
 		w.dropFirst(state)
 	}

@@ -7,8 +7,8 @@ import (
 	"nervix/generated/revision"
 )
 
-// fold adds some rows of a pane.
-func (s *summary) fold(p *pane, from, to int) {
+// fold adds some rows of a pane without their tallies, and returns what number does.
+func (s *summary) fold(p *pane, from, to int) []int32 {
 	groups := s.number(p, from, to)
 	for i, group := range groups {
 		record, at := s.record(int(group)), p.times[from+i]
@@ -35,11 +35,16 @@ func (s *summary) fold(p *pane, from, to int) {
 			s.foldChoice(slot, p, from, groups)
 		case spreading:
 			s.foldSpread(slot, &p.values[slot.Argument], from, groups)
-		case tallying:
-			s.foldTally(slot, &p.values[slot.Argument], from, groups)
-		case stateless, reading:
+		case stateless, tallying, reading:
 		}
 	}
+	return groups
+}
+
+// complete adds the rows that a pane has not summed up, and the tallies of all that it retains.
+func (s *summary) complete(p *pane) {
+	s.countRows(p, 0, p.summed, 1)
+	s.countValues(p, p.summed, s.fold(p, p.summed, p.rows()), 1)
 }
 
 // add adds all rows of a pane, also those that only its summary has.
@@ -48,7 +53,7 @@ func (s *summary) add(p *pane) {
 		s.merge(p.summary)
 		s.count(p.summary, 1)
 	}
-	s.fold(p, p.summed, p.rows())
+	s.complete(p)
 }
 
 // merge adds another summary, without its tallies.

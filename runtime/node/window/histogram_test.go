@@ -31,7 +31,8 @@ func arrived(state *window, list ...float64) {
 // percentiles returns the values of all accumulators at a time of the window's clock.
 func percentiles(w *Set, state *window, clock int64) []float64 {
 	var found []float64
-	summary := w.summaryOfRows(&state.pane, 0, state.rows())
+	summary := &summary{layout: w.whole.layout}
+	summary.add(&state.pane)
 	for i := range w.plan.Accumulators {
 		value, _ := w.percentile(state, summary.tally(0, &summary.slots[i]), i, clock)
 		found = append(found, value)

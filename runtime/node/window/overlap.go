@@ -24,8 +24,10 @@ type slide struct {
 	// ranks orders the groups of tail by their first rows; rankings holds those of the records of undone.
 	ranks, rankings []int
 	running         summary
-	// tallied has the tallies of the whole window.
+	// tallied has the tallies of the whole window. It outlasts blocks, so that a row is counted in once and out once.
 	tallied summary
+	// entered and left count the rows that have come into the window and gone out of it.
+	entered, left int
 
 	valid bool
 	// block is the start of the first window of the block, and at that of the last one emitted.
@@ -46,16 +48,19 @@ const (
 	leastOverlap = 5
 	// summedRows is the size from which a pane keeps its summary, which a slide needs up to three times.
 	summedRows = 32
+	// turnover is the number of rows that may have left for each one in the window. A slide keeps room for the groups and
+	// values of all of them, so it is made anew then.
+	turnover = 4
 )
 
-// restart empties the slide of a branch.
+// restart empties the slide of a branch, but for its tallies.
 func (w *Set) restart(state *window) *slide {
-	if state.slide == nil {
+	if s := state.slide; s == nil || s.left > turnover*(s.entered-s.left) {
 		empty := summary{layout: w.whole.layout}
 		state.slide = &slide{tail: empty, undone: empty, running: empty, tallied: empty}
 	}
 	s := state.slide
-	for _, each := range []*summary{&s.tail, &s.undone, &s.running, &s.tallied} {
+	for _, each := range []*summary{&s.tail, &s.undone, &s.running} {
 		each.reset()
 	}
 	s.parts, s.replaced, s.ranks, s.rankings, s.waiting, s.valid = s.parts[:0], s.replaced[:0], s.ranks[:0], s.rankings[:0], nil, true
@@ -82,7 +87,6 @@ func (s *slide) prepend(p *pane, from *summary) {
 		s.tail.combine(group, &s.undone, before)
 		s.replaced, s.rankings, s.ranks[group] = append(s.replaced, group), append(s.rankings, s.ranks[group]), rank+other
 	}
-	s.tallied.count(from, 1)
 }
 
 // leave takes the oldest part out of the tail. The groups that only it had were added last.
@@ -97,9 +101,26 @@ func (s *slide) leave() {
 	s.parts, s.ranks, s.replaced, s.rankings = s.parts[:len(s.parts)-1], s.ranks[:oldest.groups], s.replaced[:oldest.undone], s.rankings[:oldest.undone]
 }
 
-func (s *slide) join(from *summary) {
-	s.running.merge(from)
-	s.tallied.count(from, 1)
+// enter counts the rows of a pane in, unless they are.
+func (s *slide) enter(p *pane) {
+	if p.counted != s {
+		p.counted, s.entered = s, s.entered+s.count(p, 1)
+	}
+}
+
+// count changes the tallies by a pane, and returns the number of its rows.
+func (s *slide) count(p *pane, sign int64) int {
+	if s.tallied.countRows(p, 0, p.rows(), sign); p.dropped > 0 {
+		s.tallied.count(p.summary, sign)
+	}
+	return p.rows() + p.dropped
+}
+
+// join adds the first of the waiting panes to the running summary.
+func (w *Set) join(s *slide) {
+	s.running.merge(w.summaryOf(s.waiting[0]))
+	s.enter(s.waiting[0])
+	s.waiting = s.waiting[1:]
 }
 
 // finishSlide emits the window that a slide stands for.
@@ -118,12 +139,13 @@ func (w *Set) finishSlide(c closing, s *slide) {
 	w.finish(&c)
 }
 
-// summaryOf sums up a pane. The result may be valid until the next call only.
+// summaryOf sums up a pane, without tallies. The result may be valid until the next call only.
 func (w *Set) summaryOf(p *pane) *summary {
 	if p.summary == nil && p.rows() < summedRows {
 		return w.summaryOfRows(p, 0, p.rows())
 	}
-	w.summarize(p)
+	w.keptSummary(p).fold(p, p.summed, p.rows())
+	p.summed = p.rows()
 	return p.summary
 }
 
@@ -133,13 +155,11 @@ func (w *Set) summaryOfRows(p *pane, from, to int) *summary {
 	return &w.part
 }
 
-// summarize brings the summary of a pane up to date.
-func (w *Set) summarize(p *pane) {
+func (w *Set) keptSummary(p *pane) *summary {
 	if p.summary == nil {
 		p.summary = &summary{layout: w.whole.layout}
 	}
-	p.summary.fold(p, p.summed, p.rows())
-	p.summed = p.rows()
+	return p.summary
 }
 
 // slides reports whether the ALIGNED window with a start is made by a slide. Near the ends of time no block fits.
@@ -158,8 +178,7 @@ func (w *Set) slideTo(state *window) *slide {
 	s := state.slide
 	for s != nil && s.valid && len(s.waiting) > 0 && s.waiting[0].first <= start {
 		if s.valid = s.block == block && !inTail(s.waiting[0]); s.valid {
-			s.join(w.summaryOf(s.waiting[0]))
-			s.waiting = s.waiting[1:]
+			w.join(s)
 		}
 	}
 	if s == nil || !s.valid || s.block != block {
@@ -169,13 +188,14 @@ func (w *Set) slideTo(state *window) *slide {
 		for _, p := range slices.Backward(state.panes[:reached]) {
 			if p.first <= start && inTail(p) {
 				s.prepend(p, w.summaryOf(p))
+				s.enter(p)
 			} else {
 				s.waiting = append(s.waiting, p)
 			}
 		}
 		slices.SortFunc(s.waiting, joinOrder)
-		for ; len(s.waiting) > 0 && s.waiting[0].first <= start; s.waiting = s.waiting[1:] {
-			s.join(w.summaryOf(s.waiting[0]))
+		for len(s.waiting) > 0 && s.waiting[0].first <= start {
+			w.join(s)
 		}
 	}
 	s.at = start
@@ -188,26 +208,22 @@ func joinOrder(a, b *pane) int {
 
 // expect tells of a pane that gets a row. A nil slide expects nothing.
 func (s *slide) expect(p *pane, fresh bool) {
-	switch {
-	case s == nil || !s.valid:
-	case p.first <= s.at:
-		s.valid = false // windows were opened again
-	case fresh && p.last < s.horizon:
+	if s != nil && s.valid && fresh && p.last < s.horizon {
 		at, _ := slices.BinarySearchFunc(s.waiting, p, joinOrder)
 		s.waiting = slices.Insert(s.waiting, at, p)
 	}
 }
 
 // dismiss takes a pane out of the slide of a branch, if it has one. Those of the running summary leave with their block.
-func (w *Set) dismiss(s *slide, p *pane) {
-	if s == nil || !s.valid {
+func (s *slide) dismiss(p *pane) {
+	if s == nil {
 		return
 	}
-	if s.valid = len(s.parts) > 0 && s.parts[len(s.parts)-1].pane == p; !s.valid {
-		return
+	if p.counted == s {
+		s.left += s.count(p, -1)
 	}
-	if s.leave(); s.tallied.talliesEach > 0 {
-		s.tallied.count(w.summaryOf(p), -1)
+	if s.valid = s.valid && len(s.parts) > 0 && s.parts[len(s.parts)-1].pane == p; s.valid {
+		s.leave()
 	}
 }
 
@@ -232,11 +248,12 @@ func (w *Set) finishByRows(c closing) {
 		}
 	}
 	for ; joined < rows; joined += step {
-		s.join(w.summaryOfRows(&state.pane, joined, joined+step))
+		s.running.merge(w.summaryOfRows(&state.pane, joined, joined+step))
 	}
+	s.tallied.countRows(&state.pane, s.entered-s.left, rows, 1)
 	w.finishSlide(c, s)
-	if s.leave(); s.tallied.talliesEach > 0 {
-		s.tallied.count(w.summaryOfRows(&state.pane, 0, step), -1)
-	}
+	s.leave()
+	s.tallied.countRows(&state.pane, 0, step, -1)
+	s.entered, s.left = s.left+rows, s.left+step
 	state.start = (state.start + 1) % overlap
 }

@@ -48,9 +48,10 @@ type pane struct {
 	// first and last are the starts of the ALIGNED windows that count the rows.
 	first, last int64
 	saved       int // the leading rows that were captured
-	// summary stands for the first summed rows, and for dropped ones that only it has. It may be nil.
+	// summary stands for the first summed rows, and for dropped ones that only it has. Only those are in its tallies. It may be nil.
 	summary         *summary
 	summed, dropped int
+	counted         *slide // whose tallies have the rows
 }
 
 // series holds one argument's values of the retained rows, in the slice that fits its type.

@@ -470,3 +470,18 @@ func TestAFileThatBeginsWithItsNewestRow(t *testing.T) {
 		require.Equal(t, []any{int64(i + 1 - 2*mostMoved), int64(2)}, result)
 	}
 }
+
+func TestOverlappingWindowsOfAFileCountTheRowsThatTheyHaveDropped(t *testing.T) {
+	random := rand.New(rand.NewPCG(0, 0))
+	rows := drawTable(random, droppedRows+200, 0)
+	for i := range rows {
+		rows[i].at = int64(max(0, i-droppedRows-100) % 7)
+	}
+	plan := withAggregates(&revision.WindowProcessor{
+		Width: revision.WindowBound{Duration: leastOverlap}, Step: revision.WindowBound{Duration: 1}, Alignment: &revision.Alignment{}, UntilEnd: true,
+	}, 1, false)
+	plan.Accumulators = slices.DeleteFunc(plan.Accumulators, func(a revision.Accumulator) bool {
+		return methodOf(a.Aggregate) != stateless && methodOf(a.Aggregate) != tallying
+	})
+	agree(t, random, plan, rows)
+}

@@ -276,7 +276,7 @@ func (w *Set) retain(state *window, to *pane, at int64, values arguments, row in
 	}
 	before := to.bytes
 	if to.append(at, values, row); w.drops && to.rows() == droppedRows {
-		w.summarize(to)
+		w.keptSummary(to).complete(to)
 		to.leave(droppedRows)
 		to.summed, to.dropped = 0, to.dropped+droppedRows
 	}
@@ -418,7 +418,7 @@ func (w *Set) TakeOver(from *Set, carry statename.Carry, now int64) {
 		// Summaries have the layout of the plan that made them.
 		state.slide = nil
 		for _, p := range state.panes {
-			if p.summary, p.summed = nil, 0; reopens && w.plan.Gap == 0 {
+			if p.summary, p.summed, p.counted = nil, 0, nil; reopens && w.plan.Gap == 0 {
 				p.first = max(p.first, state.start) // the rows stay out of the windows that have closed
 			}
 		}

@@ -25,10 +25,9 @@ func aggregated(aggregate revision.Aggregate, values series, part int) any {
 	w := NewSet(&revision.WindowProcessor{ArgumentTypes: []datatype.Type{kind}, Accumulators: []revision.Accumulator{accumulator}}, 0)
 	rows := &pane{times: make([]int64, count), values: []series{values}}
 	for from := 0; from < count; from += part {
-		summary := w.summaryOfRows(rows, from, min(from+part, count))
-		w.whole.merge(summary)
-		w.whole.count(summary, 1)
+		w.whole.merge(w.summaryOfRows(rows, from, min(from+part, count)))
 	}
+	w.whole.countRows(rows, 0, count, 1)
 	w.finish(&closing{state: w.newWindow(nil), tallied: &w.whole, rows: rows})
 	done, columns, _ := w.Take()
 	if len(done.Failed) > 0 {

@@ -193,6 +193,7 @@ func (s *summary) listsOf(group int) []arrow.Array {
 func (s *summary) reset() {
 	if len(s.index) > 16*max(s.groups, 64) {
 		*s = summary{layout: s.layout}
+		s.numbers, s.spreads = nil, nil
 	}
 	clear(s.index)
 	for i := range s.tallies {

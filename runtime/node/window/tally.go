@@ -25,8 +25,10 @@ func change[Value comparable](counts *map[Value]int64, value Value, by int64) {
 	if *counts == nil {
 		*counts = map[Value]int64{}
 	}
-	if (*counts)[value] += by; by < 0 && (*counts)[value] == 0 {
+	if by < 0 && (*counts)[value] == -by {
 		delete(*counts, value)
+	} else {
+		(*counts)[value] += by
 	}
 }
 
@@ -37,16 +39,31 @@ func (s *summary) tally(group int, slot *slot) *tally {
 	return &s.tallies[group*s.talliesEach+slot.tally]
 }
 
-func (s *summary) foldTally(slot *slot, values *series, from int, groups []int32) {
-	for n, group := range groups {
-		switch row, t := from+n, s.tally(int(group), slot); {
-		case values.isNull(row):
-		case slot.Histogram != nil:
-			change(&t.numbers, uint64(bucketOf(slot.Histogram, values.number(row))), 1)
-		case slot.value == textForm:
-			change(&t.texts, values.texts[row], 1)
-		default:
-			change(&t.numbers, identity(slot.value, values.bits(row)), 1)
+// countRows adds some rows of a pane to the tallies, or takes them out with the sign -1.
+func (s *summary) countRows(p *pane, from, to int, sign int64) {
+	if s.talliesEach > 0 {
+		s.countValues(p, from, s.number(p, from, to), sign)
+	}
+}
+
+// countValues is countRows for rows whose groups are known.
+func (s *summary) countValues(p *pane, from int, groups []int32, sign int64) {
+	for i := range s.slots {
+		slot := &s.slots[i]
+		if slot.method != tallying {
+			continue
+		}
+		values := &p.values[slot.Argument]
+		for n, group := range groups {
+			switch row, t := from+n, s.tally(int(group), slot); {
+			case values.isNull(row):
+			case slot.Histogram != nil:
+				change(&t.numbers, uint64(bucketOf(slot.Histogram, values.number(row))), sign)
+			case slot.value == textForm:
+				change(&t.texts, values.texts[row], sign)
+			default:
+				change(&t.numbers, identity(slot.value, values.bits(row)), sign)
+			}
 		}
 	}
 }
