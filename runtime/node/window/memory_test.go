@@ -61,3 +61,20 @@ func TestMemoryOfGroupsEndsWithThem(t *testing.T) {
 	require.Less(t, heapBytes()-before, int64(10*burst))
 	runtime.KeepAlive(set)
 }
+
+// After a pause many windows close at once, and each list has nearly all rows.
+func TestLargeResultsLeaveInParts(t *testing.T) {
+	const width, rows = 64, 100_000
+	set := NewSet(overlapping(width, revision.Accumulator{Aggregate: revision.AggregateCollect, Type: datatype.Type{Kind: datatype.KindVec, Element: &i64}}), 0)
+	addNumbers(set, 0, rows)
+	set.Closed = future
+	windows := 0
+	for set.DueAt(future) {
+		set.CloseDue(future, math.MaxInt)
+		done, columns, err := set.Take()
+		require.NoError(t, err)
+		require.Less(t, columnar.Bytes(columns), int64(17<<20))
+		windows += len(done.Low)
+	}
+	require.Equal(t, width, windows)
+}

@@ -28,21 +28,29 @@ type outcome struct {
 	texts []string
 	lists []arrow.Array
 	ends  []int32
+	// bytes is the size of the texts and collections.
+	bytes int64
 }
 
-func (o *outcome) fixed(value uint64)     { o.bits, o.rows = append(o.bits, value), o.rows+1 }
-func (o *outcome) text(value string)      { o.texts, o.rows = append(o.texts, value), o.rows+1 }
-func (o *outcome) list(value arrow.Array) { o.lists, o.rows = append(o.lists, value), o.rows+1 }
+func (o *outcome) fixed(value uint64) { o.bits, o.rows = append(o.bits, value), o.rows+1 }
+
+func (o *outcome) text(value string) {
+	o.texts, o.rows, o.bytes = append(o.texts, value), o.rows+1, o.bytes+int64(len(value))
+}
+
+func (o *outcome) list(value arrow.Array) {
+	o.lists, o.rows, o.bytes = append(o.lists, value), o.rows+1, o.bytes+columnar.Bytes([]arrow.Array{value})
+}
 
 func (o *outcome) collect(values *series, rows []int32) {
 	for _, row := range rows {
 		if values.texts != nil {
-			o.texts = append(o.texts, values.texts[row])
+			o.texts, o.bytes = append(o.texts, values.texts[row]), o.bytes+int64(len(values.texts[row]))
 		} else {
 			o.bits = append(o.bits, values.bits(int(row)))
 		}
 	}
-	o.ends, o.rows = append(o.ends, int32(len(o.bits)+len(o.texts))), o.rows+1
+	o.ends, o.rows, o.bytes = append(o.ends, int32(len(o.bits)+len(o.texts))), o.rows+1, o.bytes+8*int64(len(rows))
 }
 
 // none appends the result over no value.

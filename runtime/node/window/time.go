@@ -77,9 +77,21 @@ func (w *Set) Deadline() (int64, bool) { return w.due.Next() }
 // DueAt reports whether a window ends at or before such a time.
 func (w *Set) DueAt(at int64) bool { return w.due.Expired(at) != nil }
 
-// CloseDue finishes the windows that are over, until most wait for Take.
+// mostEmitted bounds the bytes of the results that wait for Take. Each of many overlapping windows may list all rows.
+const mostEmitted = 16 << 20
+
+// hasRoom reports whether fewer than most rows wait for Take, and whether they are small enough for more.
+func (w *Set) hasRoom(most int) bool {
+	bytes := int64(0)
+	for i := range w.emitted.columns {
+		bytes += w.emitted.columns[i].bytes
+	}
+	return len(w.emitted.Low) < most && bytes < mostEmitted
+}
+
+// CloseDue finishes the windows that are over, as long as there is room for their results.
 func (w *Set) CloseDue(now int64, most int) {
-	for state := w.due.Expired(w.Closed); state != nil && len(w.emitted.Low) < most; state = w.due.Expired(w.Closed) {
+	for state := w.due.Expired(w.Closed); state != nil && w.hasRoom(most); state = w.due.Expired(w.Closed) {
 		if w.plan.Gap > 0 {
 			w.closeSession(state, now)
 		} else if w.plan.Alignment != nil {
@@ -95,7 +107,7 @@ func (w *Set) CloseDue(now int64, most int) {
 
 // CloseAll is CloseDue for windows that wait for the end of the input. It reports whether rows are left.
 func (w *Set) CloseAll(now int64, most int) bool {
-	for state := w.due.Expired(math.MaxInt64); state != nil && len(w.emitted.Low) < most; state = w.due.Expired(math.MaxInt64) {
+	for state := w.due.Expired(math.MaxInt64); state != nil && w.hasRoom(most); state = w.due.Expired(math.MaxInt64) {
 		if w.plan.Alignment != nil {
 			w.closeAligned(state, now)
 			continue
