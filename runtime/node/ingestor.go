@@ -136,6 +136,8 @@ func (n *ingestor) admitPart(ctx context.Context, a *arrivals) error {
 			n.awaitVerdict(ctx, v, a.Piece)
 		}
 		return err
+	case n.turns != nil && a.Positions != nil && n.task.isAsked(needsMarks):
+		// In one group, a payload that comes again right behind itself would pass for more of its rows, and be late for them.
 	case a.size <= sharedBytes:
 		return n.admitShared(ctx, a)
 	}

@@ -3,11 +3,17 @@ package node
 import (
 	"context"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/datatype"
 	"nervix/generated/revision"
+	"nervix/runtime/ack"
+	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
+	"nervix/runtime/relay"
+	"nervix/runtime/watermark"
 )
 
 type idleSource struct{}
@@ -35,4 +41,92 @@ func TestUndecodableGroupsTakeNoRoom(t *testing.T) {
 		require.NoError(t, attempt.Err(0), "LOG settles the record")
 	}
 	require.Empty(t, made.work.shared.acks)
+}
+
+// pages is an ingestor before a window. Its payloads lie in a log, and are CSV files of times.
+type pages struct {
+	*Ingestor
+	t   *testing.T
+	log ack.Log
+	out *relay.Inbox
+}
+
+func newPages(t *testing.T) *pages {
+	env, clock := benchEnvironment(t)
+	clock.now = 1 << 60
+	r := env.Revision
+	r.Endpoints, r.Schemas[0].Fields = []revision.Endpoint{{Name: "e"}}, []revision.Field{{Name: "at", Type: datatype.Type{Kind: datatype.KindDatetime}}}
+	r.Codecs[0].Wire, r.Relays[0].Branch = &revision.TextWire{Format: revision.TextFormatCsv, Separator: ',', Header: true}, revision.BranchContract{}
+	env.Relays[0] = relay.New("in", columnar.ArrowSchema(&r.Schemas[0]), 1)
+	env.Connectors["ENDPOINT"] = connector.System{
+		OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) { return idleSource{}, nil },
+	}
+	made, err := NewIngestor(t.Context(), env, &revision.Node{}, &revision.Ingestor{
+		Source: &revision.EndpointSource{}, Delivery: revision.Delivery{Mode: revision.AckModeParallel}, GeneralError: revision.ErrorActionLog,
+		TimestampColumn: new(uint32), Routes: []revision.Route{{Construction: benchInherit(1)}},
+	})
+	require.NoError(t, err)
+	p := &pages{Ingestor: made, t: t, out: relay.NewInbox(func() int { return 1000 }, make(chan struct{}, 1))}
+	env.Relays[0].Attach(&relay.Consumer{Inbox: p.out, Attached: true})
+	made.asked.Store(uint32(needsPositions | needsProgress | needsMarks))
+	made.progress.Want(true)
+	made.progress.Survey()
+	return p
+}
+
+// admit brings payloads from offset 0 on, each with rows at some seconds. A negative one is no time.
+func (p *pages) admit(seconds ...[]int64) *ack.Root {
+	var payloads connector.Payloads
+	for offset, rows := range seconds {
+		text := "at\n"
+		for _, second := range rows {
+			if second < 0 {
+				text += "no"
+			}
+			text += time.Unix(second, 0).UTC().Format(time.RFC3339) + "\n"
+		}
+		payloads.Records = append(payloads.Records, []byte(text))
+		payloads.Positions = append(payloads.Positions, connector.Position{Offset: int64(offset), Log: &p.log})
+	}
+	attempt, err := p.work.Admit(p.t.Context(), payloads)
+	require.NoError(p.t, err)
+	return attempt.(*ack.Root)
+}
+
+// rows returns the shares and marks of what the ingestor makes of its queue.
+func (p *pages) rows() (shares []ack.Share, marks []int64) {
+	for p.work.poll(p.t.Context()) {
+		p.flushRoutes(p.t.Context())
+	}
+	for b := p.out.Take(); b != nil; b = p.out.Take() {
+		for row := range b.Rows {
+			shares, marks = append(shares, b.Acks.Row(row)), append(marks, b.Marks[row])
+		}
+	}
+	return shares, marks
+}
+
+func TestPayloadIsAcknowledgedWithItsLastRow(t *testing.T) {
+	p := newPages(t)
+	root := p.admit([]int64{1, 2, 3}, nil, []int64{4, -1}, []int64{5}, []int64{6, 7})
+	shares, _ := p.rows()
+	var positions [][2]int64
+	for _, share := range shares {
+		positions = append(positions, [2]int64{share.Position().Offset, int64(share.Position().Item)})
+	}
+	require.Equal(t, [][2]int64{{0, 1}, {0, 2}, {0, 3}, {3, 0}, {4, 1}, {4, 2}}, positions)
+	shares[5].Resolve(ack.ErrStopped)
+	ack.Shares(shares[1:5]).Resolve(nil)
+	require.Equal(t, "open", outcomes(root))
+	shares[0].Resolve(nil)
+	require.Equal(t, "<nil>, <nil>, <nil>, <nil>, "+ack.ErrStopped.Error(), outcomes(root))
+}
+
+// An attempt may time out while its payload still waits for the ingestor. Only the second copy counts.
+func TestPayloadThatComesAgainIsNotLateForItsOwnRows(t *testing.T) {
+	p := newPages(t)
+	p.admit([]int64{1, 100}).Abandon(ack.ErrStopped)
+	p.admit([]int64{1, 100})
+	_, marks := p.rows()
+	require.Equal(t, []int64{watermark.None, int64(time.Second), watermark.None, int64(time.Second)}, marks)
 }
