@@ -58,6 +58,9 @@ func (k *Key) Life() uint64 {
 // arrive; the state that they touch is dropped afterwards.
 func (k *Key) Evicted() bool { return k != nil && k.evicted.Load() }
 
+// Idle returns the domain time from the last ingestion until now.
+func (k *Key) Idle(now int64) int64 { return now - k.last.Load() }
+
 // expired is the count of pins of a branch that its TTL has ended. Late pins never bring it back to zero.
 const expired = -1 << 30
 

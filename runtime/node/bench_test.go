@@ -170,9 +170,8 @@ func BenchmarkDeduplicator(b *testing.B) {
 	}
 }
 
-// BenchmarkWindow closes a window of a key after 50 of its rows.
-func BenchmarkWindow(b *testing.B) {
-	number := datatype.Type{Kind: datatype.KindI64}
+// benchSums is the route of three aggregates to "sums".
+func benchSums() revision.Route {
 	var sums revision.Construction
 	for i := range uint32(3) {
 		sums.Operations = append(sums.Operations, &revision.AssignColumn{Output: i, Value: revision.Block{
@@ -180,6 +179,12 @@ func BenchmarkWindow(b *testing.B) {
 		}})
 	}
 	sums.Registers = 3
+	return revision.Route{Relay: 2, Construction: sums}
+}
+
+// BenchmarkWindow closes a window of a key after 50 of its rows.
+func BenchmarkWindow(b *testing.B) {
+	number := datatype.Type{Kind: datatype.KindI64}
 	for _, keys := range []int{1, benchKeys} {
 		b.Run(fmt.Sprintf("keys=%d", keys), func(b *testing.B) {
 			benchProcessor(b, keys, &revision.WindowProcessor{
@@ -193,7 +198,7 @@ func BenchmarkWindow(b *testing.B) {
 					{Aggregate: revision.AggregateMax, Type: number},
 					{Aggregate: revision.AggregateCount, Type: number},
 				},
-			}, revision.Route{Relay: 2, Construction: sums})
+			}, benchSums())
 		})
 	}
 }

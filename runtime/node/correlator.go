@@ -192,9 +192,9 @@ func (c *correlator) emit(ctx context.Context, r *rows) {
 	c.task.fanOut(ctx, out)
 }
 
-func (c *correlator) holds() (int, int64)     { return c.waiting.Size() }
-func (c *correlator) holdsAcknowledged() bool { return c.waiting.Pinned() }
-func (c *correlator) earliest() int64         { return c.waiting.Earliest() }
+func (c *correlator) holds() (int, int64) { return c.waiting.Size() }
+func (c *correlator) storesResults() bool { return c.waiting.Pinned() }
+func (c *correlator) earliest() int64     { return c.waiting.Earliest() }
 
 // pace is by record, because the pairs depend on how the rows of both sides take turns.
 func (c *correlator) pace() Pace { return ByRecord }

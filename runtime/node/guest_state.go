@@ -80,7 +80,7 @@ func (t *Task) PrecedeResets(ctx context.Context, next *Task) {
 }
 
 func (g *guestProcessor) holds() (int, int64)       { return g.set.Size() }
-func (g *guestProcessor) holdsAcknowledged() bool   { return g.set.Acknowledged }
+func (g *guestProcessor) storesResults() bool       { return g.set.Acknowledged }
 func (g *guestProcessor) earliest() int64           { return g.set.Earliest() }
 func (g *guestProcessor) forgetEnded()              { g.drop(g.set.Evicted()) }
 func (g *guestProcessor) savedPart() savedTransform { return g.set }

@@ -70,8 +70,8 @@ type stateful interface {
 	holds() (rows int, bytes int64)
 	// earliest returns a time that nothing made from those rows is older than.
 	earliest() int64
-	// holdsAcknowledged reports whether the state holds rows that it took over from their sources.
-	holdsAcknowledged() bool
+	// storesResults reports whether the results of a change must be stored, as those of rows that the state took over from their sources are.
+	storesResults() bool
 	// forgetEnded drops inherited state of branches that were evicted before the task could be told.
 	forgetEnded()
 	// takeState returns the state of a stopped task.
@@ -89,6 +89,6 @@ var (
 // noRows is part of a stateful processor whose state holds no rows.
 type noRows struct{}
 
-func (noRows) earliest() int64         { return math.MaxInt64 }
-func (noRows) holdsAcknowledged() bool { return false }
-func (noRows) forgetEnded()            {}
+func (noRows) earliest() int64     { return math.MaxInt64 }
+func (noRows) storesResults() bool { return false }
+func (noRows) forgetEnded()        {}

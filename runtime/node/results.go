@@ -55,13 +55,19 @@ func (t *Task) release(ctx context.Context) {
 func (t *Task) attempt(r *outbox.Result) *batch.Batch {
 	c := t.writeAhead
 	// A first publication revives no branch: it would evict another one for rows that may need none.
-	stale := r.Route == nil || r.Route.(*output).task != t || r.Left != nil && slices.ContainsFunc(r.Rows.Keys.Table, (*branch.Key).Evicted)
+	stale := r.Route == nil || r.Route.(*output).task != t || r.Left != nil && slices.ContainsFunc(r.Rows.Keys.Table, t.lapsed)
 	if stale && !t.reroute(r) {
 		t.discarded(r.Count, ack.ErrStopped)
 		c.outbox.Remove(r)
 		return nil
 	}
 	return c.outbox.Attempt(r, c.settled)
+}
+
+// lapsed reports whether a branch has ended, or lives by its pins alone. Other cluster nodes know no pins: they would end
+// it after each publication, with the rows that wait there.
+func (t *Task) lapsed(key *branch.Key) bool {
+	return key.Evicted() || key != nil && t.branches != nil && key.Idle(t.env.Clock.Now()) >= t.branches.TTL()
 }
 
 // untilAgain returns the time until results are published again.

@@ -173,8 +173,12 @@ func (w *windowProcessor) earliest() int64 {
 	return watermark.None
 }
 
+// storesResults is true for all sessions of branches. Their TTL may have passed, and only a stored result pins them on its way.
+func (w *windowProcessor) storesResults() bool {
+	return w.windows.Pinned() || w.plan.Gap > 0 && w.task.branches != nil
+}
+
 func (w *windowProcessor) holds() (int, int64)       { return w.windows.Size() }
-func (w *windowProcessor) holdsAcknowledged() bool   { return w.windows.Pinned() }
 func (w *windowProcessor) savedPart() savedTransform { return w.windows }
 func (w *windowProcessor) forgetEnded()              { w.drop(w.windows.Evicted()) }
 func (w *windowProcessor) takeState() stoppedState   { return stoppedWindows{w.windows} }

@@ -7,9 +7,11 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/datatype"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/branch"
 )
 
 // A domain whose drain took too long saves its windows with a context that has ended.
@@ -73,6 +75,51 @@ func TestWindowKeepsAllRowsOfAMixedBatch(t *testing.T) {
 	require.Equal(t, 3, d.task.TakeState().Size().Rows)
 	d.task.giveUp(mixed(), ack.ErrStopped)
 	require.Equal(t, 2, d.task.lost)
+}
+
+// openSession returns a processor with a session of two rows that nobody sends again.
+func openSession(t *testing.T) *driven {
+	count := revision.Accumulator{Aggregate: revision.AggregateRows, Type: datatype.Type{Kind: datatype.KindI64}}
+	d := drive(t, &revision.Processor{Inputs: []revision.Input{{Relay: 0}}, Routes: []revision.Route{benchSums()}, Operation: &revision.WindowProcessor{
+		Gap: 10, Width: revision.WindowBound{Duration: 100}, Alignment: &revision.Alignment{}, Accumulators: []revision.Accumulator{count, count, count},
+	}})
+	b, _ := d.batch(order{"a", 1}, order{"a", 2})
+	b.Acks = ack.Set{}
+	d.task.take(t.Context(), 0, b)
+	return d
+}
+
+// The TTL of a branch may have passed long before its session closes.
+func TestBranchOutlivesTheResultOfItsSession(t *testing.T) {
+	d := openSession(t)
+	expired := func() int {
+		gone, _ := d.env.Branches[0].Expire(1 << 61)
+		return len(gone)
+	}
+	require.Zero(t, expired(), "while the session is open")
+	d.at(1 << 60)
+	require.Zero(t, expired(), "while its result is on the way")
+	require.Equal(t, []string{"2 2 2"}, d.published(2))
+	require.Zero(t, d.retained())
+	require.Equal(t, 1, expired())
+}
+
+// Another cluster node knows no pins. It ends the branch at its next look, with the rows that wait there for a flush.
+func TestRepeatedResultRenewsItsBranch(t *testing.T) {
+	d := openSession(t)
+	d.at(1 << 61)
+	there := branch.NewRegistry(&d.env.Revision.Branches[0], &d.env.Revision.Schemas[1])
+	forward := func() (expired int) {
+		b := d.inboxes[2].Take()
+		there.Import(d.env.Branches[0].Export(b.Keys.Table))
+		gone, _ := there.Expire(d.clock.now + 1)
+		b.Acks.Resolve(ack.ErrEvicted)
+		return len(gone)
+	}
+	require.Equal(t, 1, forward())
+	d.task.writeAhead.outbox.SkipWait()
+	d.task.release(t.Context())
+	require.Zero(t, forward())
 }
 
 // Event times come from outside. At the ends of their range a window neither closes for ever nor is

@@ -76,7 +76,7 @@ func (t *Task) changeState(ctx context.Context, change func()) {
 	c.mu.Lock()
 	t.staging, t.persisting, t.persistBytes = true, false, 0
 	done := t.machine.Work.Done
-	if t.stateful.holdsAcknowledged() {
+	if t.stateful.storesResults() {
 		t.mustPersist()
 	}
 	change()
