@@ -12,8 +12,10 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"syscall"
 	"time"
 
+	"nervix/runtime/connector"
 	"nervix/runtime/net/direct"
 )
 
@@ -31,12 +33,16 @@ const (
 type link struct {
 	*client
 	proxied bool
+	// single tells that a connection serves one request, because the server has sent an answer to none.
+	single  bool
+	notices *connector.Notices
 
 	conn   net.Conn // nil without a connection
+	socket syscall.RawConn
 	bound  io.LimitedReader
 	reader *bufio.Reader
 	writer *bufio.Writer
-	used   time.Time
+	used   time.Time // zero until the connection has had an answer
 }
 
 func newLink(c *client) *link {
@@ -59,8 +65,9 @@ func (l *link) call(ctx context.Context, request *http.Request) (*http.Response,
 		}
 		return answer, err
 	}
-	if l.conn != nil && time.Since(l.used) < idleTimeout {
+	if l.conn != nil && time.Since(l.used) < idleTimeout && l.quiet() {
 		// The server may have closed the connection meanwhile. That is no failure, unless it has begun to answer.
+		// A request whose answer may be that of another is sent again too.
 		answer, err := l.exchange(ctx, request, deadline)
 		if err == nil || l.bound.N < mostHeader || ctx.Err() != nil || isTimeout(err) {
 			return answer, err
@@ -95,7 +102,12 @@ func (l *link) dial(ctx context.Context, deadline time.Time) (err error) {
 	if l.conn, err = dial(ctx, "tcp", address(l.endpoint)); err != nil {
 		return err
 	}
-	l.conn = direct.Conn(l.conn)
+	plain := l.conn
+	if secure, is := plain.(*tls.Conn); is {
+		plain = secure.NetConn()
+	}
+	l.socket, _ = plain.(*net.TCPConn).SyscallConn() // it fails only without a connection
+	l.conn, l.used = direct.Conn(l.conn), time.Time{}
 	l.bound.R = l.conn
 	l.reader, l.writer = bufio.NewReader(&l.bound), bufio.NewWriterSize(l.conn, 32<<10)
 	return nil
@@ -125,10 +137,15 @@ func (l *link) exchange(ctx context.Context, request *http.Request, deadline tim
 		if answer.ContentLength < 0 || answer.ContentLength > int64(l.reader.Buffered()) {
 			_ = conn.SetReadDeadline(time.Now().Add(bodyTimeout))
 		}
-		reusable = sent == nil && !answer.Close && skip(answer) && l.reader.Buffered() == 0
+		whole := sent == nil && !answer.Close && skip(answer)
+		// On a new connection the first answer is surely that of the request.
+		if whole && l.noteSurplus() && !l.used.IsZero() {
+			answer, err = nil, errShifted
+		}
+		reusable = whole && l.reader.Buffered() == 0 && !l.single
 	}
 	if l.used = time.Now(); !spare() || !reusable {
-		l.close()
+		l.hangUp()
 	}
 	return answer, err
 }
@@ -153,7 +170,15 @@ func skip(answer *http.Response) bool {
 	return err == io.EOF
 }
 
+// close ends a connection that was kept.
 func (l *link) close() {
+	if l.conn != nil && !l.quiet() {
+		l.noteSurplus()
+	}
+	l.hangUp()
+}
+
+func (l *link) hangUp() {
 	if l.conn != nil {
 		_ = l.conn.Close() // every answer that counts was read
 		l.conn = nil

@@ -38,7 +38,7 @@ func OpenSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	if err != nil {
 		return nil, err
 	}
-	s.emitter = config.Emitter
+	s.emitter, s.notices = config.Emitter, config.Notices
 	return s, nil
 }
 

@@ -333,6 +333,7 @@ func TestAnswersAreToldApartOnAConnection(t *testing.T) {
 		"HTTP/1.0":          {[]string{"HTTP/1.0 200 OK\r\n\r\nok\x00", gone}, "+-", 2},
 		"closed in between": {[]string{ok + "\x00", gone}, "+-", 2},
 		"a surplus answer":  {[]string{ok + ok, gone}, "+-", 2},
+		"one that shifts":   {[]string{ok, ok + gone, gone}, "+-", 2},
 		"a long body":       {[]string{"HTTP/1.1 200 OK\r\nContent-Length: 70000\r\n\r\n" + strings.Repeat("a", 70000), gone}, "+-", 2},
 		"no answer":         {[]string{""}, "??", 1},
 		"half an answer":    {[]string{ok, "HTTP/1.1 200 OK\r\nContent-Le\x00"}, "+?", 1},
@@ -372,4 +373,56 @@ func TestRequestsGoThroughAProxy(t *testing.T) {
 	require.Equal(t, "+", verdicts(outcomes))
 	require.Equal(t, []string{"POST " + origin.URL + "/ a"}, proxy.got())
 	require.Empty(t, origin.got())
+}
+
+func TestAnAnswerToNoRequestIsNotTakenForTheNext(t *testing.T) {
+	const ok = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"
+	for _, c := range []struct {
+		name, unasked  string
+		secure, atOnce bool
+		warned         bool
+	}{
+		{name: "later", unasked: ok, warned: true},
+		{name: "later over TLS", unasked: ok, secure: true, warned: true},
+		{name: "read ahead by TLS", unasked: ok, secure: true, atOnce: true, warned: true},
+		{name: "a farewell", unasked: "HTTP/1.1 408 Request Timeout\r\n\r\n"},
+		{name: "a line end", unasked: "\r\n"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			kept := make(chan net.Conn, 1)
+			server := unstarted(t, func(w http.ResponseWriter, _ *http.Request, body string) {
+				if body != "a" {
+					w.WriteHeader(http.StatusBadRequest)
+					return
+				}
+				conn, _, _ := http.NewResponseController(w).Hijack()
+				if _, _ = io.WriteString(conn, ok); c.atOnce {
+					_, _ = io.WriteString(conn, c.unasked)
+				}
+				kept <- conn
+			})
+			var files []string
+			if c.secure {
+				files = secured(t, server.Server)
+			} else {
+				server.Start()
+			}
+			notices := connector.NewNotices(func(connector.Notice) {})
+			opened, err := OpenSink(t.Context(), connector.SinkConfig{Client: declared(server.URL, files...), Sink: &single, Notices: notices})
+			require.NoError(t, err)
+			outcomes := make([]error, 3)
+			opened.Publish(t.Context(), posts("a"), outcomes[:1])
+			conn := <-kept
+			defer conn.Close()
+			if !c.atOnce {
+				_, _ = io.WriteString(conn, c.unasked)
+				require.Eventually(t, func() bool { return readable(opened.(*sink).socket) }, 10*time.Second, time.Millisecond)
+			}
+			opened.Publish(t.Context(), posts("b", "c"), outcomes[1:])
+			require.Equal(t, c.warned, opened.(*sink).conn == nil, "such a server gets one request on a connection")
+			require.NoError(t, opened.Close(t.Context()))
+			require.Equal(t, "+--", verdicts(outcomes))
+			require.Equal(t, c.warned, len(notices.List()) > 0)
+		})
+	}
 }
