@@ -2,6 +2,7 @@ package intake
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"errors"
 	"log/slog"
@@ -132,6 +133,8 @@ func (r *request) answer(w http.ResponseWriter, err error) {
 		t.write(w, r.status())
 	case errors.Is(err, errRejected):
 		t.unavailable(w, r.retryAfter(), err)
+	case errors.Is(err, context.Canceled) && r.ctx.Err() != nil && r.lasting.Err() == nil:
+		t.unavailable(w, time.Second, errHungUp)
 	case errors.Is(err, errStopped) || len(r.sources) == 0 || r.sources[0].stopping.Err() != nil:
 		r.gone(w)
 	default:

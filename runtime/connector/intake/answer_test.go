@@ -1,10 +1,12 @@
 package intake
 
 import (
+	"bufio"
 	"context"
 	"encoding/json"
 	"errors"
 	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -125,4 +127,42 @@ func TestWindowAndTimeoutOfACKMode(t *testing.T) {
 		ack.Records(<-c).Resolve(nil)
 		require.Equal(t, counts{200, 1, 0, 1}, <-second)
 	})
+}
+
+// postAndClose closes its side of the connection behind a request, as nc does. It returns once the server has seen that.
+func postAndClose(t *testing.T, server *Server) (answer func() (int, string)) {
+	seen := make(chan struct{})
+	site := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		context.AfterFunc(r.Context(), func() { close(seen) })
+		server.ServeHTTP(w, r)
+	}))
+	site.Config.ConnContext = cancellable
+	site.Start()
+	t.Cleanup(site.Close)
+	conn, err := net.Dial("tcp", site.Listener.Addr().String())
+	require.NoError(t, err)
+	_, err = io.WriteString(conn, "POST /in HTTP/1.1\r\nHost: in.test\r\nContent-Length: 2\r\n\r\n{}")
+	require.NoError(t, errors.Join(err, conn.(*net.TCPConn).CloseWrite()))
+	<-seen
+	return func() (int, string) {
+		defer conn.Close()
+		response, err := http.ReadResponse(bufio.NewReader(conn), nil)
+		require.NoError(t, err)
+		body, _ := io.ReadAll(response.Body)
+		return response.StatusCode, string(body)
+	}
+}
+
+func TestASenderThatClosesItsSideGetsTheTrueAnswer(t *testing.T) {
+	c := make(confirming, 1)
+	answer := postAndClose(t, jsonEndpoint(t, Options{}, c))
+	ack.Records(<-c).Resolve(nil)
+	status, body := answer()
+	require.Equal(t, http.StatusOK, status, body)
+
+	full := &graph{block: make(chan struct{}), entered: make(chan struct{}, 1)}
+	status, body = postAndClose(t, jsonEndpoint(t, Options{}, full))()
+	require.Equal(t, http.StatusServiceUnavailable, status)
+	require.Contains(t, body, "the sender had closed its side")
+	require.Empty(t, full.got())
 }

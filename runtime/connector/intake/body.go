@@ -78,7 +78,7 @@ func (r *request) read() error {
 		_ = r.writer.SetReadDeadline(r.deadline)
 	}
 	// An abort that comes after this look also comes after the deadline, and replaces it.
-	if err := r.ctx.Err(); err != nil {
+	if err := r.lasting.Err(); err != nil {
 		return err
 	}
 	from := r.body

@@ -36,9 +36,9 @@ func (r *request) launch(s *Source, payloads connector.Payloads) error {
 		return err
 	}
 	f := flight{source: s, weight: min(int64(r.count), s.windowSize), deadline: time.Now().Add(s.timeout)}
-	ctx, cancel := context.WithDeadline(r.ctx, f.deadline)
+	ctx, cancel := context.WithDeadline(r.lasting, f.deadline)
 	defer cancel()
-	err := s.window.Acquire(ctx, f.weight)
+	err := r.awaitWindow(&f)
 	if err == nil {
 		if f.Attempt, err = s.admission.Admit(ctx, payloads); err == nil {
 			r.flights, r.piece.Records = append(r.flights, f), f.Len()
@@ -52,6 +52,17 @@ func (r *request) launch(s *Source, payloads connector.Payloads) error {
 	return err
 }
 
+// awaitWindow takes the part of a flight. A sender that has closed its side gets it only if it is free: most of those have
+// gone, and will send their records again.
+func (r *request) awaitWindow(f *flight) error {
+	if f.source.window.TryAcquire(f.weight) {
+		return nil
+	}
+	ctx, cancel := context.WithDeadline(r.ctx, f.deadline)
+	defer cancel()
+	return f.source.window.Acquire(ctx, f.weight)
+}
+
 // land waits until every record in flight has an outcome. Sources may stop meanwhile: their rows are
 // flushed only after that.
 func (r *request) land() {
@@ -60,7 +71,7 @@ func (r *request) land() {
 	}
 	r.standAside()
 	for _, f := range r.flights {
-		ctx, cancel := context.WithDeadline(r.ctx, f.deadline)
+		ctx, cancel := context.WithDeadline(r.lasting, f.deadline)
 		if settled, _ := f.Wait(ctx, f.source.timeout); !settled {
 			f.Abandon(&failure.AckTimeout{Elapsed: f.source.timeout})
 		}

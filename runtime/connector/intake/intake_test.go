@@ -448,7 +448,7 @@ func FuzzLines(f *testing.F) {
 		server, g := NewServer(NewTable(0), Options{Piece: piece}), &graph{}
 		source := &Source{admission: g, stopping: context.Background(), aborted: context.Background()}
 		in := &request{
-			server: server, ctx: context.Background(), body: &dribble{bytes.NewReader(body), piece}, length: -1,
+			server: server, ctx: context.Background(), lasting: context.Background(), body: &dribble{bytes.NewReader(body), piece}, length: -1,
 			writer: http.NewResponseController(nil), sources: []slot{{Source: source}},
 		}
 		require.NoError(t, in.take(true))

@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -19,10 +20,14 @@ import (
 // errNotAdmitted stands for a failure of an ingestor that only the log explains.
 var errNotAdmitted = errors.New("the ingestor cannot take records at present")
 
+// errHungUp tells why a request did not wait. A sender that has gone cannot be told from one that has closed its side.
+var errHungUp = errors.New("the records had to wait, and the sender had closed its side of the connection")
+
 // request is one accepted POST on its way to the sources of its entry.
 type request struct {
 	server    *Server
-	ctx       context.Context
+	ctx       context.Context // also ends when the sender closes its side, after which it may still read the answer
+	lasting   context.Context // ends only when nobody can get the answer, or by an abort
 	body      io.Reader
 	writer    *http.ResponseController
 	cancel    context.CancelFunc
@@ -97,25 +102,32 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) *stream {
 	return nil
 }
 
-// cancelKey finds the function that cancels the context of a connection.
-type cancelKey struct{}
+// connectionKey finds the connection of a request.
+type connectionKey struct{}
+
+// connection has the context of which net/http derives those that it ends with the last byte of the sender.
+type connection struct {
+	ctx    context.Context
+	cancel context.CancelFunc
+}
 
 // cancellable returns the context of a connection. Its parent never ends, so it needs no release.
 func cancellable(ctx context.Context, _ net.Conn) context.Context {
 	ctx, cancel := context.WithCancel(ctx)
-	return context.WithValue(ctx, cancelKey{}, cancel)
+	return context.WithValue(ctx, connectionKey{}, connection{ctx, cancel})
 }
 
 func (s *Server) post(w http.ResponseWriter, r *http.Request, candidates []*Source) {
 	// A request of HTTP/1 is aborted with its connection. A context of its own costs 2 % of the time of 100 lines.
 	ctx := r.Context()
-	cancel, shared := ctx.Value(cancelKey{}).(context.CancelFunc)
+	whole, shared := ctx.Value(connectionKey{}).(connection)
 	if !shared || r.ProtoMajor != 1 {
-		ctx, cancel = context.WithCancel(ctx)
-		defer cancel()
+		ctx, whole.cancel = context.WithCancel(ctx)
+		whole.ctx = ctx
+		defer whole.cancel()
 	}
 	in := &request{
-		server: s, ctx: ctx, cancel: cancel, body: r.Body, from: r, writer: http.NewResponseController(w),
+		server: s, ctx: ctx, lasting: whole.ctx, cancel: whole.cancel, body: r.Body, from: r, writer: http.NewResponseController(w),
 		length: r.ContentLength, arrived: time.Now().UnixNano(), sources: make([]slot, 0, len(candidates)),
 	}
 	defer in.end()
@@ -131,8 +143,7 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request, candidates []*Sour
 		return
 	}
 	if !in.sit(candidates) {
-		in.conclude(w)
-		in.gone(w)
+		in.answer(w, cmp.Or(in.ctx.Err(), errStopped))
 		return
 	}
 	for _, source := range in.sources {

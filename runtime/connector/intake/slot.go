@@ -77,7 +77,7 @@ func (r *request) enterSuccessor(stopped *Source) *Source {
 func (r *request) abort() {
 	r.ending.Lock()
 	defer r.ending.Unlock()
-	if !r.concluded && r.ctx.Err() == nil {
+	if !r.concluded && r.lasting.Err() == nil {
 		r.cancel()
 		_ = r.writer.SetReadDeadline(time.Now())
 	}

@@ -95,6 +95,7 @@ func (c *stream) run() {
 	defer c.server.connections.Add(-1)
 	c.ctx, c.cancel = context.WithCancel(c.listener.aborted)
 	defer c.cancel()
+	c.lasting = c.ctx
 	defer context.AfterFunc(c.listener.closing, func() { c.socket.End(socket.GoingAway, errShutdown) })()
 	reading, ended := context.WithCancel(context.Background())
 	var helpers sync.WaitGroup
