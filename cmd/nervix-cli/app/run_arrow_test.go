@@ -10,7 +10,10 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 	"github.com/apache/arrow-go/v18/arrow/ipc"
 	"github.com/apache/arrow-go/v18/arrow/memory"
+	"github.com/apache/arrow-go/v18/parquet"
+	"github.com/apache/arrow-go/v18/parquet/file"
 	"github.com/apache/arrow-go/v18/parquet/pqarrow"
+	"github.com/apache/arrow-go/v18/parquet/schema"
 	"github.com/stretchr/testify/require"
 )
 
@@ -100,4 +103,32 @@ func TestTypedColumnsOfOneNameAreKept(t *testing.T) {
 		require.Contains(t, errs, "column 3 is headed 'id' too; that name reads column 1, and id_column_3 the other")
 	}
 	d.gives(`{"id_column_3":1,"id":2,"id_column_3_column_3":3}`, "", "a.csv")
+}
+
+func TestJSONAndEnumsOfParquetAreReadAtAnyDepth(t *testing.T) {
+	leaf := func(name string, of schema.LogicalType) schema.Node {
+		return schema.Must(schema.NewPrimitiveNodeLogical(name, parquet.Repetitions.Required, of, parquet.Types.ByteArray, -1, -1))
+	}
+	document, enum := schema.JSONLogicalType{}, schema.EnumLogicalType{}
+	inner := schema.FieldList{leaf("doc", document), leaf("kind", enum), leaf("raw", schema.NoLogicalType{})}
+	root := schema.MustGroup(schema.NewGroupNode("row", parquet.Repetitions.Required, schema.FieldList{
+		schema.MustGroup(schema.NewGroupNode("s", parquet.Repetitions.Required, inner, -1)),
+		schema.MustGroup(schema.ListOf(leaf("l", document), parquet.Repetitions.Required, -1)),
+		schema.MustGroup(schema.MapOf("m", leaf("key", enum), leaf("value", document), parquet.Repetitions.Required, -1)),
+		leaf("e", enum),
+	}, -1))
+	d := newDesk(t, nil)
+	to, err := os.Create("a.parquet")
+	require.NoError(t, err)
+	writer := file.NewParquetWriter(to, root)
+	group := writer.AppendRowGroup()
+	for _, value := range []string{`{"a":1}`, "ON", "x", "[2]", "K", "true", "OFF"} {
+		column, err := group.NextColumn()
+		require.NoError(t, err)
+		_, err = column.(*file.ByteArrayColumnChunkWriter).WriteBatch([]parquet.ByteArray{[]byte(value)}, []int16{column.Descr().MaxDefinitionLevel()}, []int16{0})
+		require.NoError(t, err)
+	}
+	require.NoError(t, writer.Close())
+	d.gives(`{"s":{"doc":{"a":1},"kind":"ON","raw":"eA=="},"l":[[2]],"m":[{"key":"K","value":true}],"e":"OFF"}`, "", "a.parquet")
+	d.gives(`{"s.doc.a":1}`, "", "a.parquet", "--fields", "s.doc.a")
 }

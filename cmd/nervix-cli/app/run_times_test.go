@@ -7,16 +7,19 @@ func TestANameBehindATimeIsNoPartOfIt(t *testing.T) {
 	add := func(line, clock string, told ...string) {
 		trials[line] = trial{"a.log", line, flags("--year", "2026", "--fields", "time"), 0, `{"time":"2026-03-01T` + clock + `:05+00:00"}`, told}
 	}
-	for _, host := range []string{"pm-db", "pm1", "pm.example.com", "pm_db", "pm-01", "pmü", "pm", "EST-DB01", "EST1", "EST", "IST-01", "GMT-1a", "2001:db8::1", "2019-srv"} {
+	for _, host := range []string{"pm-db", "pm1", "pm.example.com", "pm_db", "pm-01", "pmü", "pm", "EST-DB01", "EST1", "IST-01", "GMT-1a", "2001:db8::1", "2019-srv"} {
 		add("Mar  1 10:00:05 "+host+" sshd[1]: x", "10:00")
 	}
 	add("Mar  1 12:00:05 am-web01 sshd[1]: x", "12:00")
 	add("Mar  1 10:00:05 pm kernel: x", "10:00")
 	add("Mar  1 10:00:05 PM error: x", "22:00")
+	add("Mar  1 10:00:05 EST sshd[1]: x", "10:00", "'EST' behind")
+	add("2026-03-01 10:00:05 pm[7]: x", "10:00", "'pm' behind")
+	add("2026-03-01 10:00:05 PM: x", "22:00", "'PM' is read")
 	add("Sun Mar  1 10:00:05 PM CET 2026 x", "21:00")
 	for rest, clock := range map[string]string{
-		"PM2 log:": "10:00", "pm[7]: x": "10:00", "pm=4": "10:00", "UTC-5f3e.1a-LOG: x": "10:00",
-		"PM: x": "22:00", "p.m. x": "22:00", "PM. x": "22:00", "PM-01:00 x": "23:00", "CET[7] x": "09:00", "GMT-2 x": "12:00",
+		"PM2 log:": "10:00", "pm=4": "10:00", "UTC-5f3e.1a-LOG: x": "10:00",
+		"p.m. x": "22:00", "PM. x": "22:00", "PM-01:00 x": "23:00", "CET[7] x": "09:00", "GMT-2 x": "12:00",
 		"p. m. x": "22:00", "p.\u00a0m. x": "22:00",
 	} {
 		add("2026-03-01 10:00:05 "+rest, clock)

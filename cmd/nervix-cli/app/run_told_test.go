@@ -130,7 +130,7 @@ func TestPointsBesideDecimalCommasAreToldWithEverySeparator(t *testing.T) {
 		"tabs":      {"a.tsv", "Preis\tMenge / 1,5\t1.234", nil, 0, row, told},
 		"commas":    {"a.csv", `Preis,Menge / "1,5",1.234`, nil, 0, row, told},
 		"corrected": {"a.tsv", "Preis\tMenge / 1,5\t1.234", flags("--decimal", ","), 0, `{"Preis":1.5,"Menge":1234}`, nil},
-		"no comma":  {"a.tsv", "Preis\tMenge / 1\t1.234", nil, 0, `{"Preis":1,"Menge":1.234}`, nil},
+		"no comma":  {"a.tsv", "Preis\tMenge / 1\t1.234", nil, 0, `{"Preis":1,"Menge":1.234}`, told[:1]},
 	})
 }
 

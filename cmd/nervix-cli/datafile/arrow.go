@@ -35,15 +35,8 @@ type arrowTable struct {
 	next func() (arrow.RecordBatch, error)
 	// int96 tells of the columns whose twelve bytes are instants.
 	int96 map[int]bool
-	// documents tells of the columns of Parquet whose texts are JSON.
-	documents map[int]bool
-	// durations holds the types of the columns whose integers are durations.
-	durations map[int]arrow.DataType
-}
-
-// holdsDocuments reports whether the file declares a column as JSON.
-func (t *arrowTable) holdsDocuments(column int) bool {
-	return t.documents[column] || isDocument(t.schema.Field(column).Type)
+	// declared holds the types of the columns that the Arrow module reads as others with the same layout.
+	declared map[int]arrow.DataType
 }
 
 // names returns a distinct one for each column.
@@ -61,7 +54,7 @@ func (t *arrowTable) typeAt(column int) arrow.DataType {
 	if t.int96[column] {
 		return arrow.FixedWidthTypes.Timestamp_ns
 	}
-	return cmp.Or(t.durations[column], t.schema.Field(column).Type)
+	return cmp.Or(t.declared[column], t.schema.Field(column).Type)
 }
 
 // hasFloats reports whether the column of a name holds floats.
@@ -70,15 +63,18 @@ func (t *arrowTable) hasFloats(name string) bool {
 	return column >= 0 && arrow.IsFloating(t.typeAt(column).ID())
 }
 
+func (t *arrowTable) column(batch arrow.RecordBatch, column int) arrow.Array {
+	if declared := t.declared[column]; declared != nil {
+		return array.MakeFromData(retyped(batch.Column(column).Data(), declared))
+	}
+	return batch.Column(column)
+}
+
 // values returns the appender of a column of a batch. times has the zone of the dates and times that name none.
 func (t *arrowTable) values(batch arrow.RecordBatch, column int, times *Times) appender {
-	if duration := t.durations[column]; duration != nil {
-		counts := batch.Column(column).Data()
-		return nullable(array.MakeFromData(array.NewData(duration, counts.Len(), counts.Buffers(), nil, counts.NullN(), counts.Offset())), times)
-	}
 	instants, is := batch.Column(column).(*array.FixedSizeBinary)
 	if !is || !t.int96[column] {
-		return nullable(batch.Column(column), times)
+		return nullable(t.column(batch, column), times)
 	}
 	return orNull(instants, func(to []byte, row int) []byte { return appendTime(to, int96Time(instants.Value(row))) })
 }
@@ -192,21 +188,22 @@ func (in *Input) openParquet(from parquet.ReaderAtSeeker) error {
 	if err != nil {
 		return err
 	}
-	documents, err := documentsAsTexts(opened.MetaData())
-	if err != nil {
-		return err
-	}
 	reader, err := pqarrow.NewFileReader(opened, pqarrow.ArrowReadProperties{BatchSize: pieceRecords}, allocator)
 	if err != nil {
 		return err
 	}
-	durations, err := durationsAsIntegers(reader, opened.MetaData())
+	declared, err := durationsAsIntegers(reader, opened.MetaData())
 	if err != nil {
 		return err
 	}
+	for i := range reader.Manifest.Fields {
+		if t := withTexts(&reader.Manifest.Fields[i], opened.MetaData().Schema); t != nil {
+			declared[i] = t
+		}
+	}
 	batches, err := reader.GetRecordReader(context.Background(), nil, nil)
 	if err == nil {
-		in.batches = &arrowTable{schema: batches.Schema(), next: batches.Read, int96: int96, documents: documents, durations: durations}
+		in.batches = &arrowTable{schema: batches.Schema(), next: batches.Read, int96: int96, declared: declared}
 	}
 	return err
 }
@@ -230,38 +227,61 @@ func hasDuration(field pqarrow.SchemaField) bool {
 	return field.Field.Type.ID() == arrow.DURATION || slices.ContainsFunc(field.Children, hasDuration)
 }
 
+// withTexts returns the type of a field with the JSON and the enums at any depth in it, which the Arrow module reads as
+// binary; nil if it has none.
+func withTexts(field *pqarrow.SchemaField, columns *schema.Schema) arrow.DataType {
+	if id := field.Field.Type.ID(); id == arrow.BINARY || id == arrow.STRING {
+		switch columns.Column(field.ColIndex).LogicalType().(type) {
+		case schema.JSONLogicalType:
+			return documentType
+		case schema.EnumLogicalType:
+			return arrow.BinaryTypes.String
+		}
+	}
+	children, changed := make([]arrow.Field, len(field.Children)), false
+	for i := range children {
+		children[i] = *field.Children[i].Field
+		if t := withTexts(&field.Children[i], columns); t != nil {
+			children[i].Type, changed = t, true
+		}
+	}
+	if !changed {
+		return nil
+	}
+	switch t := field.Field.Type.(type) {
+	case *arrow.StructType:
+		return arrow.StructOf(children...)
+	case *arrow.ListType, *arrow.MapType: // a map is read as the list of its entries
+		return arrow.ListOfField(children[0])
+	case *arrow.LargeListType:
+		return arrow.LargeListOfField(children[0])
+	case *arrow.FixedSizeListType:
+		return arrow.FixedSizeListOfField(t.Len(), children[0])
+	}
+	return nil
+}
+
+// retyped returns values as those of another type with the same layout.
+func retyped(values arrow.ArrayData, t arrow.DataType) arrow.ArrayData {
+	if arrow.TypeEqual(values.DataType(), t) {
+		return values
+	}
+	children := slices.Clone(values.Children())
+	for i := range children {
+		children[i] = retyped(children[i], t.(arrow.NestedType).Fields()[i].Type)
+	}
+	return array.NewData(t, values.Len(), values.Buffers(), children, values.NullN(), values.Offset())
+}
+
 // int96AsBytes declares the INT96 columns at the top as twelve bytes, which are encoded alike, and returns their indexes.
 // The Arrow module would read them as nanoseconds, and refuse the whole file for one date such as 9999-12-31.
 func int96AsBytes(meta *metadata.FileMetaData) (map[int]bool, error) {
-	return redeclare(meta, func(leaf *schema.PrimitiveNode) schema.Node {
-		if leaf.PhysicalType() != parquet.Types.Int96 {
-			return nil
-		}
-		return schema.NewFixedLenByteArrayNode(leaf.Name(), leaf.RepetitionType(), int32(parquet.Int96SizeBytes), leaf.FieldID())
-	})
-}
-
-// documentsAsTexts declares the JSON columns at the top as texts, and returns their indexes. The Arrow module would read
-// them as binary.
-func documentsAsTexts(meta *metadata.FileMetaData) (map[int]bool, error) {
-	return redeclare(meta, func(leaf *schema.PrimitiveNode) schema.Node {
-		if !leaf.LogicalType().Equals(schema.JSONLogicalType{}) {
-			return nil
-		}
-		return schema.Must(schema.NewPrimitiveNodeLogical(leaf.Name(), leaf.RepetitionType(), schema.StringLogicalType{}, parquet.Types.ByteArray, -1, leaf.FieldID()))
-	})
-}
-
-// redeclare replaces the single values at the top for which a function gives another node, and returns their indexes.
-func redeclare(meta *metadata.FileMetaData, other func(*schema.PrimitiveNode) schema.Node) (map[int]bool, error) {
 	root, columns := meta.Schema.Root(), map[int]bool{}
 	fields := make(schema.FieldList, root.NumFields())
 	for i := range fields {
 		fields[i] = root.Field(i)
-		if leaf, is := fields[i].(*schema.PrimitiveNode); is && leaf.RepetitionType() != parquet.Repetitions.Repeated {
-			if node := other(leaf); node != nil {
-				fields[i], columns[i] = node, true
-			}
+		if leaf, is := fields[i].(*schema.PrimitiveNode); is && leaf.RepetitionType() != parquet.Repetitions.Repeated && leaf.PhysicalType() == parquet.Types.Int96 {
+			fields[i], columns[i] = schema.NewFixedLenByteArrayNode(leaf.Name(), leaf.RepetitionType(), int32(parquet.Int96SizeBytes), leaf.FieldID()), true
 		}
 	}
 	if len(columns) == 0 {
@@ -331,8 +351,8 @@ func (in *Input) arrowObjects(fields []revision.WireField) (Cutter, error) {
 					times = new(Times)
 				}
 				value := in.batches.values(batch, m.column, times)
-				if m.field.Type == revision.WireTypeObject && in.batches.holdsDocuments(m.column) {
-					value = documentAppender(batch.Column(m.column))
+				if m.field.Type != revision.WireTypeObject && isDocument(in.batches.typeAt(m.column)) { // a field of text takes its spelling
+					value = nullable(in.batches.column(batch, m.column).(array.ExtensionArray).Storage(), times)
 				}
 				values = append(values, value)
 			}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
+	"github.com/apache/arrow-go/v18/arrow/extensions"
 	"github.com/go-json-experiment/json/jsontext"
 
 	"nervix/generated/datatype"
@@ -29,7 +30,7 @@ func (f *Inference) sampleArrow(in *Input, records int) error {
 		tallies := f.talliesOf(names)
 		for i, tally := range tallies {
 			t, fits := typeOf(in.batches.typeAt(i))
-			if fits = fits && !in.batches.holdsDocuments(i); !fits {
+			if !fits {
 				t = text
 			}
 			if in.batches.typeAt(i).ID() != arrow.NULL { // which leaves the type as open as no value does
@@ -43,9 +44,6 @@ func (f *Inference) sampleArrow(in *Input, records int) error {
 			for i, name := range names {
 				value, tally, from := in.batches.values(batch, i, new(Times)), tallies[i], in.batches.typeAt(i)
 				t, fits := typeOf(from)
-				if in.batches.holdsDocuments(i) {
-					value, fits = documentAppender(batch.Column(i)), false
-				}
 				for row := range rows {
 					seen, at := value(nil, row), sight{in, line + row + 1}
 					if string(seen) != "null" && fits {
@@ -147,7 +145,7 @@ var kinds = map[arrow.Type]datatype.Kind{
 	arrow.TIMESTAMP: datatype.KindDatetime, arrow.DATE32: datatype.KindDatetime, arrow.DATE64: datatype.KindDatetime,
 }
 
-// typeOf returns the type that holds the values of an Arrow type; false for structs, maps and lists of them.
+// typeOf returns the type that holds the values of an Arrow type; false for JSON, structs, maps and lists of them.
 func typeOf(t arrow.DataType) (datatype.Type, bool) {
 	if decimal, is := t.(arrow.DecimalType); is && decimal.GetScale() == 0 {
 		return integer, true
@@ -157,7 +155,7 @@ func typeOf(t arrow.DataType) (datatype.Type, bool) {
 	}
 	switch t := t.(type) {
 	case arrow.ExtensionType:
-		return text, true
+		return text, !isDocument(t)
 	case *arrow.DictionaryType:
 		return typeOf(t.ValueType)
 	case arrow.ListLikeType:
@@ -200,6 +198,8 @@ func appenderOf(column arrow.Array, times *Times) appender {
 		return func(to []byte, row int) []byte { return appendFloat(to, float64(c.Value(row)), 32) }
 	case *array.Float16:
 		return func(to []byte, row int) []byte { return appendFloat(to, float64(c.Value(row).Float32()), 32) }
+	case *extensions.JSONArray:
+		return documentAppender(c.Storage())
 	case array.ExtensionArray:
 		return func(to []byte, row int) []byte { return appendText(to, c.ValueStr(row)) }
 	case *array.Timestamp:
@@ -245,17 +245,13 @@ func appenderOf(column arrow.Array, times *Times) appender {
 
 // documentAppender appends the texts of a column of JSON as the values that they are. One that is no JSON leaves no
 // value, and the decoder refuses the row.
-func documentAppender(column arrow.Array) appender {
-	texts := column
-	if extended, is := column.(array.ExtensionArray); is {
-		texts = extended.Storage()
-	}
-	return orNull(column, func(to []byte, row int) []byte {
+func documentAppender(texts arrow.Array) appender {
+	return func(to []byte, row int) []byte {
 		if value := jsontext.Value(texts.ValueStr(row)); value.IsValid(lenient...) {
 			return append(to, value...)
 		}
 		return to
-	})
+	}
 }
 
 func listAppender(column array.ListLike, times *Times) appender {

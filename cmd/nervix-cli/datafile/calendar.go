@@ -172,6 +172,7 @@ func (s *speller) date(t *stamp) bool {
 		t.year, t.month, t.day, t.timed = first/1e4, first/100%100, first%100, s.exactly(6, &clock)
 		t.seconds = clock/1e4*3600 + clock/100%100*60 + clock%100
 		s.fraction(t)
+		t.digitsEnd = s.at
 		return t.timed && clock < 240000 && clock/100%100 < 60 && clock%100 < 60
 	}
 	if !s.take("-/. ") {

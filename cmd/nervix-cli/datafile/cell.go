@@ -76,12 +76,49 @@ var (
 	groupedNumber = regexp.MustCompile(`^[-+]?(?:\d+|[1-9]\d{0,2}(?:\.\d{3})+)(?:,\d+)?(?:[eE][-+]?\d+)?$`)
 	// decimalComma finds a comma that cannot group thousands.
 	decimalComma = regexp.MustCompile(`(?m)(?:^|;) *"?-?(?:[\d.]+,(?:\d\d?|\d{4,})|(?:0|\d{4,}|\d+\.[\d.]+),\d+)"? *(?:;|\r|$)`)
-	// decimalPoint finds a point that cannot.
-	decimalPoint = regexp.MustCompile(`(?m)(?:^|;) *"?-?(?:\d+\.(?:\d\d?|\d{4,})|(?:0|\d{4,})\.\d+)"? *(?:;|\r|$)`)
-	// dottedDate is written in countries that have points between thousands.
-	dottedDate = regexp.MustCompile(`^ *"?\d\d?\.\d\d?\.\d{4}\b`)
-	thousands  = regexp.MustCompile(`^[-+]?[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$`)
+	thousands    = regexp.MustCompile(`^[-+]?[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$`)
 )
+
+// hasDecimalPoint reports whether a cell of a table is a number whose point cannot group thousands.
+func hasDecimalPoint(text []byte, separator byte) bool {
+	ends := func(b byte) bool { return b == separator || b == '\n' || b == '\r' }
+	for at := 0; ; {
+		next := bytes.IndexByte(text[at:], '.')
+		if next < 0 {
+			return false
+		}
+		front := bytes.TrimRight(text[:at+next], "0123456789")
+		whole := text[len(front) : at+next]
+		at += next + 1
+		fraction, rest := leadingDigits(text[at:])
+		if len(fraction) == 0 || len(fraction) == 3 && len(whole) > 0 && len(whole) <= 3 && whole[0] != '0' {
+			continue
+		}
+		padding := strings.ReplaceAll(` "`, string(separator), "")
+		front, rest = bytes.TrimRight(front, padding+"+-"), bytes.TrimLeft(rest, padding)
+		if (len(front) == 0 || ends(front[len(front)-1])) && (len(rest) == 0 || ends(rest[0])) {
+			return true
+		}
+	}
+}
+
+// groupsThousands reports whether a column has numbers such as 950 and 1.500, and no others. Fractions are written at
+// one width, or without zeros at their end.
+func groupsThousands(rows []row, column int) bool {
+	bare, padded := false, false
+	for _, r := range rows {
+		if column >= len(r.cells) || r.kinds[column] != numberKind {
+			continue
+		}
+		cell := r.cells[column]
+		if !groupedNumber.MatchString(cell) {
+			return false
+		}
+		pointed := strings.Contains(cell, ".")
+		bare, padded = bare || !pointed && cell != "0", padded || pointed && strings.HasSuffix(cell, "0")
+	}
+	return bare && padded
+}
 
 // noNumber stands for a cell that the decoder must refuse.
 var noNumber = []byte("?")

@@ -128,10 +128,10 @@ func (c Column) Nulled(read *Column) string {
 
 // Shortened tells of numbers that may be versions, and lose a zero; empty without any.
 func (c Column) Shortened() string {
-	if c.version == nil || c.Type.Kind != datatype.KindF64 {
+	if kind := c.Type.Kind; c.version == nil || kind != datatype.KindF64 && (!c.Verbatim || c.Usual().Type.Kind != datatype.KindF64) {
 		return ""
 	}
-	return fmt.Sprintf("'%s' is read as F64, which drops zeros at the end: %s; --type '%[1]s=STRING' keeps versions apart, and --type '%[1]s=F64' confirms the numbers", c.Name, c.version)
+	return shortened(c.Name, c.version)
 }
 
 // Impossible names a text that has the order of a time and is none; empty if there is none, or the order of a date is open.

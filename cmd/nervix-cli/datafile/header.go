@@ -109,11 +109,6 @@ func (l *layout) judgeFault(top head, titles bool) {
 	}
 }
 
-// hasCell reports whether one of the first rows has a cell of a form.
-func (l *layout) hasCell(form *regexp.Regexp) bool {
-	return slices.ContainsFunc(l.rows, func(r row) bool { return slices.ContainsFunc(r.cells, form.MatchString) })
-}
-
 func (l *layout) doubt(text string) { l.doubts = append(l.doubts, text) }
 
 func unusedSeparator(used byte) byte {

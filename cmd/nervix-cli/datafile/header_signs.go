@@ -1,6 +1,7 @@
 package datafile
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -10,9 +11,9 @@ import (
 
 var (
 	// usualNames are words of headers that are hardly ever a value.
-	usualNames = strings.Fields("id name key value code type date time title city country state email text description label tags tag url category status comment")
+	usualNames = strings.Fields("id name key value code type date time title city country state email text description label tags tag url category status comment count amount price quantity qty score")
 	// People write absences in place of any value, and answers in place of a truth.
-	absences = strings.Fields("absent missing unknown undefined unavailable invalid pending empty blank nil tbd tba n_a n_d never free")
+	absences = strings.Fields("absent missing unknown undefined unavailable invalid pending empty blank nil tbd tba n_a n_d never free err error fail failed fault timeout offline overflow")
 	answers  = strings.Fields("yes no y n t f on off ja nein oui non si maybe")
 )
 
@@ -46,6 +47,44 @@ func hasNoWords(rows []row, column int) (typed bool) {
 	return typed
 }
 
+var letterRuns, digitRuns = regexp.MustCompile(`\pL+`), regexp.MustCompile(`\d+`)
+
+// shapeOf is the same for sensor1 and probe22, and for ann@a.test and bob@b.test.
+func shapeOf(text string) string {
+	return digitRuns.ReplaceAllString(letterRuns.ReplaceAllString(text, "a"), "9")
+}
+
+// passesForValue reports whether a cell above texts is spelled as they are, and not as a name in its row is: it has the
+// digits or signs of one of them, or the capitals of all, which the name has not.
+func passesForValue(cell, name string, below []row, column int) bool {
+	if cell == "" || commonKind(below, column) != textKind {
+		return false
+	}
+	cased := strings.ToUpper(cell) != strings.ToLower(cell) && strings.ToUpper(name) != strings.ToLower(name)
+	alike := cased && len(name) > 2 && hasCapital(cell) != hasCapital(name) // n and pH go with names of any kind
+	for _, r := range below {
+		if column >= len(r.cells) || r.kinds[column] != textKind {
+			continue
+		}
+		value := r.cells[column]
+		if isMarked(cell) && isMarked(value) && (shapeOf(cell) == shapeOf(value) || len(cell) == len(value) || !nameLike.MatchString(cell)) {
+			return true
+		}
+		alike = alike && hasCapital(value) == hasCapital(cell) && isMarked(value) == isMarked(cell)
+	}
+	return alike
+}
+
+// passesForRecord reports whether a word above numbers may be an odd value, because another cell of its row passes for a value.
+func (r *row) passesForRecord(word string, below []row) bool {
+	for column, cell := range r.cells {
+		if passesForValue(cell, word, below, column) {
+			return true
+		}
+	}
+	return false
+}
+
 // provesHeader reports whether a row of texts is a header beyond doubt: no cell is also a value of its column, and one
 // is a name that could not be such a value, or all of several are spelled unlike their values.
 func (r *row) provesHeader(below []row) (proven bool) {
@@ -58,7 +97,7 @@ func (r *row) provesHeader(below []row) (proven bool) {
 		case slices.ContainsFunc(below, func(other row) bool { return column < len(other.cells) && other.cells[column] == cell }):
 			return false
 		case slices.Contains(absences, word), kind == truthKind && slices.Contains(answers, word), slices.ContainsFunc(strings.Fields(cell), isNumber):
-		case isUsualName(cell), hasNoWords(below, column):
+		case isUsualName(cell), hasNoWords(below, column) && !r.passesForRecord(cell, below):
 			proven = true
 		case len(below) > 1 && spelledUnlike(cell, below, column) && !hasLengthOfAll(cell, below, column):
 			unlike++

@@ -28,9 +28,7 @@ type plainLines struct {
 	unread bool
 	// suffix is what was read behind the digits of the instant that was found last, and rest what was not.
 	suffix, rest []byte
-	// bare tells that some instant had no suffix. moving is the first suffix that stood apart from its instant and may have changed it.
-	bare   bool
-	moving string
+	habit        habit
 	// doubted tells that a notice has named a time that is not read.
 	doubted bool
 	time    []byte
@@ -135,7 +133,7 @@ func (p *plainLines) read(text []byte) (stamp, bool) {
 	if times.Pattern == nil {
 		s := speller{text: text}
 		found, is := s.stamp()
-		if p.suffix, p.rest = nil, nil; is && found.digitsEnd > 0 {
+		if p.suffix, p.rest = nil, nil; is && found.timed {
 			p.suffix, p.rest = text[found.digitsEnd:s.at], text[s.at:]
 		}
 		return found, is && found.timed
@@ -165,7 +163,7 @@ func (p *plainLines) date(found *finding) {
 	if found.unclear != nil && times.Zone == nil && len(p.in.told) < mostNotices {
 		p.in.notice("'%s' behind the time names no zone for certain, and the time is read as UTC; --zone names one, such as Europe/London", found.unclear)
 	}
-	p.doubtSuffix(found)
+	p.doubtSuffix(&found.stamp)
 	keyed := bytes.TrimRight(found.before, `"`)
 	if p.inner && p.time == nil && !bytes.HasSuffix(keyed, []byte("time=")) && !bytes.HasSuffix(keyed, []byte("ts=")) {
 		p.in.notice("the time of a line is the first instant in it; --time-format names the spelling of another")

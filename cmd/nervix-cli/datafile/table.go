@@ -3,7 +3,6 @@ package datafile
 import (
 	"bytes"
 	"cmp"
-	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -19,7 +18,6 @@ import (
 	"nervix/runtime/text/csv"
 )
 
-// cell is one value of a table of text.
 // scanner finds the rows of a table of text.
 type scanner interface {
 	// scan appends the cells of the first row, and returns its bytes: 0 when the text does not hold all of it. An empty
@@ -39,10 +37,11 @@ type textTable struct {
 	known []Column
 	rare  map[string]bool
 	// commas tells that numbers are guessed to have decimal commas. doubtful tells that the first ones leave room for the
-	// other mark: a table with semicolons has both marks, or none that cannot group thousands; any other has such commas only.
+	// other mark: they have both marks, or none that cannot group thousands.
 	commas, doubtful bool
-	// tabs tells that the separator is a tab. Many writers of such tables know no quoting.
-	tabs bool
+	// grouped tells of each column that its own numbers do, whatever the others have.
+	grouped []bool
+	joins   joins
 }
 
 // openTable reads the header. wanted are the fields that tell it from a title.
@@ -90,9 +89,14 @@ func (in *Input) layout(wanted []revision.WireField) (layout, error) {
 
 func (in *Input) delimitedTable(l *layout, wanted []revision.WireField) *textTable {
 	first := l.firstRow()
-	table := &textTable{scanner: &delimited{csv.Scanner{Separator: l.separator, Padded: first.padded, NoQuotes: in.options.NoQuotes}}, header: first.cells, tabs: l.separator == '\t'}
-	if table.tabs && slices.ContainsFunc(first.cells, func(cell string) bool { return strings.ContainsAny(cell, "\r\n") }) {
-		in.doubtQuotes(table, in.lines+countLines(in.text[:first.from]))
+	table := &textTable{scanner: &delimited{csv.Scanner{Separator: l.separator, Padded: first.padded, NoQuotes: in.options.NoQuotes}}, header: first.cells}
+	if !in.options.NoQuotes {
+		table.joins = joins{separator: l.separator, width: len(first.cells)}
+	}
+	if !l.headless {
+		row := in.text[first.from:first.end]
+		cells, _, err := table.scan(row, true, nil)
+		table.joins.note(in, row, cells, err, in.lines+countLines(in.text[:first.from]))
 	}
 	if l.headless {
 		table.header, first.end, first.cells = nil, first.from, make([]string, len(first.cells))
@@ -110,25 +114,16 @@ func (in *Input) delimitedTable(l *layout, wanted []revision.WireField) *textTab
 	for _, doubt := range l.doubts {
 		in.notice("%s", doubt)
 	}
-	if l.separator == ';' {
-		points := decimalPoint.Match(in.text)
-		if table.commas, table.doubtful = commaNumber.Match(in.text), !points; table.commas {
-			table.doubtful = points || !decimalComma.Match(in.text)
-		}
-	} else {
-		table.doubtful = (l.hasCell(decimalComma) || l.hasCell(dottedDate)) && !l.hasCell(decimalPoint)
+	points := hasDecimalPoint(in.text[first.end:], l.separator)
+	if table.commas, table.doubtful = l.separator == ';' && commaNumber.Match(in.text), !points; table.commas {
+		table.doubtful = points || !decimalComma.Match(in.text)
+	}
+	for column := range table.names {
+		table.grouped = append(table.grouped, groupsThousands(l.rows[l.first:], column))
 	}
 	in.text, in.lines = in.text[first.end:], in.lines+countLines(in.text[:first.end])
 	return table
 }
-
-// doubtQuotes tells of the first row of a table with tabs whose quotes may be meant as text. It stands behind some lines.
-func (in *Input) doubtQuotes(table *textTable, lines int) {
-	table.tabs = false
-	in.notice("the quote that begins a cell in line %d is read up to the next one, across tabs and lines; --no-quotes reads quotes as text", lines+1)
-}
-
-func joinsLines(c cell) bool { return c.Quoted && bytes.ContainsAny(c.Text, "\r\n") }
 
 func fixedTable(rows scanner, columns []Column) *textTable {
 	table := &textTable{scanner: rows, known: columns}
@@ -176,7 +171,7 @@ func (in *Input) mark(column int) (mark byte, guessed bool) {
 		}
 	}
 	if mark, given := in.options.Decimals[""]; given || !in.table.commas {
-		return mark, !given && in.table.doubtful
+		return mark, !given && (in.table.doubtful || column < len(in.table.grouped) && in.table.grouped[column])
 	}
 	return ',', true
 }
@@ -208,8 +203,9 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 			if !full {
 				cells, size, err = table.row(in.text, in.ended, cells)
 			}
-			if table.tabs && size > 0 && (errors.Is(err, csv.ErrQuote) || slices.ContainsFunc(cells, joinsLines)) {
-				in.doubtQuotes(table, in.lines)
+			lines := countLines(in.text[:size])
+			if lines > 1 || size > 0 && (err != nil || size == len(in.text)) {
+				table.joins.note(in, in.text[:size], cells, err, in.lines)
 			}
 			repeats.note(in, size > 0 && table.repeated, size == 0 && !full)
 			if size > 0 && len(cells) == 0 && table.isEmptyRow(in.text[:size]) {
@@ -251,7 +247,7 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 					}
 				}
 			}
-			in.text, in.lines = in.text[size:], in.lines+countLines(in.text[:size])
+			in.text, in.lines = in.text[size:], in.lines+lines
 		}
 	}, nil
 }
@@ -286,6 +282,7 @@ func (in *Input) prepare(members []member) (unread []int) {
 		}
 		// A flag that asks for a number of a column that has codes gets their values.
 		m.refusesCodes = m.inferred.Type.Kind <= datatype.KindF64 && !m.inferred.Converted
+		m.versions = in.inference.versionsOf(m)
 	}
 	if lines, is := table.scanner.(*plainLines); is {
 		lines.unread = !slices.ContainsFunc(members, func(m member) bool { return m.column > 0 })
@@ -327,6 +324,9 @@ func (in *Input) appendObject(to []byte, members []member, cells []cell) []byte 
 		value := bytes.TrimSpace(c.Text)
 		if len(value) == 0 || (value[0]-'0' > 9 || options.Nulls != nil) && options.isNull(value, m.mark) {
 			continue
+		}
+		if m.versions != nil && m.versions.note(value, sight{in, in.lines + 1}) {
+			in.notice("%s", shortened(m.inferred.Name, m.versions.found))
 		}
 		switch to = append(to, m.key...); {
 		case m.field.Type == revision.WireTypeObject && m.inferred != nil:
@@ -406,6 +406,7 @@ type member struct {
 	inferred     *Column
 	usual        datatype.Kind
 	refusesCodes bool
+	versions     *versions
 	// mark is the decimal mark, and guessed tells that no notice has named it yet.
 	mark    byte
 	guessed bool

@@ -1,45 +1,79 @@
 package datafile
 
-import "bytes"
+import (
+	"bytes"
+	"fmt"
 
-// versions looks for numbers that may be versions. A program writes fractions at one width, or without zeros at their
-// end; 1.10 beside 1.9 or 1.1 is neither.
+	"nervix/generated/datatype"
+	"nervix/generated/revision"
+)
+
+// versions looks for numbers that may be versions or codes. A program writes fractions at one width, or without zeros at
+// their end; 1.10 beside 1.9 or 1.1 is neither, nor is 250.0 beside 250.
 type versions struct {
-	byMajor map[string]minors
+	// byMajor goes by the last bits of the whole number, so it has room for all. Two that share a place are mistaken
+	// for each other only in a column that mixes both ways.
+	byMajor *[256][minorSorts]minors
 	// found is such a number with a zero at its end; nil without one.
 	found *place
 }
 
-// minors is what is known of the digits behind one whole number.
+// minors is what is known of the digits behind one whole number. The lengths count the point, and 0 stands for none.
 type minors struct {
-	shortest, longestPadded int
+	shortest, longestPadded int32
 	padded                  *place
 }
 
-// mostMajors bounds the whole numbers that are remembered.
-const mostMajors = 100
+// Minors of different sorts are neither one number nor in the order of versions, as in 1.00, 1.050 and 1.5.
+const (
+	zeroMinor = iota
+	smallMinor
+	otherMinor
+	minorSorts
+)
 
-func (v *versions) note(value []byte, at sight) {
+// note takes a cell, and reports whether it is the first that shows such numbers.
+func (v *versions) note(value []byte, at sight) bool {
 	major, rest := leadingDigits(value)
-	if v.found != nil || len(major) == 0 || len(rest) < 2 || rest[0] != '.' {
-		return
+	minor, rest := leadingDigits(bytes.TrimPrefix(rest, []byte(".")))
+	if v.found != nil || len(major) == 0 || len(rest) > 0 || string(value) == "0" { // many programs write 0 so at any width
+		return false
 	}
-	minor, rest := leadingDigits(rest[1:])
-	seen, known := v.byMajor[string(major)]
-	if len(minor) == 0 || len(rest) > 0 || !known && len(v.byMajor) == mostMajors {
-		return
+	if v.byMajor == nil {
+		v.byMajor = new([256][minorSorts]minors)
 	}
-	if !known || len(minor) < seen.shortest {
-		seen.shortest = len(minor)
+	whole, sort := uint8(0), otherMinor
+	for _, digit := range major {
+		whole = whole*10 + digit - '0'
 	}
-	if len(minor) > seen.longestPadded && minor[0] != '0' && bytes.HasSuffix(minor, []byte("0")) {
-		seen.longestPadded, seen.padded = len(minor), &place{at.in.Name, at.line, shown(value)}
+	if len(minor) == 0 || minor[0] == '0' {
+		if sort = smallMinor; len(bytes.TrimLeft(minor, "0")) == 0 {
+			sort = zeroMinor
+		}
+	}
+	seen, length := &v.byMajor[whole][sort], int32(len(minor)+1)
+	if seen.shortest == 0 || length < seen.shortest {
+		seen.shortest = length
+	}
+	if length > seen.longestPadded && len(minor) > 0 && minor[len(minor)-1] == '0' {
+		seen.longestPadded, seen.padded = length, &place{at.in.Name, at.line, shown(value)}
 	}
 	if seen.shortest < seen.longestPadded {
 		v.found = seen.padded
 	}
-	if v.byMajor == nil {
-		v.byMajor = map[string]minors{}
+	return v.found != nil
+}
+
+func shortened(column string, padded *place) string {
+	return fmt.Sprintf("'%s' is read as F64, which drops zeros at the end: %s; --type '%[1]s=STRING' keeps versions apart, and --type '%[1]s=F64' confirms the numbers", column, padded)
+}
+
+// versionsOf returns those of the sample, to go on with, if a member makes floats of its cells by a guess; else nil.
+func (f *Inference) versionsOf(m *member) *versions {
+	guessed := !m.inferred.Converted || m.inferred.Readings != nil
+	floats := m.field.Type == revision.WireTypeNumber || m.field.Type == revision.WireTypeObject && m.usual == datatype.KindF64
+	if !guessed || !floats || m.mark == ',' {
+		return nil
 	}
-	v.byMajor[string(major)] = seen
+	return &f.tallies[f.index[m.inferred.Name]].versions
 }
