@@ -25,6 +25,9 @@ func TestSpellingsThatBecomeOneNumberAreToldAnywhere(t *testing.T) {
 		"id / 3.10 / 3.11 / 3.1":                     "line 2 has '3.10'",
 		"id / 4.5 / 250.0 / 250.00":                  "line 4 has '250.00'",
 		"id / 4.5 / 250 / 250.0":                     "line 4 has '250.0'",
+		"id / 4.5 / -.5 / -.50":                      "line 4 has '-.50'",
+		"id / 4.5 / 1000 / 1E3":                      "line 4 has '1E3'",
+		"id / 4.5 / 1.0E3 / 1e3 / 1E+3":              "",
 		"id / 4.5 / 1.01 / 1.010":                    "line 4 has '1.010'",
 		"id / " + majors.String() + "401.1 / 401.10": "has '401.10'",
 		"id / 1.50 / 1.25 / 257.00 / 0 / 0.00":       "",
@@ -62,6 +65,9 @@ func TestAllThatCouldBelongToATimeIsReadOrTold(t *testing.T) {
 		"[" + at + "] PM: x":               "'PM' behind",
 		"Sun Mar  1 10:00:05 2026 CET x":   "'CET' behind",
 		"Mar  1 10:00:05 PM sshd[1]: x":    "'PM' behind",
+		"2026-03-01 10:00:5 x":             "':5' behind",
+		at + " a / 2026-03-01 23:59:60 b":  "the line with '23:59:60'",
+		at + " a / 01/03/2026 11:00 b":     "the line with '11:00'",
 		"20260301T100005 PM x":             "'PM' behind",
 		at + " -1000 a / " + at + " +1200": "'+1200' is read",
 		at + " +0100 a / " + at + " +0200": "",
@@ -69,7 +75,7 @@ func TestAllThatCouldBelongToATimeIsReadOrTold(t *testing.T) {
 		"2026-03-01 15:00:05 PM: x":        "",
 	}
 	for rest, unread := range map[string]string{
-		" PM-INFO x": "PM", "|PM|x": "PM", ", p.m. x": "p.m.", " CET PM x": "PM", " 123 PM x": "PM", " 下午 x": "下午",
+		"p x": "p", " PM-INFO x": "PM", "|PM|x": "PM", ", p.m. x": "p.m.", " CET PM x": "PM", " 123 PM x": "PM", " 下午 x": "下午",
 		" +1 x": "+1", "+1: x": "+1", " +530 x": "+530", " - +0100 - x": "+0100", " utc+2 x": "utc+2", " EST -0400 x": "-0400", " tz=+02:00 x": "+02:00",
 		" cet x": "cet", ", CET, x": "CET", "|IST|x": "IST", " EST5EDT x": "EST", " europe/berlin x": "europe/berlin",
 	} {

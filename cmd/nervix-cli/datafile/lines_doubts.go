@@ -9,16 +9,17 @@ import (
 	"unicode/utf8"
 )
 
-var timeOfDay = regexp.MustCompile(`(?:^|[^\d:])([0-2]?\d:[0-5]\d:[0-5]\d)(?:$|\D)`)
+// timeOfDay has its seconds, or follows a date that begins the line.
+var timeOfDay = regexp.MustCompile(`^\[?\d{1,4}[-/.]\d\d?[-/.]\d{1,4}[ T](\d\d?(?:[:.]\d\d){1,2})|(?:^|[^\d:])([0-2]?\d:[0-5]\d:[0-6]\d)(?:$|\D)`)
 
 // doubt tells of a line that takes the time of the one before, although it may have its own.
 func (p *plainLines) doubt(line []byte) {
-	if line = line[:min(len(line), instantWithin)]; bytes.Count(line, []byte(":")) < 2 {
+	if line = line[:min(len(line), instantWithin)]; bytes.Count(line, []byte(":")) < 2 && line[0] != '[' && line[0]-'0' > 9 {
 		return
 	}
-	if found := timeOfDay.FindSubmatch(line); found != nil {
+	if found := partOf(timeOfDay, line); found != nil {
 		p.doubted = true
-		p.in.notice("the line with '%s' has no instant in a known spelling and place, so it takes the time of the line before, as all such lines do; --time-format names a spelling", found[1])
+		p.in.notice("the line with '%s' has no instant in a known spelling and place, so it takes the time of the line before, as all such lines do; --time-format names a spelling", found)
 	}
 }
 
@@ -79,19 +80,29 @@ func runsOn(rest []byte) bool {
 var (
 	halfLike   = regexp.MustCompile(`^(?:([AP]M)(?:$|[^\pL\d])|((?i:[ap]\.?m|nachm|vorm|μ\.?μ|π\.?μ)\.?|[上下]午|午[前後]|오[전후]|[مص]|Ö[ÖS])(?:$|:))`)
 	offsetLike = regexp.MustCompile(`^((?i:utc|gmt)?[-+−–](?:0?\d|1[0-4])(?:(?::\d\d){1,2}|00|30|45|\.5|\.75)?)(?:\.?$|[-:/_](?:$|\D))`)
-	nameOfZone = regexp.MustCompile(`^(?:([A-Z]{2,5})(?:$|[^\pL\d]|\d[A-Z]{3}\b)|([A-Za-z]{3,4})(?:\.?$|:)|((?i:` + strings.Join(areas, "|") + `)/\pL+))`)
+	// secondsLike are those in a spelling that is not read, as in 10:00:5 and 10:00.05.
+	secondsLike = regexp.MustCompile(`^([:.]\d+)`)
+	nameOfZone  = regexp.MustCompile(`^(?:([A-Z]{2,5})(?:$|[^\pL\d]|\d[A-Z]{3}\b)|([A-Za-z]{3,4})(?:\.?$|:)|((?i:` + strings.Join(areas, "|") + `)/\pL+))`)
 )
 
 // unreadSuffix returns the first word of the rest of a line if it could change the time; else nil. A fraction or a key of
 // a zone may stand before it. placed tells that a flag names the zone.
 func unreadSuffix(t *stamp, rest []byte, placed bool) []byte {
+	if !t.halved && !t.zoned && t.seconds%60 == 0 && t.nanoseconds == 0 {
+		if seconds := partOf(secondsLike, rest); seconds != nil {
+			return seconds
+		}
+	}
+	attached := len(rest) > 0 && rest[0]|0x20 == 'p'
 	word, rest := firstWord(rest)
 	if digits, other := leadingDigits(word); len(other) == 0 && len(digits)%3 == 0 || slices.Contains(zoneKeys, string(word)) {
 		word, rest = firstWord(rest)
 	}
 	var found []byte
 	if !t.halved && t.seconds < noon+3600 {
-		found = partOf(halfLike, word)
+		if found = partOf(halfLike, word); attached && len(word) == 1 {
+			found = word
+		}
 	}
 	open := !placed && !t.zoned && t.place == nil && t.unclear == nil
 	if found == nil && (open || t.zoned && t.abbreviation != nil) {

@@ -9,16 +9,16 @@ import (
 )
 
 // versions looks for numbers that may be versions or codes. A program writes fractions at one width, or without zeros at
-// their end; 1.10 beside 1.9 or 1.1 is neither, nor is 250.0 beside 250.
+// their end; 1.10 beside 1.9 or 1.1 is neither, nor is 250.0 beside 250, nor 1E3.
 type versions struct {
 	// byMajor goes by the last bits of the whole number, so it has room for all. Two that share a place are mistaken
 	// for each other only in a column that mixes both ways.
 	byMajor *[256][minorSorts]minors
-	// found is such a number with a zero at its end; nil without one.
+	// found is such a number; nil without one.
 	found *place
 }
 
-// minors is what is known of the digits behind one whole number. The lengths count the point, and 0 stands for none.
+// minors is what is known of the digits behind one whole number. The lengths count the point, so 0 is that of nothing seen.
 type minors struct {
 	shortest, longestPadded int32
 	padded                  *place
@@ -34,9 +34,15 @@ const (
 
 // note takes a cell, and reports whether it is the first that shows such numbers.
 func (v *versions) note(value []byte, at sight) bool {
-	major, rest := leadingDigits(value)
+	major, rest := leadingDigits(bytes.TrimPrefix(value, []byte("-")))
 	minor, rest := leadingDigits(bytes.TrimPrefix(rest, []byte(".")))
-	if v.found != nil || len(major) == 0 || len(rest) > 0 || string(value) == "0" { // many programs write 0 so at any width
+	switch {
+	case v.found != nil, len(major)+len(minor) == 0, string(value) == "0": // many programs write 0 so at any width
+		return false
+	case len(rest) > 1 && rest[0] == 'E' && rest[1]-'0' <= 9 && len(minor) == 0 && isNumber(string(value)): // as the wells of a plate
+		v.found = &place{at.in.Name, at.line, shown(value)}
+		return true
+	case len(rest) > 0:
 		return false
 	}
 	if v.byMajor == nil {
@@ -65,7 +71,7 @@ func (v *versions) note(value []byte, at sight) bool {
 }
 
 func shortened(column string, padded *place) string {
-	return fmt.Sprintf("'%s' is read as F64, which drops zeros at the end: %s; --type '%[1]s=STRING' keeps versions apart, and --type '%[1]s=F64' confirms the numbers", column, padded)
+	return fmt.Sprintf("'%s' is read as F64, which keeps no spelling, such as zeros at the end: %s; --type '%[1]s=STRING' keeps versions and codes apart, and --type '%[1]s=F64' confirms the numbers", column, padded)
 }
 
 // versionsOf returns those of the sample, to go on with, if a member makes floats of its cells by a guess; else nil.

@@ -131,6 +131,9 @@ func (l *link) exchange(ctx context.Context, request *http.Request, deadline tim
 	for err == nil && answer.StatusCode/100 == 1 && answer.StatusCode != http.StatusSwitchingProtocols {
 		answer, err = http.ReadResponse(l.reader, request)
 	}
+	if err == nil && sent != nil && answer.StatusCode/100 == 2 { // it cannot have taken what it did not get
+		answer, err = nil, sent
+	}
 	reusable := false
 	if err == nil {
 		l.bound.N = math.MaxInt64

@@ -426,3 +426,18 @@ func TestAnAnswerToNoRequestIsNotTakenForTheNext(t *testing.T) {
 		})
 	}
 }
+
+func TestASuccessBeforeTheEndOfTheBodyDeliversNothing(t *testing.T) {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	defer listener.Close()
+	kept := make(chan net.Conn, 1)
+	go func() {
+		conn, _ := listener.Accept()
+		_, _ = io.WriteString(conn, "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n")
+		kept <- conn
+	}()
+	outcomes := publish(t, declared("http://"+listener.Addr().String(), "timeout_ms", "200"), single, posts(strings.Repeat("a", 32<<20))...)
+	require.NoError(t, (<-kept).Close())
+	require.Equal(t, "?", verdicts(outcomes))
+}
