@@ -115,20 +115,22 @@ func TestJSONAndEnumsOfParquetAreReadAtAnyDepth(t *testing.T) {
 		schema.MustGroup(schema.NewGroupNode("s", parquet.Repetitions.Required, inner, -1)),
 		schema.MustGroup(schema.ListOf(leaf("l", document), parquet.Repetitions.Required, -1)),
 		schema.MustGroup(schema.MapOf("m", leaf("key", enum), leaf("value", document), parquet.Repetitions.Required, -1)),
-		leaf("e", enum),
+		leaf("e", enum), leaf("b", schema.BSONLogicalType{}),
 	}, -1))
 	d := newDesk(t, nil)
 	to, err := os.Create("a.parquet")
 	require.NoError(t, err)
 	writer := file.NewParquetWriter(to, root)
 	group := writer.AppendRowGroup()
-	for _, value := range []string{`{"a":1}`, "ON", "x", "[2]", "K", "true", "OFF"} {
+	for _, value := range []string{`{"a":1}`, "ON", "x", "[2]", "K", "true", "OFF", "x"} {
 		column, err := group.NextColumn()
 		require.NoError(t, err)
 		_, err = column.(*file.ByteArrayColumnChunkWriter).WriteBatch([]parquet.ByteArray{[]byte(value)}, []int16{column.Descr().MaxDefinitionLevel()}, []int16{0})
 		require.NoError(t, err)
 	}
 	require.NoError(t, writer.Close())
-	d.gives(`{"s":{"doc":{"a":1},"kind":"ON","raw":"eA=="},"l":[[2]],"m":[{"key":"K","value":true}],"e":"OFF"}`, "", "a.parquet")
+	out, errs := d.ends(0, "", "run", "a.parquet")
+	require.JSONEq(t, `{"s":{"doc":{"a":1},"kind":"ON","raw":"eA=="},"l":[[2]],"m":[{"key":"K","value":true}],"e":"OFF","b":"eA=="}`, out)
+	require.Equal(t, "a.parquet: 'b' has the type BSON of Parquet, which is read as the base64 of its bytes\n", errs)
 	d.gives(`{"s.doc.a":1}`, "", "a.parquet", "--fields", "s.doc.a")
 }

@@ -85,7 +85,7 @@ func TestAllThatCouldBelongToATimeIsReadOrTold(t *testing.T) {
 		cases[at+rest] = "'" + read + "' is read"
 	}
 	for _, rest := range []string{
-		"", " - INFO - x", " - 12 rows", " 200 GET /", " [POST] x", "|UTC|x", " -250 x", " +5% x", " CET +0100 x", "Z -1 x", " amount x", " PMD x", " test: x", " -1.25 x", " -- x",
+		"", " - INFO - x", " - 12 rows", " 200 GET /", " [POST] x", "|UTC|x", " -250 x", " +5% x", " CET +0100 x", "Z -1 x", " amount x", " PMD x", " test: x", " -1.25 x", " -- x", " us/east-1 x",
 	} {
 		cases[at+rest] = ""
 	}
@@ -97,13 +97,13 @@ func TestAllThatCouldBelongToATimeIsReadOrTold(t *testing.T) {
 func TestAFirstRowThatPassesForARecordIsTold(t *testing.T) {
 	cases := map[string]string{}
 	for _, in := range []string{
-		"sensor1,ERR / sensor2,21.5", "sensor1,broken / probe22,21.5", "ann@a.test,left / bob@b.test,4", "3fa9,lost / c0de1,4", "/a/b,gone / /c/d,4",
-		"Anna,sick / Bob,4", "anna,OVL / bob,4", "roof,timeout / yard,4",
+		"sensor1,ERR / sensor2,21.5", "sensor1,flat / probe22,21.5", "ann@a.test,left / bob@b.test,4", "3fa9,lost / c0de1,4", "c0de,lost / ab12,4 / ff3e,5", "/a/b,gone / /c/d,4",
+		"Anna,sick / Bob,4", "anna,OVL / bob,4", "roof,timeout / yard,4", "a,low,low / b,1,2", "ABC,HALT / DEF,4 / GHI,5", "u1,comment / u2,like",
 	} {
 		cases[in] = "--no-header"
 	}
 	for _, in := range []string{
-		"sensor,temp / sensor2,21.5", "Region,GDP / North,4", "Species,n / Oak,4", "Species,count / Oak,4", "product,Q1 / p7,4", "ipv4,hits / 10.0.0.1,4", "epoch,error / 1,0.5",
+		"sensor,temp / sensor2,21.5", "Region,GDP / North,4", "fruit,weightKg / pear,4", "Species,n / Oak,4", "Species,count / Oak,4", "product,Q1 / p7,4", "ipv4,hits / 10.0.0.1,4", "epoch,error / 1,0.5",
 	} {
 		cases[in] = ""
 	}
@@ -115,11 +115,12 @@ func TestQuotesThatJoinRowsAreTold(t *testing.T) {
 	tellsOf(t, "a.csv", map[string]string{
 		`id,name,n / 1,"big,5 / 2,nail,6 / 3,pipe 5",7 / 4,x,8`: told + " is read up to the next one, across separators and lines, so that its row has 3 line(s); --no-quotes",
 		`id;name / 1;"a / 2;b"`:                                 told,
+		`id, name / 1, "a / 2, b"`:                              told,
 		`name,n / ",1 / ",2`:                                    told,
 		`name / "a / b"`:                                        told,
 		`id,"name / 1,a" / 2,b`:                                 "a cell in line 1",
-		`id,text / 1,"Main St 5 / Berlin" / 2,"Dear Ann, / yes, please"`: "",
-		`id,text,n / 1,"a, b / c, d, e",5`:                               "",
+		`id,text / 1,"Main St 5 / Berlin, DE" / 2,"Dear Ann, / yes, please"`: "",
+		`id,text,n / 1,"a, b / c, d, e",5`:                                   "",
 	})
 	try(t, map[string]trial{
 		"in a row that fails": {"a.csv", `id,name,n / 1,"a,5 / 2,b,6" / 3,c,7`, nil, 1, `{"id":3,"name":"c","n":7}`, []string{told, "2 line(s)"}},

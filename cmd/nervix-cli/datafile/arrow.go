@@ -35,6 +35,8 @@ type arrowTable struct {
 	next func() (arrow.RecordBatch, error)
 	// int96 tells of the columns whose twelve bytes are instants.
 	int96 map[int]bool
+	// opaque are the values of Parquet that have a type, and are still read as bytes.
+	opaque []*schema.Column
 	// declared holds the types of the columns that the Arrow module reads as others with the same layout.
 	declared map[int]arrow.DataType
 }
@@ -201,9 +203,16 @@ func (in *Input) openParquet(from parquet.ReaderAtSeeker) error {
 			declared[i] = t
 		}
 	}
+	var opaque []*schema.Column
+	for _, column := range opened.MetaData().Schema.Columns() {
+		switch column.LogicalType().(type) {
+		case schema.IntervalLogicalType, schema.BSONLogicalType:
+			opaque = append(opaque, column)
+		}
+	}
 	batches, err := reader.GetRecordReader(context.Background(), nil, nil)
 	if err == nil {
-		in.batches = &arrowTable{schema: batches.Schema(), next: batches.Read, int96: int96, declared: declared}
+		in.batches = &arrowTable{schema: batches.Schema(), next: batches.Read, int96: int96, declared: declared, opaque: opaque}
 	}
 	return err
 }
@@ -332,6 +341,11 @@ func (in *Input) arrowObjects(fields []revision.WireField) (Cutter, error) {
 	members, err := in.match(in.batches.names(), fields)
 	if err != nil {
 		return nil, err
+	}
+	for _, column := range in.batches.opaque {
+		if slices.ContainsFunc(members, func(m member) bool { return in.batches.schema.Field(m.column).Name == column.ColumnPath()[0] }) {
+			in.notice("'%s' has the type %s of Parquet, which is read as the base64 of its bytes", column.Path(), column.LogicalType())
+		}
 	}
 	var group records
 	var values []appender

@@ -22,8 +22,8 @@ type stamp struct {
 	// abbreviation is that of a zone other than UTC, and place a zone that the text names in full.
 	abbreviation []byte
 	place        *Zone
-	// dotted tells of a date such as 03.01.2026, and halved of AM or PM.
-	dotted, halved bool
+	// dotted tells of a date such as 03.01.2026, halved of AM or PM, and coarse of a time without seconds.
+	dotted, halved, coarse bool
 	// digitsEnd is where the digits of the time of day end in the text.
 	digitsEnd int
 }
@@ -202,7 +202,7 @@ func (s *speller) clock(t *stamp) bool {
 	if end := s.at; s.take(":") && s.exactly(2, &second) {
 		s.fraction(t)
 	} else {
-		s.at, second = end, 0
+		s.at, second, t.coarse = end, 0, true
 	}
 	end := s.at
 	t.digitsEnd = end

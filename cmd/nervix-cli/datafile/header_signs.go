@@ -13,13 +13,17 @@ var (
 	// usualNames are words of headers that are hardly ever a value.
 	usualNames = strings.Fields("id name key value code type date time title city country state email text description label tags tag url category status comment count amount price quantity qty score")
 	// People write absences in place of any value, and answers in place of a truth.
-	absences = strings.Fields("absent missing unknown undefined unavailable invalid pending empty blank nil tbd tba n_a n_d never free err error fail failed fault timeout offline overflow")
+	absences = strings.Fields("absent missing unknown undefined unavailable invalid pending empty blank nil tbd tba n_a n_d never free err error fail failed fault timeout offline overflow down off closed halted stopped broken unreachable")
 	answers  = strings.Fields("yes no y n t f on off ja nein oui non si maybe")
 )
 
 func isMarked(text string) bool { return strings.ContainsAny(text, "0123456789@/") }
 
 func hasCapital(text string) bool { return strings.ContainsFunc(text, unicode.IsUpper) }
+
+func hasCase(text string) bool { return strings.ToUpper(text) != strings.ToLower(text) }
+
+func isCapitalized(text string) bool { return strings.IndexFunc(text, unicode.IsUpper) == 0 }
 
 func isUsualName(cell string) bool {
 	words := strings.Split(csv.Identifier(cell), "_")
@@ -55,30 +59,32 @@ func shapeOf(text string) string {
 }
 
 // passesForValue reports whether a cell above texts is spelled as they are, and not as a name in its row is: it has the
-// digits or signs of one of them, or the capitals of all, which the name has not.
+// digits or signs of one of them, is a code of their one length, or begins with a capital or a small letter as all do, and the name does not.
 func passesForValue(cell, name string, below []row, column int) bool {
 	if cell == "" || commonKind(below, column) != textKind {
 		return false
 	}
-	cased := strings.ToUpper(cell) != strings.ToLower(cell) && strings.ToUpper(name) != strings.ToLower(name)
-	alike := cased && len(name) > 2 && hasCapital(cell) != hasCapital(name) // n and pH go with names of any kind
+	coded := len(below) > 1 && (isMarked(cell) || hasCase(cell) && cell == strings.ToUpper(cell))
+	alike := hasCase(cell) && hasCase(name) && len(name) > 2 && isCapitalized(cell) != isCapitalized(name) // n and Q1 go with names of any kind
 	for _, r := range below {
 		if column >= len(r.cells) || r.kinds[column] != textKind {
 			continue
 		}
 		value := r.cells[column]
-		if isMarked(cell) && isMarked(value) && (shapeOf(cell) == shapeOf(value) || len(cell) == len(value) || !nameLike.MatchString(cell)) {
+		if isMarked(cell) && isMarked(value) && (shapeOf(cell) == shapeOf(value) || !nameLike.MatchString(cell)) {
 			return true
 		}
-		alike = alike && hasCapital(value) == hasCapital(cell) && isMarked(value) == isMarked(cell)
+		alike = alike && isCapitalized(value) == isCapitalized(cell) && isMarked(value) == isMarked(cell)
+		coded = coded && len(value) == len(cell) && isMarked(value) == isMarked(cell) && hasCapital(value) == hasCapital(cell)
 	}
-	return alike
+	return alike || coded
 }
 
-// passesForRecord reports whether a word above numbers may be an odd value, because another cell of its row passes for a value.
+// passesForRecord reports whether a word may be a value, because its row has it twice, or has a cell that passes for one.
+// The empty word stands for one whose own spelling is beyond doubt.
 func (r *row) passesForRecord(word string, below []row) bool {
 	for column, cell := range r.cells {
-		if passesForValue(cell, word, below, column) {
+		if word != "" && cell == word && column != slices.Index(r.cells, word) || passesForValue(cell, word, below, column) {
 			return true
 		}
 	}
@@ -97,7 +103,7 @@ func (r *row) provesHeader(below []row) (proven bool) {
 		case slices.ContainsFunc(below, func(other row) bool { return column < len(other.cells) && other.cells[column] == cell }):
 			return false
 		case slices.Contains(absences, word), kind == truthKind && slices.Contains(answers, word), slices.ContainsFunc(strings.Fields(cell), isNumber):
-		case isUsualName(cell), hasNoWords(below, column) && !r.passesForRecord(cell, below):
+		case isUsualName(cell) && !r.passesForRecord("", below), hasNoWords(below, column) && !r.passesForRecord(cell, below):
 			proven = true
 		case len(below) > 1 && spelledUnlike(cell, below, column) && !hasLengthOfAll(cell, below, column):
 			unlike++

@@ -12,6 +12,8 @@ type joins struct {
 	// separator is 0 where there is nothing to look for, or it is told.
 	separator byte
 	width     int
+	// padded tells that a blank follows the separators of rows, as it does the commas of sentences.
+	padded bool
 	// sound counts the cells of several lines that looked like no rows, up to mostSound.
 	sound int
 }
@@ -53,7 +55,7 @@ func (j *joins) holdsRows(text []byte, column int) bool {
 		case len(line) == 0:
 			continue
 		}
-		if lines++; bytes.Count(line, []byte{j.separator}) == wanted {
+		if lines++; bytes.Count(line, []byte{j.separator}) == wanted && (j.padded || wanted == 0 || bytes.Count(line, []byte{j.separator, ' '}) < wanted) {
 			fitting++
 		}
 	}

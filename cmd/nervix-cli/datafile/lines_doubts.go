@@ -80,17 +80,14 @@ func runsOn(rest []byte) bool {
 var (
 	halfLike   = regexp.MustCompile(`^(?:([AP]M)(?:$|[^\pL\d])|((?i:[ap]\.?m|nachm|vorm|μ\.?μ|π\.?μ)\.?|[上下]午|午[前後]|오[전후]|[مص]|Ö[ÖS])(?:$|:))`)
 	offsetLike = regexp.MustCompile(`^((?i:utc|gmt)?[-+−–](?:0?\d|1[0-4])(?:(?::\d\d){1,2}|00|30|45|\.5|\.75)?)(?:\.?$|[-:/_](?:$|\D))`)
-	// secondsLike are those in a spelling that is not read, as in 10:00:5 and 10:00.05.
-	secondsLike = regexp.MustCompile(`^([:.]\d+)`)
-	nameOfZone  = regexp.MustCompile(`^(?:([A-Z]{2,5})(?:$|[^\pL\d]|\d[A-Z]{3}\b)|([A-Za-z]{3,4})(?:\.?$|:)|((?i:` + strings.Join(areas, "|") + `)/\pL+))`)
 )
 
 // unreadSuffix returns the first word of the rest of a line if it could change the time; else nil. A fraction or a key of
 // a zone may stand before it. placed tells that a flag names the zone.
 func unreadSuffix(t *stamp, rest []byte, placed bool) []byte {
-	if !t.halved && !t.zoned && t.seconds%60 == 0 && t.nanoseconds == 0 {
-		if seconds := partOf(secondsLike, rest); seconds != nil {
-			return seconds
+	if t.coarse && !t.halved && !t.zoned && len(rest) > 1 && (rest[0] == ':' || rest[0] == '.') {
+		if seconds, _ := leadingDigits(rest[1:]); len(seconds) > 0 { // as in 10:00:5 and 10:00.05
+			return rest[:1+len(seconds)]
 		}
 	}
 	attached := len(rest) > 0 && rest[0]|0x20 == 'p'
@@ -99,28 +96,55 @@ func unreadSuffix(t *stamp, rest []byte, placed bool) []byte {
 		word, rest = firstWord(rest)
 	}
 	var found []byte
-	if !t.halved && t.seconds < noon+3600 {
+	if !t.halved && t.seconds < noon+3600 && mayBegin(word, "aApPnNvV") {
 		if found = partOf(halfLike, word); attached && len(word) == 1 {
 			found = word
 		}
 	}
 	open := !placed && !t.zoned && t.place == nil && t.unclear == nil
-	if found == nil && (open || t.zoned && t.abbreviation != nil) {
+	if found == nil && (open || t.zoned && t.abbreviation != nil) && mayBegin(word, "+-uUgG") {
 		found = partOf(offsetLike, word)
 		if other := (stamp{}); (&speller{text: found}).offset(&other, true) && other.offset == t.offset {
 			return nil
 		}
 	}
 	if found == nil && open {
-		name := partOf(nameOfZone, word)
-		if hours, known := zoneHours[string(bytes.ToUpper(name))]; hours != 0 || !known && (looksLikeZone(name) || bytes.IndexByte(name, '/') > 0) {
-			found = name
-		}
+		found = nameOfZone(word)
 	}
 	if found != nil && (len(found) < len(word) || word[0] >= 'a') && t.year == 0 && syslogTag.Match(rest) { // a host such as EST-DB01
 		return nil
 	}
 	return found
+}
+
+// mayBegin spares most words a regular expression.
+func mayBegin(word []byte, letters string) bool {
+	return len(word) > 0 && (word[0] >= utf8.RuneSelf || strings.IndexByte(letters, word[0]) >= 0)
+}
+
+// nameOfZone returns that of another than UTC if a word begins with it; else nil.
+func nameOfZone(word []byte) []byte {
+	s := speller{text: word}
+	name := s.word()
+	if s.take("/") && slices.ContainsFunc(areas, func(area string) bool { return strings.EqualFold(area, string(name)) }) {
+		if len(s.word()) > 0 && !s.take("-") {
+			return word[:s.at]
+		}
+		return nil
+	}
+	if len(name) == 0 || len(name) > len("ACWST") {
+		return nil
+	}
+	capitals := bytes.ToUpper(name)
+	rest := word[len(name):]
+	whole := len(rest) == 0 || rest[0] == ':' || string(rest) == "."
+	if next, _ := utf8.DecodeRune(rest); !whole && (!bytes.Equal(name, capitals) || unicode.IsLetter(next) || unicode.IsDigit(next) && !bytes.HasSuffix(rest, []byte("DT"))) {
+		return nil // but EST5EDT is one
+	}
+	if hours, known := zoneHours[string(capitals)]; hours != 0 || !known && looksLikeZone(name) {
+		return name
+	}
+	return nil
 }
 
 var zoneKeys = strings.Fields("tz= TZ= zone= timezone= TZ: tz:")

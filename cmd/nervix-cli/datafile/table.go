@@ -91,7 +91,7 @@ func (in *Input) delimitedTable(l *layout, wanted []revision.WireField) *textTab
 	first := l.firstRow()
 	table := &textTable{scanner: &delimited{csv.Scanner{Separator: l.separator, Padded: first.padded, NoQuotes: in.options.NoQuotes}}, header: first.cells}
 	if !in.options.NoQuotes {
-		table.joins = joins{separator: l.separator, width: len(first.cells)}
+		table.joins = joins{separator: l.separator, width: len(first.cells), padded: first.padded}
 	}
 	if !l.headless {
 		row := in.text[first.from:first.end]
@@ -271,7 +271,9 @@ func (in *Input) prepare(members []member) (unread []int) {
 	table := in.table
 	for i := range members {
 		m := &members[i]
-		m.mark, m.guessed = in.mark(m.column)
+		if m.mark, m.guessed = in.mark(m.column); m.mark == 0 && m.field.Type == revision.WireTypeInteger {
+			m.guessed = false // a point fails its row there
+		}
 		if in.inference == nil || table.known != nil {
 			continue
 		}
