@@ -47,7 +47,7 @@ func TestShortStatementsAreTheirFullForms(t *testing.T) {
 			"CREATE DEDUPLICATOR d FROM orders DEDUPLICATE ON amount MAX TIME 1h" + branched + " TO r INHERIT card LEAK SENSITIVE, amount",
 		"CREATE WINDOW PROCESSOR w FROM orders WIDTH 2 MESSAGES STEP 2 MESSAGES INTO r SET amount = max(amount), least = min(amount), span = amount - least, note = last(note)": derived("amount I32, least I32, span I32, note STRING OPTIONAL") +
 			"CREATE WINDOW PROCESSOR w FROM orders WIDTH 2 MESSAGES STEP 2 MESSAGES" + branched + " TO r SET amount = max(input.amount), least = min(input.amount), span = amount - least, note = last(input.note)",
-		"CREATE WINDOW PROCESSOR w FROM orders WIDTH 1m ALIGNED GROUP BY note, card, tenant INTO r SET n = sum(amount), tenant = length(tenant) ORDER BY n DESC RANK AS place": derived("note STRING OPTIONAL, card STRING SENSITIVE, tenant I64, n I32, place I64") +
+		"CREATE WINDOW PROCESSOR w FROM orders WIDTH 1m ALIGNED GROUP BY note, card, tenant INTO r SET n = sum(amount), tenant = length(tenant) ORDER BY n DESC RANK AS place": derived("note STRING OPTIONAL, card STRING SENSITIVE, n I32, tenant I64, place I64") +
 			"CREATE WINDOW PROCESSOR w FROM orders WIDTH 1m ALIGNED GROUP BY note, card, tenant" + branched + " TO r SET n = sum(input.amount), tenant = length(tenant) ORDER BY n DESC RANK AS place",
 		"CREATE BRANCH b (amount I32) TTL 1h; CREATE REINGESTOR m FROM orders INTO r MATERIALIZED INHERIT amount BRANCHED BY b; CREATE GENERATOR g USING MATERIALIZED STATE r EACH 1s INTO q SET n = relay_state.r.amount": `
 			CREATE BRANCH b (amount I32) TTL 1h; CREATE RELAY r (amount I32) BRANCHED BY b WITH MATERIALIZED STATE LAST BY TIMESTAMP; CREATE RELAY q (n I32) BRANCHED BY b;
@@ -146,6 +146,7 @@ func TestMistakesOfShortStatementsPointToTheirClauses(t *testing.T) {
 		"CREATE JUNCTION j FROM orders INTO r SET a = udf::f(amount)":                                                  {failure.CodeUnknownReference, "f"},
 		"CREATE WINDOW PROCESSOR w FROM orders WIDTH 1m ALIGNED GROUP BY note INTO r SET n = count(*) ORDER BY 2 DESC": {failure.CodeMisplacedClause, "2"},
 		`CREATE WINDOW PROCESSOR w FROM orders WIDTH 1m ALIGNED GROUP BY note INTO r SET n = count(*) ORDER BY n, "n"`: {failure.CodeMisplacedClause, `"n"`},
+		"CREATE WINDOW PROCESSOR w FROM orders WIDTH 1m ALIGNED GROUP BY nope INTO r SET t = input.tenant":             {failure.CodeUnknownIdentifier, "nope"},
 		"CREATE JUNCTION j FROM a INTO b; CREATE JUNCTION k FROM b INTO a":                                             {failure.CodeCircularInto, "j"},
 		"CREATE SCHEMA r (a I64); CREATE JUNCTION j FROM orders INTO r":                                                {failure.CodeImpliedConflict, "r"},
 		"CREATE OR REPLACE JUNCTION j FROM orders INTO r INTO r SET a = 1":                                             {failure.CodeImpliedConflict, "r"},

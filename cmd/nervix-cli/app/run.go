@@ -281,7 +281,7 @@ func (r *running) draw(patient bool) (*replay.Graph, error) {
 		err = exitUnusable
 	}
 	switch {
-	case r.printSchema && drawn != nil && (err == nil || errors.Is(err, exitUnusable) || drawn.Script != ""):
+	case r.printSchema && drawn != nil && (err == nil || errors.Is(err, exitUnusable) || drawn.Declared):
 		return nil, r.printer.Text(drawn.Schema)
 	case err != nil:
 		return nil, err

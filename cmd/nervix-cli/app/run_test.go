@@ -179,7 +179,7 @@ func TestRecordsThatAPolicyKeepsAreNoFailures(t *testing.T) {
 	d := newDesk(t, nil)
 	graph, _ := d.ends(0, `{"a":1}`, "run", "--print-graph")
 	graph = "CREATE SCHEMA letter (code STRING); CREATE RELAY letters SCHEMA letter UNBRANCHED;" +
-		strings.Replace(graph, "ON GENERAL ERROR LOG", "ON GENERAL ERROR SEND TO letters SET code = error.operation", 1)
+		strings.Replace(graph, "INTO records", "INTO records ON GENERAL ERROR SEND TO letters SET code = error.operation", 1)
 	require.NoError(t, os.WriteFile("letters.nspl", []byte(graph), 0o600))
 	d.gives(`{"code":"decode"} {"code":"decode"}`, "{\"a\":true}\n{\"a\":1}\n{\n", "letters.nspl", "--out", "letters", "--out", "result=result.csv")
 	written, err := os.ReadFile("result.csv")

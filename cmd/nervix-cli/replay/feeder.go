@@ -28,40 +28,52 @@ type intake struct {
 	former map[string]string
 }
 
-func declare(fields []revision.Field) string {
-	var parts []string
-	for _, field := range fields {
-		part := field.Name + " " + grammar.RenderType(planner.Declared(&field))
-		if field.Nullable {
-			part += " OPTIONAL"
-		}
-		if field.Sensitive {
-			part += " SENSITIVE"
-		}
-		parts = append(parts, part)
+// declared returns a field as a schema has it.
+func declared(field *revision.Field) string {
+	text := field.Name + " " + grammar.RenderType(planner.Declared(field))
+	if field.Nullable {
+		text += " OPTIONAL"
 	}
-	return "(\n  " + strings.Join(parts, ",\n  ") + "\n)"
+	if field.Sensitive {
+		text += " SENSITIVE"
+	}
+	return text
 }
 
-// codec declares the schema, the wire schema and the codec.
+// external returns the wire type of a field, and the clauses of its key and its encoding, which may be empty.
+func (in *intake) external(i int) (kind revision.WireType, named, encoding string) {
+	field := &in.schema[i]
+	wire := datafile.WireOf(in.wire[i].Name, new(planner.Declared(field)))
+	switch {
+	case field.Name == in.time && in.epoch != "":
+		wire.Type, encoding = revision.WireTypeNumber, " AS "+in.epoch
+	case wire.RFC3339:
+		encoding = rfc3339
+	}
+	if wire.Name != field.Name && wire.Name != "" {
+		named = " NAMED " + grammar.RenderExpr(&model.StringLiteral{Value: wire.Name})
+	}
+	return wire.Type, named, encoding
+}
+
+// rfc3339 is the encoding that DECODE JSON gives a DATETIME by itself.
+const rfc3339 = " AS RFC3339"
+
+func fieldList(fields []string) string { return "(\n  " + strings.Join(fields, ",\n  ") + "\n)" }
+
+// codec declares the schema, the wire schema and the codec that the ingestor implies.
 func (in *intake) codec() string {
-	var wire, rules []string
+	var fields, wire, rules []string
 	for i, field := range in.schema {
-		external := datafile.WireOf(in.wire[i].Name, new(planner.Declared(&field)))
-		switch {
-		case field.Name == in.time && in.epoch != "":
-			external.Type, rules = revision.WireTypeNumber, append(rules, field.Name+" AS "+in.epoch)
-		case external.RFC3339:
-			rules = append(rules, field.Name+" AS RFC3339")
+		kind, named, encoding := in.external(i)
+		if encoding != "" {
+			rules = append(rules, field.Name+encoding)
 		}
-		part := field.Name + " " + external.Type.String()
+		part := field.Name + " " + kind.String()
 		if field.Nullable {
 			part += " OPTIONAL"
 		}
-		if external.Name != field.Name && external.Name != "" {
-			part += " NAMED " + grammar.RenderExpr(&model.StringLiteral{Value: external.Name})
-		}
-		wire = append(wire, part)
+		fields, wire = append(fields, declared(&field)), append(wire, part+named)
 	}
 	mode, encode := "LOOSE", ""
 	if in.strict {
@@ -70,19 +82,28 @@ func (in *intake) codec() string {
 	if len(rules) > 0 {
 		encode = " ENCODE " + strings.Join(rules, ", ")
 	}
-	return fmt.Sprintf("CREATE SCHEMA %[1]s %[2]s;\nCREATE WIRE JSON SCHEMA %[1]s MODE %[3]s (\n  %[4]s\n);\n"+
-		"CREATE CODEC %[1]s FROM WIRE JSON SCHEMA %[1]s TO SCHEMA %[1]s%[5]s;\n", in.name, declare(in.schema), mode, strings.Join(wire, ",\n  "), encode)
+	return fmt.Sprintf("CREATE SCHEMA %[1]s %[2]s;\nCREATE WIRE JSON SCHEMA %[1]s MODE %[3]s %[4]s;\n"+
+		"CREATE CODEC %[1]s FROM WIRE JSON SCHEMA %[1]s TO SCHEMA %[1]s%[5]s;\n", in.name, fieldList(fields), mode, fieldList(wire), encode)
 }
 
-// ingestor declares an endpoint on a host, and its ingestor with one route.
-func (in *intake) ingestor(host, route string) string {
-	timestamp := ""
-	if in.time != "" {
-		timestamp = " TIMESTAMP AT " + in.time
+// ingestor declares the ingestor of an endpoint with one route. on is the clause of its vhost, or empty.
+// It does not acknowledge: in a replay nobody waits for that, and it would be tracked for each row.
+func (in *intake) ingestor(on, route string) string {
+	fields := make([]string, len(in.schema))
+	for i := range in.schema {
+		_, named, encoding := in.external(i)
+		fields[i] = declared(&in.schema[i]) + named + strings.TrimPrefix(encoding, rfc3339)
 	}
-	return fmt.Sprintf("CREATE VHOST %[1]s %[2]s;\nCREATE ENDPOINT %[1]s ON %[1]s PATH '/%[1]s' TYPE HTTP;\n"+
-		"CREATE INGESTOR %[1]s FROM ENDPOINT %[1]s MODE NO_ACK SEQUENTIAL\n  ON QUIESCE REJECT RETRY AFTER 1s DECODE USING %[1]s%[3]s\n"+
-		"  TO %[4]s\n    FLUSH IMMEDIATE ON MESSAGE ERROR LOG\n  ON GENERAL ERROR LOG;\n", in.name, host, timestamp, route)
+	strict := ""
+	if in.strict {
+		strict = "STRICT "
+	}
+	if in.time != "" {
+		route = "TIMESTAMP AT " + in.time + " " + route
+	}
+	return fmt.Sprintf("CREATE INGESTOR %[1]s FROM ENDPOINT '/%[1]s'%[2]s MODE NO_ACK SEQUENTIAL ON QUIESCE REJECT RETRY AFTER 1s\n"+
+		"DECODE JSON %[3]s%[4]s %[5]s;\n",
+		in.name, on, strict, fieldList(fields), route)
 }
 
 // branching returns the clause by which a route takes the key of a branch from input fields of the same names.
@@ -121,7 +142,7 @@ func feeder(name string, graph *revision.ExecutionRevision, relay *revision.Rela
 		in.wire = append(in.wire, revision.WireField{Name: field.Name})
 	}
 	host := "file" + strings.TrimPrefix(name, addedPrefix) + ".invalid"
-	return in.codec() + in.ingestor(host, relay.Name+" INHERIT "+strings.Join(inherited, ", ")+" "+branching(branch, key))
+	return "CREATE VHOST " + name + " " + host + ";\n" + in.ingestor(" ON "+name, "TO "+relay.Name+" INHERIT "+strings.Join(inherited, ", ")+" "+branching(branch, key))
 }
 
 // eventTime returns the field that dates the rows of a relay: the wanted one, or one that is named like the event time

@@ -19,7 +19,7 @@ import (
 // would mean something else.
 
 // judgeQuotes refuses a test of constants that was meant to test a field, as "First Name" = 'Ann' is.
-func (s *scope) judgeQuotes(flag, text string, e model.Expression) (err error) {
+func (s *route) judgeQuotes(flag, text string, e model.Expression) (err error) {
 	quoted := textOrPath.FindAllString(text, -1)
 	model.WalkExpression("", e, func(path string, part model.Expression) bool {
 		compared := grammar.Compared(part)
@@ -64,7 +64,7 @@ func fieldsOf(e model.Expression) (fields []*model.FieldReference) {
 }
 
 // noteReads notes the fields of the input that an expression reads.
-func (s *scope) noteReads(e model.Expression) {
+func (s *route) noteReads(e model.Expression) {
 	untyped := map[model.Expression]bool{}
 	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
 		switch part := part.(type) {
@@ -79,7 +79,7 @@ func (s *scope) noteReads(e model.Expression) {
 	})
 	for _, field := range fieldsOf(e) {
 		// An output that has got no value is inherited, and one of a window may be its key.
-		isKey := slices.ContainsFunc(s.key, func(key revision.Field) bool { return key.Name == field.Field })
+		isKey := slices.Contains(s.groups, field.Field)
 		if field.Scope == model.ScopeInput && !s.keys[field] || field.Scope == model.ScopeOutput && (isKey || !slices.Contains(s.assigned, field.Field)) {
 			s.drawn.used[field.Field] = true
 			s.drawn.typed[field.Field] = s.drawn.typed[field.Field] || !untyped[field]
@@ -88,7 +88,7 @@ func (s *scope) noteReads(e model.Expression) {
 }
 
 // noteOrder tells of dates and numbers that an expression orders as texts.
-func (s *scope) noteOrder(e model.Expression) {
+func (s *route) noteOrder(e model.Expression) {
 	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
 		var operands []model.Expression
 		switch part := part.(type) {
@@ -111,7 +111,7 @@ func (s *scope) noteOrder(e model.Expression) {
 }
 
 // noteTexts tells of the dates and numbers among the operands of an ordering.
-func (s *scope) noteTexts(operands []model.Expression) {
+func (s *route) noteTexts(operands []model.Expression) {
 	var names, types []string
 	further := ""
 	for _, at := range s.columnsOf(operands) {
@@ -137,7 +137,7 @@ func (s *scope) noteTexts(operands []model.Expression) {
 }
 
 // noteDivisions tells of a division that drops its fraction only because the sample had none.
-func (s *scope) noteDivisions(e model.Expression, env *typing.Environment) {
+func (s *route) noteDivisions(e model.Expression, env *typing.Environment) {
 	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
 		binary, is := part.(*model.Binary)
 		if !is || binary.Operator != model.BinaryOperatorDivide {
@@ -158,7 +158,7 @@ func (s *scope) noteDivisions(e model.Expression, env *typing.Environment) {
 }
 
 // guessedIntegers returns the columns that would make an expression a float if one of their values had a fraction.
-func (s *scope) guessedIntegers(e model.Expression) (names []string) {
+func (s *route) guessedIntegers(e model.Expression) (names []string) {
 	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
 		switch part := part.(type) {
 		case *model.Cast, *model.TryCast, *model.In, *model.Between:
@@ -190,7 +190,7 @@ func (s *scope) guessedIntegers(e model.Expression) (names []string) {
 var zoned = map[string]int{"parse_time": 2, "try_parse_time": 2, "format_time": 2, "time_floor": 2, "date_part": 2, "date_trunc": 2, "date_add": 3}
 
 // addZone gives the zone of --zone to the calls that name none.
-func (s *scope) addZone(e model.Expression) {
+func (s *route) addZone(e model.Expression) {
 	zone := s.drawn.short.Times.Zone
 	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
 		if call, is := part.(*model.Call); is && zone != nil && len(call.Arguments) > 0 {
@@ -206,7 +206,7 @@ func (s *scope) addZone(e model.Expression) {
 var textFunctions = strings.Fields("lower upper replace regexp_replace regexp_substr regexp_extract split_part substr substring left right ltrim rtrim concat nullif")
 
 // columnsOf returns the indexes of the columns whose values expressions may have as they are, or through some functions.
-func (s *scope) columnsOf(expressions []model.Expression, through ...string) (columns []int) {
+func (s *route) columnsOf(expressions []model.Expression, through ...string) (columns []int) {
 	for _, e := range expressions {
 		switch e := e.(type) {
 		case *model.FieldReference:
@@ -224,7 +224,7 @@ func (s *scope) columnsOf(expressions []model.Expression, through ...string) (co
 
 // readInstant makes an instant of a text that is compared with one, as in at > '2026-02-01'. A column with years that
 // DATETIME cannot hold is rather compared as text, which fails no row.
-func (s *scope) readInstant(sides []*model.Expression) bool {
+func (s *route) readInstant(sides []*model.Expression) bool {
 	wide := slices.ContainsFunc(s.columnsOf(valuesAt(sides)), func(at int) bool { return s.drawn.short.columns[at].Wide() })
 	for _, side := range sides {
 		if literal, is := (*side).(*model.StringLiteral); is && !wide {
@@ -239,7 +239,7 @@ func (s *scope) readInstant(sides []*model.Expression) bool {
 
 // widen adds the casts with which an operator takes numbers of two types, as in q * p, or an instant and a text.
 // check types the expression.
-func (s *scope) widen(e model.Expression, check func(*violation.Report)) {
+func (s *route) widen(e model.Expression, check func(*violation.Report)) {
 	first := func() (*failure.TypeMismatch, string) {
 		var report violation.Report
 		if check(&report); report.Count() == 0 {

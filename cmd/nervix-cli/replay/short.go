@@ -65,8 +65,10 @@ type inferred struct {
 
 // Drawn is the script that a short form stands for.
 type Drawn struct {
-	// Schema declares the input, and Script is all of it.
+	// Schema declares the input in the long form. Script is the whole graph.
 	Schema, Script string
+	// Declared tells that Schema is complete, although a flag may have a mistake.
+	Declared bool
 	// Remarks tell of guesses that people should know.
 	Remarks   []string
 	short     Short
@@ -163,13 +165,17 @@ func (s Short) draw() (*Drawn, error) {
 		written.Name = strings.TrimPrefix(written.Name, datafile.Original)
 		d.names[field.Name] = written
 	}
-	d.Schema += d.input.codec()
-	draw := s.junction
+	d.Script, d.Schema, d.Declared = d.Schema, d.Schema+d.input.codec(), true
+	step := s.junction
 	if s.Aggregates() {
-		draw = s.windows
+		step = s.windows
 	}
-	nodes, err := draw(d)
-	d.Script = d.Schema + nodes
+	ingestor, err := s.ingestor(d)
+	if err != nil {
+		return d, err
+	}
+	nodes, err := step(d)
+	d.Script += ingestor + nodes
 	return d, err
 }
 

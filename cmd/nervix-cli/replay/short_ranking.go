@@ -12,7 +12,6 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/function"
 	"nervix/generated/model"
-	"nervix/generated/revision"
 	"nervix/grammar"
 )
 
@@ -27,14 +26,20 @@ func callsAggregate(err error) bool {
 		!errors.Is(err, failure.CodeUnknownFunction) && !errors.Is(err, failure.CodeUnsupportedFunction) && !errors.Is(err, failure.CodeInvalidFunctionArity) {
 		return false
 	}
-	e, _, err := grammar.ParseExpr(mistake.Text)
+	return len(aggregatesOf(mistake.Text)) > 0
+}
+
+// aggregatesOf returns the aggregates whose names an expression calls; none if it does not parse.
+func aggregatesOf(text string) (found []function.ID) {
+	e, _, err := grammar.ParseExpr(text)
 	if err != nil {
-		return false
+		return nil
 	}
-	found := false
 	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
-		if call, is := part.(*model.Call); is && !found {
-			_, found = function.LookupAggregate(call.Function)
+		if call, is := part.(*model.Call); is {
+			if called, aggregates := function.LookupAggregate(call.Function); aggregates {
+				found = append(found, called.ID)
+			}
 		}
 		return true
 	})
@@ -43,8 +48,8 @@ func callsAggregate(err error) bool {
 
 var direction = regexp.MustCompile(`(?i)\s+(ASC|DESC)\s*$`)
 
-// ranking returns the clauses of --order and --limit. They read what the scope has assigned.
-func (s *scope) ranking(order string, limit uint64) (string, error) {
+// ranking returns the clauses of --order and --limit. They read what the route has assigned.
+func (s *route) ranking(order string, limit uint64) (string, error) {
 	var keys []string
 	for rest := order; strings.TrimSpace(rest) != ""; {
 		var key string
@@ -63,9 +68,9 @@ func (s *scope) ranking(order string, limit uint64) (string, error) {
 }
 
 // passedOn returns the input that a key of --order has as it is, by a group or by an aggregate that chooses a row.
-func (s *scope) passedOn(key string) []model.Expression {
+func (s *route) passedOn(key string) []model.Expression {
 	name := strings.TrimPrefix(key, "output.")
-	if slices.ContainsFunc(s.key, func(field revision.Field) bool { return field.Name == name }) {
+	if slices.Contains(s.groups, name) {
 		return []model.Expression{&model.FieldReference{Scope: model.ScopeInput, Field: name}}
 	}
 	if at := slices.Index(s.assigned, name); at >= 0 {
@@ -77,8 +82,26 @@ func (s *scope) passedOn(key string) []model.Expression {
 	return nil
 }
 
-// byTime finds the aggregates whose results depend on the times of the rows.
-var byTime = regexp.MustCompile(`(?i)\b(?:first|last|collect|window_start|window_end)\s*\(`)
+// readOutput gives the bare names in a key of --order their scope.
+func readOutput(key model.Expression) {
+	for _, name := range fieldsOf(key) {
+		if name.Scope == model.ScopeBare {
+			name.Scope = model.ScopeOutput
+		}
+	}
+}
+
+// byTime reports whether a list of assignments has an aggregate whose result depends on the times of the rows.
+func byTime(list string) (found bool) {
+	for list != "" {
+		var value string
+		_, value, list = cutAssignment(list)
+		found = found || slices.ContainsFunc(aggregatesOf(value), func(id function.ID) bool { return slices.Contains(timedAggregates, id) })
+	}
+	return found
+}
+
+var timedAggregates = []function.ID{function.First, function.Last, function.Collect, function.WindowStart, function.WindowEnd}
 
 // cutKey cuts a text behind its first key. A comma in quotes or brackets leaves a part that does not parse.
 func cutKey(text string) (key, rest string) {

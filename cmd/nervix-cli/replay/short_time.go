@@ -35,7 +35,7 @@ func (s *Short) timeColumns(d *Drawn) (at, clock int, err error) {
 			clock, err = d.input.field("--time", rest)
 		}
 		return at, clock, err
-	case s.Window == 0 && !(s.Aggregates() && slices.ContainsFunc(s.Set, byTime.MatchString)):
+	case s.Window == 0 && !(s.Aggregates() && slices.ContainsFunc(s.Set, byTime)):
 		return -1, -1, nil
 	}
 	var found, clocks []int

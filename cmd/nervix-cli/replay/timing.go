@@ -12,6 +12,8 @@ import (
 
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/controlplane/check"
+	"nervix/controlplane/registry/typing"
+	clauses "nervix/generated/clause"
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/runtime/batch"
@@ -41,18 +43,17 @@ func (s *Short) takeTiming() {
 	var kept []string
 	for _, text := range s.Set {
 		for text = in.flatten(text); text != ""; {
-			name := target.FindStringSubmatch(text)
-			if name == nil {
+			name, value, rest := cutAssignment(text)
+			if name == "" {
 				return
 			}
-			value, rest := cutValue(text[len(name[0]):])
-			timed := s.timing == "" && strings.EqualFold(name[1], s.Time)
+			timed := s.timing == "" && strings.EqualFold(name, s.Time)
 			if text = rest; timed {
 				s.Time, s.timing = strings.ToLower(s.Time), value
-				s.columns = append(s.columns, inferred{Column: datafile.Column{Name: name[1], Type: datatype.Type{Kind: datatype.KindDatetime}, Lifted: true}, field: s.Time})
+				s.columns = append(s.columns, inferred{Column: datafile.Column{Name: name, Type: datatype.Type{Kind: datatype.KindDatetime}, Lifted: true}, field: s.Time})
 			}
 			if !timed || !s.Aggregates() {
-				kept = append(kept, name[0]+value)
+				kept = append(kept, name+" = "+value)
 			}
 		}
 	}
@@ -64,11 +65,11 @@ func (s *Short) checkTiming(d *Drawn) error {
 	if s.timing == "" {
 		return nil
 	}
-	scope := newScope(d, nil)
-	if err := scope.assign(s.Time, s.timing); err != nil {
+	route := newRoute(d, clauses.RouteSet)
+	if err := route.assign(s.Time, s.timing); err != nil {
 		return err
 	}
-	if kind := scope.output[0].Type.Kind; kind != datatype.KindDatetime {
+	if !slices.ContainsFunc(route.Fields(), func(f typing.Field) bool { return f.Name == s.Time && f.Type.Kind == datatype.KindDatetime }) {
 		return usage("--time names '%s', which --set makes no DATETIME; parse_time and from_epoch give one", s.Time)
 	}
 	return nil

@@ -2,6 +2,7 @@ package contract
 
 import (
 	"slices"
+	"strings"
 
 	"nervix/controlplane/registry/violation"
 	"nervix/generated/failure"
@@ -232,6 +233,13 @@ func (c *completer) site() *site {
 	}
 	r := &resolver{models: withStandIn{c.models}, report: &violation.Report{}}
 	model.VisitModel[Contract](probe, r)
+	// A faulty group is missing in the site, and the routes would be blamed for reading it.
+	for _, found := range r.report.Violations() {
+		if path := found.Failure.Where().Path; strings.HasPrefix(path, "groups[") {
+			c.report.Add(path, found.Failure)
+			r.site = nil
+		}
+	}
 	c.incomplete = c.incomplete || r.site == nil
 	return r.site
 }

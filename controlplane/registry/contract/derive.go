@@ -12,70 +12,116 @@ import (
 	"nervix/generated/revision"
 )
 
-// derive returns the schema of the rows that a route constructs: the inherited or grouped fields, the assigned ones, then the rank, each with the exact
-// facts of its value. It rewrites the route so that it means the same as a route TO a relay of that schema.
+// Derivation finds the fields of the rows that a route INTO a relay constructs, one assignment after the other. Each has the
+// exact facts of its value. Whoever writes such a route, as run does for its flags, can so judge each expression by itself.
+type Derivation struct {
+	site
+	library typing.Library
+	// ready has the names that read the output.
+	ready map[string]bool
+}
+
+func newDerivation(name string, s site, given []typing.Field, library typing.Library) *Derivation {
+	s.built = typing.NewOutput(typing.NewShape("schema '"+name+"'", given), revision.ColumnSourceOutput, "output")
+	s.built.Complete()
+	return &Derivation{site: s, library: library, ready: map[string]bool{}}
+}
+
+// DeriveRows begins the route of a junction with INHERIT ALL.
+func DeriveRows(relay string, input *typing.Shape, library typing.Library) *Derivation {
+	return newDerivation(relay, site{frame: frame{input: input}, set: clause.RouteSet}, slices.Clone(input.Fields), library)
+}
+
+// DeriveWindows begins the route of a window processor that assigns all of its grouped fields.
+func DeriveWindows(relay string, input *typing.Shape, groups []string, library typing.Library) *Derivation {
+	return newDerivation(relay, site{frame: frame{input: input, groups: groups}, set: clause.WindowSet}, nil, library)
+}
+
+// Fields returns those of the rows so far.
+func (d *Derivation) Fields() []typing.Field { return d.built.Shape.Fields }
+
+// Environment returns what a clause of the route can read now.
+func (d *Derivation) Environment(c *clause.Clause) *typing.Environment {
+	around := d.frame
+	around.finished = d.built.Shape
+	return around.environment(c, d.library)
+}
+
+// Qualify writes the bare names of an expression with the scopes that they read now. Those of no field stay bare.
+func (d *Derivation) Qualify(e model.Expression) {
+	readInput(&d.site, d.ready, e)
+	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
+		if name, is := part.(*model.FieldReference); is && name.Scope == model.ScopeBare && d.ready[name.Field] {
+			name.Scope = model.ScopeOutput
+		}
+		call, is := part.(*model.Call)
+		return !is || !d.aggregates(call)
+	})
+}
+
+// Assign gives a field a value. A field that was given, as by INHERIT, keeps its place; replaced is what it was.
+func (d *Derivation) Assign(name string, value typing.Expression) (replaced *typing.Field) {
+	field := typing.Field{Name: name, Facts: value.Facts()}
+	field.Nullable = field.Nullable || typing.MayBeEmpty(value)
+	switch index, known := d.built.Shape.Find(name); {
+	case !known:
+		d.built.Add(field)
+	case d.ready[name]:
+		d.Fields()[index].Sensitive = d.Fields()[index].Sensitive || field.Sensitive
+	default:
+		replaced, d.Fields()[index] = new(d.Fields()[index]), field
+	}
+	d.ready[name] = true
+	return replaced
+}
+
+// derive returns the schema of the rows that a route constructs: the inherited fields or the grouped ones that it does not assign,
+// the assigned ones, then the rank. It rewrites the route so that it means the same as a route TO a relay of that schema.
 func (c *completer) derive(name string, route outlet, s *site) *model.Schema {
 	if s.transforms() && *route.inherit == nil && len(route.set) == 0 {
 		*route.inherit = &model.InheritAll{}
 	}
-	fields := c.inherited(route, s)
-	for _, name := range s.groups {
-		index, _ := s.input.Find(name)
-		fields = append(fields, s.input.Fields[index])
-	}
-	inherited := len(fields)
-	// ready has the names that read the output. An inherited field that is assigned too may change its type, so it waits for that.
-	ready, known := map[string]bool{}, map[string]bool{}
-	for _, field := range fields {
-		ready[field.Name], known[field.Name] = true, true
-	}
+	given, targets := c.inherited(route, s), map[string]bool{}
 	for _, assignment := range route.set {
-		if ready[assignment.Target] = leaks(route, assignment.Target); !known[assignment.Target] {
-			fields, known[assignment.Target] = append(fields, typing.Field{Name: assignment.Target}), true
+		targets[assignment.Target] = true
+	}
+	for _, name := range s.groups {
+		if index, _ := s.input.Find(name); !targets[name] {
+			given = append(given, s.input.Fields[index])
 		}
 	}
-	if route.ranking != nil && route.ranking.Field != "" && !known[route.ranking.Field] {
-		fields = append(fields, typing.Field{Name: route.ranking.Field, Facts: typing.Facts{Type: typing.Scalar(datatype.KindI64)}})
+	d := newDerivation(name, *s, given, c.resolver)
+	// An inherited field that is assigned too may change its type, so its name reads the input until then.
+	for _, field := range given {
+		d.ready[field.Name] = !targets[field.Name] || leaks(route, field.Name)
 	}
-	if len(fields) == 0 {
-		c.report.Add(route.built, &failure.MissingPart{Part: "field"})
-	}
-	// No field is read before its facts are filled in, so the shape can be made first.
-	shape := typing.NewShape("schema '"+name+"'", fields)
-	output := typing.NewOutput(shape, revision.ColumnSourceOutput, "output")
-	for i := range inherited {
-		output.Initialize(uint32(i))
-	}
-	around := s.frame
-	around.built = output
-	env := c.environment(s.set, &around)
+	env := d.Environment(s.set)
 	for i, assignment := range route.set {
-		readInput(s, ready, assignment.Value)
+		readInput(s, d.ready, assignment.Value)
 		typed := typing.Check(c.report, env, at(route.built, ".set", i)+".value", assignment.Value)
 		if typed == nil {
 			c.incomplete = true // the later values may read this one
 			break
 		}
-		facts := typed.Facts()
-		facts.Nullable = facts.Nullable || typing.MayBeEmpty(typed)
-		index, _ := shape.Find(assignment.Target)
-		if field := &fields[index]; !ready[field.Name] {
-			before := *field
-			field.Facts, ready[field.Name] = facts, true
-			if int(index) < inherited && route.inherit != nil && (!typing.Alike(&before, field) || before.Sensitive && !facts.Sensitive) {
-				disinherit(route.inherit, field.Name)
+		if before := d.Assign(assignment.Target, typed); before != nil {
+			index, _ := d.built.Shape.Find(before.Name)
+			if after := &d.Fields()[index]; !typing.Alike(before, after) || before.Sensitive && !after.Sensitive {
+				disinherit(route.inherit, before.Name)
 			}
-		} else {
-			field.Sensitive = field.Sensitive || facts.Sensitive
 		}
-		output.Initialize(index)
 	}
-	readInput(s, ready, route.finished...)
+	if route.ranking != nil && route.ranking.Field != "" && !d.ready[route.ranking.Field] {
+		d.built.Add(typing.Field{Name: route.ranking.Field, Facts: typing.Facts{Type: typing.Scalar(datatype.KindI64)}})
+	}
+	if len(d.Fields()) == 0 && len(route.set) == 0 {
+		c.report.Add(route.built, &failure.MissingPart{Part: "field"})
+	}
+	readInput(s, d.ready, route.finished...)
 	if route.entry != nil {
-		readRow(s, ready, route.entry.Keys)
+		readRow(s, d.ready, route.entry.Keys)
 	}
 	schema := &model.Schema{Name: name}
-	for _, field := range fields {
+	for _, field := range d.Fields() {
 		schema.Fields = append(schema.Fields, model.SchemaField{Name: field.Name, Type: field.Type, Optional: field.Nullable, Sensitive: field.Sensitive})
 	}
 	return schema
@@ -149,7 +195,7 @@ func readInput(s *site, set map[string]bool, expressions ...model.Expression) {
 					part.Scope = model.ScopeInput
 				}
 			case *model.Call:
-				if _, aggregate := function.LookupAggregate(part.Function); aggregate && s.set == clause.WindowSet {
+				if s.aggregates(part) {
 					readInput(&site{frame: s.frame, set: clause.AggregateArgument}, nil, part.Arguments...)
 					return false
 				}
@@ -157,6 +203,12 @@ func readInput(s *site, set map[string]bool, expressions ...model.Expression) {
 			return true
 		})
 	}
+}
+
+// aggregates reports whether a call in the SET of a site is an aggregate.
+func (s *site) aggregates(call *model.Call) bool {
+	_, is := function.LookupAggregate(call.Function)
+	return is && s.set == clause.WindowSet
 }
 
 // reads reports whether the SET of a site can read a field of the input.

@@ -36,7 +36,11 @@ type frame struct {
 
 // environment returns what expressions of a clause may use within a frame.
 func (r *resolver) environment(c *clause.Clause, f *frame) *typing.Environment {
-	env := &typing.Environment{Clause: c, Scopes: map[model.Scope]typing.View{}, Headers: f.headers, Library: r}
+	return f.environment(c, r)
+}
+
+func (f *frame) environment(c *clause.Clause, library typing.Library) *typing.Environment {
+	env := &typing.Environment{Clause: c, Scopes: map[model.Scope]typing.View{}, Headers: f.headers, Library: library}
 	for scope := model.ScopeBare; scope.Valid(); scope++ {
 		if view := f.view(c.Reads(scope)); view != nil && !(f.unbuilt && scope == model.ScopeOutput) {
 			env.Scopes[scope] = view
@@ -46,7 +50,7 @@ func (r *resolver) environment(c *clause.Clause, f *frame) *typing.Environment {
 		env.States = f.states
 	}
 	if c == clause.WindowSet {
-		env.Aggregates, env.Groups = r.environment(clause.AggregateArgument, f), f.groups
+		env.Aggregates, env.Groups = f.environment(clause.AggregateArgument, library), f.groups
 	}
 	return env
 }

@@ -29,7 +29,7 @@ type Field struct {
 type Shape struct {
 	// Name tells people what has the shape, such as: schema 'orders'.
 	Name string
-	// Fields are the columns by index; they must not change.
+	// Fields are the columns by index. Only a shape that is being derived changes.
 	Fields []Field
 	// index finds the columns of wide shapes.
 	index map[string]uint32
@@ -50,6 +50,15 @@ func NewShape(name string, fields []Field) *Shape {
 		s.index[fields[i].Name] = uint32(i)
 	}
 	return s
+}
+
+// add appends a column whose name is new.
+func (s *Shape) add(field Field) {
+	if s.index == nil {
+		*s = *NewShape(s.Name, append(s.Fields, field))
+		return
+	}
+	s.index[field.Name], s.Fields = uint32(len(s.Fields)), append(s.Fields, field)
 }
 
 // Find returns the index of a column.

@@ -77,6 +77,12 @@ func NewOutput(shape *Shape, source revision.ColumnSource, prefix string) *Outpu
 	return &Output{Shape: shape, Source: source, Prefix: prefix, initialized: make([]bool, len(shape.Fields))}
 }
 
+// Add gives a shape that is being derived a further column, which has a value.
+func (o *Output) Add(field Field) {
+	o.Shape.add(field)
+	o.initialized = append(o.initialized, true)
+}
+
 // Initialize records that the column has a value.
 func (o *Output) Initialize(index uint32) { o.initialized[index] = true }
 

@@ -1,0 +1,208 @@
+package replay
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"nervix/controlplane/registry/contract"
+	"nervix/controlplane/registry/typing"
+	"nervix/controlplane/registry/violation"
+	clauses "nervix/generated/clause"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/generated/revision"
+	"nervix/grammar"
+)
+
+// route writes the expressions of flags for one route. The registry derives its fields; here each expression is judged by
+// itself, so that a mistake is shown in its flag.
+type route struct {
+	*contract.Derivation
+	// set is the clause of the assignments, and groups are the fields of --by.
+	set    *clauses.Clause
+	groups []string
+	input  []revision.Field
+	// assigned are the names that have got a value, and assignments the texts.
+	assigned, assignments []string
+	// spelled are the assigned names as they were typed.
+	spelled []string
+	// guessed holds, for each assigned name, the guessed integers that its value is made of.
+	guessed map[string][]string
+	// keys are the references that only pass a field of --by on, so that its type does not matter.
+	keys  map[*model.FieldReference]bool
+	drawn *Drawn
+}
+
+// newRoute begins the route of a junction for RouteSet, and that of a window processor for WindowSet.
+func newRoute(d *Drawn, set *clauses.Clause, groups ...string) *route {
+	s := &route{set: set, groups: groups, input: d.input.schema, guessed: map[string][]string{}, keys: map[*model.FieldReference]bool{}, drawn: d}
+	fields := make([]typing.Field, len(s.input))
+	for i, field := range s.input {
+		fields[i] = typing.Field{Name: field.Name, Facts: typing.Facts{Type: field.Type, Nullable: field.Nullable}}
+	}
+	if input := typing.NewShape("the input", fields); set == clauses.WindowSet {
+		s.Derivation = contract.DeriveWindows("result", input, groups, noLibrary{})
+	} else {
+		s.Derivation = contract.DeriveRows("result", input, noLibrary{})
+	}
+	return s
+}
+
+type noLibrary struct{}
+
+func (noLibrary) UDF(string) *typing.UDF         { return nil }
+func (noLibrary) HashMap(string) *typing.HashMap { return nil }
+
+// respell takes the scopes that only flags have: message for any field, and branch for one of --by.
+func (s *route) respell(_ string, e model.Expression) bool {
+	switch name, is := e.(*model.FieldReference); {
+	case !is:
+	case name.Scope == model.ScopeMessage:
+		name.Scope = model.ScopeBare
+	case name.Scope == model.ScopeBranch && len(s.groups) > 0:
+		name.Scope, s.keys[name] = model.ScopeInput, true
+	}
+	return true
+}
+
+type checker func(*violation.Report, *typing.Environment, string, model.Expression) typing.Expression
+
+// check types the text of an expression, and returns it with scopes.
+func (s *route) check(flag, text string, clause *clauses.Clause, check checker) (string, typing.Expression, error) {
+	expression, spans, err := grammar.ParseExpr(text)
+	if err != nil {
+		return "", nil, &Mistake{flag, text, err}
+	}
+	if model.WalkExpression("", expression, s.respell); clause != clauses.RankingKey {
+		s.Qualify(expression)
+	} else {
+		readOutput(expression)
+	}
+	if err := s.judgeQuotes(flag, text, expression); err != nil {
+		return "", nil, err
+	}
+	env := s.Environment(clause)
+	s.noteReads(expression)
+	s.noteOrder(expression)
+	s.addZone(expression)
+	s.noteDivisions(expression, env)
+	s.widen(expression, func(report *violation.Report) { check(report, env, "", expression) })
+	var report violation.Report
+	typed := check(&report, env, "", expression)
+	if found := report.Violations(); len(found) > 0 {
+		mistake := s.ungrouped(found[0].Failure, clause)
+		spans.Resolve(mistake)
+		return "", nil, &Mistake{flag, text, mistake}
+	}
+	if typed == nil {
+		return "", nil, usage("%s calls what only a graph can declare", flag)
+	}
+	if clause == clauses.WindowSet {
+		model.WalkExpression("", expression, sumFromZero)
+		typed = cmp.Or(check(&report, env, "", expression), typed)
+	}
+	return grammar.RenderExpr(expression), typed, nil
+}
+
+// ungrouped explains a field of the input that stands outside of an aggregate. Without groups, a window knows no such name.
+func (s *route) ungrouped(mistake error, clause *clauses.Clause) error {
+	unknown, is := mistake.(*failure.UnknownIdentifier)
+	if is && clause == clauses.WindowSet && slices.ContainsFunc(s.input, func(f revision.Field) bool { return f.Name == unknown.Name }) {
+		mistake = &failure.UngroupedField{Name: unknown.Name, Place: unknown.Place}
+	}
+	if field, is := mistake.(*failure.UngroupedField); is {
+		s.drawn.remark("with --by, --window or an aggregate, --set computes a row for each group; what is computed for each record stands inside "+
+			"an aggregate, as in sum(%s * 2)", field.Name)
+	}
+	return mistake
+}
+
+// sumFromZero makes the sum of a window that has only nulls 0, where that of a graph is null. Scripts read that
+// number from the short form, whose inferred fields are all optional.
+func sumFromZero(_ string, e model.Expression) bool {
+	call, is := e.(*model.Call)
+	if !is || call.Function != "sum" || len(call.Arguments) != 1 {
+		return true
+	}
+	if sum, _, err := grammar.ParseExpr(fmt.Sprintf("sum(coalesce(%s, 0))", grammar.RenderExpr(call.Arguments[0]))); err == nil {
+		*call = *sum.(*model.Call)
+	}
+	return false
+}
+
+var (
+	target     = regexp.MustCompile(`^\s*([A-Za-z_][A-Za-z0-9_]*)\s*=\s*`)
+	nextTarget = regexp.MustCompile(`,\s*[A-Za-z_][A-Za-z0-9_]*\s*=`)
+)
+
+// cutAssignment cuts a list behind its first assignment. The name is empty if the text begins with none.
+func cutAssignment(text string) (name, value, rest string) {
+	found := target.FindStringSubmatch(text)
+	if found == nil {
+		return "", "", ""
+	}
+	value, rest = cutValue(text[len(found[0]):])
+	return found[1], value, rest
+}
+
+// assignAll adds lists of assignments.
+func (s *route) assignAll(lists []string) error {
+	for _, text := range lists {
+		for {
+			name, value, rest := cutAssignment(text)
+			if name == "" {
+				return &Mistake{"--set", text, &failure.UsageError{Reason: "--set takes assignments, such as 'total = price * 2'"}}
+			}
+			if err := s.assign(strings.ToLower(name), value); err != nil {
+				return err
+			}
+			s.spelled = append(s.spelled, name)
+			if text = rest; text == "" {
+				break
+			}
+		}
+	}
+	return nil
+}
+
+// spell lets new fields be written with the capitals that they were typed with.
+func (s *route) spell(names map[string]revision.WireField) {
+	for _, field := range s.Fields() {
+		at := slices.Index(s.assigned, field.Name)
+		if _, named := names[field.Name]; !named && at >= 0 {
+			names[field.Name] = computed(s.spelled[at], &field.Type)
+		}
+	}
+}
+
+// cutValue cuts a text behind its first expression. A comma in quotes or brackets leaves a part that does not parse.
+func cutValue(text string) (value, rest string) {
+	for _, comma := range nextTarget.FindAllStringIndex(text, -1) {
+		if _, _, err := grammar.ParseExpr(text[:comma[0]]); err == nil {
+			return text[:comma[0]], text[comma[0]+1:]
+		}
+	}
+	return text, ""
+}
+
+func (s *route) assign(name, value string) error {
+	if !isField(name) {
+		return usage("--set cannot name a field '%s', which is a word of NSPL", name)
+	}
+	qualified, typed, err := s.check("--set", value, s.set, typing.Check)
+	if err != nil {
+		return err
+	}
+	if slices.Contains(s.assigned, name) {
+		return usage("'%s' gets a value twice; give one of them another name", name)
+	}
+	if e, _, err := grammar.ParseExpr(qualified); err == nil {
+		s.guessed[name] = s.guessedIntegers(e)
+	}
+	s.Assign(name, typed)
+	s.assigned, s.assignments = append(s.assigned, name), append(s.assignments, name+" = "+qualified)
+	return nil
+}
