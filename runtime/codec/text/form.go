@@ -3,6 +3,7 @@ package text
 import (
 	"bytes"
 	"encoding/hex"
+	"errors"
 
 	"nervix/generated/failure"
 	"nervix/runtime/codec"
@@ -70,11 +71,26 @@ func (f *form) record(payload []byte) error {
 	for i, seen := range f.seen {
 		if !seen {
 			if err := f.absent(i); err != nil {
-				return err
+				return f.explained(err, payload)
 			}
 		}
 	}
 	return nil
+}
+
+// explained adds the cause to the failure of a missing field that the payload spells in another way.
+func (f *form) explained(err error, payload []byte) error {
+	missing, is := err.(*failure.MissingField)
+	if !is {
+		return err
+	}
+	for part := range bytes.SplitSeq(payload, []byte("&")) {
+		name, _, _ := bytes.Cut(part, []byte("="))
+		if advice := spellingAdvice(missing.Name, string(f.unescaped(name))); advice != "" {
+			return missing.WithCause(failure.Safe(errors.New(advice)))
+		}
+	}
+	return err
 }
 
 // unescaped returns what a name or value means, until the next call. A percent sign without two hexadecimal digits is

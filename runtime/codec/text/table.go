@@ -31,6 +31,7 @@ type table struct {
 	// header is the text of the last header that fitted. places has the column of each field under it, -1 for none,
 	// and width the number of its columns.
 	header []byte
+	names  []string
 	places []int
 	width  int
 	// optional tells that a row of nulls is a row.
@@ -53,6 +54,9 @@ func newTable(cells cells, wire *revision.TextWire) *table {
 
 // Another implements codec.Decoder.
 func (t *table) Another() codec.Decoder { return newTable(t.another(), t.wire) }
+
+// Header returns the names of the columns of the last header.
+func (t *table) Header() []string { return t.names }
 
 // AppendLines implements codec.Decoder: every line is a payload.
 func (t *table) AppendLines(body []byte, onError func(record int, err error)) int {
@@ -89,6 +93,10 @@ func (t *table) AppendFirst(sequence []byte) (size int, err error) {
 		text := sequence[size : size+length]
 		switch awaitsHeader := t.wire.Header && !t.headed; {
 		case err != nil:
+		case t.lines == 0 && announced(text) != 0:
+			if separator := announced(text); separator != t.wire.Separator {
+				err = malformed("the line sep= names another separator; the codec needs SEPARATOR " + strconv.QuoteRune(rune(separator)))
+			}
 		case len(t.row) > MaximumColumns:
 			err = malformed("a row has more than " + strconv.Itoa(MaximumColumns) + " cells")
 		case csv.Blank(t.row) && (awaitsHeader || !t.optional || len(t.row) == 1):
@@ -106,6 +114,18 @@ func (t *table) AppendFirst(sequence []byte) (size int, err error) {
 	return size, nil
 }
 
+// announced returns the separator that a line such as sep=; names, which spreadsheets write first; 0 for any other line.
+func announced(line []byte) byte {
+	line = bytes.TrimRight(line, "\r\n")
+	if len(line) != len("sep=;") || !bytes.EqualFold(line[:4], []byte("sep=")) || !strings.Contains(separators, string(line[4:])) {
+		return 0
+	}
+	return line[4]
+}
+
+// separators are those that tables usually have.
+const separators = ",;\t|"
+
 func malformed(reason string) error { return &failure.MalformedPayload{Format: "CSV", Reason: reason} }
 
 // match finds the columns of the fields in the row, which is the header with a text. Payloads mostly repeat it.
@@ -122,12 +142,16 @@ func (t *table) match(text []byte) error {
 	for i, cell := range t.row {
 		names[i] = string(bytes.TrimSpace(cell.Text))
 	}
-	t.header, t.width = t.header[:0], len(names)
+	t.header, t.names, t.width = t.header[:0], names, len(names)
 	for i := range t.fields {
 		field := &t.fields[i]
 		switch t.places[i] = csv.Find(names, field.Name); {
 		case t.places[i] < 0 && !field.Optional:
-			return malformed("the header has no column for field '" + field.Name + "'" + separatorAdvice(names))
+			advice := separatorAdvice(names)
+			if spelling := spellingAdvice(field.Name, names...); spelling != "" {
+				advice = "; " + spelling
+			}
+			return malformed("the header has no column for field '" + field.Name + "'" + advice)
 		case t.places[i] >= 0 && slices.Contains(names[t.places[i]+1:], names[t.places[i]]):
 			return &failure.DuplicateKey{Name: field.Name}
 		}
@@ -141,11 +165,22 @@ func (t *table) match(text []byte) error {
 
 // separatorAdvice ends the failure of a header that seems to have another separator.
 func separatorAdvice(names []string) string {
-	at := strings.IndexAny(names[0], ",;\t|")
+	at := strings.IndexAny(names[0], separators)
 	if len(names) > 1 || at < 0 {
 		return ""
 	}
 	return "; the codec may need SEPARATOR " + strconv.QuoteRune(rune(names[0][at]))
+}
+
+// spellingAdvice helps with a field that one of some names would mean but for its underscores, as message_sid and MessageSid.
+func spellingAdvice(field string, names ...string) string {
+	joined := func(name string) string { return strings.ReplaceAll(name, "_", "") }
+	for _, name := range names {
+		if len(name) <= longestName && joined(csv.Identifier(name)) == joined(field) {
+			return "its name has other underscores there; call the field '" + csv.Identifier(name) + "'"
+		}
+	}
+	return ""
 }
 
 // record writes the row. Cells that are missing at its end have no value, and so must further ones.
