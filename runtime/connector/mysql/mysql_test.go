@@ -100,6 +100,9 @@ func (s subject) types(t *testing.T) {
 	add("set('2','1')", text, `"1,2"`, "2,1")
 	// MySQL stores JSON as a tree, and MariaDB as the text.
 	add("json", of(datatype.KindVec, datatype.KindString), `["a\"\\\n"]`, either(`["a\"\\\n"]`, `["a\"\\\u000a"]`))
+	const document = `"{\"b\":[1.5,null],\"a\":\"é\\\"\"}"`
+	add("json", of(datatype.KindJson), document, either(`{"a": "é\"", "b": [1.5, null]}`, `{"b":[1.5,null],"a":"é\""}`))
+	add("text", of(datatype.KindJson), document, `{"b":[1.5,null],"a":"é\""}`)
 	add("json", of(datatype.KindArray, datatype.KindF32), "[0.1,2]", either("[0.1, 2]", "[0.1,2]"))
 	s.Values(t, values)
 }

@@ -104,6 +104,10 @@ func (s subject) types(t *testing.T) {
 	}
 	add("jsonb", text, `"{\"a\":1}"`, `{"a": 1}`)
 	add("jsonb", of(datatype.KindVec, datatype.KindString), `["a\"\\\n"]`, `["a\"\\\n"]`)
+	const document = `"{\"b\":[12345678901234567890.10,null],\"a\":\"é\\\"\"}"`
+	add("json", of(datatype.KindJson), document, `{"b":[12345678901234567890.10,null],"a":"é\""}`)
+	add("jsonb", of(datatype.KindJson), document, `{"a": "é\"", "b": [12345678901234567890.10, null]}`)
+	add("text", of(datatype.KindJson), document, `{"b":[12345678901234567890.10,null],"a":"é\""}`)
 	add("text[]", of(datatype.KindVec, datatype.KindString), `["NULL","a\",\\}",""]`, `{"NULL","a\",\\}",""}`)
 	add("int[]", of(datatype.KindVec, datatype.KindArray, datatype.KindU8), "[[1,2],[3,4]]", "{{1,2},{3,4}}")
 	add("timestamptz[]", of(datatype.KindVec, datatype.KindDatetime), `["2026-01-01T00:00:00.0000009Z"]`, `{"2026-01-01 00:00:00+00"}`)

@@ -49,6 +49,9 @@ func Column(name string, kinds ...datatype.Kind) revision.Field {
 	field := revision.Field{Name: name, Nullable: true}
 	for at := &field.Type; ; at = at.Element {
 		if at.Kind, kinds = kinds[0], kinds[1:]; len(kinds) == 0 {
+			if at.Kind == datatype.KindJson { // as the planner lowers it
+				at.Kind, field.Document = datatype.KindString, true
+			}
 			return field
 		}
 		if at.Element = new(datatype.Type); at.Kind == datatype.KindArray {
