@@ -57,7 +57,7 @@ func TestOffersCoverTheGrammar(t *testing.T) {
 	}
 	t.Logf("%d of %d alternatives taken, %d offers followed to an end", taken, len(branches), len(w.tried))
 	require.Greater(t, len(branches), 3000)
-	require.Greater(t, len(w.tried), 2500)
+	require.Greater(t, len(w.tried), 3000)
 }
 
 // elsewhere follows a branch of an expression in other clauses.
