@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"nervix/controlplane/check/casts"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/clientcheck"
 	"nervix/controlplane/registry/contract"
@@ -61,6 +62,9 @@ func ModelWarnings(graph *registry.Graph, create *statement.CreateModel) error {
 	}
 	if function, is := m.(*model.UDF); is && function.Body == nil {
 		all = append(all, script.Warnings(function)...)
+	}
+	for _, warning := range casts.Failing(m) {
+		all = append(all, warning)
 	}
 	return errors.Join(append(all, constantComparisons(m)...)...)
 }

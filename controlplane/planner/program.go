@@ -57,6 +57,11 @@ func (t *tables) values(tuple []typing.Expression) revision.Values {
 	return lowered
 }
 
+// Constant lowers an expression that reads no field and calls nothing, as a tuple of one value.
+func Constant(e typing.Expression) *revision.Values {
+	return new((&tables{}).values([]typing.Expression{e}))
+}
+
 // paths lists the fields that expressions read, sorted.
 func paths(list ...typing.Expression) []string {
 	var read []string

@@ -62,7 +62,7 @@ func (b *batch) collisions() {
 		}
 	}
 	slices.SortFunc(settled, CompareKeys)
-	hosts, paths := map[string]bool{}, map[[2]string]bool{}
+	hosts, paths := map[string]string{}, map[[2]string]string{}
 	for _, key := range append(settled, b.order...) {
 		switch m := b.models.get(key).(type) {
 		case *model.Vhost:
@@ -77,32 +77,36 @@ func bindsIntake(key model.Key) bool {
 	return key.Kind == model.KindVhost || key.Kind == model.KindEndpoint
 }
 
-func (b *batch) hostCollisions(m *model.Vhost, taken map[string]bool) {
+// hostCollisions adds the host names of a vhost to those that are taken, each by the name of its first vhost.
+func (b *batch) hostCollisions(m *model.Vhost, taken map[string]string) {
 	for i, host := range m.Hosts {
-		if taken[host] && !slices.Contains(m.Hosts[:i], host) {
+		if taken[host] == "" {
+			taken[host] = m.Name
+		} else if !slices.Contains(m.Hosts[:i], host) {
 			b.add(violated(m.ModelKey(), "hosts["+strconv.Itoa(i)+"]", &failure.EndpointCollision{
-				Subject: "host name", Value: host, Domain: b.base.domain,
+				Subject: "host name", Value: host, Domain: b.base.domain, Advice: "vhost '" + taken[host] + "' has it",
 			}))
 		}
-		taken[host] = true
 	}
 }
 
-func (b *batch) pathCollisions(m *model.Endpoint, taken map[[2]string]bool) {
-	domain := ""
-	if taken[[2]string{m.Vhost, m.Path}] {
-		domain = b.base.domain
+// pathCollisions does so for the path of an endpoint. Endpoints of other domains are not named: the user may not read those.
+func (b *batch) pathCollisions(m *model.Endpoint, taken map[[2]string]string) {
+	domain, advice := "", ""
+	if first := taken[[2]string{m.Vhost, m.Path}]; first == "" {
+		taken[[2]string{m.Vhost, m.Path}] = m.Name
+	} else {
+		domain, advice = b.base.domain, "endpoint '"+first+"' has it; read it with FROM ENDPOINT "+first+", or free the path with DROP ENDPOINT "+first
 	}
-	taken[[2]string{m.Vhost, m.Path}] = true
 	for _, host := range b.graph.hosts(m) {
 		for _, intake := range b.options.Intakes {
 			if intake.Domain != b.base.domain && b.takes(Intake{Domain: b.base.domain, Endpoint: m.Name, Host: host, Path: m.Path}, intake) {
-				domain = intake.Domain
+				domain, advice = intake.Domain, ""
 			}
 		}
 	}
 	if domain != "" {
-		b.add(violated(m.ModelKey(), "path", &failure.EndpointCollision{Subject: "endpoint path", Value: m.Path, Domain: domain}))
+		b.add(violated(m.ModelKey(), "path", &failure.EndpointCollision{Subject: "endpoint path", Value: m.Path, Domain: domain, Advice: advice}))
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"nervix/controlplane/check/casts"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/clientcheck"
 	"nervix/generated/model"
@@ -59,6 +60,9 @@ func modelOutcome(graph *registry.Graph, o registry.Outcome) record.Outcome {
 	if stored, exists := graph.Find(o.Key); exists && !o.Dropped && !o.AlreadyExisted {
 		for _, warning := range clientcheck.Warnings(stored) {
 			lines = append(lines, "warning: "+clientcheck.Text(warning))
+		}
+		for _, warning := range casts.Failing(stored) {
+			lines = append(lines, "warning: "+strings.TrimSuffix(warning.Error()+"; "+warning.Hint(), "; "))
 		}
 	}
 	return record.Outcome{Lines: lines, AlreadyExisted: o.AlreadyExisted}

@@ -70,14 +70,14 @@ func TestProject(t *testing.T) {
 		"untyped and safe": {fmt.Errorf("secret: %w", failure.Safe(errors.New("known"))), []failure.Projection{internal("known")}},
 		"joined behind a wrapper, with a withheld cause": {
 			fmt.Errorf("secret: %w", errors.Join(
-				&failure.UntypedNull{Place: place},
+				&failure.UntypedNull{Advice: "advice", Place: place},
 				errors.New("secret"),
 				(&failure.DecodeFailed{Format: "JSON", Ingestor: "i"}).WithCause(errors.New("secret")),
 			)),
 			[]failure.Projection{
 				{
 					Code: failure.CodeUntypedNull, Class: failure.ClassValidation, Message: "NULL has no type here",
-					Hint: (&failure.UntypedNull{}).Hint(), Place: place,
+					Hint: "advice", Fields: []failure.Field{{Name: "Advice", Value: "advice"}}, Place: place,
 				},
 				internal("internal error"),
 				{

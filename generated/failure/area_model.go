@@ -683,6 +683,7 @@ type EndpointCollision struct {
 	Subject string
 	Value   string
 	Domain  string
+	Advice  string
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
 	cause error
@@ -708,9 +709,12 @@ func (f *EndpointCollision) Class() Class {
 	return ClassValidation
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do; it is empty when its subject fields are.
 func (f *EndpointCollision) Hint() string {
-	return ""
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -719,6 +723,7 @@ func (f *EndpointCollision) Fields() []Field {
 		{"Subject", f.Subject},
 		{"Value", f.Value},
 		{"Domain", f.Domain},
+		{"Advice", f.Advice},
 	}
 }
 

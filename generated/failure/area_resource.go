@@ -918,6 +918,84 @@ func (f *ResourceFileTooLarge) Locate(place Place) {
 	f.Place = place
 }
 
+// UnfilledField reports: a warning: an optional field is in no record.
+//
+// Code unfilled_field, class Validation.
+type UnfilledField struct {
+	Name    string
+	HashMap string
+	File    string
+	// Suggestion: the nearest column or key that no field reads, or empty.
+	Suggestion string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnfilledField) Message() string {
+	return "field '" + f.Name + "' of hash map '" + f.HashMap + "' is always null, because no record of file '" + f.File + "' has it"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnfilledField) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unfilled_field.
+func (f *UnfilledField) Code() Code {
+	return CodeUnfilledField
+}
+
+// Class gives Validation.
+func (f *UnfilledField) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *UnfilledField) Hint() string {
+	if f.Suggestion == "" {
+		return ""
+	}
+	return "did you mean '" + f.Suggestion + "'?"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnfilledField) Fields() []Field {
+	return []Field{
+		{"Name", f.Name},
+		{"HashMap", f.HashMap},
+		{"File", f.File},
+		{"Suggestion", f.Suggestion},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnfilledField) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnfilledField) Is(target error) bool {
+	return target == CodeUnfilledField || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnfilledField) WithCause(cause error) *UnfilledField {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *UnfilledField) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *UnfilledField) Locate(place Place) {
+	f.Place = place
+}
+
 // HashMapContent reports: a record does not decode, or has no key; the cause says which. Records
 // are counted from 1.
 //

@@ -744,6 +744,79 @@ func (f *ConstantComparison) Locate(place Place) {
 	f.Place = place
 }
 
+// FailingCast reports: a warning: a cast reads no field, and never succeeds.
+//
+// Code failing_cast, class Validation.
+type FailingCast struct {
+	Type   string
+	Advice string
+	// Place is where in the submitted text or model the fault lies.
+	Place Place
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *FailingCast) Message() string {
+	return "this constant cannot be cast to " + f.Type + ", so every row that needs it fails"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *FailingCast) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives failing_cast.
+func (f *FailingCast) Code() Code {
+	return CodeFailingCast
+}
+
+// Class gives Validation.
+func (f *FailingCast) Class() Class {
+	return ClassValidation
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *FailingCast) Hint() string {
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *FailingCast) Fields() []Field {
+	return []Field{
+		{"Type", f.Type},
+		{"Advice", f.Advice},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *FailingCast) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *FailingCast) Is(target error) bool {
+	return target == CodeFailingCast || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *FailingCast) WithCause(cause error) *FailingCast {
+	f.cause = cause
+	return f
+}
+
+// Where gives the place of the fault.
+func (f *FailingCast) Where() Place {
+	return f.Place
+}
+
+// Locate sets the place of the fault.
+func (f *FailingCast) Locate(place Place) {
+	f.Place = place
+}
+
 // UnknownFunction reports: no built-in function has the name.
 //
 // Code unknown_function, class Validation.
@@ -1440,6 +1513,7 @@ func (f *InvalidCase) Locate(place Place) {
 //
 // Code untyped_null, class Validation.
 type UntypedNull struct {
+	Advice string
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
 	cause error
@@ -1465,14 +1539,19 @@ func (f *UntypedNull) Class() Class {
 	return ClassValidation
 }
 
-// Hint advises what to do.
+// Hint advises what to do; it is empty when its subject fields are.
 func (f *UntypedNull) Hint() string {
-	return "NULL may stand as a complete assigned value or as a result of CASE or IF with a typed sibling"
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
 func (f *UntypedNull) Fields() []Field {
-	return nil
+	return []Field{
+		{"Advice", f.Advice},
+	}
 }
 
 // Unwrap gives the cause, or nil.
@@ -2136,6 +2215,7 @@ func (f *UngroupedField) Locate(place Place) {
 //
 // Code misplaced_groups, class Validation.
 type MisplacedGroups struct {
+	Advice string
 	// Place is where in the submitted text or model the fault lies.
 	Place Place
 	cause error
@@ -2161,14 +2241,19 @@ func (f *MisplacedGroups) Class() Class {
 	return ClassValidation
 }
 
-// Hint advises what to do.
+// Hint advises what to do; it is empty when its subject fields are.
 func (f *MisplacedGroups) Hint() string {
-	return "to give each key sessions or windows of its own, make it the key of a branch"
+	if f.Advice == "" {
+		return ""
+	}
+	return f.Advice
 }
 
 // Fields lists the non-sensitive subject fields.
 func (f *MisplacedGroups) Fields() []Field {
-	return nil
+	return []Field{
+		{"Advice", f.Advice},
+	}
 }
 
 // Unwrap gives the cause, or nil.

@@ -325,6 +325,7 @@ const (
 	CodeResourceMissing        Code = "resource_missing"
 	CodeUnknownResourceFile    Code = "unknown_resource_file"
 	CodeResourceFileTooLarge   Code = "resource_file_too_large"
+	CodeUnfilledField          Code = "unfilled_field"
 	CodeHashMapContent         Code = "hash_map_content"
 	CodeUnboundContent         Code = "unbound_content"
 	CodeCertificateBundle      Code = "certificate_bundle"
@@ -444,6 +445,7 @@ const (
 	CodeUnsupportedCast            Code = "unsupported_cast"
 	CodeUnsupportedFunction        Code = "unsupported_function"
 	CodeConstantComparison         Code = "constant_comparison"
+	CodeFailingCast                Code = "failing_cast"
 	CodeUnknownFunction            Code = "unknown_function"
 	CodeInvalidFunctionArity       Code = "invalid_function_arity"
 	CodeUnsupportedFunctionContext Code = "unsupported_function_context"
@@ -3194,6 +3196,7 @@ func All() []Description {
 			Area:    "model",
 			Class:   ClassValidation,
 			Code:    CodeEndpointCollision,
+			Hint:    "{Advice}",
 			Meaning: "A host name or path is bound twice.",
 			Message: "{Subject} '{Value}' is already served by domain '{Domain}'",
 			Name:    "EndpointCollision",
@@ -3726,6 +3729,18 @@ func All() []Description {
 			Name:    "ResourceFileTooLarge",
 			New: func() Failure {
 				return &ResourceFileTooLarge{}
+			},
+		},
+		{
+			Area:    "resource",
+			Class:   ClassValidation,
+			Code:    CodeUnfilledField,
+			Hint:    "did you mean '{Suggestion}'?",
+			Meaning: "A warning: an optional field is in no record.",
+			Message: "field '{Name}' of hash map '{HashMap}' is always null, because no record of file '{File}' has it",
+			Name:    "UnfilledField",
+			New: func() Failure {
+				return &UnfilledField{}
 			},
 		},
 		{
@@ -4938,6 +4953,18 @@ func All() []Description {
 		{
 			Area:    "validation",
 			Class:   ClassValidation,
+			Code:    CodeFailingCast,
+			Hint:    "{Advice}",
+			Meaning: "A warning: a cast reads no field, and never succeeds.",
+			Message: "this constant cannot be cast to {Type}, so every row that needs it fails",
+			Name:    "FailingCast",
+			New: func() Failure {
+				return &FailingCast{}
+			},
+		},
+		{
+			Area:    "validation",
+			Class:   ClassValidation,
 			Code:    CodeUnknownFunction,
 			Hint:    "{Advice}",
 			Meaning: "No built-in function has the name.",
@@ -5050,7 +5077,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeUntypedNull,
-			Hint:    "NULL may stand as a complete assigned value or as a result of CASE or IF with a typed sibling",
+			Hint:    "{Advice}",
 			Meaning: "NULL stands where nothing gives it a type.",
 			Message: "NULL has no type here",
 			Name:    "UntypedNull",
@@ -5165,7 +5192,7 @@ func All() []Description {
 			Area:    "validation",
 			Class:   ClassValidation,
 			Code:    CodeMisplacedGroups,
-			Hint:    "to give each key sessions or windows of its own, make it the key of a branch",
+			Hint:    "{Advice}",
 			Meaning: "Sessions and windows that start at their first row have no groups.",
 			Message: "GROUP BY needs ALIGNED windows or WIDTH ALL",
 			Name:    "MisplacedGroups",

@@ -18,8 +18,9 @@ type Table struct {
 	schema   *revision.Schema
 	key      *revision.Field
 	// columns hold the record of every entry, and one null row behind them.
-	columns []arrow.Array
-	index   index
+	columns  []arrow.Array
+	index    index
+	unfilled Unfilled
 }
 
 // Load reads the file of a hash map of a revision and indexes its records. It fails like
@@ -66,6 +67,7 @@ func LoadWithin(from *revision.ExecutionRevision, m *revision.HashMap, library c
 	if record, cause := t.fill(columns, rows, int(m.Key)); cause != nil {
 		return nil, refuse(record, cause)
 	}
+	t.unfilled = unfilled(external, schema, columns, decoder, data)
 	return t, nil
 }
 

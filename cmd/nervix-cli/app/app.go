@@ -77,6 +77,8 @@ type application struct {
 	secrets string
 	// parameters are the values of --param.
 	parameters parameters
+	// declared are the names of the parameters of all scripts that were read.
+	declared []string
 }
 
 // prepare reads the settings; every command calls it first.

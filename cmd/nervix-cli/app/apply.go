@@ -63,6 +63,9 @@ func (r *applying) run(ctx context.Context, paths []string) error {
 		return misuse("--exit-code needs --dry-run")
 	}
 	files, err := r.scripts(paths, r.parameters, apply.Unified)
+	if err == nil {
+		err = r.parameters.unknown("--param", r.declared)
+	}
 	if err != nil {
 		return err
 	}

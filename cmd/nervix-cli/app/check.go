@@ -98,6 +98,9 @@ func (c *checking) run(ctx context.Context, files []string) error {
 			return err
 		}
 	}
+	if err := c.parameters.unknown("--param", c.declared); err != nil && c.code != exitUnusable {
+		return err
+	}
 	if c.code > 0 {
 		return c.code
 	}
@@ -158,7 +161,11 @@ func (c *checking) script(ctx context.Context, r *check.Checker, paths []string,
 func (c *checking) refusals(ctx context.Context, r *check.Checker, files script.Files) (found []check.Finding) {
 	graph := replay.Checked(r, files)
 	graph.Secrets = content.Secrets(c.secrets)
-	for _, refusal := range graph.Refusals(ctx, c.runs) {
+	refusals, warnings := graph.Refusals(ctx, c.runs)
+	for _, warning := range warnings {
+		c.warning(files, warning)
+	}
+	for _, refusal := range refusals {
 		// The resources of a catalogue lie on its server.
 		if unsupported := refusal.Failure.Class == failure.ClassUnsupported; c.runs || unsupported && graph.Starts {
 			found = append(found, refusal)

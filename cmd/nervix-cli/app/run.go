@@ -145,6 +145,9 @@ func (r *running) run(ctx context.Context, arguments []string, given func(flag s
 		if graph, err = r.graph(arguments[:scripts], r.parameters, check.Options{DeriveQuiesce: r.derive}); err != nil {
 			return err
 		}
+		if err := r.parameters.unknown("--param", r.declared); err != nil {
+			return err
+		}
 		arguments = arguments[scripts:]
 	}
 	if err := r.configure(given); err != nil {

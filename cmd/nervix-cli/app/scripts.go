@@ -3,6 +3,7 @@ package app
 import (
 	"errors"
 	"maps"
+	"slices"
 	"strings"
 
 	"github.com/spf13/pflag"
@@ -11,6 +12,7 @@ import (
 	"nervix/cmd/nervix-cli/script"
 	"nervix/generated/failure"
 	"nervix/grammar"
+	"nervix/grammar/near"
 )
 
 // parameters is the flag --param.
@@ -40,6 +42,25 @@ func (p parameters) over(further map[string]string) parameters {
 	return all
 }
 
+// unknown refuses a parameter that no script has, which is a typing mistake. source tells who gives it.
+func (p parameters) unknown(source string, declared []string) error {
+	for _, name := range slices.Sorted(maps.Keys(p)) {
+		if slices.Contains(declared, name) {
+			continue
+		}
+		known := "it has none"
+		if nearest := near.Nearest(strings.ToLower(name), declared); slices.Contains(declared, strings.ToLower(name)) {
+			known = "did you mean '" + strings.ToLower(name) + "'?"
+		} else if nearest != "" {
+			known = "did you mean '" + nearest + "'?"
+		} else if len(declared) > 0 {
+			known = "it has " + strings.Join(slices.Compact(slices.Sorted(slices.Values(declared))), ", ")
+		}
+		return misuse("%s names '%s', which is no parameter of the script; %s", source, name, known)
+	}
+	return nil
+}
+
 // scripts reads files that are one script, and fills their parameters. prepare, unless it is nil, changes each text first.
 func (a *application) scripts(paths []string, values parameters, prepare func(string) string) (files script.Files, _ error) {
 	for i, path := range paths {
@@ -49,6 +70,9 @@ func (a *application) scripts(paths []string, values parameters, prepare func(st
 		}
 		if prepare != nil {
 			text = prepare(text)
+		}
+		for _, parameter := range grammar.Parameters(text) {
+			a.declared = append(a.declared, parameter.Name)
 		}
 		file := script.File{Name: named(path)}
 		if file.Text, err = grammar.Fill(text, values); err == nil && i < len(paths)-1 {

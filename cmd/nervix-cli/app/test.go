@@ -86,6 +86,10 @@ func (t *testRun) run(ctx context.Context, paths []string) error {
 	if len(t.results) == 0 {
 		return misuse("--only matches no test")
 	}
+	// One --param may be for some of the graphs only, and a file that cannot run may be the one that has it.
+	if err := t.parameters.unknown("--param", t.declared); err != nil && !slices.ContainsFunc(t.results, broken) {
+		return err
+	}
 	return t.conclude()
 }
 
@@ -95,7 +99,11 @@ func (t *testRun) file(ctx context.Context, file string, only *regexp.Regexp) er
 	if err != nil {
 		return t.note(graphtest.Result{File: file, Name: "the file", Err: err})
 	}
+	before := len(t.declared)
 	graph, err := t.graph(suite.Graph, t.parameters.over(suite.Parameters), check.Options{DeriveQuiesce: t.derive})
+	if err == nil {
+		err = parameters(suite.Parameters).unknown("the test file", t.declared[before:])
+	}
 	if errors.Is(err, exitUnusable) {
 		err = &failure.InvalidTest{Path: file, Reason: "its graph has mistakes, which nervix-cli check " + strings.Join(suite.Graph, " ") + " shows"}
 	}
@@ -128,6 +136,8 @@ func (t *testRun) note(result graphtest.Result) error {
 	return t.printer.Test(shown)
 }
 
+func broken(result graphtest.Result) bool { return result.Err != nil }
+
 func (t *testRun) conclude() error {
 	passed := 0
 	for _, result := range t.results {
@@ -148,7 +158,7 @@ func (t *testRun) conclude() error {
 		}
 	}
 	switch {
-	case slices.ContainsFunc(t.results, func(r graphtest.Result) bool { return r.Err != nil }):
+	case slices.ContainsFunc(t.results, broken):
 		return exitUnusable
 	case passed < len(t.results):
 		return exitFindings

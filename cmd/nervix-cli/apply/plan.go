@@ -2,6 +2,7 @@ package apply
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -48,7 +49,7 @@ func newPlan(f *File, present *domain) (*Plan, error) {
 	}
 	for _, parsed := range f.models {
 		if create, is := parsed.Statement.(*statement.CreateModel); is {
-			warnings := check.ModelWarnings(target, create)
+			warnings := errors.Join(check.ModelWarnings(target, create), tableWarnings(present.graph, target, create.Model, uploaded{f.uploads, versions}))
 			parsed.Spans.Resolve(warnings)
 			p.Warnings = append(p.Warnings, failure.Project(warnings)...)
 		}

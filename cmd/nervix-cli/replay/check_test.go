@@ -9,6 +9,7 @@ import (
 
 	"nervix/cmd/nervix-cli/replay"
 	"nervix/controlplane/check"
+	"nervix/generated/failure"
 )
 
 // long writes one transaction with so many schemas, each with a relay and a junction, and one relay with state.
@@ -35,7 +36,7 @@ func TestRefusalsCostAFractionOfJudging(t *testing.T) {
 	script := long(300)
 	var checker *check.Checker
 	judging := testing.AllocsPerRun(1, func() { checker = judge(t, script) })
-	building := testing.AllocsPerRun(1, func() { require.Empty(t, replay.Checked(checker, nil).Refusals(t.Context(), false)) })
+	building := testing.AllocsPerRun(1, func() { require.Empty(t, mistakes(replay.Checked(checker, nil).Refusals(t.Context(), false))) })
 	require.Less(t, building, judging/5)
 }
 
@@ -44,8 +45,8 @@ func TestDefaultThatCannotBeComputedIsRefused(t *testing.T) {
 CREATE JUNCTION reader FROM r1 UNBRANCHED USING MATERIALIZED STATE state DEFAULT { n = 9223372036854775807 + length('a') }
   TO to1 INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG;`)
 	graph := replay.Checked(checker, nil)
-	require.NotEmpty(t, graph.Refusals(t.Context(), true))
-	require.Equal(t, graph.Refusals(t.Context(), true), graph.Refusals(t.Context(), false))
+	require.NotEmpty(t, mistakes(graph.Refusals(t.Context(), true)))
+	require.Equal(t, mistakes(graph.Refusals(t.Context(), true)), mistakes(graph.Refusals(t.Context(), false)))
 }
 
 // BenchmarkCheck does what nervix-cli check does.
@@ -53,6 +54,8 @@ func BenchmarkCheck(b *testing.B) {
 	script := long(2500)
 	b.ReportAllocs()
 	for b.Loop() {
-		require.Empty(b, replay.Checked(judge(b, script), nil).Refusals(b.Context(), false))
+		require.Empty(b, mistakes(replay.Checked(judge(b, script), nil).Refusals(b.Context(), false)))
 	}
 }
+
+func mistakes(found []check.Finding, _ []failure.Projection) []check.Finding { return found }

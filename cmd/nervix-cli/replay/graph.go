@@ -13,6 +13,7 @@ import (
 	"nervix/controlplane/registry/violation"
 	"nervix/controlplane/scheduler"
 	"nervix/generated/failure"
+	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/revision"
 	"nervix/generated/statement"
@@ -86,9 +87,10 @@ func (u uploads) Directory(_ string, version revision.ResourceVersion) (string, 
 }
 
 // Refusals returns what keeps the graph from running on any input: parts without engine, or content that does not load.
-// Unless whole is set, it builds only the models of which the checker cannot tell that.
-func (g *Graph) Refusals(ctx context.Context, whole bool) (found []check.Finding) {
-	for _, refusal := range failure.Project(g.build(ctx, whole)) {
+// Unless whole is set, it builds only the models of which the checker cannot tell that. The warnings are about content that loads.
+func (g *Graph) Refusals(ctx context.Context, whole bool) (found []check.Finding, warnings []failure.Projection) {
+	warnings, err := g.build(ctx, whole)
+	for _, refusal := range failure.Project(err) {
 		finding := check.Finding{Failure: refusal}
 		for _, field := range refusal.Fields {
 			if at, known := g.created[field.Value]; known {
@@ -97,23 +99,36 @@ func (g *Graph) Refusals(ctx context.Context, whole bool) (found []check.Finding
 		}
 		found = append(found, finding)
 	}
-	return found
+	return found, warnings
 }
 
-func (g *Graph) build(ctx context.Context, whole bool) error {
+func (g *Graph) build(ctx context.Context, whole bool) (warnings []failure.Projection, _ error) {
 	models := g.models
 	if !whole && len(planner.Missing(models)) == 0 {
 		models = unjudged(models)
 	}
 	planned, err := g.revise(models)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	replay, err := offline.NewReplay(ctx, planned, offline.Config{Content: g.content, Secrets: g.Secrets, Guests: g.Guests})
-	if err == nil {
-		replay.Close()
+	if err != nil {
+		return nil, err
 	}
-	return err
+	defer replay.Close()
+	return g.tableWarnings(planned, replay), nil
+}
+
+// tableWarnings returns those of the hash maps that a replay has loaded, each at its statement.
+func (g *Graph) tableWarnings(planned *revision.ExecutionRevision, replay *offline.Replay) (warnings []failure.Projection) {
+	for i := range planned.HashMaps {
+		m := &planned.HashMaps[i]
+		for _, warning := range check.TableWarnings(m, replay.Table(m.Name)) {
+			warning.Place = g.created[violation.Owner(model.Key{Kind: model.KindHashMap, Name: m.Name})].Failure.Place
+			warnings = append(warnings, failure.Project(warning)...)
+		}
+	}
+	return warnings
 }
 
 // revise returns the revision that a server with one node would run.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/generated/datatype"
@@ -111,6 +112,9 @@ func (j *Job) Run(ctx context.Context, graph *Graph) (err error) {
 		return err
 	}
 	defer replay.Close()
+	for _, warning := range graph.tableWarnings(r.plan.Revision, replay) {
+		j.Remark(strings.TrimSuffix(warning.Message+"; "+warning.Hint, "; "))
+	}
 	if err := replay.Play(ctx, feeds); err != nil {
 		return err
 	}

@@ -39,7 +39,11 @@ func (r *resolver) VisitWindowProcessor(m *model.WindowProcessor) Contract {
 // extent checks that the windows are of one kind, and the bounds of that.
 func (r *resolver) extent(m *model.WindowProcessor) {
 	if len(m.Groups) > 0 && m.Alignment == nil && !m.All {
-		r.report.Add("groups", &failure.MisplacedGroups{})
+		advice := "to give each key sessions or windows of its own, make it the key of a branch"
+		if m.Session == nil && m.Width.Messages == 0 {
+			advice = "add ALIGNED before GROUP BY; or, to give each key windows of its own, make it the key of a branch"
+		}
+		r.report.Add("groups", &failure.MisplacedGroups{Advice: advice})
 	}
 	stepless := m.Step == model.WindowBound{} && m.Width.Messages == 0 && m.Alignment == nil
 	switch {

@@ -180,8 +180,12 @@ func (v *visitor) VisitBoolLiteral(e *model.BoolLiteral) Expression {
 func constant(kind datatype.Kind) facts { return facts{Facts{Type: Scalar(kind)}} }
 
 func (v *visitor) VisitNullLiteral(*model.NullLiteral) Expression {
-	v.report.Add(v.path, &failure.UntypedNull{})
+	v.report.Add(v.path, untypedNull())
 	return nil
+}
+
+func untypedNull() *failure.UntypedNull {
+	return &failure.UntypedNull{Advice: "NULL may stand as a complete assigned value or as a result of CASE or IF with a typed sibling"}
 }
 
 func (v *visitor) VisitFieldReference(e *model.FieldReference) Expression {
@@ -293,7 +297,7 @@ func (v *visitor) VisitBinary(e *model.Binary) Expression {
 	case model.BinaryOperatorDistinct, model.BinaryOperatorNotDistinct:
 		return v.distinction(e)
 	}
-	left, right := v.check(v.path+".left", e.Left), v.check(v.path+".right", e.Right)
+	left, right := v.side(".left", e.Operator, e.Left), v.side(".right", e.Operator, e.Right)
 	if left == nil || right == nil {
 		return nil
 	}
@@ -312,6 +316,18 @@ func (v *visitor) VisitBinary(e *model.Binary) Expression {
 		known.Type = Scalar(datatype.KindBool)
 	}
 	return &Binary{facts: facts{known}, Operation: rule.operation, Left: left, Right: right}
+}
+
+// nullTests are what people mean by a comparison with NULL.
+var nullTests = map[model.BinaryOperator]string{model.BinaryOperatorEqual: "IS NULL", model.BinaryOperatorNotEqual: "IS NOT NULL"}
+
+// side types one operand of an operator.
+func (v *visitor) side(name string, operator model.BinaryOperator, e model.Expression) Expression {
+	if _, null := e.(*model.NullLiteral); null && nullTests[operator] != "" {
+		v.report.Add(v.path+name, &failure.UntypedNull{Advice: "a comparison with null is never true; write x " + nullTests[operator]})
+		return nil
+	}
+	return v.check(v.path+name, e)
 }
 
 // binaryRule tells which types an operator takes and what it gives.

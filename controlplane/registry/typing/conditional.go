@@ -135,7 +135,7 @@ func (v *visitor) results(arms []result) []Expression {
 		ok, some = ok && typed[i] != nil, some || typed[i] != nil
 	}
 	if ok && !some {
-		v.report.Add(v.path, &failure.UntypedNull{})
+		v.report.Add(v.path, untypedNull())
 		return nil
 	}
 	common := commonType(typed...)

@@ -19,6 +19,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/execution"
 	"nervix/runtime/guest"
+	"nervix/runtime/lookup"
 	"nervix/runtime/node"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
@@ -108,6 +109,9 @@ func NewReplay(ctx context.Context, desired *revision.ExecutionRevision, config 
 	}
 	return r, nil
 }
+
+// Table returns the content of a hash map of the revision.
+func (r *Replay) Table(name string) *lookup.Table { return r.domain.Snapshot().Lookups[name].Table }
 
 // Now is the time of the clock; false before the first records or Advance.
 func (r *Replay) Now() (int64, bool) { return r.clock.Now(), r.begun }
