@@ -103,6 +103,7 @@ func (s subject) types(t *testing.T) {
 	const document = `"{\"b\":[1.5,null],\"a\":\"é\\\"\"}"`
 	add("json", of(datatype.KindJson), document, either(`{"a": "é\"", "b": [1.5, null]}`, `{"b":[1.5,null],"a":"é\""}`))
 	add("text", of(datatype.KindJson), document, `{"b":[1.5,null],"a":"é\""}`)
+	add("json", of(datatype.KindVec, datatype.KindJson), `["{\"a\":1}","2"]`, either(`[{"a": 1}, 2]`, `[{"a":1},2]`))
 	add("json", of(datatype.KindArray, datatype.KindF32), "[0.1,2]", either("[0.1, 2]", "[0.1,2]"))
 	s.Values(t, values)
 }

@@ -40,6 +40,8 @@ type column struct {
 	name   string
 	kind   datatype.Kind
 	family family
+	// documents tells of the type JSON, or of a collection of it.
+	documents bool
 	// stamps tells of a timestamp NOT NULL. MariaDB stores the present time there for a null, as MySQL may be set to.
 	stamps bool
 	// numbers are the members of an enum or a set that look like numbers. The server reads any other number as a position.
@@ -62,7 +64,7 @@ func newStatement(plan *revision.MySQLSink, fields []revision.Field) statement {
 	var names, updates []string
 	for _, field := range fields {
 		name := quote(field.Name)
-		s.columns = append(s.columns, column{name: field.Name, kind: field.Type.Kind})
+		s.columns = append(s.columns, column{name: field.Name, kind: field.Type.Kind, documents: field.Document})
 		names, updates = append(names, name), append(updates, name+" = VALUES("+name+")")
 	}
 	s.head = s.mark + "INSERT INTO " + tableName(plan.Table) + " (" + strings.Join(names, ", ") + ") VALUES "
@@ -135,7 +137,7 @@ func (s *statement) release() {
 
 // add appends a value, or returns why its column cannot take it.
 func (s *statement) add(c *column, values arrow.Array, row int) (unfit string) {
-	s.value = table.AppendText(s.value[:0], values, row, table.Form{Microseconds: c.family == instants})
+	s.value = table.AppendText(s.value[:0], values, row, table.Form{Microseconds: c.family == instants, Documents: c.documents})
 	text, numeric := s.value, c.family == integers || c.family == fractions
 	float := c.kind == datatype.KindF32 || c.kind == datatype.KindF64
 	switch {

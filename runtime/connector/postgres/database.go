@@ -74,7 +74,7 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 	}
 	d := &database{config: settings, plan: plan, options: options, unwritten: map[string]bool{}}
 	for i, field := range config.Columns {
-		d.columns = append(d.columns, column{name: field.Name})
+		d.columns = append(d.columns, column{name: field.Name, form: table.Form{Documents: field.Document}})
 		if plan.Conflict != nil && plan.Conflict.Update && slices.Contains(plan.Conflict.Columns, field.Name) {
 			d.keys = append(d.keys, i)
 		}

@@ -108,6 +108,8 @@ func (s subject) types(t *testing.T) {
 	add("json", of(datatype.KindJson), document, `{"b":[12345678901234567890.10,null],"a":"é\""}`)
 	add("jsonb", of(datatype.KindJson), document, `{"a": "é\"", "b": [12345678901234567890.10, null]}`)
 	add("text", of(datatype.KindJson), document, `{"b":[12345678901234567890.10,null],"a":"é\""}`)
+	add("jsonb", of(datatype.KindVec, datatype.KindJson), `["{\"a\":1}","2"]`, `[{"a": 1}, 2]`)
+	add("jsonb[]", of(datatype.KindVec, datatype.KindJson), `["{\"a\":1}","2"]`, `{"{\"a\": 1}",2}`)
 	add("text[]", of(datatype.KindVec, datatype.KindString), `["NULL","a\",\\}",""]`, `{"NULL","a\",\\}",""}`)
 	add("int[]", of(datatype.KindVec, datatype.KindArray, datatype.KindU8), "[[1,2],[3,4]]", "{{1,2},{3,4}}")
 	add("timestamptz[]", of(datatype.KindVec, datatype.KindDatetime), `["2026-01-01T00:00:00.0000009Z"]`, `{"2026-01-01 00:00:00+00"}`)

@@ -58,7 +58,7 @@ func (d *database) describe(ctx context.Context) error {
 		element := strings.TrimSuffix(c.cast, "[]")
 		c.longest, c.form = cutting[c.cast], table.Form{
 			Braces: string(row[1]) == "t", Microseconds: string(row[2]) == "t",
-			TimeOfDay: strings.HasPrefix(element, "time with"), Hex: element == "bytea",
+			TimeOfDay: strings.HasPrefix(element, "time with"), Hex: element == "bytea", Documents: c.form.Documents,
 		}
 	}
 	d.types, d.statement = list, insertion(d.plan, d.columns)

@@ -21,6 +21,8 @@ type Form struct {
 	TimeOfDay bool
 	// Hex writes the bytes of the value as \x and hexadecimal digits. With Braces it does so for each text in it.
 	Hex bool
+	// Documents tells that the texts are JSON, which a JSON array holds without quotes.
+	Documents bool
 }
 
 // Nulls tells which rows of a column are null, without a call through an interface.
@@ -46,7 +48,7 @@ func (n Nulls) Has(row int32) bool {
 // are those of RFC 3339 in UTC.
 func AppendText(to []byte, column arrow.Array, row int, form Form) []byte {
 	if start := len(to); form.Hex && !form.Braces {
-		to = AppendText(to, column, row, Form{})
+		to = AppendText(to, column, row, Form{Documents: form.Documents})
 		return toHex(to, start, `\x`)
 	}
 	switch c := column.(type) {
@@ -122,7 +124,11 @@ func appendCollection(to []byte, column array.ListLike, row int, form Form) []by
 		}
 		switch e := elements.(type) {
 		case *array.String:
-			to = appendQuoted(to, e.Value(i), form)
+			if form.Documents && !form.Braces {
+				to = append(to, e.Value(i)...)
+			} else {
+				to = appendQuoted(to, e.Value(i), form)
+			}
 		case *array.Timestamp:
 			to = append(AppendText(append(to, '"'), e, i, form), '"')
 		default:
