@@ -29,6 +29,8 @@ type Piece struct {
 	LinesBefore int
 	// Starts tells where each of Payloads.Records begins; nil for a body that is one record.
 	Starts []Start
+	// Gone, if set, is closed when nobody can learn of Refused any more. A sender may give up the wait for room before that.
+	Gone <-chan struct{}
 
 	// Records counts the records of the group, refused ones included.
 	Records int

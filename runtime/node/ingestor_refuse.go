@@ -2,6 +2,7 @@ package node
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"slices"
 
@@ -153,7 +154,7 @@ func (n *ingestor) awaitVerdict(ctx context.Context, v *timeVerdict, piece *conn
 	select {
 	case <-v.given:
 		piece.Refused = append(piece.Refused, v.refused...)
-	case <-ctx.Done():
+	case <-cmp.Or(piece.Gone, ctx.Done()):
 	case <-n.task.ended:
 	}
 }

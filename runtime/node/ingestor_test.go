@@ -3,8 +3,10 @@ package node
 import (
 	"context"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/datatype"
@@ -51,12 +53,15 @@ type pages struct {
 	out *relay.Inbox
 }
 
-func newPages(t *testing.T) *pages {
+func newPages(t *testing.T, changes ...func(*revision.ExecutionRevision)) *pages {
 	env, clock := benchEnvironment(t)
 	clock.now = 1 << 60
 	r := env.Revision
 	r.Endpoints, r.Schemas[0].Fields = []revision.Endpoint{{Name: "e"}}, []revision.Field{{Name: "at", Type: datatype.Type{Kind: datatype.KindDatetime}}}
 	r.Codecs[0].Wire, r.Relays[0].Branch = &revision.TextWire{Format: revision.TextFormatCsv, Separator: ',', Header: true}, revision.BranchContract{}
+	for _, change := range changes {
+		change(r)
+	}
 	env.Relays[0] = relay.New("in", columnar.ArrowSchema(&r.Schemas[0]), 1)
 	env.Connectors["ENDPOINT"] = connector.System{
 		OpenSource: func(context.Context, connector.SourceConfig) (connector.Source, error) { return idleSource{}, nil },
@@ -72,6 +77,24 @@ func newPages(t *testing.T) *pages {
 	made.progress.Want(true)
 	made.progress.Survey()
 	return p
+}
+
+func TestSenderThatHasClosedItsSideLearnsOfARefusedTime(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := newPages(t, func(r *revision.ExecutionRevision) { r.Schemas[0].Fields[0].Nullable = true })
+		ctx, closeSide := context.WithCancel(t.Context())
+		piece, refused := &connector.Piece{Gone: make(chan struct{})}, make(chan int, 1)
+		go func() {
+			_, err := p.work.Admit(ctx, connector.Payloads{Records: [][]byte{[]byte("at,other\n,1\n")}, Piece: piece})
+			assert.NoError(t, err)
+			refused <- len(piece.Refused)
+		}()
+		synctest.Wait()
+		closeSide()
+		synctest.Wait()
+		p.rows()
+		require.Equal(t, 1, <-refused)
+	})
 }
 
 // admit brings payloads from offset 0 on, each with rows at some seconds. A negative one is no time.

@@ -186,7 +186,7 @@ func (r *request) offer(i int, payloads connector.Payloads, mayReject bool) erro
 // window of ACK mode.
 func (r *request) admit(payloads connector.Payloads, count int) error {
 	payloads.Arrived, payloads.Piece = r.arrived, &r.piece
-	r.count, r.piece.Refused, r.flights = count, nil, nil
+	r.count, r.piece.Refused, r.piece.Gone, r.flights = count, nil, r.lasting.Done(), nil
 	err := r.offerAll(payloads)
 	if r.land(); err != nil {
 		return err
