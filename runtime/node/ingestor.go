@@ -29,7 +29,7 @@ import (
 const (
 	// queuedRows and queuedBytes bound the decoded rows that wait for the ingestor, and their
 	// payloads; sources wait beyond them.
-	queuedRows  = 8192
+	queuedRows  = 2 * groupRows
 	queuedBytes = 16 << 20
 	// groupRows is the largest batch that small groups of a source are joined to.
 	groupRows = 1024

@@ -42,9 +42,9 @@ func (s *asciiMap) run(m *Machine, to *vector) *vector {
 	return to
 }
 
-// changeCase copies text with the other case for the 26 ASCII letters from first on, eight bytes
+// changeWords copies text with the other case for the 26 ASCII letters from first on, eight bytes
 // at a time; four words in a row, since slicing costs as much as a word.
-func changeCase(to, from []byte, first byte) {
+func changeWords(to, from []byte, first byte) {
 	reached, passed := ones*uint64(0x80-first), ones*uint64(0x80-first-26)
 	for len(from) >= 32 && len(to) >= 32 {
 		binary.LittleEndian.PutUint64(to[0:8], flipCase(binary.LittleEndian.Uint64(from[0:8]), reached, passed))

@@ -7,7 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// FuzzChangeCase compares words with single bytes.
+// FuzzChangeCase compares blocks and words with single bytes.
 func FuzzChangeCase(f *testing.F) {
 	every := make([]byte, 256)
 	for i := range every {
@@ -20,10 +20,12 @@ func FuzzChangeCase(f *testing.F) {
 			for _, to := range []int{len(text), (from + len(text)) / 2} {
 				part := text[from:to]
 				got := make([]byte, len(part))
-				changeCase(got, part, 'a')
-				require.Equal(t, string(upperASCII(part)), string(got))
-				changeCase(got, part, 'A')
-				require.Equal(t, string(lowerASCII(part)), string(got))
+				for _, change := range []func(to, from []byte, first byte){changeCase, changeWords} {
+					change(got, part, 'a')
+					require.Equal(t, string(upperASCII(part)), string(got))
+					change(got, part, 'A')
+					require.Equal(t, string(lowerASCII(part)), string(got))
+				}
 			}
 		}
 	})

@@ -154,7 +154,16 @@ func appendString(to []byte, value string) []byte {
 	for text := unsafe.Slice(unsafe.StringData(value), len(value)); ; {
 		to = reserve(to, len(text)+1)
 		used := len(to)
-		count, _ := copyText(to[used:cap(to)], text)
+		count := 0
+		if len(text) >= blockSize {
+			count = copyBlocks(to[used:used+len(text)], text)
+		} else {
+			count = copyWords(to[used:used+len(text)], text)
+		}
+		if count < len(text) {
+			more, _ := copyText(to[used+count:cap(to)], text[count:])
+			count += more
+		}
 		to = to[:used+count]
 		if count == len(text) {
 			return append(to, '"')

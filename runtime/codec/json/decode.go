@@ -36,6 +36,8 @@ type Decoder struct {
 	serial   uint64
 	scratch  []byte
 	instants instant.Reader
+	// instantLength is that of the last instant, which the next one mostly has too.
+	instantLength int
 	// room takes the plain bytes of a string that is passed over.
 	room [128]byte
 	// long tells of a float that was not short.

@@ -163,7 +163,12 @@ func (d *Decoder) stringValue(at, row int, field *codec.Field, column *codec.Col
 	}
 	used := len(column.Text)
 	end := at + 1
-	for {
+	// Most strings are plain, and the calls of the loop would cost as much as copying them.
+	if size := min(cap(column.Text)-used, len(text)-end); size >= blockSize {
+		length := copyBlocks(column.Text[used:used+size], text[end:end+size])
+		column.Text, end = column.Text[:used+length], end+length
+	}
+	for end == len(text) || text[end] != '"' {
 		room := column.Text[len(column.Text):cap(column.Text)]
 		length := copyString(room, text[end:])
 		end += length
@@ -233,12 +238,14 @@ func (d *Decoder) datetimeValue(at, row int, field *codec.Field, column *codec.C
 	}
 	// What is an instant needs no look at its characters.
 	shortest := d.text[at+1 : min(at+1+instantRoom, len(d.text))]
-	if end := bytes.IndexByte(shortest, '"'); end > 0 {
-		if nanoseconds, ok := d.instants.Parse(shortest[:end]); ok {
-			column.Set64(row, uint64(nanoseconds))
-			return at + end + 2, true
-		}
+	if d.instantLength >= len(shortest) || shortest[d.instantLength] != '"' {
+		d.instantLength = max(0, bytes.IndexByte(shortest, '"'))
 	}
+	if nanoseconds, ok := d.instants.Parse(shortest[:d.instantLength]); ok {
+		column.Set64(row, uint64(nanoseconds))
+		return at + d.instantLength + 2, true
+	}
+	d.instantLength = 0
 	end, plain, ok := scanString(d.text, at+1)
 	if !ok {
 		return end, d.failString(end)

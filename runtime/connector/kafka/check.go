@@ -25,12 +25,12 @@ func CheckSink(client *revision.Client, confirmed bool) error {
 	return nil
 }
 
-var topicName = regexp.MustCompile(`^[a-zA-Z0-9._-]{1,249}$`)
+var topicName = regexp.MustCompile(`^[a-zA-Z0-9._-]+$`)
 
 // Rules are those of ingestors and emitters.
 func Rules() connector.Rules {
 	return connector.Rules{Topic: func(name string) string {
-		if topicName.MatchString(name) {
+		if len(name) <= 249 && topicName.MatchString(name) {
 			return ""
 		}
 		return "may hold only 1 to 249 of the characters a-z, A-Z, 0-9, '.', '_' and '-'"
