@@ -4,7 +4,7 @@ package main
 import (
 	"bytes"
 	"encoding/binary"
-	"unicode/utf8"
+	"slices"
 
 	"nervix/cmd/nervix-cli/scaffold/guest"
 )
@@ -24,7 +24,7 @@ func (f *filter) Process(in *guest.Batch, out *guest.Output) error {
 	value, to := in.String("value"), out.Route("kept")
 	upper := to.String("value")
 	for row := range in.Len() {
-		if text := value.Bytes(row); bytes.IndexByte(text, 'x') >= 0 {
+		if text := value.Bytes(row); hasX(text) {
 			to.Emit(in.Row(row))
 			upper.AppendBytes(toUpper(text))
 		}
@@ -33,30 +33,50 @@ func (f *filter) Process(in *guest.Batch, out *guest.Output) error {
 	return nil
 }
 
-var (
-	capitals [256]byte
-	buffer   []byte
-)
+// A guest has no vector instructions and pays fuel for each turn of a loop, so these go by words, as NSPL's own
+// functions do. The last word of a text may begin within the one before it.
+const ones, highs = 0x0101010101010101, 0x8080808080808080
 
-func init() {
-	for b := range capitals {
-		capitals[b] = byte(b)
+func hasX(text []byte) bool {
+	if len(text) < 8 {
+		return bytes.IndexByte(text, 'x') >= 0
 	}
-	copy(capitals['a':], "ABCDEFGHIJKLMNOPQRSTUVWXYZ")
+	others := binary.LittleEndian.Uint64(text[len(text)-8:]) ^ 'x'*ones
+	for ; (others-ones)&^others&highs == 0; text = text[8:] {
+		if len(text) < 8 {
+			return false
+		}
+		others = binary.LittleEndian.Uint64(text) ^ 'x'*ones
+	}
+	return true
 }
+
+var buffer []byte
 
 // toUpper returns a text in capitals, in a buffer that the next call overwrites. bytes.ToUpper is slower, because it
 // allocates and branches on each letter.
 func toUpper(text []byte) []byte {
-	buffer = append(buffer[:0], text...)
-	upper, bits := buffer, byte(0)
-	for i, b := range upper {
-		upper[i], bits = capitals[b], bits|b
+	if len(text) < 8 {
+		return bytes.ToUpper(text)
 	}
-	if bits >= utf8.RuneSelf {
+	buffer = slices.Grow(buffer[:0], len(text))
+	upper, last := buffer[:len(text)], len(text)-8
+	bits := binary.LittleEndian.Uint64(text[last:])
+	binary.LittleEndian.PutUint64(upper[last:], capitals(bits))
+	for from, to := text, upper; len(from) >= 8 && len(to) >= 8; from, to = from[8:], to[8:] {
+		word := binary.LittleEndian.Uint64(from)
+		binary.LittleEndian.PutUint64(to, capitals(word))
+		bits |= word
+	}
+	if bits&highs != 0 {
 		return bytes.ToUpper(text)
 	}
 	return upper
+}
+
+// capitals takes eight bytes of ASCII.
+func capitals(word uint64) uint64 {
+	return word ^ ((word+(0x80-'a')*ones)^(word+(0x7f-'z')*ones))&highs>>2
 }
 
 func (f *filter) Save() ([]byte, error) {
