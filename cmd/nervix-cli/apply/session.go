@@ -1,6 +1,7 @@
 package apply
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -12,11 +13,12 @@ import (
 	"nervix/controlplane/client"
 	"nervix/generated/failure"
 	"nervix/generated/model"
+	"nervix/generated/session"
 	"nervix/generated/statement"
 	"nervix/grammar"
 )
 
-// commitTries bounds how often COMMIT is sent. Its preview also grows stale by changes of other domains.
+// commitTries bounds how often COMMIT is sent. Its preview also grows stale when a node is lost or cordoned.
 const commitTries = 5
 
 // Session applies one file. The transaction that it leaves open ends when the client is closed.
@@ -86,29 +88,34 @@ func (s *Session) Commit(ctx context.Context, p *Plan) error {
 	if err != nil {
 		return err
 	}
+	described, err := s.run(ctx, &statement.DescribeTransaction{})
+	if err != nil {
+		return s.explained(ctx, p, err)
+	}
+	if described.Transaction == nil {
+		return &failure.NoTransaction{}
+	}
+	preview := described.Transaction.Preview
 	for range commitTries {
-		if err = s.commit(ctx, p); !errors.Is(err, failure.CodePreviewMismatch) && !errors.Is(err, failure.CodePreviewStale) {
+		if preview, err = s.commit(ctx, p, preview); !errors.Is(err, failure.CodePreviewMismatch) && !errors.Is(err, failure.CodePreviewStale) {
 			break
 		}
 	}
 	return err
 }
 
-// commit takes the preview before it compares. The server refuses that preview after any later change, so that no
-// change goes unseen.
-func (s *Session) commit(ctx context.Context, p *Plan) error {
-	described, err := s.run(ctx, &statement.DescribeTransaction{})
-	if err != nil {
-		return s.explained(ctx, p, err)
-	}
+// commit gets a preview from before it compares. The server refuses that preview after any later change, so that no
+// change goes unseen, and then names the current one.
+func (s *Session) commit(ctx context.Context, p *Plan, preview *session.PreviewIdentity) (current *session.PreviewIdentity, _ error) {
 	if err := s.unchanged(ctx, p.prepared); err != nil {
-		return err
+		return nil, err
 	}
-	if described.Transaction == nil {
-		return &failure.NoTransaction{}
+	const text = "COMMIT;"
+	result, err := s.Client.Run(ctx, client.Command{Text: text, Wait: s.Wait, ExpectedPreview: preview})
+	if err == nil {
+		preview = cmp.Or(result.CurrentPreview, preview)
 	}
-	result, err := s.Client.Run(ctx, client.Command{Text: "COMMIT;", Wait: s.Wait, ExpectedPreview: described.Transaction.Preview})
-	return problemOf("", result, err)
+	return preview, problemOf(text, result, err)
 }
 
 // Warnings returns what holds a domain up now, such as a broker that refuses connections. A domain that cannot be

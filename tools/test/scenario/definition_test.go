@@ -15,6 +15,7 @@ import (
 	"nervix/cmd/nervix-cli/app"
 	"nervix/controlplane/client"
 	"nervix/generated/failure"
+	"nervix/tools/harness/localcluster"
 )
 
 // answering is a person at a terminal, who is asked when the command reads.
@@ -61,6 +62,23 @@ func TestApplyAsksAndRefusesADomainThatHasChanged(t *testing.T) {
 	require.Contains(t, completed(t, t.Context(), other, "SHOW CREATE SCHEMA orders;")[0], "item")
 	expect(changed, yes, 0, "drops: schema meanwhile\n")
 	expect(changed, nil, 0, "nothing to change")
+}
+
+// The preview of a transaction also depends on the nodes that can take steps, which is no change of the domain.
+func TestApplyGoesOnWhenTheNodesHaveChanged(t *testing.T) {
+	c := startCluster(t, localcluster.Config{})
+	p := &process{session: c.settle().Session}
+	const graph = "CREATE DOMAIN shop; CREATE INGESTOR i FROM ENDPOINT '/i' DECODE JSON (id I64) INTO r; CREATE JUNCTION j FROM r INTO q; START;"
+	code, out := applied(t, p, graph, func() string { return "y" })
+	require.Zero(t, code, out)
+	asked := false
+	code, out = applied(t, p, strings.Replace(graph, "JUNCTION j", "JUNCTION k", 1), func() string {
+		c.run("CORDON NODE " + c.Nodes[2].Name + ";")
+		asked = true
+		return "y"
+	})
+	require.Zero(t, code, out)
+	require.True(t, asked, out)
 }
 
 func TestDropDomainEndsTransactionsAndFreesContent(t *testing.T) {
