@@ -38,9 +38,27 @@ func TestTotalsTellOfAnOrderThatMayNotBeMeant(t *testing.T) {
 		"arg_max":         {"a.csv", prices, csv("--set", "x = arg_max(item, price)"), 0, "x / pen", letters},
 		"a constant key":  {"a.csv", prices, csv("--by", "item", "--order", "2 DESC"), 2, "", []string{"sorts nothing"}},
 		"last by time":    {"a.csv", newestFirst, csv("--set", "x = last(v), n = count(*)"), 0, "x,n / 300,2", []string{"go by 'time'"}},
-		"a row of sums":   {"a.csv", "k,v / a,1 / b,2 / Total:,3", csv("--set", "s = sum(v), n = count(*)"), 0, "s,n / 6,3", []string{"in line 4, begins with 'Total:'"}},
 		"last of no time": {"a.csv", prices, csv("--set", "x = last(item), n = count(*)"), 0, "x,n / desk,2", nil},
 	})
+}
+
+func TestRowsThatSpoilASumAreTold(t *testing.T) {
+	sum := flags("--set", "s = sum(v)", "--out-format", "csv")
+	trials := map[string]trial{
+		"sums in another column": {"a.csv", "d,k,v / x,a,1 / y,b,2 / ,Total,3", sum, 0, "s / 6", []string{"line 4 begins with 'Total'"}},
+		"sums above a footer":    {"a.csv", "k,v / a,1 / b,2 / Sum,3 / Source: us,", sum, 0, "s / 6", []string{"line 4 begins with 'Sum'"}},
+		"subtotals":              {"a.csv", "k,v / a,1 / Subtotal,1 / b,2 / Subtotal,2", sum, 0, "s / 6", []string{"line 5 begins"}},
+		"a value of that name":   {"a.csv", "k,v / total,1 / free,2 / total,3 / summer,4", sum, 0, "s / 10", nil},
+		"a shifted row":          {"a.csv", "k,p,v,note / tea,3,2, / cake,4,50,1,", sum, 0, "s / 52", []string{"line 3 has more cells than line 2"}},
+		"a shifted first row":    {"a.csv", "k,p,v,note / cake,4,50,1, / tea,3,2,", sum, 0, "s / 52", []string{"line 2 has more cells than line 3"}},
+		"separators at all ends": {"a.csv", "name,v / a,1, / b,2,", sum, 0, "s / 3", nil},
+		"blanks in thousands":    {"a.csv", "name;v / a;1 200,50 / b;10,00 / c;1\u00a0000,25", sum, 0, "s / 2210.75", nil},
+		"an amount in brackets":  {"a.csv", "name,v / a,1.5 / b,(5.00) / c,2.5", sum, 1, "s / 4.0", []string{"--null would leave its value out"}},
+	}
+	for _, label := range []string{"Total:", "Gesamtergebnis", "Total général", "Totale", "Eindtotaal", "Gesamtsumme", "a Total", "Общий итог", "总计"} {
+		trials[label] = trial{"a.csv", "k,v / a,1 / b,2 / " + label + ",3", sum, 0, "s / 6", []string{"line 4 begins with '" + label + "'"}}
+	}
+	try(t, trials)
 }
 
 func TestTheOrderOfAFileDoesNotMatterToItsWindows(t *testing.T) {

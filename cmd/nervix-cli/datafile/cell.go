@@ -74,6 +74,8 @@ func infinityOf(text []byte) string {
 var (
 	commaNumber   = regexp.MustCompile(`(?m)(?:^|;) *"?-?[\d.]+,\d+"? *(?:;|\r|$)`)
 	groupedNumber = regexp.MustCompile(`^[-+]?(?:\d+|[1-9]\d{0,2}(?:\.\d{3})+)(?:,\d+)?(?:[eE][-+]?\d+)?$`)
+	// spacedNumber has blanks between its thousands. Without the comma it might be the number of a telephone.
+	spacedNumber = regexp.MustCompile(`^[-+]?[1-9]\d{0,2}(?:[ \x{a0}\x{202f}]\d{3})+,\d+$`)
 	// decimalComma finds a comma that cannot group thousands.
 	decimalComma = regexp.MustCompile(`(?m)(?:^|;) *"?-?(?:[\d.]+,(?:\d\d?|\d{4,})|(?:0|\d{4,}|\d+\.[\d.]+),\d+)"? *(?:;|\r|$)`)
 	thousands    = regexp.MustCompile(`^[-+]?[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$`)
@@ -139,7 +141,10 @@ func plainNumber(text []byte, mark byte) []byte {
 	case mark != ',' || !bytes.ContainsAny(text, ".,"):
 		return text
 	case !groupedNumber.Match(text):
-		return noNumber
+		if !spacedNumber.Match(text) {
+			return noNumber
+		}
+		text = bytes.Join(bytes.Fields(text), nil)
 	}
 	return bytes.Replace(bytes.ReplaceAll(text, []byte("."), nil), []byte(","), []byte("."), 1)
 }

@@ -3,6 +3,7 @@ package datafile
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
@@ -157,7 +158,10 @@ func (c Column) Doubt(used, stored bool) string {
 	if c.odd == nil {
 		return ""
 	}
-	at, usual := c.odd.String(), "F64' reads numbers"
+	at, usual, null := c.odd.String(), "F64' reads numbers", "--null takes such a text for null"
+	if strings.ContainsAny(c.odd.value, "0123456789") {
+		null = "--null would leave its value out of every result"
+	}
 	if len(c.Readings) == 2 && slices.ContainsFunc(c.Readings, func(t datatype.Type) bool { return t.Kind == datatype.KindBool }) {
 		usual = "BOOL' reads truths"
 	}
@@ -171,21 +175,21 @@ func (c Column) Doubt(used, stored bool) string {
 	case c.wide && c.Type.Kind == datatype.KindDatetime:
 		return fmt.Sprintf("'%s' is read as DATETIME, which holds the years 1678 to 2261, but %s; --type '%[1]s=STRING' compares the texts", c.Name, at)
 	case c.odd != c.example && c.Codes && c.Type.Kind == datatype.KindString: // --null would lose a sound value
-		return fmt.Sprintf("not all values of '%s' are read as numbers: %s, which one would not give back; --type '%[1]s=F64' reads numbers", c.Name, at)
+		return fmt.Sprintf("not all values of '%s' are read as numbers: %s, which one would not give back; --type '%[1]s=F64' reads numbers all the same, and may make two values one", c.Name, at)
 	case used && (c.Type.Kind == datatype.KindVec || c.odd != c.example && c.Codes): // and so it would here
 		return fmt.Sprintf("'%s' is read as %s, which does not hold all its values: %s", c.Name, c.Type.Kind, at)
 	case c.Type.Kind != datatype.KindString && used: // as text, the expression would mean something else
-		return fmt.Sprintf("'%s' is read as %s, but %s; --null takes such a text for null", c.Name, c.Type.Kind, at)
+		return fmt.Sprintf("'%s' is read as %s, but %s; %s", c.Name, c.Type.Kind, at, null)
 	case c.Type.Kind != datatype.KindString:
-		return fmt.Sprintf("'%s' is read as %s, but %s; --null takes such a text for null, and --type '%[1]s=STRING' reads all as text", c.Name, c.Type.Kind, at)
+		return fmt.Sprintf("'%s' is read as %s, but %s; %s, and --type '%[1]s=STRING' reads all as text", c.Name, c.Type.Kind, at, null)
 	case c.Verbatim && c.stray:
-		return fmt.Sprintf("the values of '%s' have no single type: %s; --null takes such a text for null, and --type '%[1]s=STRING' writes all as text", c.Name, at)
+		return fmt.Sprintf("the values of '%s' have no single type: %s; %s, and --type '%[1]s=STRING' writes all as text", c.Name, at, null)
 	case c.Verbatim && len(c.Readings) > 0 && c.Readings[0].Kind == datatype.KindVec:
 		return fmt.Sprintf("the lists of '%s' are written as their JSON text, because %s", c.Name, at)
 	case c.Verbatim || c.typed || used:
 		return fmt.Sprintf("the values of '%s' have no single type, and are read as text: %s; --type '%[1]s=%[3]s", c.Name, at, usual)
 	}
-	return fmt.Sprintf("'%s' is read as text, because %s; --null takes such a text for null, and --type '%[1]s=%[3]s", c.Name, at, usual)
+	return fmt.Sprintf("'%s' is read as text, because %s; %s, and --type '%[1]s=%[4]s", c.Name, at, null, usual)
 }
 
 // OrderedAs returns the type in which the values have their own order, if that of their texts may be another.

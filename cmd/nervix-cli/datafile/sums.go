@@ -2,37 +2,52 @@ package datafile
 
 import (
 	"bytes"
+	"regexp"
 	"slices"
 )
 
 // rowOfSums finds the row with which a spreadsheet closes its table. Summed with the others, it doubles every total.
 type rowOfSums struct {
-	// line is that of the last row if it has such a label, and else 0.
-	line  int
-	label string
-	// labelled counts the rows with such a label. Where several have one, it is a value like any other.
-	rows, labelled int
+	// line is that of the last row with such a label, and else 0. row is its number among the rows.
+	line, row, rows int
+	// labels are those of the last rows. One that comes again is a value like any other, unless it names a subtotal.
+	labels []string
 }
 
-var sumLabels = []string{"total", "totals", "grand total", "sum", "summe", "gesamt"}
+const (
+	// A row of sums has few rows and bytes behind it, such as a source. Only those within closingBytes are looked at.
+	footerRows, closingBytes = 3, 1024
+	longestLabel             = 40
+)
 
-// note takes each row that has cells.
-func (r *rowOfSums) note(table *textTable, cells []cell, line int) {
-	r.rows, r.line = r.rows+1, 0
-	first := cells[0].Text
-	if len(first) == 0 || table.known != nil || first[0]|0x20 != 't' && first[0]|0x20 != 's' && first[0]|0x20 != 'g' {
+// sumLabel has the words of spreadsheets in their common languages.
+var sumLabel = regexp.MustCompile(`(?i)(?:^|\PL)(sub|sous-|zwischen|teil)?(?:gesamt|end|eind)?` +
+	`(?:total[est]?|totalen|totaal|sum|summ[ae]|suma|somm[ae]|soma|gesamt|ergebnis|razem|toplam|celkem|итого?|всего)(?:\PL|$)|[合总總][计計]`)
+
+// note takes each row that has cells, with the bytes that are read behind it.
+func (r *rowOfSums) note(table *textTable, cells []cell, line, behind int) {
+	if r.rows++; behind > closingBytes || table.known != nil {
+		r.line, r.labels = 0, r.labels[:0]
 		return
 	}
-	word := bytes.TrimRight(first, ": ")
-	if slices.ContainsFunc(sumLabels, func(label string) bool { return len(label) == len(word) && bytes.EqualFold(word, []byte(label)) }) {
-		r.line, r.label, r.labelled = line, string(first), r.labelled+1
+	at := slices.IndexFunc(cells, func(c cell) bool { return len(bytes.TrimSpace(c.Text)) > 0 })
+	if at < 0 || len(cells[at].Text) > longestLabel {
+		return
+	}
+	label := string(cells[at].Text)
+	switch found := sumLabel.FindStringSubmatch(label); {
+	case found == nil:
+	case found[1] == "" && slices.Contains(r.labels, label):
+		r.line = 0
+	default:
+		r.line, r.row, r.labels = line, r.rows, append(r.labels[max(0, len(r.labels)-closingBytes):], label)
 	}
 }
 
 // tell comes at the end of the table.
 func (r *rowOfSums) tell(in *Input) {
-	if r.line > 0 && r.labelled == 1 && r.rows > 1 && len(in.table.names) > 1 {
-		in.notice("the last row, in line %d, begins with '%s' and counts like any other; if it holds sums, --where can leave it out", r.line, r.label)
+	if r.line > 0 && r.row > 1 && r.rows-r.row <= footerRows && len(in.table.names) > 1 {
+		in.notice("the row in line %d begins with '%s' and counts like any other; if it holds sums, --where can leave it out", r.line, r.labels[len(r.labels)-1])
 		r.line = 0
 	}
 }

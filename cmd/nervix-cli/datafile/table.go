@@ -33,6 +33,8 @@ type textTable struct {
 	header []string
 	// repeated tells that the last row was the header.
 	repeated bool
+	// surplus counts the empty cells that the last row had beyond the columns.
+	surplus int
 	// known are the columns of a format that fixes them. The first lines have no value for the rare ones.
 	known []Column
 	rare  map[string]bool
@@ -136,7 +138,7 @@ func fixedTable(rows scanner, columns []Column) *textTable {
 // row scans one row and checks its width.
 func (t *textTable) row(text []byte, ended bool, to []cell) ([]cell, int, error) {
 	cells, size, err := t.scan(text, ended, to[:0])
-	for len(cells) > len(t.names) && len(cells[len(cells)-1].Text) == 0 {
+	for t.surplus = 0; len(cells) > len(t.names) && len(cells[len(cells)-1].Text) == 0; t.surplus++ {
 		cells = cells[:len(cells)-1]
 	}
 	t.repeated = len(cells) > 1 && slices.EqualFunc(cells, t.header, func(c cell, name string) bool { return string(bytes.TrimSpace(c.Text)) == name })
@@ -195,6 +197,7 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 	empty := 0 // the line of the first row without a value; -1 once that is told
 	var repeats repeatedHeaders
 	var sums rowOfSums
+	var widths widths
 	return func() (Piece, error) {
 		group.reset()
 		for full := false; ; {
@@ -235,7 +238,8 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 			case err != nil:
 				full = group.refuse(in.lines, err)
 			case len(cells) > 0:
-				sums.note(table, cells, in.lines+1)
+				sums.note(table, cells, in.lines+1, len(in.text)-size)
+				widths.note(in, table.surplus)
 				from := len(group.made)
 				group.made = in.appendObject(group.made, members, cells)
 				full = group.add(group.made[from:], connector.Start{Lines: in.lines})
@@ -250,6 +254,26 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 			in.text, in.lines = in.text[size:], in.lines+lines
 		}
 	}, nil
+}
+
+// widths compares the empty cells that rows have beyond the columns. Some programs end every row with a separator. Where
+// only some rows have one, it may stand within a value.
+type widths struct {
+	surplus, line int // of the first row
+	told          bool
+}
+
+func (w *widths) note(in *Input, surplus int) {
+	switch line := in.lines + 1; {
+	case w.line == 0:
+		w.surplus, w.line = surplus, line
+	case surplus != w.surplus && !w.told:
+		wider, other := line, w.line
+		if w.told = true; surplus < w.surplus {
+			wider, other = other, wider
+		}
+		in.notice("line %d has more cells than line %d, and the last ones are empty; if a separator stands within one of its values, those behind it are in the wrong columns, and quotes around the value mend that", wider, other)
+	}
 }
 
 // repeatedHeaders counts the rows that are left out because they equal the header.

@@ -183,9 +183,10 @@ func spellingAdvice(field string, names ...string) string {
 	return ""
 }
 
-// record writes the row. Cells that are missing at its end have no value, and so must further ones.
+// record writes the row. Cells that are missing at its end have no value. Further ones are refused even if they are empty:
+// a separator within a value may have shifted the row.
 func (t *table) record() error {
-	if len(t.row) > t.width && !csv.Blank(t.row[t.width:]) {
+	if len(t.row) > t.width && !csv.Blank(t.row) {
 		return malformed("the row has " + strconv.Itoa(len(t.row)) + " cells instead of " + strconv.Itoa(t.width))
 	}
 	for i, place := range t.places {

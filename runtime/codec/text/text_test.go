@@ -44,23 +44,24 @@ func TestTablesAsPeopleSaveThem(t *testing.T) {
 	d := open(t, headed, people)
 	for payload, want := range map[string][]string{
 		"\ufeffAge,Town, First Name \r\n 36 ,x,Ada\r\n\r\n,,\r\n,y,\"B,\"\"o\"\"\nb\"\r\n": {"Ada|36|(null)", "B,\"o\"\nb|(null)|(null)"},
-		"first_name,note,age\r,\"\",007\r'=1\ra,,1,,\r":                                    {"|7|", "'=1|(null)|(null)", "a|1|(null)"},
+		"first_name,note,age\r,\"\",007\r'=1\ra,,1\r":                                      {"|7|", "'=1|(null)|(null)", "a|1|(null)"},
 		"\xff\xfef\x00i\x00r\x00s\x00t\x00-\x00n\x00a\x00m\x00e\x00\n\x00\xe9\x00":         {"é|(null)|(null)"},
 		"first_name\n":                         nil,
 		"sep=,\r\nfirst_name,age\r\nsep=,\r\n": {"sep=|(null)|(null)"},
 	} {
 		for refused, reason := range map[string]string{
-			"":                                "the payload is empty",
-			"Ada,36":                          "line 1: malformed CSV: the header has no column for field 'first_name'",
-			"first_name;age\nAda;36":          "may need SEPARATOR ';'",
-			"sep=;\nfirst_name;age\nAda;36":   "line 1: malformed CSV: the line sep= names another separator; the codec needs SEPARATOR ';'",
-			"FirstName\nAda":                  "call the field 'firstname'",
-			"first_name,age,age\nAda,1,2":     "field 'age' stands twice",
-			"first_name,age\n\"A\n\",\nB,300": "line 4: field 'age': expected U8",
-			"first_name\nA\nB,C":              "line 3: malformed CSV: the row has 2 cells instead of 1",
-			"first_name\nA\n\"B":              "line 3: malformed CSV: a quoted cell",
-			"first_name\n\xe9":                "expected STRING in UTF-8",
-			strings.Repeat(",", 1<<15):        "more than 16384 cells",
+			"":                                  "the payload is empty",
+			"Ada,36":                            "line 1: malformed CSV: the header has no column for field 'first_name'",
+			"first_name;age\nAda;36":            "may need SEPARATOR ';'",
+			"sep=;\nfirst_name;age\nAda;36":     "line 1: malformed CSV: the line sep= names another separator; the codec needs SEPARATOR ';'",
+			"FirstName\nAda":                    "call the field 'firstname'",
+			"first_name,age,age\nAda,1,2":       "field 'age' stands twice",
+			"first_name,age\n\"A\n\",\nB,300":   "line 4: field 'age': expected U8",
+			"first_name\nA\nB,C":                "line 3: malformed CSV: the row has 2 cells instead of 1",
+			"first_name,age,note\nA,1,\nB,4,5,": "line 3: malformed CSV: the row has 4 cells instead of 3",
+			"first_name\nA\n\"B":                "line 3: malformed CSV: a quoted cell",
+			"first_name\n\xe9":                  "expected STRING in UTF-8",
+			strings.Repeat(",", 1<<15):          "more than 16384 cells",
 		} {
 			require.ErrorContains(t, d.Append([]byte(refused)), reason)
 			require.Zero(t, d.Rows(), "a payload is refused as a whole")
