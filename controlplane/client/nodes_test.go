@@ -17,10 +17,19 @@ import (
 	wire "nervix/generated/session"
 )
 
+func nodesAt(addresses ...string) func() []wire.ClusterNode {
+	return func() (nodes []wire.ClusterNode) {
+		for _, address := range addresses {
+			nodes = append(nodes, wire.ClusterNode{Name: address, Endpoint: address})
+		}
+		return nodes
+	}
+}
+
 // answering starts a node that names the given addresses at login.
 func answering(t *testing.T, nodes []string, answer func() error) *sessiontest.Server {
 	config := session.DefaultConfig()
-	config.Nodes = func() []string { return nodes }
+	config.Nodes = nodesAt(nodes...)
 	return sessiontest.Start(t, config, &sessiontest.Handler{
 		OnExecute: func(context.Context, *session.Sink, session.Request) (wire.Result, error) {
 			return wire.Result{}, answer()
@@ -89,7 +98,7 @@ func TestClientLeavesANodeThatFindsNoLeader(t *testing.T) {
 			nodes := map[string]*sessiontest.Server{}
 			for name, answer := range map[string]error{"a": &failure.NoLeaderAddress{}, "b": &failure.NoLeaderAddress{}, "c": nil} {
 				config := session.DefaultConfig()
-				config.Nodes = func() []string { return []string{"a", "b", "c"} }
+				config.Nodes = nodesAt("a", "b", "c")
 				nodes[name] = sessiontest.StartInMemory(t, config, &sessiontest.Handler{
 					OnExecute: func(_ context.Context, _ *session.Sink, request session.Request) (wire.Result, error) {
 						if request.Text == "BEGIN;" || request.Text == attach && answer == nil {

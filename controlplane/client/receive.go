@@ -56,6 +56,9 @@ func (a *arrival) Refused(r *wire.Refused) {
 	a.err = &RemoteError{Disposition: wire.DispositionFailed, Failure: *r.Failure}
 }
 
+// Pong answers a frame that this client never sends: it has the pings of HTTP/2.
+func (a *arrival) Pong(*wire.Pong) { a.err = &failure.UnexpectedFrame{Frame: "Pong"} }
+
 // Result answers a request.
 func (a *arrival) Result(r *wire.Result) { a.answer(r) }
 

@@ -26,12 +26,13 @@ const (
 )
 
 // Addresses are where a node takes sessions and records. One is empty if its listener is off.
-type Addresses struct{ Session, HTTP, HTTPS string }
+type Addresses struct{ Session, Console, HTTP, HTTPS string }
 
 // byKey yields the addresses with their gossip keys.
 func (a *Addresses) byKey() iter.Seq2[string, *string] {
 	return func(yield func(string, *string) bool) {
-		_ = yield("endpoint/client", &a.Session) && yield("endpoint/http", &a.HTTP) && yield("endpoint/https", &a.HTTPS)
+		_ = yield("endpoint/client", &a.Session) && yield("endpoint/console", &a.Console) &&
+			yield("endpoint/http", &a.HTTP) && yield("endpoint/https", &a.HTTPS)
 	}
 }
 

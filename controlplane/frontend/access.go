@@ -68,7 +68,7 @@ func (s *Server) login(peer session.Peer) (err error) {
 	token := ""
 	if u, exists := s.Commands.View().User(peer.User); exists {
 		from, other := netip.ParseAddrPort(peer.Address)
-		if u.Secret == nil && peer.Token == "" && other == nil && !from.Addr().IsLoopback() {
+		if u.Secret == nil && peer.Token == "" && (peer.Indirect || other == nil && !from.Addr().IsLoopback()) {
 			err = &failure.AuthenticationFailed{User: u.Name}
 		}
 		for _, t := range u.Tokens {

@@ -2,12 +2,14 @@ package server
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"time"
 
 	"nervix/controlplane/access"
 	"nervix/controlplane/access/audit"
 	"nervix/generated/failure"
+	"nervix/generated/setting"
 )
 
 // everyLevel passes all records on to a handler, whatever its level.
@@ -35,6 +37,11 @@ func (s *Server) mayPost(token, domain string, users []string) (valid, allowed b
 	view := s.state.View()
 	who, valid := access.Token(view, token, time.Now())
 	return valid, valid && access.MayPost(view, who.User, domain, users)
+}
+
+// permitOpenSuperuser refuses listeners that other machines reach, for a superuser without a stored password.
+func permitOpenSuperuser(settings *setting.Server) error {
+	return errors.Join(settings.ValidateWithoutStoredPassword(), settings.ValidateConsoleWithoutStoredPassword())
 }
 
 // warnOfOpenUsers names the stored users without a password. The superuser has a rule of its own.

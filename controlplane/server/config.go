@@ -32,7 +32,8 @@ type configuration struct {
 	advertise   addresses // empty ones are derived
 	identity    interconnect.Files
 	transport   transport
-	observers   int // connections of the observability listener
+	origins     []string // of the pages that may open sessions
+	observers   int      // connections of the observability listener
 	store       store
 	consensus   consensus.Config
 	member      cluster.Config
@@ -52,7 +53,7 @@ type configuration struct {
 }
 
 // addresses are those of the listeners; an empty one turns its listener off.
-type addresses struct{ sessions, intake, secure, observability, interconnect string }
+type addresses struct{ sessions, console, intake, secure, observability, interconnect string }
 
 // store tells where everything durable is.
 type store struct {
@@ -67,15 +68,17 @@ type store struct {
 func configure(s *setting.Server) configuration {
 	return configuration{
 		listen: addresses{
-			sessions: s.GRPCListen, intake: s.HTTPListen, secure: s.HTTPSListen, observability: s.ObservabilityListen, interconnect: s.InterconnectListen,
+			sessions: s.GRPCListen, console: s.ConsoleListen, intake: s.HTTPListen, secure: s.HTTPSListen,
+			observability: s.ObservabilityListen, interconnect: s.InterconnectListen,
 		},
-		advertise: addresses{sessions: s.GRPCEndpoint, intake: s.HTTPEndpoint, secure: s.HTTPSEndpoint, interconnect: s.InterconnectEndpoint},
+		advertise: addresses{sessions: s.GRPCEndpoint, console: s.ConsoleEndpoint, intake: s.HTTPEndpoint, secure: s.HTTPSEndpoint, interconnect: s.InterconnectEndpoint},
 		identity:  interconnect.Files{CA: s.InterconnectCa, Certificate: s.InterconnectCertificate, Key: s.InterconnectKey},
 		member:    cluster.Config{Seeds: setting.Addresses(s.Seeds), Found: s.FoundCluster},
 		transport: transport{
 			files:          session.TLSFiles{Certificate: s.GRPCTLSCertFile, Key: s.GRPCTLSKeyFile, ClientCA: s.GRPCTLSClientCaFile},
 			allowPlaintext: s.GRPCAllowPlaintext,
 		},
+		origins:   s.ConsoleOrigin,
 		observers: observerConnections,
 		store: store{
 			root: s.DBPath, state: filepath.Join(s.DBPath, "state"), consensus: filepath.Join(s.DBPath, "consensus"),

@@ -33,6 +33,7 @@ var others = map[string]string{
 	"new-users-are-admins": "true", "secrets-dir": "testdata", "audit-log": "audit",
 	"interconnect-listen": "a:1", "interconnect-endpoint": "a:1", "interconnect-certificate": "c", "interconnect-key": "k", "interconnect-ca": "a",
 	"seeds": "a:1, b:2", "found-cluster": "true", "replica-count": "2", "node-unavailability-interval": "3s", "grpc-endpoint": "a:1", "http-endpoint": "a:1", "https-endpoint": "a:1",
+	"console-listen": "", "console-endpoint": "a:1", "console-origin": "https://a",
 	"log-level": "debug", "log-format": "json",
 }
 

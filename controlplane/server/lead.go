@@ -126,7 +126,7 @@ func (s *Server) reviewStore() error {
 	default:
 	}
 	if u, exists := s.state.View().User(s.settings.SuperuserName); !exists || u.Secret == nil {
-		if err := s.settings.ValidateWithoutStoredPassword(); err != nil {
+		if err := permitOpenSuperuser(s.settings); err != nil {
 			return err
 		}
 	}

@@ -1,20 +1,22 @@
 package server
 
 import (
+	"log/slog"
 	"net"
 
 	"nervix/generated/failure"
 	"nervix/generated/metric"
+	"nervix/generated/setting"
 	"nervix/runtime/net/connlimit"
 )
 
 // listeners are the bound addresses of the node. They are bound before anything is opened, so that
 // a taken port is reported at once; nil ones are turned off.
 type listeners struct {
-	session, intake, secure, observability, interconnect net.Listener
+	session, console, intake, secure, observability, interconnect net.Listener
 }
 
-func listen(at addresses) (*listeners, error) {
+func listen(at addresses, log *slog.Logger) (*listeners, error) {
 	l := &listeners{}
 	for _, each := range []struct {
 		flag, address string
@@ -25,11 +27,17 @@ func listen(at addresses) (*listeners, error) {
 		{"https-listen", at.secure, &l.secure},
 		{"observability-listen", at.observability, &l.observability},
 		{"interconnect-listen", at.interconnect, &l.interconnect},
+		{"console-listen", at.console, &l.console},
 	} {
 		if each.address == "" {
 			continue
 		}
 		bound, err := net.Listen("tcp", each.address)
+		if err != nil && each.to == &l.console && each.address == setting.NewServer().ConsoleListen {
+			// What starts several servers on one machine for an earlier release gives this listener no port of its own.
+			log.Info("the default of --console-listen is taken; this server has no sessions over WebSocket", "error", err)
+			continue
+		}
 		if err != nil {
 			l.close()
 			return nil, (&failure.ListenFailed{Purpose: "--" + each.flag, Address: each.address}).WithCause(err)
@@ -57,7 +65,7 @@ func (s *Server) boundListeners() {
 }
 
 func (l *listeners) close() {
-	for _, bound := range []net.Listener{l.session, l.intake, l.secure, l.observability, l.interconnect} {
+	for _, bound := range []net.Listener{l.session, l.console, l.intake, l.secure, l.observability, l.interconnect} {
 		if bound != nil {
 			// A listener that its server has closed already gives an error that says so.
 			_ = bound.Close()

@@ -72,11 +72,12 @@ func (s *Server) openMember() error {
 	}
 	hub.Watch(c.identity.Read)
 	m := &member{Server: s, hub: hub}
-	s.topology, c.consensus.Self.Address, c.sessions.Nodes = m, endpoint, m.sessionAddresses
+	s.topology, c.consensus.Self.Address, c.sessions.Nodes, c.sessions.Pipe = m, endpoint, m.clientEndpoints, m.openPipe
 	m.thaw = newThaw(m, s.log)
 	c.host.Ownership, c.host.Stale = m.ownershipOf, m.thaw.hold
 	c.member.Addresses = cluster.Addresses{
 		Session: advertised(c.advertise.sessions, c.listen.sessions, l.session, endpoint),
+		Console: s.sharedConsole(),
 		HTTP:    advertised(c.advertise.intake, c.listen.intake, l.intake, endpoint),
 		HTTPS:   advertised(c.advertise.secure, c.listen.secure, l.secure, endpoint),
 	}
@@ -167,7 +168,7 @@ func (m *member) connect() (err error) {
 	m.export = m.frontend.Notices.Export(&m.frontend.Peers)
 	m.watchInterconnect()
 	m.pacer = &pacing.Pacer{Self: m.settings.NodeID, Hub: m.hub, Others: m.Others, Authority: m.clockAuthority, Clocks: m.domains.PacedClocks}
-	return errors.Join(m.frontend.Serve(), m.commands.Serve(m.hub), m.agent.Serve(m.hub, m.Called), m.pacer.Serve())
+	return errors.Join(m.frontend.Serve(), m.commands.Serve(m.hub), m.agent.Serve(m.hub, m.Called), m.pacer.Serve(), m.servePipes())
 }
 
 // clockAuthority returns the leader once every node can follow its clocks.
@@ -259,15 +260,4 @@ func (m *member) Redirect() error {
 	default:
 		return &failure.NotLeader{Leader: leader, Address: at.Session}
 	}
-}
-
-// sessionAddresses returns where clients reach the nodes. It leaves out nodes that were dropped.
-func (m *member) sessionAddresses() (addresses []string) {
-	membership := m.consensus.Status().Membership
-	for _, p := range m.group.Peers() {
-		if _, isMember := membership.Member(p.Member); p.Addresses.Session != "" && (isMember || p.Available) {
-			addresses = append(addresses, p.Addresses.Session)
-		}
-	}
-	return addresses
 }

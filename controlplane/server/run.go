@@ -91,6 +91,9 @@ func (s *Server) openListeners(ctx, intake context.Context, start func(string, f
 			s.usable.await(early)
 		}
 		start("session listener", func() error { return s.sessions.Serve(s.listeners.session) })
+		if s.listeners.console != nil {
+			start("console listener", s.serveConsole)
+		}
 	})
 	if !opened {
 		return false
@@ -111,6 +114,7 @@ type Addresses struct{ Sessions, HTTP, HTTPS, Observability, Interconnect string
 func (s *Server) announce() Addresses {
 	l := s.listeners
 	at := Addresses{address(l.session), address(l.intake), address(l.secure), address(l.observability), s.config.consensus.Self.Address}
-	s.log.Info("ready", "node", s.settings.NodeID, "sessions", at.Sessions, "intake", at.HTTP, "secure", at.HTTPS, "observability", at.Observability)
+	s.log.Info("ready", "node", s.settings.NodeID, "sessions", at.Sessions, "intake", at.HTTP, "secure", at.HTTPS, "observability", at.Observability,
+		"console", address(l.console))
 	return at
 }

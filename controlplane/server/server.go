@@ -146,6 +146,9 @@ func Open(ctx context.Context, program Config) (_ *Server, err error) {
 	if err := checkMembership(settings); err != nil {
 		return nil, err
 	}
+	if s.config.origins, err = pageOrigins(s.config.origins); err != nil {
+		return nil, err
+	}
 	password, err := superuserPassword(settings)
 	if err != nil {
 		return nil, err
@@ -154,7 +157,7 @@ func Open(ctx context.Context, program Config) (_ *Server, err error) {
 		return nil, err
 	}
 	if !s.config.store.exists() {
-		if err := settings.ValidateWithoutStoredPassword(); err != nil {
+		if err := permitOpenSuperuser(settings); err != nil {
 			return nil, err
 		}
 	}
@@ -167,7 +170,7 @@ func Open(ctx context.Context, program Config) (_ *Server, err error) {
 	if s.config.commands.Audit, err = s.openAudit(); err != nil {
 		return nil, err
 	}
-	if s.listeners, err = listen(s.config.listen); err != nil {
+	if s.listeners, err = listen(s.config.listen, s.log); err != nil {
 		return nil, err
 	}
 	if s.listeners.interconnect == nil {

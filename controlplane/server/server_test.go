@@ -28,6 +28,7 @@ func local(t *testing.T) *setting.Server {
 	settings := setting.NewServer()
 	settings.DBPath = t.TempDir()
 	settings.GRPCListen, settings.HTTPListen, settings.HTTPSListen, settings.ObservabilityListen = "127.0.0.1:0", "127.0.0.1:0", "127.0.0.1:0", "127.0.0.1:0"
+	settings.ConsoleListen = "127.0.0.1:0"
 	return settings
 }
 

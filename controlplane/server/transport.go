@@ -35,8 +35,15 @@ func (s *Server) secureSessions() (err error) {
 }
 
 func (s *Server) permitPlaintext() error {
+	if s.config.transport.allowPlaintext {
+		return nil
+	}
+	// Release 1 had no such listener, so its stores are no excuse.
+	if err := s.settings.ValidateConsolePlaintext(); err != nil {
+		return err
+	}
 	refusal := s.settings.ValidatePlaintext()
-	if refusal == nil || s.config.transport.allowPlaintext {
+	if refusal == nil {
 		return nil
 	}
 	if _, err := os.Stat(filepath.Join(s.config.store.root, strictName)); !s.config.store.exists() || !errors.Is(err, fs.ErrNotExist) {

@@ -15,14 +15,14 @@ import (
 )
 
 // authenticate reads the first frame and returns the session's peer. Nothing else of the session
-// exists yet. The context ends with the stream; the deadline bounds the whole exchange.
-func (s *Server) authenticate(ctx context.Context, over *link, from reader) (Peer, error) {
-	ctx, end := context.WithCancelCause(ctx)
+// exists yet. The deadline bounds the whole exchange.
+func (s *Server) authenticate(from stream, over *caller) (Peer, error) {
+	ctx, end := context.WithCancelCause(from.Context())
 	defer end(nil)
 	ctx, cancel := context.WithTimeout(ctx, s.config.AuthDeadline)
 	defer cancel()
 	defer context.AfterFunc(s.stopping, func() { end(&failure.ShuttingDown{}) })()
-	place := s.logins.Seize(over.origin, func() { end(&failure.LoginDisplaced{}) })
+	place := s.logins.Seize(over.origin(), func() { end(&failure.LoginDisplaced{}) })
 	defer place.Leave()
 	credentials, err := s.credentials(ctx, from)
 	if err != nil {
@@ -39,15 +39,16 @@ func (s *Server) authenticate(ctx context.Context, over *link, from reader) (Pee
 	id, err := uuid.NewV7()
 	return Peer{
 		Session: id.String(), Identity: attempt.Identity, Address: attempt.Address, Client: credentials.Client, contract: credentials.Fingerprint,
+		OneRun: over.oneRun, Indirect: over.indirect,
 	}, err
 }
 
 // identify returns who the credentials belong to, and when a refusal may be sent.
-func (s *Server) identify(ctx context.Context, over *link, place *connlimit.Slot, credentials *wire.Authenticate) (Attempt, time.Time) {
+func (s *Server) identify(ctx context.Context, over *caller, place *connlimit.Slot, credentials *wire.Authenticate) (Attempt, time.Time) {
 	place.Busy()
 	defer place.Idle()
 	defer over.busy()()
-	a := Attempt{User: credentials.User, Address: over.RemoteAddr().String(), Err: checkContract(credentials.Fingerprint)}
+	a := Attempt{User: credentials.User, Address: over.address.String(), Err: checkContract(credentials.Fingerprint)}
 	if a.Err == nil && s.config.Token != nil {
 		if identity, valid := s.config.Token(credentials.Password); valid {
 			a.Identity = identity
@@ -55,7 +56,7 @@ func (s *Server) identify(ctx context.Context, over *link, place *connlimit.Slot
 		}
 	}
 	// Another contract takes its turn too, so that the pace bounds the refusals that Attempted sees.
-	answerAt, err := s.throttle.check(ctx, claimant{origin: over.origin, user: a.User}, func() bool {
+	answerAt, err := s.throttle.check(ctx, claimant{origin: over.origin(), user: a.User}, func() bool {
 		if a.Err != nil {
 			return false
 		}
@@ -79,14 +80,14 @@ func typedOr(err, other error) error {
 }
 
 // credentials returns the first frame, which must be an Authenticate.
-func (s *Server) credentials(ctx context.Context, from reader) (*wire.Authenticate, error) {
+func (s *Server) credentials(ctx context.Context, from stream) (*wire.Authenticate, error) {
 	var frame []byte
 	read := make(chan error, 1)
 	// A read ends only with its stream.
 	s.goroutines.Go(func() {
-		size, err := from.size(min(s.limits.Bytes, smallFrameBytes))
+		size, err := from.Expect(min(s.limits.Bytes, smallFrameBytes))
 		if err == nil {
-			frame, err = from.frame(size)
+			frame, err = from.Receive(size)
 		}
 		read <- err
 	})
@@ -124,10 +125,10 @@ func short(fingerprint []byte) string {
 }
 
 // welcome encodes the answer to a successful authentication.
-func (s *Server) welcome(p Peer) ([]byte, error) {
+func (s *Server) welcome(p Peer, nodes []wire.ClusterNode) ([]byte, error) {
 	c := s.config
 	return wire.Encode(&wire.Frame{Body: &wire.Event{Request: 0, Report: &wire.Welcome{
-		Session: p.Session, Server: c.Version, Node: c.Node, Fingerprint: p.contract,
+		Session: p.Session, Server: c.Version, Node: c.Node, Fingerprint: p.contract, Nodes: nodes,
 		Limits: &wire.SessionLimits{
 			FrameBytes: uint64(c.FrameBytes), Commands: uint32(c.Commands), Inspections: uint32(c.Inspections),
 			Subscriptions: uint32(c.Subscriptions), Window: uint32(c.Window),

@@ -17,7 +17,23 @@ import (
 // alpn names HTTP/2 in a handshake; gRPC clients insist on it.
 const alpn = "h2"
 
-// TLSFiles name the PEM files of the session listener. With ClientCA, every client must present a
+// speaking returns a configuration that offers one protocol in its handshakes; nil for nil.
+func speaking(config *tls.Config, protocol string) *tls.Config {
+	if config == nil {
+		return nil
+	}
+	own := config.Clone()
+	own.NextProtos = []string{protocol}
+	if config.GetConfigForClient != nil {
+		own.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
+			present, err := config.GetConfigForClient(hello)
+			return speaking(present, protocol), err
+		}
+	}
+	return own
+}
+
+// TLSFiles name the PEM files of the session listeners. With ClientCA, every client must present a
 // certificate that one of its authorities signed.
 type TLSFiles struct{ Certificate, Key, ClientCA string }
 
@@ -69,7 +85,7 @@ func (r *renewing) refresh() (err error) {
 		return fmt.Errorf("'%s' has expired", r.files.Certificate)
 	}
 	// Without tickets every connection is judged by the present authorities.
-	config := &tls.Config{Certificates: []tls.Certificate{pair}, NextProtos: []string{alpn}, SessionTicketsDisabled: true}
+	config := &tls.Config{Certificates: []tls.Certificate{pair}, SessionTicketsDisabled: true}
 	if r.files.ClientCA != "" {
 		config.ClientAuth, config.ClientCAs = tls.RequireAndVerifyClientCert, x509.NewCertPool()
 		if !config.ClientCAs.AppendCertsFromPEM(texts[2]) {

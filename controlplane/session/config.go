@@ -1,11 +1,14 @@
 package session
 
 import (
+	"context"
 	"crypto/tls"
 	"time"
 
+	"nervix/generated/message"
 	"nervix/generated/metric"
 	"nervix/generated/protocol"
+	wire "nervix/generated/session"
 	"nervix/runtime/budget"
 )
 
@@ -51,8 +54,10 @@ type Config struct {
 	Token func(password string) (Identity, bool)
 	// Attempted is called once for every Authenticate frame that was accepted or refused; it may be nil.
 	Attempted func(Attempt)
-	// Nodes returns the session addresses of the cluster, for clients whose node goes away; it may be nil.
-	Nodes func() []string
+	// Nodes returns where clients reach the nodes of the cluster; it may be nil.
+	Nodes func() []wire.ClusterNode
+	// Pipe opens a line to one of those nodes, which calls ServePipe with its end. The context governs its whole life.
+	Pipe func(ctx context.Context, node string, opening *message.PipeOpening) (Line, error)
 }
 
 // Attempt is the outcome of one Authenticate frame.

@@ -37,6 +37,9 @@ type Peer struct {
 	Address, Client string
 	// OneRun tells that the subscriptions of the session end with the run of their relay.
 	OneRun bool
+	// Indirect tells that Address does not show who is behind the client: it is a page of another origin, has dialled a name
+	// that is not loopback, or comes through another node.
+	Indirect bool
 	// contract is the fingerprint that the client named; the session keeps to it.
 	contract []byte
 }

@@ -2,63 +2,18 @@ package session
 
 import (
 	"context"
-	"encoding/binary"
-	"errors"
 	"sync"
 	"time"
 
 	"golang.org/x/sync/semaphore"
-	"google.golang.org/grpc"
-	"google.golang.org/grpc/mem"
 
 	"nervix/generated/failure"
 )
 
-// transportStream is the stream below grpc.ServerStream. RecvMsg buffers a whole message under one limit for
-// all clients; here the size can be judged first, while flow control keeps the bytes at the client.
-type transportStream interface {
-	ReadMessageHeader(header []byte) error
-	Read(size int) (mem.BufferSlice, error)
-}
-
-// reader reads the frames of a stream. Its typed failures are violations of the protocol.
-type reader struct{ stream transportStream }
-
-func newReader(stream grpc.ServerStream) (reader, error) {
-	below, fits := grpc.ServerTransportStreamFromContext(stream.Context()).(transportStream)
-	if !fits {
-		return reader{}, errors.New("this version of gRPC does not show the size of a message")
-	}
-	return reader{below}, nil
-}
-
-// size returns the size of the next frame.
-func (r reader) size(limit int) (int, error) {
-	var header [5]byte
-	if err := r.stream.ReadMessageHeader(header[:]); err != nil {
-		return 0, err
-	}
-	if header[0] != 0 {
-		return 0, &failure.MalformedFrame{Reason: "it is compressed"}
-	}
-	size := uint64(binary.BigEndian.Uint32(header[1:]))
-	if size > uint64(limit) {
-		return 0, &failure.FrameTooLarge{Size: size, Limit: uint64(limit)}
-	}
-	return int(size), nil
-}
-
-// frame returns the frame whose size was read.
-func (r reader) frame(size int) ([]byte, error) {
-	parts, err := r.stream.Read(size)
-	defer parts.Free()
-	return parts.Materialize(), err
-}
-
 // receive dispatches the frames of the session until the last one.
-func (s *session) receive(from reader) {
+func (s *session) receive() {
 	for {
-		frame, err := s.next(from)
+		frame, err := s.next()
 		if _, typed := failure.Of(err); typed {
 			s.violated(err)
 		} else if err != nil {
@@ -71,9 +26,9 @@ func (s *session) receive(from reader) {
 }
 
 // next returns the next frame, for which it has taken room.
-func (s *session) next(from reader) ([]byte, error) {
+func (s *session) next() ([]byte, error) {
 	c := &s.server.config
-	size, err := from.size(c.FrameBytes)
+	size, err := s.stream.Expect(c.FrameBytes)
 	if err != nil {
 		return nil, err
 	}
@@ -86,7 +41,9 @@ func (s *session) next(from reader) ([]byte, error) {
 			s.violated(&failure.MalformedFrame{Reason: "its rest did not arrive in time"})
 		}).Stop()
 	}
-	return from.frame(size)
+	frame, err := s.stream.Receive(size)
+	s.in.shrink(size, len(frame))
+	return frame, err
 }
 
 // inbound counts the frames of a session from their first byte until their request has run. A large frame
@@ -128,11 +85,14 @@ func (in *inbound) take(ctx context.Context, size int) error {
 	return nil
 }
 
-func (in *inbound) give(size int) {
+func (in *inbound) give(size int) { in.shrink(size, 0) }
+
+// shrink gives back what a frame does not need of the room that was taken for it.
+func (in *inbound) shrink(taken, size int) {
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	if !in.closed {
-		in.release(int64(size), weight(size))
+		in.release(int64(taken-size), weight(taken)-weight(size))
 	}
 }
 

@@ -69,6 +69,7 @@ func (l *lane) perform(s *session, j *job) {
 	} else {
 		report = j.run(j.ctx)
 	}
+	s.server.addConsole(report)
 	j.cancel()
 	s.forget(j)
 	s.in.give(j.size)

@@ -11,10 +11,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"google.golang.org/grpc/credentials"
-	"google.golang.org/grpc/peer"
-
-	"nervix/controlplane/session/frames"
 	"nervix/generated/metric"
 	"nervix/runtime/net/connlimit"
 )
@@ -34,15 +30,6 @@ type link struct {
 	sessions int
 	closed   bool
 }
-
-// linkOf returns the connection of a stream.
-func linkOf(ctx context.Context) *link {
-	remote, _ := peer.FromContext(ctx)
-	return remote.AuthInfo.(*link)
-}
-
-// AuthType implements credentials.AuthInfo, by which gRPC hands the link to its streams.
-func (*link) AuthType() string { return "nervix" }
 
 // Read implements net.Conn. It limits what an unauthenticated client sends, and so what the transport holds for it.
 func (l *link) Read(to []byte) (int, error) {
@@ -94,37 +81,40 @@ func (l *link) linger() {
 	_ = l.SetReadDeadline(time.Now().Add(l.server.config.Farewell)) // it may be closed already
 }
 
-// greeter makes links of accepted connections.
-type greeter struct {
-	credentials.TransportCredentials
-	server *Server
-}
-
-// ServerHandshake implements credentials.TransportCredentials.
-func (g greeter) ServerHandshake(accepted net.Conn) (net.Conn, credentials.AuthInfo, error) {
+// newLink takes over a connection that Server.limit has accepted.
+func (s *Server) newLink(accepted net.Conn) *link {
 	conn := accepted.(*connlimit.Conn)
-	l := &link{Conn: conn, server: g.server, origin: connlimit.Origin(conn.RemoteAddr()), place: conn.Slot}
+	l := &link{Conn: conn, server: s, origin: connlimit.Origin(conn.RemoteAddr()), place: conn.Slot}
 	// An unauthenticated client does not delay the stop.
-	l.unwatch = context.AfterFunc(g.server.stopping, func() {
+	l.unwatch = context.AfterFunc(s.stopping, func() {
 		if !l.trusted.Load() {
 			l.linger()
 		}
 	})
-	if g.server.config.TLS == nil {
-		return l, l, nil
-	}
-	secure := tls.Server(l, g.server.config.TLS)
+	return l
+}
+
+// limit gives each connection of a listener a place among those without a session. All listeners share these.
+func (s *Server) limit(listener net.Listener) net.Listener {
+	return connlimit.Listen(listener, connlimit.Config{
+		Name: metric.ListenerSessions, Metrics: s.config.Metrics, Slots: s.unauthenticated,
+		Grace: loginGrace, WriteTimeout: s.config.KeepaliveInterval + s.config.KeepaliveTimeout,
+	})
+}
+
+// handshake completes TLS over the link, or else closes it. A client that speaks plain text gets the answer.
+func (l *link) handshake(secure *tls.Conn, answer string) error {
 	err := secure.Handshake()
 	if err == nil {
-		return secure, l, nil
+		return nil
 	}
 	if _, plain := errors.AsType[tls.RecordHeaderError](err); plain {
-		_, _ = io.WriteString(l, frames.TLSAlert) // the client may be gone
+		_, _ = io.WriteString(l, answer) // the client may be gone
 	}
 	// Closing with unread bytes resets the connection, and the client could miss the alert.
 	l.linger()
 	_, _ = io.Copy(io.Discard, l)
 	l.Cut(metric.CauseHandshake)
 	_ = l.Close() // it was cut
-	return nil, nil, err
+	return err
 }

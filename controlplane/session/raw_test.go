@@ -28,11 +28,15 @@ const patience = 10 * time.Second
 // raw is a client that sends what it is told, right or wrong.
 type raw struct {
 	t      *testing.T
-	stream grpc.ClientStream
+	stream interface {
+		SendMsg(any) error
+		RecvMsg(any) error
+		CloseSend() error
+	}
 	cancel context.CancelFunc
 }
 
-func dialRaw(t *testing.T, server *sessiontest.Server, pairs ...string) *raw {
+func dialGRPC(t *testing.T, server *sessiontest.Server, pairs ...string) *raw {
 	conn, err := grpc.NewClient("passthrough:///"+server.Address,
 		grpc.WithTransportCredentials(insecure.NewCredentials()),
 		grpc.WithContextDialer(func(ctx context.Context, address string) (net.Conn, error) { return server.Dial(ctx, address) }),

@@ -2,27 +2,19 @@ package session
 
 import (
 	"context"
-	"net"
-	"slices"
 	"sync"
 
 	"golang.org/x/sync/semaphore"
 	"google.golang.org/grpc"
-	"google.golang.org/grpc/credentials/insecure"
-	"google.golang.org/grpc/keepalive"
-	"google.golang.org/grpc/metadata"
-	"google.golang.org/grpc/status"
 
-	"nervix/controlplane/session/frames"
 	"nervix/generated/failure"
 	"nervix/generated/metric"
-	"nervix/generated/protocol"
 	wire "nervix/generated/session"
 	"nervix/runtime/budget"
 	"nervix/runtime/net/connlimit"
 )
 
-// Server accepts client sessions. Create it with New, call Serve once per listener, and Stop.
+// Server accepts client sessions. Create it with New, call Serve or ServeWeb once per listener, and Stop.
 type Server struct {
 	config   Config
 	limits   wire.Limits
@@ -33,19 +25,21 @@ type Server struct {
 	room     *semaphore.Weighted // bounds the large ones of those
 	grpc     *grpc.Server
 
-	// open holds the authenticated sessions.
+	// open holds the authenticated sessions, and pipes counts those that are passed on, by node.
 	sessions sync.Mutex
 	open     map[*session]struct{}
+	pipes    map[string]int
 
 	// unauthenticated holds the connections without a session, logins the streams that have not authenticated.
 	unauthenticated, logins *connlimit.Slots
 	// places holds one token per session.
 	places chan struct{}
-	// stopping ends with the admission, and stopped when Stop begins. ended is closed once every goroutine has.
-	stopping, stopped context.Context
-	stop, end         context.CancelFunc
-	closing           sync.Once
-	ended             chan struct{}
+	// stopping ends with the admission, stopped when Stop begins, and severed when its time is over. ended is closed once
+	// every goroutine has.
+	stopping, stopped, severed context.Context
+	stop, end, sever           context.CancelFunc
+	closing                    sync.Once
+	ended                      chan struct{}
 	// goroutines counts what may outlive its stream's handler for a moment.
 	goroutines sync.WaitGroup
 }
@@ -61,6 +55,7 @@ func New(config Config, handler Handler) *Server {
 		limits:          wire.Limits{Bytes: config.FrameBytes, Depth: wire.DefaultLimits.Depth, Tables: wire.DefaultLimits.Tables},
 		handler:         handler,
 		open:            map[*session]struct{}{},
+		pipes:           map[string]int{},
 		throttle:        newThrottle(config.Throttle),
 		rows:            config.Budget.Open(metric.HoldingSessions, metric.None, "rows of sessions"),
 		requests:        config.Budget.Open(metric.HoldingSessions, metric.None, "requests of sessions"),
@@ -71,46 +66,18 @@ func New(config Config, handler Handler) *Server {
 	}
 	s.stopping, s.stop = context.WithCancel(context.Background())
 	s.stopped, s.end = context.WithCancel(context.Background())
+	s.severed, s.sever = context.WithCancel(context.Background())
 	s.ended = make(chan struct{})
-	options := []grpc.ServerOption{
-		grpc.ForceServerCodecV2(frames.Codec()),
-		grpc.Creds(greeter{insecure.NewCredentials(), s}),
-		grpc.ConnectionTimeout(config.AuthDeadline + config.Farewell),
-		grpc.MaxConcurrentStreams(connectionStreams),
-		grpc.MaxHeaderListSize(headerBytes),
-		grpc.StaticStreamWindowSize(streamWindow),
-		grpc.StaticConnWindowSize(connectionWindow),
-		grpc.ReadBufferSize(readBufferBytes),
-		grpc.MaxSendMsgSize(config.FrameBytes),
-		grpc.KeepaliveParams(keepalive.ServerParameters{
-			MaxConnectionIdle: config.ConnectionIdle, Time: config.KeepaliveInterval, Timeout: config.KeepaliveTimeout,
-		}),
-		grpc.KeepaliveEnforcementPolicy(keepalive.EnforcementPolicy{MinTime: config.KeepaliveInterval / protocol.PingDivisor, PermitWithoutStream: true}),
-		grpc.WaitForHandlers(true),
-	}
-	if config.TLS != nil {
-		s.config.TLS = config.TLS.Clone()
-		s.config.TLS.NextProtos = []string{alpn}
-	}
-	s.grpc = grpc.NewServer(options...)
-	stream := frames.StreamDesc
-	stream.Handler = func(_ any, stream grpc.ServerStream) error { return s.serve(stream) }
-	s.grpc.RegisterService(&grpc.ServiceDesc{ServiceName: frames.Service, Streams: []grpc.StreamDesc{stream}}, nil)
+	s.grpc = s.newGRPC()
 	return s
-}
-
-// Serve accepts connections until Stop; it closes the listener. It returns nil after Stop.
-func (s *Server) Serve(listener net.Listener) error {
-	return s.grpc.Serve(connlimit.Listen(listener, connlimit.Config{
-		Name: metric.ListenerSessions, Metrics: s.config.Metrics, Slots: s.unauthenticated,
-		Grace: loginGrace, WriteTimeout: s.config.KeepaliveInterval + s.config.KeepaliveTimeout,
-	}))
 }
 
 // CloseAdmission closes the listeners, refuses new sessions, and says Bye to those without a subscription. The others
 // go on until Stop, so that they get the rows of a drain. It does not wait.
 func (s *Server) CloseAdmission() {
 	s.closing.Do(func() {
+		s.sessions.Lock()
+		defer s.sessions.Unlock()
 		s.stop()
 		go func() {
 			defer close(s.ended)
@@ -129,19 +96,27 @@ func (s *Server) Stop(ctx context.Context) {
 	select {
 	case <-s.ended:
 	case <-ctx.Done():
+		s.sever()
 		s.grpc.Stop()
 		<-s.ended
 	}
 }
 
-// serve runs one stream.
-func (s *Server) serve(stream grpc.ServerStream) error {
-	from, err := newReader(stream)
-	if err != nil {
-		return s.refuse(stream, err)
+// enter makes Stop wait for a call of goroutines.Done, as gRPC does for its own handlers. It reports false once the
+// admission is closed.
+func (s *Server) enter() bool {
+	s.sessions.Lock()
+	defer s.sessions.Unlock()
+	if s.stopping.Err() != nil {
+		return false
 	}
-	over := linkOf(stream.Context())
-	who, err := s.authenticate(stream.Context(), over, from)
+	s.goroutines.Add(1)
+	return true
+}
+
+// serve authenticates a stream, and lets run have it with its place. It returns why the stream was refused.
+func (s *Server) serve(stream stream, over *caller, run func(stream, *caller, Peer) error) error {
+	who, err := s.authenticate(stream, over)
 	if err == nil {
 		err = s.admit()
 	}
@@ -150,33 +125,32 @@ func (s *Server) serve(stream grpc.ServerStream) error {
 	}
 	defer func() { <-s.places }()
 	defer over.carry()()
-	return s.converse(stream, from, who)
+	return run(stream, over, who)
 }
 
 // converse runs the session of an admitted stream.
-func (s *Server) converse(stream grpc.ServerStream, from reader, who Peer) error {
-	err := s.succeed(stream.Context(), who)
+func (s *Server) converse(stream stream, over *caller, who Peer) error {
+	err := s.succeed(stream.Context(), who, over.replaces)
 	if err != nil {
 		return s.refuse(stream, err)
 	}
-	who.OneRun = slices.Contains(metadata.ValueFromIncomingContext(stream.Context(), frames.OneRun), "true")
 	session := newSession(s, stream, who)
 	defer session.cancel()
 	session.conversation, err = s.handler.Open(session.ctx, who, &Sink{out: session.out, current: session.command.Load, leave: session.leave})
 	if err != nil {
 		return s.refuse(stream, err)
 	}
-	welcome, err := s.welcome(who)
+	nodes := s.nodes()
+	welcome, err := s.welcome(who, nodes)
 	if err != nil {
 		session.conversation.Closed(false)
 		return s.refuse(stream, err)
 	}
-	if s.config.Nodes != nil {
-		// It fails only on a stream that has ended, which the session notices itself.
-		_ = stream.SetHeader(metadata.MD{frames.Nodes: s.config.Nodes()})
+	if over.introduce != nil {
+		over.introduce(nodes)
 	}
 	defer s.track(session)()
-	return session.run(welcome, from)
+	return session.run(welcome)
 }
 
 // admit takes a place for a session.
@@ -192,13 +166,17 @@ func (s *Server) admit() error {
 	}
 }
 
-// refuse sends Refused and ends the stream with the status of the failure's class.
-func (s *Server) refuse(stream grpc.ServerStream, err error) error {
+// refuse sends Refused, and returns the failure.
+func (s *Server) refuse(stream stream, err error) error {
 	refused := firstFailure(err)
 	s.countRefusal(failure.Code(refused.Code))
-	frame, encodeErr := wire.Encode(&wire.Frame{Body: &wire.Event{Report: &wire.Refused{Failure: refused}}}, s.limits)
-	if encodeErr == nil && stream.SendMsg(&frames.Frame{Bytes: frame}) != nil {
-		return err
+	s.sendLast(stream, &wire.Refused{Failure: refused})
+	return err
+}
+
+// sendLast sends the last event of a stream that has no session on this node.
+func (s *Server) sendLast(stream stream, report wire.Report) {
+	if frame, err := wire.Encode(&wire.Frame{Body: &wire.Event{Report: report}}, s.limits); err == nil {
+		_ = stream.Send(frame) // the client may be gone
 	}
-	return status.Error(failure.ClassOf(err).Status(), refused.Message)
 }

@@ -7,9 +7,7 @@ import (
 	"time"
 
 	"golang.org/x/sync/semaphore"
-	"google.golang.org/grpc"
 
-	"nervix/controlplane/session/frames"
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
 )
@@ -17,7 +15,7 @@ import (
 // session is one authenticated stream.
 type session struct {
 	server *Server
-	stream grpc.ServerStream
+	stream stream
 	peer   Peer
 	// ctx ends when the session does; every request's context descends from it.
 	ctx    context.Context
@@ -33,6 +31,8 @@ type session struct {
 	// transaction is the binding that the last command reported; a command that never ran leaves
 	// it as it is.
 	transaction atomic.Pointer[wire.TransactionStatus]
+	// pings counts those whose Pong waits.
+	pings atomic.Int32
 
 	mu sync.Mutex
 	// requests holds the unanswered requests by id.
@@ -49,7 +49,7 @@ type ending struct {
 	bye   wire.Bye
 }
 
-func newSession(server *Server, stream grpc.ServerStream, peer Peer) *session {
+func newSession(server *Server, stream stream, peer Peer) *session {
 	ctx, cancel := context.WithCancel(stream.Context())
 	return &session{
 		server: server, stream: stream, peer: peer, ctx: ctx, cancel: cancel,
@@ -61,7 +61,7 @@ func newSession(server *Server, stream grpc.ServerStream, peer Peer) *session {
 }
 
 // run serves the session until it ends. Frames arrive through dispatch, which the receiver calls.
-func (s *session) run(welcome []byte, from reader) error {
+func (s *session) run(welcome []byte) error {
 	var lanes sync.WaitGroup
 	lanes.Go(func() { s.commands.work(s) })
 	lanes.Go(func() { s.inspections.work(s) })
@@ -70,7 +70,7 @@ func (s *session) run(welcome []byte, from reader) error {
 		defer close(sent)
 		s.send(welcome)
 	})
-	s.server.goroutines.Go(func() { s.receive(from) })
+	s.server.goroutines.Go(s.receive)
 
 	how := s.awaitEnd(s.server.stopping)
 	if how.bye.Reason == wire.ByeReasonServerStopping && s.out.subscribed() {
@@ -97,7 +97,7 @@ func (s *session) run(welcome []byte, from reader) error {
 
 // send writes events to the stream until the last one, or until the stream breaks.
 func (s *session) send(welcome []byte) {
-	if s.stream.SendMsg(&frames.Frame{Bytes: welcome}) != nil {
+	if s.stream.Send(welcome) != nil {
 		s.leave(ending{})
 		return
 	}
@@ -125,7 +125,7 @@ func (s *session) send(welcome []byte) {
 			s.leave(ending{bye: wire.Bye{Reason: wire.ByeReasonFailed, Failure: firstFailure(err)}})
 			continue
 		}
-		if s.stream.SendMsg(&frames.Frame{Bytes: frame}) != nil {
+		if s.stream.Send(frame) != nil {
 			s.leave(ending{})
 			return
 		}

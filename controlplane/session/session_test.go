@@ -10,7 +10,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"google.golang.org/grpc/codes"
-	"google.golang.org/grpc/status"
 
 	"nervix/controlplane/session"
 	"nervix/controlplane/session/sessiontest"
@@ -50,7 +49,7 @@ func TestFirstFrameIsRefused(t *testing.T) {
 			refused, ok := r.next().Report.(*wire.Refused)
 			require.True(t, ok)
 			require.Equal(t, string(test.code), refused.Failure.Code, refused.Failure.Message)
-			require.Equal(t, test.grpc, status.Code(r.end()))
+			r.requireRefusal(test.grpc)
 		})
 	}
 	require.Empty(t, handler.Peers())
@@ -92,13 +91,14 @@ func TestViolationsEndTheSession(t *testing.T) {
 		steps []func(*raw)
 		code  failure.Code
 	}{
-		"malformed frame":    {[]func(*raw){func(r *raw) { r.send([]byte("x")) }}, failure.CodeMalformedFrame},
-		"second login":       {[]func(*raw){func(r *raw) { r.request(1, authenticate("a", "b")) }}, failure.CodeUnexpectedFrame},
-		"an event":           {[]func(*raw){func(r *raw) { r.send(encode(r.t, &wire.Event{Report: &wire.Bye{}})) }}, failure.CodeUnexpectedFrame},
-		"oversize frame":     {[]func(*raw){func(r *raw) { r.send(make([]byte, 70<<10)) }}, failure.CodeFrameTooLarge},
-		"request without id": {[]func(*raw){execute(0)}, failure.CodeUnexpectedFrame},
-		"used id":            {[]func(*raw){execute(1), execute(1)}, failure.CodeUnexpectedFrame},
-		"too many requests":  {[]func(*raw){execute(1), execute(2), execute(3)}, failure.CodeRequestQueueFull},
+		"malformed frame":     {[]func(*raw){func(r *raw) { r.send([]byte("x")) }}, failure.CodeMalformedFrame},
+		"second login":        {[]func(*raw){func(r *raw) { r.request(1, authenticate("a", "b")) }}, failure.CodeUnexpectedFrame},
+		"an event":            {[]func(*raw){func(r *raw) { r.send(encode(r.t, &wire.Event{Report: &wire.Bye{}})) }}, failure.CodeUnexpectedFrame},
+		"oversize frame":      {[]func(*raw){func(r *raw) { r.send(make([]byte, 70<<10)) }}, failure.CodeFrameTooLarge},
+		"request without id":  {[]func(*raw){execute(0)}, failure.CodeUnexpectedFrame},
+		"used id":             {[]func(*raw){execute(1), execute(1)}, failure.CodeUnexpectedFrame},
+		"ping with a used id": {[]func(*raw){execute(1), func(r *raw) { r.request(1, &wire.Ping{}) }}, failure.CodeUnexpectedFrame},
+		"too many requests":   {[]func(*raw){execute(1), execute(2), execute(3)}, failure.CodeRequestQueueFull},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {

@@ -3,17 +3,13 @@ package session
 import (
 	"context"
 	"slices"
-
-	"google.golang.org/grpc/metadata"
-
-	"nervix/controlplane/session/frames"
 )
 
 // succeed ends the session that a new stream replaces, and returns once none of its requests runs.
 // A client may notice a broken connection long before the server does. The former session would then
 // go on with a request beside its repeat, and the two could come to different outcomes.
-func (s *Server) succeed(ctx context.Context, who Peer) error {
-	former := s.find(who.User, metadata.ValueFromIncomingContext(ctx, frames.Replaces))
+func (s *Server) succeed(ctx context.Context, who Peer, replaces []string) error {
+	former := s.find(who.User, replaces)
 	if former == nil {
 		return nil
 	}

@@ -191,6 +191,10 @@ func (p *printer) released() {
 	p.line("if string(fingerprint) == string(Fingerprint[:]) { return 0, true }")
 	p.line("for i := range contracts {\nif string(fingerprint) == string(contracts[i].fingerprint[:]) { return contracts[i].release, true }\n}")
 	p.line("return 0, false\n}\n")
+	p.line("// FingerprintOf returns what the clients of a release name; for 0, the fingerprint of this contract.")
+	p.line("func FingerprintOf(release int) [32]byte {")
+	p.line("for i := range contracts {\nif contracts[i].release == release { return contracts[i].fingerprint }\n}")
+	p.line("return Fingerprint\n}\n")
 	if !p.schema.grown() {
 		return
 	}

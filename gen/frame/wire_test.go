@@ -251,12 +251,15 @@ func samples() []*wire.Frame {
 		&wire.Complete{Text: "STA", Cursor: 3, Domain: "d"},
 		&wire.SelectDomain{Domain: "d"},
 		&wire.ListDomains{},
+		&wire.Ping{},
 		&wire.Credit{Subscription: 1, Batches: 2},
 		&wire.Cancel{Request: 3},
 		&wire.Close{},
 	}
 	reports := []wire.Report{
 		&wire.Welcome{Session: "s", Server: "v", Node: "n", Fingerprint: wire.Fingerprint[:], Limits: &wire.SessionLimits{FrameBytes: 1, Commands: 2}},
+		&wire.Welcome{Session: "s", Fingerprint: wire.Fingerprint[:], Limits: &wire.SessionLimits{}, Nodes: []wire.ClusterNode{{Name: "n", Endpoint: "e", Console: "c"}}},
+		&wire.Pong{},
 		&wire.Refused{Failure: failure},
 		&wire.Result{
 			Reference: "r", Lines: []string{"a", "b"}, Table: &wire.Table{Rows: 1, Columns: []wire.Column{{Name: "n", Cells: []string{"x"}}}},

@@ -685,6 +685,26 @@ func (v *Notices) Clone() *Notices {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *PipeOpening) Clone() *PipeOpening {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Replaces = slices.Clone(v.Replaces)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *PipePiece) Clone() *PipePiece {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Bytes = slices.Clone(v.Bytes)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *StatePlace) Clone() *StatePlace {
 	if v == nil {
 		return nil

@@ -1246,6 +1246,44 @@ func (v *Notices) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *PipeOpening) Encode() ([]byte, error) {
+	return canonical.Encode("PipeOpening", messagewire.NewRootPipeOpening, v.ToWire)
+}
+
+// DecodePipeOpening reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodePipeOpening(data []byte) (*PipeOpening, error) {
+	v := new(PipeOpening)
+	if err := canonical.Decode("PipeOpening", data, messagewire.ReadRootPipeOpening, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *PipeOpening) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *PipePiece) Encode() ([]byte, error) {
+	return canonical.Encode("PipePiece", messagewire.NewRootPipePiece, v.ToWire)
+}
+
+// DecodePipePiece reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodePipePiece(data []byte) (*PipePiece, error) {
+	v := new(PipePiece)
+	if err := canonical.Decode("PipePiece", data, messagewire.ReadRootPipePiece, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *PipePiece) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *StatePlace) Encode() ([]byte, error) {
 	return canonical.Encode("StatePlace", messagewire.NewRootStatePlace, v.ToWire)
 }

@@ -568,6 +568,24 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*message.Notices).Equal,
 		})
 	})
+	t.Run("PipeOpening", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.PipeOpening]{
+			Clone:  (*message.PipeOpening).Clone,
+			Decode: message.DecodePipeOpening,
+			Draw:   messagetest.PipeOpening(),
+			Encode: (*message.PipeOpening).Encode,
+			Equal:  (*message.PipeOpening).Equal,
+		})
+	})
+	t.Run("PipePiece", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.PipePiece]{
+			Clone:  (*message.PipePiece).Clone,
+			Decode: message.DecodePipePiece,
+			Draw:   messagetest.PipePiece(),
+			Encode: (*message.PipePiece).Encode,
+			Equal:  (*message.PipePiece).Equal,
+		})
+	})
 	t.Run("StatePlace", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.StatePlace]{
 			Clone:  (*message.StatePlace).Clone,
@@ -927,6 +945,24 @@ func FuzzDecodeNotices(f *testing.F) {
 		Draw:   messagetest.Notices(),
 		Encode: (*message.Notices).Encode,
 		Equal:  (*message.Notices).Equal,
+	})
+}
+func FuzzDecodePipeOpening(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.PipeOpening]{
+		Clone:  (*message.PipeOpening).Clone,
+		Decode: message.DecodePipeOpening,
+		Draw:   messagetest.PipeOpening(),
+		Encode: (*message.PipeOpening).Encode,
+		Equal:  (*message.PipeOpening).Equal,
+	})
+}
+func FuzzDecodePipePiece(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.PipePiece]{
+		Clone:  (*message.PipePiece).Clone,
+		Decode: message.DecodePipePiece,
+		Draw:   messagetest.PipePiece(),
+		Encode: (*message.PipePiece).Encode,
+		Equal:  (*message.PipePiece).Equal,
 	})
 }
 func FuzzDecodeStateWrite(f *testing.F) {

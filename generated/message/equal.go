@@ -681,6 +681,26 @@ func (a *Notices) Equal(b *Notices) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *PipeOpening) Equal(b *PipeOpening) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Address == b.Address &&
+		slices.Equal(a.Replaces, b.Replaces) &&
+		a.OneRun == b.OneRun
+}
+
+// Equal compares all fields deeply.
+func (a *PipePiece) Equal(b *PipePiece) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Size == b.Size &&
+		bytes.Equal(a.Bytes, b.Bytes) &&
+		a.Receipt == b.Receipt
+}
+
+// Equal compares all fields deeply.
 func (a *StatePlace) Equal(b *StatePlace) bool {
 	if a == nil || b == nil {
 		return a == b

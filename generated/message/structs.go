@@ -647,6 +647,26 @@ type Notices struct {
 	Notices []Notice
 }
 
+// PipeOpening: What the node that a client has dialled knows of it beside its frames.
+type PipeOpening struct {
+	// Address: The network address of the client.
+	Address string
+	// Replaces: The sessions that it has lost.
+	Replaces []string
+	// OneRun: Its subscriptions end with the run of their relay.
+	OneRun bool
+}
+
+// PipePiece: The next bytes of a frame of a session, or the receipt of such a piece.
+type PipePiece struct {
+	// Size: The bytes of the whole frame.
+	Size uint64
+	// Bytes: At most 1 MiB of them.
+	Bytes []byte
+	// Receipt: The sender has taken a piece, and has room for another.
+	Receipt bool
+}
+
 // StatePlace: Names one saved state.
 type StatePlace struct {
 	// Domain: The domain.

@@ -910,6 +910,34 @@ func (v *Notices) FromWire(w messagewire.Notices, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *PipeOpening) ToWire(w messagewire.PipeOpening, e *canonical.Encoder) {
+	e.Text("address", v.Address, w.SetAddress)
+	canonical.PutTexts(e, "replaces", v.Replaces, w.NewReplaces)
+	w.SetOneRun(v.OneRun)
+}
+
+// FromWire reads the wire form of the record.
+func (v *PipeOpening) FromWire(w messagewire.PipeOpening, d *canonical.Decoder) {
+	v.Address = d.Text("address", w.Address)
+	v.Replaces = canonical.Texts(d, "replaces", w.Replaces)
+	v.OneRun = w.OneRun()
+}
+
+// ToWire fills the wire form of the record.
+func (v *PipePiece) ToWire(w messagewire.PipePiece, e *canonical.Encoder) {
+	w.SetSize(v.Size)
+	e.Bytes("bytes", v.Bytes, w.SetBytes)
+	w.SetReceipt(v.Receipt)
+}
+
+// FromWire reads the wire form of the record.
+func (v *PipePiece) FromWire(w messagewire.PipePiece, d *canonical.Decoder) {
+	v.Size = w.Size()
+	v.Bytes = d.Bytes("bytes", w.Bytes)
+	v.Receipt = w.Receipt()
+}
+
+// ToWire fills the wire form of the record.
 func (v *StatePlace) ToWire(w messagewire.StatePlace, e *canonical.Encoder) {
 	e.Text("domain", v.Domain, w.SetDomain)
 	e.Text("kind", v.Kind, w.SetKind)

@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "1652d6a459f6acf23d07ba6fb90c5226610cacded853058f6a80455652309c64"
+const Fingerprint = "2c618f9b4ce4316845ffecd9e4810e80665c82568904df1293c8160a40daa0f3"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"
@@ -401,6 +401,15 @@ var DomainReadings = &Request[*message.Subject, *message.Readings]{
 var RuntimeNotices = &Event[*message.Notices]{
 	Operation: Operation{Name: "runtime_notices", Quota: QuotaManagement, Deadline: 2 * time.Second, Limit: 1024 << 10},
 	Request:   message.DecodeNotices,
+}
+
+// SessionPipe carries the frames of a session between the node that its client has dialled and
+// the node that serves it.
+var SessionPipe = &Duplex[*message.PipeOpening, *message.PipePiece, *message.PipePiece]{
+	Operation: Operation{Name: "session_pipe", Quota: QuotaRelay, Deadline: 5 * time.Second, Progress: 5 * time.Second, Limit: 1025 << 10, LiveTarget: true, Unreleased: true},
+	Request:   message.DecodePipeOpening,
+	Frame:     message.DecodePipePiece,
+	Answer:    message.DecodePipePiece,
 }
 
 // StoppingNodeDrain asks the leader to move the work of the authenticated node, and is answered

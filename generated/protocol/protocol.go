@@ -17,6 +17,12 @@ const AnswerDivisor = 4
 // client.
 const PingDivisor = 4
 
+// UnansweredPings is the number of Ping frames of a session whose Pong may wait to be sent.
+const UnansweredPings = 16
+
+// PipesPerPeer is the number of sessions that a node passes on to one other node.
+const PipesPerPeer = 8
+
 // ArrowTypes are the Arrow types that clients are promised, by NSPL type.
 var ArrowTypes = map[string]string{
 	"ARRAY<I64, 3>": "fixed_size_list<item: int64>[3]",

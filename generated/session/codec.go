@@ -303,6 +303,20 @@ func (p *packer) packCancel(x *Cancel) flatbuffers.UOffsetT {
 }
 
 // Unpack copies the table into a value.
+func (v PingView) Unpack() Ping {
+	var x Ping
+	return x
+}
+
+func (p *packer) packPing(x *Ping) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	p.StartObject(0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
 func (v CloseView) Unpack() Close {
 	var x Close
 	return x
@@ -354,6 +368,9 @@ func (v RequestView) Unpack() Request {
 		x.Action = &value
 	case ActionTagEndUpload:
 		value := v.ActionEndUpload().Unpack()
+		x.Action = &value
+	case ActionTagPing:
+		value := v.ActionPing().Unpack()
 		x.Action = &value
 	}
 	return x
@@ -469,6 +486,29 @@ func (p *packer) packSessionLimits(x *SessionLimits) flatbuffers.UOffsetT {
 }
 
 // Unpack copies the table into a value.
+func (v ClusterNodeView) Unpack() ClusterNode {
+	var x ClusterNode
+	x.Name = v.Name()
+	x.Endpoint = v.Endpoint()
+	x.Console = v.Console()
+	return x
+}
+
+func (p *packer) packClusterNode(x *ClusterNode) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldName := p.text(x.Name, true)
+	fieldEndpoint := p.text(x.Endpoint, false)
+	fieldConsole := p.text(x.Console, false)
+	p.StartObject(3)
+	p.PrependUOffsetTSlot(0, fieldName, 0)
+	p.PrependUOffsetTSlot(1, fieldEndpoint, 0)
+	p.PrependUOffsetTSlot(2, fieldConsole, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
 func (v WelcomeView) Unpack() Welcome {
 	var x Welcome
 	x.Session = v.Session()
@@ -481,6 +521,12 @@ func (v WelcomeView) Unpack() Welcome {
 		value := child.Unpack()
 		x.Limits = &value
 	}
+	if n := v.NodesLen(); n > 0 {
+		x.Nodes = make([]ClusterNode, n)
+		for i := range x.Nodes {
+			x.Nodes[i] = v.Nodes(i).Unpack()
+		}
+	}
 	return x
 }
 
@@ -488,17 +534,40 @@ func (p *packer) packWelcome(x *Welcome) flatbuffers.UOffsetT {
 	if x == nil || !p.spend(4) {
 		return 0
 	}
+	if !p.knows(2) {
+		older := *x
+		if !p.knows(2) {
+			older.Nodes = Welcome{}.Nodes
+		}
+		x = &older
+	}
 	fieldSession := p.text(x.Session, true)
 	fieldServer := p.text(x.Server, false)
 	fieldNode := p.text(x.Node, false)
 	fieldFingerprint := p.data(x.Fingerprint, true)
 	fieldLimits := p.packSessionLimits(x.Limits)
-	p.StartObject(5)
+	fieldNodes := p.vector(len(x.Nodes), false, func(i int) flatbuffers.UOffsetT { return p.packClusterNode(&x.Nodes[i]) })
+	p.StartObject(6)
 	p.PrependUOffsetTSlot(0, fieldSession, 0)
 	p.PrependUOffsetTSlot(1, fieldServer, 0)
 	p.PrependUOffsetTSlot(2, fieldNode, 0)
 	p.PrependUOffsetTSlot(3, fieldFingerprint, 0)
 	p.PrependUOffsetTSlot(4, fieldLimits, 0)
+	p.PrependUOffsetTSlot(5, fieldNodes, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v PongView) Unpack() Pong {
+	var x Pong
+	return x
+}
+
+func (p *packer) packPong(x *Pong) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	p.StartObject(0)
 	return p.EndObject()
 }
 
@@ -527,6 +596,7 @@ func (v RedirectionView) Unpack() Redirection {
 	var x Redirection
 	x.Leader = v.Leader()
 	x.Endpoint = v.Endpoint()
+	x.Console = v.Console()
 	return x
 }
 
@@ -534,11 +604,20 @@ func (p *packer) packRedirection(x *Redirection) flatbuffers.UOffsetT {
 	if x == nil || !p.spend(4) {
 		return 0
 	}
+	if !p.knows(2) {
+		older := *x
+		if !p.knows(2) {
+			older.Console = Redirection{}.Console
+		}
+		x = &older
+	}
 	fieldLeader := p.text(x.Leader, false)
 	fieldEndpoint := p.text(x.Endpoint, false)
-	p.StartObject(2)
+	fieldConsole := p.text(x.Console, false)
+	p.StartObject(3)
 	p.PrependUOffsetTSlot(0, fieldLeader, 0)
 	p.PrependUOffsetTSlot(1, fieldEndpoint, 0)
+	p.PrependUOffsetTSlot(2, fieldConsole, 0)
 	return p.EndObject()
 }
 
@@ -1026,6 +1105,9 @@ func (v EventView) Unpack() Event {
 	case ReportTagBye:
 		value := v.ReportBye().Unpack()
 		x.Report = &value
+	case ReportTagPong:
+		value := v.ReportPong().Unpack()
+		x.Report = &value
 	}
 	return x
 }
@@ -1127,6 +1209,13 @@ func (u *packedAction) EndUpload(x *EndUpload) {
 	u.tag, u.offset = ActionTagEndUpload, u.packer.packEndUpload(x)
 }
 
+func (u *packedAction) Ping(x *Ping) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("Ping", "")
+	}
+	u.tag, u.offset = ActionTagPing, u.packer.packPing(x)
+}
+
 // packedReport packs one variant.
 type packedReport struct {
 	packer *packer
@@ -1172,6 +1261,13 @@ func (u *packedReport) Notice(x *Notice) {
 
 func (u *packedReport) Bye(x *Bye) {
 	u.tag, u.offset = ReportTagBye, u.packer.packBye(x)
+}
+
+func (u *packedReport) Pong(x *Pong) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("Pong", "")
+	}
+	u.tag, u.offset = ReportTagPong, u.packer.packPong(x)
 }
 
 // packedBody packs one variant.

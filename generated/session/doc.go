@@ -10,10 +10,10 @@
 //
 // The client session protocol of Nervix.
 //
-// A client opens the bidirectional gRPC stream `nervix.Session/Open`. Every message of that
-// stream, in both directions, is one finished FlatBuffer with root `Frame` and the identifier
-// NVXS; there is no protobuf message. Frames are checked in full before any field is read, so
-// these rules hold for every accepted frame:
+// A client opens the bidirectional gRPC stream `nervix.Session/Open`, or the WebSocket `/session`
+// with the subprotocol `nervix.session`. Every message, in both directions, is one finished
+// FlatBuffer with root `Frame` and the identifier NVXS; there is no protobuf message. Frames are
+// checked in full before any field is read, so these rules hold for every accepted frame:
 //   - a (required) field is present, a union tag and an enum value are known, a string is UTF-8;
 //   - the `limit` of a field bounds the bytes of a string or byte vector and the elements of
 //     any other vector;
@@ -29,9 +29,9 @@
 // waits; Credit, Cancel and Close take effect at once. Every command and every inspection gets
 // exactly one answering event.
 //
-// Reconnection. A client names the session that it lost in the gRPC metadata `nervix-replaces`. If
-// that session is still open and has the same user, the server ends it before it answers Welcome,
-// so that no request runs beside its repeat.
+// Reconnection. A client names the session that it lost in the gRPC metadata `nervix-replaces`, or
+// in the query parameter `replaces` of a WebSocket. If that session is still open and has the same
+// user, the server ends it before it answers Welcome, so that no request runs beside its repeat.
 package session
 
 import _ "embed"
@@ -47,8 +47,8 @@ const Identifier = "NVXS"
 // Fingerprint is the wire-contract fingerprint: the BLAKE3 digest of the schema without its
 // comments and layout. Peers with another fingerprint do not understand each other.
 var Fingerprint = [32]byte{
-	0xf3, 0x99, 0x0d, 0x55, 0xf5, 0xb3, 0xa8, 0x66,
-	0xeb, 0xb7, 0x5a, 0x36, 0x7b, 0xd1, 0x78, 0x05,
-	0x54, 0x26, 0xb1, 0x28, 0x57, 0x39, 0xd6, 0x9a,
-	0x2a, 0x8b, 0x27, 0x22, 0x93, 0x43, 0x05, 0x27,
+	0xd3, 0xcf, 0x2d, 0xbd, 0x0d, 0x83, 0xb1, 0xdc,
+	0x0b, 0xeb, 0xce, 0x34, 0x90, 0x1d, 0xd8, 0xf0,
+	0x7b, 0x0a, 0xcd, 0xc1, 0x8a, 0x0f, 0x4a, 0xa5,
+	0x36, 0xf1, 0x82, 0x9a, 0x3a, 0xed, 0x2a, 0xd3,
 }

@@ -24,3 +24,21 @@ func ReleaseOf(fingerprint []byte) (release int, known bool) {
 	}
 	return 0, false
 }
+
+// FingerprintOf returns what the clients of a release name; for 0, the fingerprint of this contract.
+func FingerprintOf(release int) [32]byte {
+	for i := range contracts {
+		if contracts[i].release == release {
+			return contracts[i].fingerprint
+		}
+	}
+	return Fingerprint
+}
+
+// knows tells whether the receiver declares what came after a release.
+func (p *packer) knows(after int) bool { return p.limits.Release == 0 || p.limits.Release > after }
+
+// refuse notes what the receiver has no form for.
+func (p *packer) refuse(table, field string) {
+	p.refused = &MalformedError{Problem: ProblemUnknown, Table: table, Field: field}
+}

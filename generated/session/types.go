@@ -166,6 +166,10 @@ type Cancel struct {
 	Request uint64
 }
 
+// Ping: Asks whether the session lives. Answered by Pong at once, whatever else waits.
+type Ping struct {
+}
+
 // Close: Ends the session cleanly. The server sends no answer but Bye and then ends the stream. With no
 // request in flight it also reverts the open transaction bound to the session.
 type Close struct {
@@ -233,6 +237,19 @@ type SessionLimits struct {
 	Window uint32
 }
 
+// ClusterNode: Where clients reach one node of a cluster.
+type ClusterNode struct {
+	// Node name.
+	// At most 1024 bytes.
+	Name string
+	// Host and port of its sessions over gRPC.
+	// At most 4096 bytes.
+	Endpoint string
+	// Host and port of its sessions over WebSocket; empty when it has none.
+	// At most 4096 bytes.
+	Console string
+}
+
 // Welcome: The session is open.
 type Welcome struct {
 	// Session id, unique in the cluster.
@@ -249,6 +266,13 @@ type Welcome struct {
 	Fingerprint []byte
 	// Bounds of this session.
 	Limits *SessionLimits
+	// The nodes of the cluster, to try when this one goes away; empty on a single server.
+	// At most 1024 elements.
+	Nodes []ClusterNode
+}
+
+// Pong: Answers Ping.
+type Pong struct {
 }
 
 // Refused: The session is not opened; the stream ends.
@@ -265,6 +289,9 @@ type Redirection struct {
 	// Its client endpoint; empty while it is unknown.
 	// At most 4096 bytes.
 	Endpoint string
+	// Host and port of its sessions over WebSocket; empty while `endpoint` is, or when it has none.
+	// At most 4096 bytes.
+	Console string
 }
 
 // TransactionStatus: The session's own transaction after the request.
@@ -544,6 +571,8 @@ const (
 	ActionTagUploadPart ActionTag = 10
 	// ActionTagEndUpload is the tag of *EndUpload.
 	ActionTagEndUpload ActionTag = 11
+	// ActionTagPing is the tag of *Ping.
+	ActionTagPing ActionTag = 12
 )
 
 // ActionVisitor has one method for every variant of Action.
@@ -570,6 +599,8 @@ type ActionVisitor interface {
 	UploadPart(*UploadPart)
 	// EndUpload receives a *EndUpload.
 	EndUpload(*EndUpload)
+	// Ping receives a *Ping.
+	Ping(*Ping)
 }
 
 // VisitAction calls the visitor's method for the variant. The value must not be nil.
@@ -596,6 +627,8 @@ func (x *BeginUpload) visitAction(visitor ActionVisitor) { visitor.BeginUpload(x
 func (x *UploadPart) visitAction(visitor ActionVisitor) { visitor.UploadPart(x) }
 
 func (x *EndUpload) visitAction(visitor ActionVisitor) { visitor.EndUpload(x) }
+
+func (x *Ping) visitAction(visitor ActionVisitor) { visitor.Ping(x) }
 
 // Report: What a server reports.
 // It is implemented by pointers to its variants only.
@@ -630,6 +663,8 @@ const (
 	ReportTagNotice ReportTag = 9
 	// ReportTagBye is the tag of *Bye.
 	ReportTagBye ReportTag = 10
+	// ReportTagPong is the tag of *Pong.
+	ReportTagPong ReportTag = 11
 )
 
 // ReportVisitor has one method for every variant of Report.
@@ -654,6 +689,8 @@ type ReportVisitor interface {
 	Notice(*Notice)
 	// Bye receives a *Bye.
 	Bye(*Bye)
+	// Pong receives a *Pong.
+	Pong(*Pong)
 }
 
 // VisitReport calls the visitor's method for the variant. The value must not be nil.
@@ -678,6 +715,8 @@ func (x *SubscriptionClosed) visitReport(visitor ReportVisitor) { visitor.Subscr
 func (x *Notice) visitReport(visitor ReportVisitor) { visitor.Notice(x) }
 
 func (x *Bye) visitReport(visitor ReportVisitor) { visitor.Bye(x) }
+
+func (x *Pong) visitReport(visitor ReportVisitor) { visitor.Pong(x) }
 
 // Body: The two directions of a session.
 // It is implemented by pointers to its variants only.

@@ -160,6 +160,11 @@ func verifyCancel(v *verifier, at, depth int) error {
 	return v.scalar(t, 0, "request", 8)
 }
 
+func verifyPing(v *verifier, at, depth int) error {
+	_, err := v.table("Ping", at, depth, 0)
+	return err
+}
+
 func verifyClose(v *verifier, at, depth int) error {
 	_, err := v.table("Close", at, depth, 0)
 	return err
@@ -173,7 +178,7 @@ func verifyRequest(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 0, "id", 8); err != nil {
 		return err
 	}
-	actionTag, actionAt, err := v.union(t, 1, "action", 11, true)
+	actionTag, actionAt, err := v.union(t, 1, "action", 12, true)
 	if err != nil {
 		return err
 	}
@@ -221,6 +226,10 @@ func verifyRequest(v *verifier, at, depth int) error {
 		}
 	case ActionTagEndUpload:
 		if err := verifyEndUpload(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagPing:
+		if err := verifyPing(v, actionAt, t.depth-1); err != nil {
 			return err
 		}
 	}
@@ -290,8 +299,22 @@ func verifySessionLimits(v *verifier, at, depth int) error {
 	return v.scalar(t, 4, "window", 4)
 }
 
+func verifyClusterNode(v *verifier, at, depth int) error {
+	t, err := v.table("ClusterNode", at, depth, 3)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "name", 1024, true); err != nil {
+		return err
+	}
+	if err := v.text(t, 1, "endpoint", 4096, false); err != nil {
+		return err
+	}
+	return v.text(t, 2, "console", 4096, false)
+}
+
 func verifyWelcome(v *verifier, at, depth int) error {
-	t, err := v.table("Welcome", at, depth, 5)
+	t, err := v.table("Welcome", at, depth, 6)
 	if err != nil {
 		return err
 	}
@@ -307,7 +330,15 @@ func verifyWelcome(v *verifier, at, depth int) error {
 	if err := v.data(t, 3, "fingerprint", 32, true); err != nil {
 		return err
 	}
-	return v.child(t, 4, "limits", true, verifySessionLimits)
+	if err := v.child(t, 4, "limits", true, verifySessionLimits); err != nil {
+		return err
+	}
+	return v.children(t, 5, "nodes", 1024, false, verifyClusterNode)
+}
+
+func verifyPong(v *verifier, at, depth int) error {
+	_, err := v.table("Pong", at, depth, 0)
+	return err
 }
 
 func verifyRefused(v *verifier, at, depth int) error {
@@ -319,14 +350,17 @@ func verifyRefused(v *verifier, at, depth int) error {
 }
 
 func verifyRedirection(v *verifier, at, depth int) error {
-	t, err := v.table("Redirection", at, depth, 2)
+	t, err := v.table("Redirection", at, depth, 3)
 	if err != nil {
 		return err
 	}
 	if err := v.text(t, 0, "leader", 1024, false); err != nil {
 		return err
 	}
-	return v.text(t, 1, "endpoint", 4096, false)
+	if err := v.text(t, 1, "endpoint", 4096, false); err != nil {
+		return err
+	}
+	return v.text(t, 2, "console", 4096, false)
 }
 
 func verifyTransactionStatus(v *verifier, at, depth int) error {
@@ -610,7 +644,7 @@ func verifyEvent(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 0, "request", 8); err != nil {
 		return err
 	}
-	reportTag, reportAt, err := v.union(t, 1, "report", 10, true)
+	reportTag, reportAt, err := v.union(t, 1, "report", 11, true)
 	if err != nil {
 		return err
 	}
@@ -654,6 +688,10 @@ func verifyEvent(v *verifier, at, depth int) error {
 		}
 	case ReportTagBye:
 		if err := verifyBye(v, reportAt, t.depth-1); err != nil {
+			return err
+		}
+	case ReportTagPong:
+		if err := verifyPong(v, reportAt, t.depth-1); err != nil {
 			return err
 		}
 	}

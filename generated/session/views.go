@@ -153,6 +153,9 @@ type CancelView struct{ at view }
 // Request: Id of the request to cancel.
 func (v CancelView) Request() uint64 { return v.at.GetUint64Slot(4, 0) }
 
+// PingView reads a Ping of a verified frame.
+type PingView struct{ at view }
+
 // CloseView reads a Close of a verified frame.
 type CloseView struct{ at view }
 
@@ -233,6 +236,12 @@ func (v RequestView) ActionEndUpload() EndUploadView {
 	return EndUploadView{child}
 }
 
+// ActionPing reads the variant *Ping.
+func (v RequestView) ActionPing() PingView {
+	child, _ := v.at.child(2)
+	return PingView{child}
+}
+
 // FailureFieldView reads a FailureField of a verified frame.
 type FailureFieldView struct{ at view }
 
@@ -298,6 +307,18 @@ func (v SessionLimitsView) Subscriptions() uint32 { return v.at.GetUint32Slot(10
 // Window: SubscriptionRows frames of one subscription that may be outstanding before Credit.
 func (v SessionLimitsView) Window() uint32 { return v.at.GetUint32Slot(12, 0) }
 
+// ClusterNodeView reads a ClusterNode of a verified frame.
+type ClusterNodeView struct{ at view }
+
+// Name: Node name.
+func (v ClusterNodeView) Name() string { return v.at.text(0) }
+
+// Endpoint: Host and port of its sessions over gRPC.
+func (v ClusterNodeView) Endpoint() string { return v.at.text(1) }
+
+// Console: Host and port of its sessions over WebSocket; empty when it has none.
+func (v ClusterNodeView) Console() string { return v.at.text(2) }
+
 // WelcomeView reads a Welcome of a verified frame.
 type WelcomeView struct{ at view }
 
@@ -320,6 +341,16 @@ func (v WelcomeView) Limits() (SessionLimitsView, bool) {
 	return SessionLimitsView{child}, ok
 }
 
+// Nodes: The nodes of the cluster, to try when this one goes away; empty on a single server.
+// The index must be below NodesLen.
+func (v WelcomeView) Nodes(i int) ClusterNodeView { return ClusterNodeView{v.at.childAt(5, i)} }
+
+// NodesLen is the number of elements of Nodes.
+func (v WelcomeView) NodesLen() int { return v.at.count(5) }
+
+// PongView reads a Pong of a verified frame.
+type PongView struct{ at view }
+
 // RefusedView reads a Refused of a verified frame.
 type RefusedView struct{ at view }
 
@@ -338,6 +369,9 @@ func (v RedirectionView) Leader() string { return v.at.text(0) }
 
 // Endpoint: Its client endpoint; empty while it is unknown.
 func (v RedirectionView) Endpoint() string { return v.at.text(1) }
+
+// Console: Host and port of its sessions over WebSocket; empty while `endpoint` is, or when it has none.
+func (v RedirectionView) Console() string { return v.at.text(2) }
 
 // TransactionStatusView reads a TransactionStatus of a verified frame.
 type TransactionStatusView struct{ at view }
@@ -720,6 +754,12 @@ func (v EventView) ReportNotice() NoticeView {
 func (v EventView) ReportBye() ByeView {
 	child, _ := v.at.child(2)
 	return ByeView{child}
+}
+
+// ReportPong reads the variant *Pong.
+func (v EventView) ReportPong() PongView {
+	child, _ := v.at.child(2)
+	return PongView{child}
 }
 
 // FrameView reads a Frame of a verified frame.

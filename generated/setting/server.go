@@ -41,6 +41,14 @@ type Server struct {
 	// then cross the network in plain text. Flag --grpc-allow-plaintext, environment
 	// NERVIX_GRPC_ALLOW_PLAINTEXT, default false.
 	GRPCAllowPlaintext bool
+	// ConsoleListen: address of sessions over WebSocket, with the TLS settings of --grpc-listen;
+	// empty turns it off. If the default is taken, the server runs without it. Flag --console-listen,
+	// environment NERVIX_CONSOLE_LISTEN, default 127.0.0.1:47420.
+	ConsoleListen string
+	// ConsoleOrigin: origin of web pages that may open sessions beside the server's own, such as
+	// https://app.example.com; may be repeated, or separated by commas. Flag --console-origin,
+	// environment NERVIX_CONSOLE_ORIGIN, empty by default.
+	ConsoleOrigin []string
 	// HTTPListen: address of the HTTP endpoint listener; empty turns it off. Flag --http-listen,
 	// environment NERVIX_HTTP_LISTEN, default 127.0.0.1:8080.
 	HTTPListen string
@@ -87,6 +95,11 @@ type Server struct {
 	// names all interfaces, with the host of --interconnect-endpoint. Flag --grpc-endpoint,
 	// environment NERVIX_GRPC_ENDPOINT, empty by default.
 	GRPCEndpoint string
+	// ConsoleEndpoint: address that clients over WebSocket are sent to. Its host is the only name
+	// beside localhost that --console-listen answers to, also on a single server. Empty derives it
+	// from --console-listen in the same way. Flag --console-endpoint, environment
+	// NERVIX_CONSOLE_ENDPOINT, empty by default.
+	ConsoleEndpoint string
 	// HTTPEndpoint: address that senders of HTTP are sent to. Empty derives it from --http-listen in
 	// the same way. Flag --http-endpoint, environment NERVIX_HTTP_ENDPOINT, empty by default.
 	HTTPEndpoint string
@@ -297,6 +310,7 @@ func NewServer() *Server {
 		ClusterID:                     "nervix",
 		CommandHistoryCapacity:        65536,
 		CommandRetryValidity:          15 * time.Minute,
+		ConsoleListen:                 "127.0.0.1:47420",
 		DBPath:                        "nervix-data",
 		DeriveQuiesce:                 false,
 		DrainTimeout:                  30 * time.Second,
@@ -362,6 +376,8 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.StringVarP(&s.GRPCTLSKeyFile, "grpc-tls-key-file", "", s.GRPCTLSKeyFile, "PEM private key of the session listener. Environment: NERVIX_GRPC_TLS_KEY_FILE")
 	flags.StringVarP(&s.GRPCTLSClientCaFile, "grpc-tls-client-ca-file", "", s.GRPCTLSClientCaFile, "PEM authorities; every session client must then present a certificate that one of them signed, besides its password or token. Environment: NERVIX_GRPC_TLS_CLIENT_CA_FILE")
 	flags.BoolVarP(&s.GRPCAllowPlaintext, "grpc-allow-plaintext", "", s.GRPCAllowPlaintext, "Serves sessions without TLS on an address that is not loopback; passwords then cross the network in plain text. Environment: NERVIX_GRPC_ALLOW_PLAINTEXT")
+	flags.StringVarP(&s.ConsoleListen, "console-listen", "", s.ConsoleListen, "Address of sessions over WebSocket, with the TLS settings of --grpc-listen; empty turns it off. If the default is taken, the server runs without it. Environment: NERVIX_CONSOLE_LISTEN")
+	flags.StringArrayVarP(&s.ConsoleOrigin, "console-origin", "", s.ConsoleOrigin, "Origin of web pages that may open sessions beside the server's own, such as https://app.example.com; may be repeated, or separated by commas. Environment: NERVIX_CONSOLE_ORIGIN")
 	flags.StringVarP(&s.HTTPListen, "http-listen", "", s.HTTPListen, "Address of the HTTP endpoint listener; empty turns it off. Environment: NERVIX_HTTP_LISTEN")
 	flags.StringVarP(&s.HTTPSListen, "https-listen", "", s.HTTPSListen, "Address of the endpoint listener for virtual hosts with TLS; empty turns it off. Environment: NERVIX_HTTPS_LISTEN")
 	flags.StringVarP(&s.ObservabilityListen, "observability-listen", "", s.ObservabilityListen, "Address of /livez, /readyz and /metrics; empty turns it off. Environment: NERVIX_OBSERVABILITY_LISTEN")
@@ -375,6 +391,7 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.DurationVarP(&s.NodeUnavailabilityInterval, "node-unavailability-interval", "", s.NodeUnavailabilityInterval, "Time without an answer after which a node is lost: its work goes to others, and it can be dropped. At least 3s. 0s takes 3s where state has replicas, and otherwise 10s. Elections do not wait for it. Environment: NERVIX_NODE_UNAVAILABILITY_INTERVAL")
 	flags.IntVarP(&s.ReplicaCount, "replica-count", "", s.ReplicaCount, "Nodes beside the owner that keep a copy of each state, as far as there are others. With 0 a failover leaves the state behind. That of the leader counts. Environment: NERVIX_REPLICA_COUNT")
 	flags.StringVarP(&s.GRPCEndpoint, "grpc-endpoint", "", s.GRPCEndpoint, "Session address that clients are sent to. Empty takes --grpc-listen; where that names all interfaces, with the host of --interconnect-endpoint. Environment: NERVIX_GRPC_ENDPOINT")
+	flags.StringVarP(&s.ConsoleEndpoint, "console-endpoint", "", s.ConsoleEndpoint, "Address that clients over WebSocket are sent to. Its host is the only name beside localhost that --console-listen answers to, also on a single server. Empty derives it from --console-listen in the same way. Environment: NERVIX_CONSOLE_ENDPOINT")
 	flags.StringVarP(&s.HTTPEndpoint, "http-endpoint", "", s.HTTPEndpoint, "Address that senders of HTTP are sent to. Empty derives it from --http-listen in the same way. Environment: NERVIX_HTTP_ENDPOINT")
 	flags.StringVarP(&s.HTTPSEndpoint, "https-endpoint", "", s.HTTPSEndpoint, "Address that senders of HTTPS are sent to. Empty derives it from --https-listen in the same way. Environment: NERVIX_HTTPS_ENDPOINT")
 	flags.StringVarP(&s.SuperuserName, "superuser-name", "", s.SuperuserName, "Name of the user that exists from the first start. Environment: NERVIX_SUPERUSER_NAME")
@@ -455,6 +472,9 @@ func (s *Server) Validate() error {
 	if !isAddress(s.GRPCListen) {
 		found.add("grpc-listen", "NERVIX_GRPC_LISTEN", "must be a host:port address")
 	}
+	if s.ConsoleListen != "" && !isAddress(s.ConsoleListen) {
+		found.add("console-listen", "NERVIX_CONSOLE_LISTEN", "must be a host:port address")
+	}
 	if s.HTTPListen != "" && !isAddress(s.HTTPListen) {
 		found.add("http-listen", "NERVIX_HTTP_LISTEN", "must be a host:port address")
 	}
@@ -478,6 +498,9 @@ func (s *Server) Validate() error {
 	}
 	if s.GRPCEndpoint != "" && !isAddress(s.GRPCEndpoint) {
 		found.add("grpc-endpoint", "NERVIX_GRPC_ENDPOINT", "must be a host:port address")
+	}
+	if s.ConsoleEndpoint != "" && !isAddress(s.ConsoleEndpoint) {
+		found.add("console-endpoint", "NERVIX_CONSOLE_ENDPOINT", "must be a host:port address")
 	}
 	if s.HTTPEndpoint != "" && !isAddress(s.HTTPEndpoint) {
 		found.add("http-endpoint", "NERVIX_HTTP_ENDPOINT", "must be a host:port address")
@@ -638,6 +661,27 @@ func (s *Server) ValidatePlaintext() error {
 	return found.join()
 }
 
+// ValidateConsoleWithoutStoredPassword checks a rule that Validate leaves out: its setting must
+// be a loopback address while the superuser has no password.
+func (s *Server) ValidateConsoleWithoutStoredPassword() error {
+	var found faults
+	if s.SuperuserPasswordFile == "" && s.SuperuserPassword == "" && !isLoopback(s.ConsoleListen) {
+		found.add("console-listen", "NERVIX_CONSOLE_LISTEN", "must be a loopback address while the superuser has no password")
+	}
+	return found.join()
+}
+
+// ValidateConsolePlaintext checks a rule that Validate leaves out: its setting must be a loopback
+// address without TLS; set --grpc-tls-cert-file and --grpc-tls-key-file, or
+// --grpc-allow-plaintext.
+func (s *Server) ValidateConsolePlaintext() error {
+	var found faults
+	if s.GRPCTLSCertFile == "" && !isLoopback(s.ConsoleListen) {
+		found.add("console-listen", "NERVIX_CONSOLE_LISTEN", "must be a loopback address without TLS; set --grpc-tls-cert-file and --grpc-tls-key-file, or --grpc-allow-plaintext")
+	}
+	return found.join()
+}
+
 // ServerSettings describes the settings in the order of the reference page. The result is the
 // caller's own.
 func ServerSettings() []Description {
@@ -694,6 +738,19 @@ func ServerSettings() []Description {
 			Flag:        "grpc-allow-plaintext",
 			Group:       "Listeners",
 			Type:        "bool",
+		},
+		{
+			Default:     "127.0.0.1:47420",
+			Environment: "NERVIX_CONSOLE_LISTEN",
+			Flag:        "console-listen",
+			Group:       "Listeners",
+			Type:        "address",
+		},
+		{
+			Environment: "NERVIX_CONSOLE_ORIGIN",
+			Flag:        "console-origin",
+			Group:       "Listeners",
+			Type:        "list",
 		},
 		{
 			Default:     "127.0.0.1:8080",
@@ -776,6 +833,12 @@ func ServerSettings() []Description {
 		{
 			Environment: "NERVIX_GRPC_ENDPOINT",
 			Flag:        "grpc-endpoint",
+			Group:       "Cluster",
+			Type:        "address",
+		},
+		{
+			Environment: "NERVIX_CONSOLE_ENDPOINT",
+			Flag:        "console-endpoint",
 			Group:       "Cluster",
 			Type:        "address",
 		},

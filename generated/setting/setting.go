@@ -144,11 +144,11 @@ func areAddresses(text string) bool {
 	return len(list) > 0
 }
 
-// isLoopback tells whether an address can be reached from this machine only.
+// isLoopback tells whether an address can be reached from this machine only. That holds for a listener that is off.
 func isLoopback(address string) bool {
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
-		return false
+		return address == ""
 	}
 	if host == "localhost" {
 		return true

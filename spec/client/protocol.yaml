@@ -5,6 +5,8 @@ figures:
   - {name: LoginFrameBytes, value: 16384, doc: "The size of the first frame."}
   - {name: AnswerDivisor, value: 4, doc: "The divisor of the idle timeout that gives the time to answer a probe. The rest is the silence before the probe."}
   - {name: PingDivisor, value: 4, doc: "The divisor of that silence that gives the least time between two pings of a client."}
+  - {name: UnansweredPings, value: 16, doc: "The number of Ping frames of a session whose Pong may wait to be sent."}
+  - {name: PipesPerPeer, value: 8, doc: "The number of sessions that a node passes on to one other node."}
 
 # The Arrow type of each NSPL type. A test of runtime/columnar holds the
 # engine to it.

@@ -26,6 +26,8 @@ settings:
   - {flag: grpc-tls-key-file, type: path, group: Listeners, doc: "PEM private key of the session listener."}
   - {flag: grpc-tls-client-ca-file, type: path, group: Listeners, doc: "PEM authorities; every session client must then present a certificate that one of them signed, besides its password or token."}
   - {flag: grpc-allow-plaintext, type: bool, group: Listeners, default: "false", doc: "Serves sessions without TLS on an address that is not loopback; passwords then cross the network in plain text."}
+  - {flag: console-listen, type: address, group: Listeners, default: "127.0.0.1:47420", doc: "Address of sessions over WebSocket, with the TLS settings of --grpc-listen; empty turns it off. If the default is taken, the server runs without it."}
+  - {flag: console-origin, type: list, group: Listeners, doc: "Origin of web pages that may open sessions beside the server's own, such as https://app.example.com; may be repeated, or separated by commas."}
   - {flag: http-listen, type: address, group: Listeners, default: "127.0.0.1:8080", doc: "Address of the HTTP endpoint listener; empty turns it off."}
   - {flag: https-listen, type: address, group: Listeners, default: "127.0.0.1:8443", doc: "Address of the endpoint listener for virtual hosts with TLS; empty turns it off."}
   - {flag: observability-listen, type: address, group: Listeners, default: "127.0.0.1:47392", doc: "Address of /livez, /readyz and /metrics; empty turns it off."}
@@ -39,6 +41,7 @@ settings:
   - {flag: node-unavailability-interval, type: duration, group: Cluster, default: 0s, doc: "Time without an answer after which a node is lost: its work goes to others, and it can be dropped. At least 3s. 0s takes 3s where state has replicas, and otherwise 10s. Elections do not wait for it."}
   - {flag: replica-count, type: int, group: Cluster, default: "1", minimum: "0", maximum: "8", doc: "Nodes beside the owner that keep a copy of each state, as far as there are others. With 0 a failover leaves the state behind. That of the leader counts."}
   - {flag: grpc-endpoint, type: address, group: Cluster, doc: "Session address that clients are sent to. Empty takes --grpc-listen; where that names all interfaces, with the host of --interconnect-endpoint."}
+  - {flag: console-endpoint, type: address, group: Cluster, doc: "Address that clients over WebSocket are sent to. Its host is the only name beside localhost that --console-listen answers to, also on a single server. Empty derives it from --console-listen in the same way."}
   - {flag: http-endpoint, type: address, group: Cluster, doc: "Address that senders of HTTP are sent to. Empty derives it from --http-listen in the same way."}
   - {flag: https-endpoint, type: address, group: Cluster, doc: "Address that senders of HTTPS are sent to. Empty derives it from --https-listen in the same way."}
   - {flag: superuser-name, type: string, group: Access, default: admin, required: true, doc: "Name of the user that exists from the first start."}
@@ -98,5 +101,7 @@ rules:
   - {exclusive: [superuser-password, superuser-password-file], doc: "must not be given together with --superuser-password-file"}
   - {loopback: grpc-listen, unless: [superuser-password, superuser-password-file], method: ValidateWithoutStoredPassword, doc: "must be a loopback address while the superuser has no password"}
   - {loopback: grpc-listen, unless: [grpc-tls-cert-file], method: ValidatePlaintext, doc: "must be a loopback address without TLS; set --grpc-tls-cert-file and --grpc-tls-key-file, or --grpc-allow-plaintext"}
+  - {loopback: console-listen, unless: [superuser-password, superuser-password-file], method: ValidateConsoleWithoutStoredPassword, doc: "must be a loopback address while the superuser has no password"}
+  - {loopback: console-listen, unless: [grpc-tls-cert-file], method: ValidateConsolePlaintext, doc: "must be a loopback address without TLS; set --grpc-tls-cert-file and --grpc-tls-key-file, or --grpc-allow-plaintext"}
   - {less: memory-low-watermark, than: memory-high-watermark, unless_zero: [memory-low-watermark, memory-high-watermark], doc: "must be below --memory-high-watermark"}
   - {less: memory-high-watermark, than: memory-limit, or_equal: true, unless_zero: [memory-limit], doc: "must not be above --memory-limit"}

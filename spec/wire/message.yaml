@@ -437,6 +437,18 @@ structs:
     doc: Events of one node.
     fields:
       - {name: Notices, type: "[]Notice", doc: Oldest first.}
+  - name: PipeOpening
+    doc: What the node that a client has dialled knows of it beside its frames.
+    fields:
+      - {name: Address, type: string, doc: The network address of the client.}
+      - {name: Replaces, type: "[]string", doc: The sessions that it has lost.}
+      - {name: OneRun, type: bool, doc: Its subscriptions end with the run of their relay.}
+  - name: PipePiece
+    doc: The next bytes of a frame of a session, or the receipt of such a piece.
+    fields:
+      - {name: Size, type: u64, doc: The bytes of the whole frame.}
+      - {name: Bytes, type: bytes, doc: At most 1 MiB of them.}
+      - {name: Receipt, type: bool, doc: "The sender has taken a piece, and has room for another."}
   - name: StatePlace
     doc: Names one saved state.
     fields:

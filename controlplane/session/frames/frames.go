@@ -26,6 +26,16 @@ const (
 	TLSAlert = "\x15\x03\x01\x00\x02\x02\x0a"
 )
 
+// The names of a session over WebSocket. Browsers send no metadata, so it has query parameters.
+const (
+	SocketPath  = "/session"
+	Subprotocol = "nervix.session"
+	// ReplacesParameter and OneRunParameter stand for Replaces and OneRun.
+	ReplacesParameter, OneRunParameter = "replaces", "one-run"
+	// NodeParameter names the node that shall serve the session, if that is not the dialled one.
+	NodeParameter = "node"
+)
+
 // StreamDesc describes the stream of Path. A server sets the Handler of its copy.
 var StreamDesc = grpc.StreamDesc{StreamName: Method, ServerStreams: true, ClientStreams: true}
 

@@ -158,10 +158,13 @@ func Start(t testing.TB, config session.Config, handler session.Handler) *Server
 	})
 }
 
+// inMemory is the address of a server without a socket.
+const inMemory = "memory:1"
+
 // StartInMemory serves without a socket until the test ends.
 func StartInMemory(t testing.TB, config session.Config, handler session.Handler) *Server {
 	listener := bufconn.Listen(1 << 20)
-	return start(t, listener, config, handler, "memory:1", func(ctx context.Context, _ string) (net.Conn, error) {
+	return start(t, listener, config, handler, inMemory, func(ctx context.Context, _ string) (net.Conn, error) {
 		return listener.DialContext(ctx)
 	})
 }

@@ -1071,6 +1071,40 @@ func DrawNotices(t *rapid.T, depth int) *message.Notices {
 	}
 }
 
+// PipeOpening draws values of any shape.
+func PipeOpening() *rapid.Generator[*message.PipeOpening] {
+	return rapid.Custom(func(t *rapid.T) *message.PipeOpening {
+		return DrawPipeOpening(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPipeOpening draws a value that nests freely for depth levels.
+func DrawPipeOpening(t *rapid.T, depth int) *message.PipeOpening {
+	return &message.PipeOpening{
+		Address: canonicaltest.Text().Draw(t, "Address"),
+		Replaces: canonicaltest.List(t, "Replaces", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Replaces")
+		}),
+		OneRun: rapid.Bool().Draw(t, "OneRun"),
+	}
+}
+
+// PipePiece draws values of any shape.
+func PipePiece() *rapid.Generator[*message.PipePiece] {
+	return rapid.Custom(func(t *rapid.T) *message.PipePiece {
+		return DrawPipePiece(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPipePiece draws a value that nests freely for depth levels.
+func DrawPipePiece(t *rapid.T, _ int) *message.PipePiece {
+	return &message.PipePiece{
+		Size:    rapid.Uint64().Draw(t, "Size"),
+		Bytes:   rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Bytes"),
+		Receipt: rapid.Bool().Draw(t, "Receipt"),
+	}
+}
+
 // StatePlace draws values of any shape.
 func StatePlace() *rapid.Generator[*message.StatePlace] {
 	return rapid.Custom(func(t *rapid.T) *message.StatePlace {

@@ -739,6 +739,26 @@ struct Notices {
   # Oldest first.
 }
 
+struct PipeOpening {
+  # What the node that a client has dialled knows of it beside its frames.
+  address @0 :Text;
+  # The network address of the client.
+  replaces @1 :List(Text);
+  # The sessions that it has lost.
+  oneRun @2 :Bool;
+  # Its subscriptions end with the run of their relay.
+}
+
+struct PipePiece {
+  # The next bytes of a frame of a session, or the receipt of such a piece.
+  size @0 :UInt64;
+  # The bytes of the whole frame.
+  bytes @1 :Data;
+  # At most 1 MiB of them.
+  receipt @2 :Bool;
+  # The sender has taken a piece, and has room for another.
+}
+
 struct StatePlace {
   # Names one saved state.
   domain @0 :Text;

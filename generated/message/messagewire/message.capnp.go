@@ -6275,6 +6275,186 @@ func NewNotices_List(s *capnp.Segment, sz int32) (Notices_List, error) {
 	return capnp.StructList[Notices](l), err
 }
 
+type PipeOpening capnp.Struct
+
+// PipeOpening_TypeID is the unique identifier for the type PipeOpening.
+const PipeOpening_TypeID = 0xeb38ab93935f2bab
+
+func NewPipeOpening(s *capnp.Segment) (PipeOpening, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return PipeOpening(st), err
+}
+
+func NewRootPipeOpening(s *capnp.Segment) (PipeOpening, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return PipeOpening(st), err
+}
+
+func ReadRootPipeOpening(msg *capnp.Message) (PipeOpening, error) {
+	root, err := msg.Root()
+	return PipeOpening(root.Struct()), err
+}
+
+func (s PipeOpening) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (PipeOpening) DecodeFromPtr(p capnp.Ptr) PipeOpening {
+	return PipeOpening(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s PipeOpening) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s PipeOpening) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s PipeOpening) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s PipeOpening) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s PipeOpening) Address() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s PipeOpening) HasAddress() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s PipeOpening) AddressBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s PipeOpening) SetAddress(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s PipeOpening) Replaces() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return capnp.TextList(p.List()), err
+}
+
+func (s PipeOpening) HasReplaces() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s PipeOpening) SetReplaces(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewReplaces sets the replaces field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s PipeOpening) NewReplaces(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s PipeOpening) OneRun() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s PipeOpening) SetOneRun(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+// PipeOpening_List is a list of PipeOpening.
+type PipeOpening_List = capnp.StructList[PipeOpening]
+
+// NewPipeOpening creates a new list of PipeOpening.
+func NewPipeOpening_List(s *capnp.Segment, sz int32) (PipeOpening_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[PipeOpening](l), err
+}
+
+type PipePiece capnp.Struct
+
+// PipePiece_TypeID is the unique identifier for the type PipePiece.
+const PipePiece_TypeID = 0xf7d9403461e96eb5
+
+func NewPipePiece(s *capnp.Segment) (PipePiece, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return PipePiece(st), err
+}
+
+func NewRootPipePiece(s *capnp.Segment) (PipePiece, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return PipePiece(st), err
+}
+
+func ReadRootPipePiece(msg *capnp.Message) (PipePiece, error) {
+	root, err := msg.Root()
+	return PipePiece(root.Struct()), err
+}
+
+func (s PipePiece) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (PipePiece) DecodeFromPtr(p capnp.Ptr) PipePiece {
+	return PipePiece(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s PipePiece) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s PipePiece) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s PipePiece) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s PipePiece) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s PipePiece) Size() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s PipePiece) SetSize(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s PipePiece) Bytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return []byte(p.Data()), err
+}
+
+func (s PipePiece) HasBytes() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s PipePiece) SetBytes(v []byte) error {
+	return capnp.Struct(s).SetData(0, v)
+}
+
+func (s PipePiece) Receipt() bool {
+	return capnp.Struct(s).Bit(64)
+}
+
+func (s PipePiece) SetReceipt(v bool) {
+	capnp.Struct(s).SetBit(64, v)
+}
+
+// PipePiece_List is a list of PipePiece.
+type PipePiece_List = capnp.StructList[PipePiece]
+
+// NewPipePiece creates a new list of PipePiece.
+func NewPipePiece_List(s *capnp.Segment, sz int32) (PipePiece_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[PipePiece](l), err
+}
+
 type StatePlace capnp.Struct
 
 // StatePlace_TypeID is the unique identifier for the type StatePlace.

@@ -235,6 +235,14 @@ operations:
     deadline: 2s
     limit_kib: 1024
     records: [Notices]
+  - name: session_pipe
+    doc: Carries the frames of a session between the node that its client has dialled and the node that serves it.
+    form: duplex
+    quota: relay
+    deadline: 5s
+    limit_kib: 1025
+    live_target: true
+    records: [PipeOpening, PipePiece, PipePiece]
   - name: stopping_node_drain
     doc: Asks the leader to move the work of the authenticated node, and is answered at the end of that, or after a while.
     form: request

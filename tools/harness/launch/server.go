@@ -20,6 +20,10 @@ const (
 	probe = 20 * time.Millisecond
 )
 
+// AnyConsolePort keeps a server off the default port of --console-listen. It is a variable of the environment, because
+// released servers refuse the flag.
+const AnyConsolePort = "NERVIX_CONSOLE_LISTEN=127.0.0.1:0"
+
 // Server is a running server process.
 type Server struct {
 	// Session, HTTP, HTTPS and Observability are the addresses of its listeners.
@@ -49,6 +53,7 @@ func Start(ctx context.Context, binary, directory string, flags ...string) (*Ser
 		"--db-path", filepath.Join(directory, "store"), "--grpc-listen", s.Session,
 		"--http-listen", s.HTTP, "--https-listen", s.HTTPS, "--observability-listen", s.Observability,
 	}, flags...)...)
+	s.command.Env = append(s.command.Environ(), AnyConsolePort)
 	log, err := os.Create(s.log)
 	if err != nil {
 		return nil, err

@@ -123,7 +123,7 @@ func (c *Cluster) newNode() (_ *Node, err error) {
 			return nil, err
 		}
 	}
-	for _, address := range []*string{&n.Endpoint, &n.Session, &n.HTTP, &n.HTTPS, &n.Observability} {
+	for _, address := range []*string{&n.Endpoint, &n.Session, &n.Console, &n.HTTP, &n.HTTPS, &n.Observability} {
 		if *address, err = launch.LastingAddress(); err != nil {
 			return nil, err
 		}
@@ -144,7 +144,9 @@ func (c *Cluster) planned(n *Node) string {
 }
 
 func (c *Cluster) configure(n *Node) error {
-	settings := map[string]string{"grpc-listen": n.Session, "http-listen": n.HTTP, "https-listen": n.HTTPS, "observability-listen": n.Observability}
+	settings := map[string]string{
+		"grpc-listen": n.Session, "console-listen": n.Console, "http-listen": n.HTTP, "https-listen": n.HTTPS, "observability-listen": n.Observability,
+	}
 	if c.config.RealHosts {
 		settings["interconnect-listen"], settings["interconnect-endpoint"] = n.Endpoint, n.Endpoint
 		settings["seeds"] = join(c.Nodes, func(n *Node) string { return n.Endpoint })

@@ -29,8 +29,8 @@ type Node struct {
 	Name, Folder string
 	// Binaries is the directory of the nervix-server that the next run starts; at first that of the Config.
 	Binaries string
-	// Endpoint, Session, HTTP, HTTPS and Observability are the addresses of its listeners.
-	Endpoint, Session, HTTP, HTTPS, Observability string
+	// Endpoint, Session, Console, HTTP, HTTPS and Observability are the addresses of its listeners.
+	Endpoint, Session, Console, HTTP, HTTPS, Observability string
 
 	cluster *Cluster
 	host    *host // nil on loopback

@@ -51,7 +51,7 @@ func newReader(t *testing.T) *reader {
 		environment: []string{
 			"HOME=" + folder, "PATH=" + programs + string(filepath.ListSeparator) + os.Getenv("PATH"),
 			"NERVIX_ADDRESS=" + p.session, "NERVIX_GRPC_LISTEN=" + p.session, "NERVIX_HTTP_LISTEN=" + p.intake,
-			"NERVIX_HTTPS_LISTEN=" + p.secure, "NERVIX_OBSERVABILITY_LISTEN=" + p.observability,
+			"NERVIX_HTTPS_LISTEN=" + p.secure, "NERVIX_OBSERVABILITY_LISTEN=" + p.observability, launch.AnyConsolePort,
 		},
 		defaults: strings.NewReplacer(p.session, "127.0.0.1:47391", p.intake, "127.0.0.1:8080",
 			p.secure, "127.0.0.1:8443", p.observability, "127.0.0.1:47392"),
@@ -157,7 +157,7 @@ func (r *reader) moveCluster(folder string) (observed []string) {
 			}
 			return moved[address]
 		})
-		require.NoError(r.t, os.WriteFile(file, []byte(settings), 0o600))
+		require.NoError(r.t, os.WriteFile(file, []byte(settings+launch.AnyConsolePort+"\n"), 0o600))
 		observed = append(observed, regexp.MustCompile(`NERVIX_OBSERVABILITY_LISTEN=(\S+)`).FindStringSubmatch(settings)[1])
 	}
 	return observed

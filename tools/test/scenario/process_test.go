@@ -66,6 +66,7 @@ func (p *process) launch() error {
 		"--db-path", p.store, "--grpc-listen", p.session, "--http-listen", p.intake, "--https-listen", p.secure, "--observability-listen", p.observability,
 	}, p.flags...)...)
 	p.command.Env, p.command.Stdout, p.command.Stderr = p.environment, log, log
+	p.command.Env = append(p.command.Environ(), launch.AnyConsolePort)
 	if err := p.command.Start(); err != nil {
 		return err
 	}
