@@ -64,6 +64,10 @@ type call struct {
 	abandoned bool
 }
 
+// commandRelease is the release whose contract a session names. Commands and subscriptions need nothing later, and so they
+// work with every node of a cluster that is being upgraded.
+const commandRelease = 2
+
 // connect opens a stream and authenticates. Former is the session that it replaces, or empty. The server
 // must take the stream within reach.
 func connect(ctx context.Context, config *Config, address, former string, reach time.Duration) (*connection, error) {
@@ -86,6 +90,7 @@ func connect(ctx context.Context, config *Config, address, former string, reach 
 		notices: make(chan wire.Notice, noticeQueue), done: make(chan struct{}), queued: make(chan struct{}, 1),
 	}
 	c.sends = c.limits
+	c.sends.Release = commandRelease
 	if err := c.open(ctx, lifetime, config, reach); err != nil {
 		cancel()
 		if fault := greeting.fault.Load(); fault != nil {
@@ -113,8 +118,9 @@ func (c *connection) open(ctx, lifetime context.Context, config *Config, reach t
 		return c.unreachable(reaching, err)
 	}
 	c.stream = stream
+	fingerprint := wire.FingerprintOf(c.sends.Release)
 	login, err := c.encode(&wire.Request{Action: &wire.Authenticate{
-		Fingerprint: wire.Fingerprint[:], User: config.User, Password: config.Password, Client: config.Name,
+		Fingerprint: fingerprint[:], User: config.User, Password: config.Password, Client: config.Name,
 	}})
 	if err != nil {
 		return c.unreachable(ctx, err)
