@@ -126,7 +126,7 @@ func TestStrangersOfAWebSocketAreBounded(t *testing.T) {
 		require.NoError(t, large.Write(t.Context(), websocket.MessageBinary, make([]byte, 50_000)))
 		require.Equal(t, "a frame has 50000 bytes, at most 16384 are accepted", large.Next().(*wire.Refused).Failure.Message)
 		require.Zero(t, count(metric.CauseTooLarge))
-		require.NoError(t, web.Dial(t, "", nil).Write(t.Context(), websocket.MessageBinary, make([]byte, 200_000)))
+		_ = web.Dial(t, "", nil).Write(t.Context(), websocket.MessageBinary, make([]byte, 200_000)) // the cut may overtake it
 		require.Positive(t, count(metric.CauseTooLarge))
 
 		silent, err := web.Connect(t.Context(), "", "")

@@ -1,6 +1,8 @@
 package scenario
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -9,6 +11,7 @@ import (
 	"nervix/controlplane/session/sessiontest"
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
+	"nervix/tools/harness/localcluster"
 )
 
 // A browser that reaches only a follower learns of the leader, and gets there through that follower.
@@ -35,7 +38,9 @@ func TestAWebSocketReachesTheLeaderThroughAFollower(t *testing.T) {
 	result := piped.Ask(create).(*wire.Result)
 	require.Equal(t, wire.DispositionCompleted, result.Disposition, result.Failures)
 	c.holds(c.Nodes, "piped")
-	require.Regexp(t, `user=ann .*address=127\.0\.0\.1:\d+`, leader.Output())
+	log, err := os.ReadFile(filepath.Join(leader.Folder, "server.log"))
+	c.must(err)
+	require.Regexp(t, `user=ann address=127\.0\.0\.1:\d+ kind=LOGIN`, string(log))
 
 	several := &wire.Execute{Domain: "served", Text: "SHOW MODELS;" + strings.Repeat(" ", 3<<20)}
 	require.IsType(t, &wire.Result{}, piped.Ask(several), "a frame of several pieces")
@@ -47,4 +52,11 @@ func TestAWebSocketReachesTheLeaderThroughAFollower(t *testing.T) {
 	c.must(leader.Kill())
 	require.Equal(t, wire.ByeReasonFailed, piped.Next().(*wire.Bye).Reason)
 	require.IsType(t, &wire.Pong{}, direct.Ask(&wire.Ping{}))
+}
+
+// refusesPipe expects that an upgraded node passes no session on to one of the former release.
+func (c *running) refusesPipe(upgraded, former *localcluster.Node) {
+	c.t.Helper()
+	refused := sessiontest.Web{Address: upgraded.Console}.Dial(c.t, "node="+former.Name, nil).Login("admin", "").(*wire.Refused)
+	require.Equal(c.t, string(failure.CodeReleasePending), refused.Failure.Code)
 }

@@ -54,6 +54,7 @@ func TestRollingUpgrade(t *testing.T) {
 		load.flows()
 		if upgraded < 2 {
 			c.showsRelease(n, 2)
+			c.refusesPipe(n, c.Nodes[1])
 			require.Contains(t, strings.Join(c.status(n).Sections["warnings"], "\n"), "are upgraded or dropped: ")
 			c.part(fmt.Sprintf("new%d_%s", upgraded+1, leading(c.settle())), alterationsLoseNoRow)
 			c.electOtherBuild()
