@@ -22,7 +22,7 @@ func TestThePageQuotesOnlyWhatTheSpecHas(t *testing.T) {
 	require.Contains(t, page, "1MiB, 22.5 s, `--session-frame-limit` (default 8MiB)")
 	for text, want := range map[string]string{
 		`{{name "Execute.sql"}}`:                    "no Execute.sql",
-		`{{send 1 "Ping"}}`:                         "no Ping",
+		`{{send 1 "Wave"}}`:                         "no Wave",
 		`{{receive 1 "Result" "disposition=Done"}}`: "no value Done",
 		`{{setting "port"}}`:                        "no flag --port",
 	} {
