@@ -96,7 +96,7 @@ type hijacked struct {
 // Hijack implements http.Hijacker.
 func (h *hijacked) Hijack() (_ net.Conn, buffered *bufio.ReadWriter, err error) {
 	h.raw, buffered, err = http.NewResponseController(h.ResponseWriter).Hijack()
-	return h.raw, buffered, err
+	return accepted{h.raw}, buffered, err
 }
 
 // Dial opens a socket within the context. It follows no redirect. With an error, answer is the refusal of the
@@ -104,7 +104,7 @@ func (h *hijacked) Hijack() (_ net.Conn, buffered *bufio.ReadWriter, err error) 
 func Dial(ctx context.Context, url string, header http.Header, via http.RoundTripper, limits Limits) (_ *Socket, answer *http.Response, _ error) {
 	var raw net.Conn
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{GotConn: func(got httptrace.GotConnInfo) { raw = got.Conn }})
-	client := &http.Client{Transport: via, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
+	client := &http.Client{Transport: dialler{via}, CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }}
 	conn, answer, err := websocket.Dial(ctx, url, &websocket.DialOptions{HTTPClient: client, HTTPHeader: header})
 	if err != nil {
 		return nil, answer, err
@@ -203,7 +203,7 @@ func (s *Socket) readOne() (message []byte, binary bool, err error) {
 			return nil, false, s.tooLarge(from, err)
 		}
 	}
-	if err != io.EOF { // the library wraps the end of the connection, and not that of a message
+	if err != io.EOF { // that of a message; see errCut
 		return nil, false, err
 	}
 	if message = bytes.Clone(s.buffer[:size]); len(s.buffer) > keptBuffer {

@@ -2,6 +2,7 @@ package socket
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"github.com/coder/websocket"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
 
@@ -186,6 +188,45 @@ func TestAMessageAboveTheBoundClosesTheSocket(t *testing.T) {
 	p.say(most, "b", most+"c")
 	require.ErrorIs(t, p.dismissed(websocket.StatusMessageTooBig), failure.CodePayloadTooLarge)
 	require.Equal(t, []string{most, "b"}, p.data)
+}
+
+// The frames have a mask of zeros from a client, and none from a server.
+func TestAMessageThatIsCutIsNotTaken(t *testing.T) {
+	for _, cut := range []string{"\x01\x03_123", "\x81\x06_", "\x81\x06_123"} {
+		for _, dials := range []bool{false, true} {
+			frames := []byte(strings.ReplaceAll("\x81\x01_a"+cut, "_", ""))
+			if !dials {
+				frames = []byte(strings.ReplaceAll("\x81\x81_a"+cut[:1]+string([]byte{cut[1] | 0x80})+cut[2:], "_", "\x00\x00\x00\x00"))
+			}
+			var taken []string
+			ended := make(chan error, 1)
+			receive := func(s *Socket, err error) {
+				if err == nil {
+					err = s.Receive(context.Background(), nil, func() {}, func(message []byte) error {
+						taken = append(taken, string(message))
+						return nil
+					})
+				}
+				ended <- err
+			}
+			send := func(s *Socket, err error) {
+				if assert.NoError(t, err) {
+					_, err = s.raw.Write(frames)
+					assert.NoError(t, errors.Join(err, s.conn.CloseNow()))
+				}
+			}
+			server, client := receive, send
+			if dials {
+				server, client = send, receive
+			}
+			site := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { server(Accept(w, r, false, ample)) }))
+			s, _, err := Dial(t.Context(), site.URL, nil, site.Client().Transport, ample)
+			client(s, err)
+			require.ErrorIs(t, <-ended, errCut)
+			require.Equal(t, []string{"a"}, taken)
+			site.Close()
+		}
+	}
 }
 
 func TestAPeerThatAnswersNoPingIsLeft(t *testing.T) {
