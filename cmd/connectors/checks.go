@@ -35,3 +35,5 @@ func (checks) RedisSource() connector.Check      { return redis.Check }
 func (checks) RedisSink() connector.Check        { return redis.Check }
 func (checks) PostgresSink() connector.Check     { return postgres.Check }
 func (checks) MySQLSink() connector.Check        { return mysql.Check }
+func (checks) ClientSource() connector.Check     { return nil }
+func (checks) ClientSink() connector.Check       { return nil }

@@ -102,8 +102,10 @@ func TestEveryRunningConnectorJudgesItsClientBeforehand(t *testing.T) {
 			conform(name, sources[name])
 		}
 	}
-	for name := range Checks().Sinks {
-		conform(name, sinks[name])
+	for name, judge := range Checks().Sinks {
+		if judge != nil {
+			conform(name, sinks[name])
+		}
 	}
 }
 

@@ -2,6 +2,7 @@ package connectors
 
 import (
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/application"
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/connector/kafka"
 	"nervix/runtime/connector/mqtt"
@@ -12,11 +13,14 @@ import (
 	"nervix/runtime/connector/web"
 )
 
-type connectors struct{ table *intake.Table }
+type connectors struct {
+	table   *intake.Table
+	clients *application.Table
+}
 
-// Registry returns the openers. Endpoints take their records from a table.
-func Registry(table *intake.Table) connector.Registry {
-	return connector.NewRegistry(connectors{table})
+// Registry returns the openers. Endpoints take their records from one table, and handles meet their steps in the other.
+func Registry(table *intake.Table, clients *application.Table) connector.Registry {
+	return connector.NewRegistry(connectors{table, clients})
 }
 
 func (connectors) HTTPSource() connector.SourceOpener       { return web.OpenPoll }
@@ -35,3 +39,6 @@ func (connectors) RedisSink() connector.SinkOpener          { return redis.Syste
 
 func (connectors) PostgresSink() connector.SinkOpener { return postgres.Open }
 func (connectors) MySQLSink() connector.SinkOpener    { return mysql.Open }
+
+func (c connectors) ClientSource() connector.SourceOpener { return c.clients.OpenSource }
+func (c connectors) ClientSink() connector.SinkOpener     { return c.clients.OpenSink }

@@ -23,6 +23,8 @@ type Client struct {
 	// life ends with Close, and with it any reconnection.
 	life context.Context
 	end  context.CancelFunc
+	// handles counts the goroutines of producers and consumers. It grows only under mu, while the client lives.
+	handles sync.WaitGroup
 
 	mu sync.Mutex
 	// connection changes under both mu and the token of connecting; either is enough to read it.
@@ -57,7 +59,7 @@ func Dial(ctx context.Context, config Config) (*Client, error) {
 	patient := config.Retry.Attempts == 0
 	config.complete()
 	c := &Client{config: config, patient: patient, domain: config.Domain, connecting: make(chan struct{}, 1)}
-	connection, err := c.connectAny(ctx, "")
+	connection, err := c.connectAny(ctx, &c.config, commandRelease, "", "")
 	if err != nil {
 		return nil, err
 	}
@@ -159,7 +161,7 @@ func (c *Client) adopt(result *Result) {
 }
 
 // Close ends the session cleanly, waits for the server's Bye as long as the context allows, and
-// for every goroutine of the client. Requests in flight end as lost. Closing again does nothing.
+// for every goroutine of the client. Requests in flight end as lost, and handles end. Closing again does nothing.
 func (c *Client) Close(ctx context.Context) {
 	c.mu.Lock()
 	closed := c.life.Err() != nil
@@ -168,6 +170,7 @@ func (c *Client) Close(ctx context.Context) {
 	if closed {
 		return
 	}
+	c.handles.Wait()
 	// A reconnection ends with c.life, so the token is free at once.
 	c.connecting <- struct{}{}
 	defer func() { <-c.connecting }()

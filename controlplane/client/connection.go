@@ -44,6 +44,8 @@ type connection struct {
 	last          uint64
 	calls         map[uint64]*call
 	subscriptions map[uint64]*Subscription
+	// handle is the producer or consumer that the connection serves; nil for that of the commands.
+	handle *handle
 	// outgoing holds the frames that the stream has not taken yet. The lanes and the windows of the
 	// subscriptions bound it.
 	outgoing [][]byte
@@ -64,13 +66,13 @@ type call struct {
 	abandoned bool
 }
 
-// commandRelease is the release whose contract a session names. Commands and subscriptions need nothing later, and so they
-// work with every node of a cluster that is being upgraded.
-const commandRelease = 2
+// The releases whose contracts a session names. Commands and subscriptions need nothing later than release 2, and so they
+// work with every node of a cluster that is being upgraded. Handles need the present contract.
+const commandRelease, handleRelease = 2, 0
 
 // connect opens a stream and authenticates. Former is the session that it replaces, or empty. The server
 // must take the stream within reach.
-func connect(ctx context.Context, config *Config, address, former string, reach time.Duration) (*connection, error) {
+func connect(ctx context.Context, config *Config, release int, address, former string, reach time.Duration) (*connection, error) {
 	greeting := newHandshake(config.TLS, address)
 	conn, err := grpc.NewClient("passthrough:///"+address,
 		grpc.WithTransportCredentials(greeting),
@@ -90,7 +92,7 @@ func connect(ctx context.Context, config *Config, address, former string, reach 
 		notices: make(chan wire.Notice, noticeQueue), done: make(chan struct{}), queued: make(chan struct{}, 1),
 	}
 	c.sends = c.limits
-	c.sends.Release = commandRelease
+	c.sends.Release = release
 	if err := c.open(ctx, lifetime, config, reach); err != nil {
 		cancel()
 		if fault := greeting.fault.Load(); fault != nil {

@@ -24,10 +24,13 @@ func (c *Client) addresses() (addresses []string) {
 }
 
 // connectAny connects to the first node that answers. It returns the failure of the first.
-func (c *Client) connectAny(ctx context.Context, former string) (_ *connection, first error) {
+func (c *Client) connectAny(ctx context.Context, config *Config, release int, preferred, former string) (_ *connection, first error) {
 	c.mu.Lock()
 	addresses := c.addresses()
 	c.mu.Unlock()
+	if preferred != "" {
+		addresses = slices.Concat([]string{preferred}, slices.DeleteFunc(addresses, func(known string) bool { return known == preferred }))
+	}
 	if len(addresses) == 0 {
 		addresses = []string{c.config.Address}
 	}
@@ -36,7 +39,7 @@ func (c *Client) connectAny(ctx context.Context, former string) (_ *connection, 
 		if i+1 < len(addresses) {
 			greeting /= 4 // A machine that is gone refuses nothing.
 		}
-		fresh, err := connect(ctx, &c.config, address, former, greeting)
+		fresh, err := connect(ctx, config, release, address, former, greeting)
 		if err == nil {
 			return fresh, nil
 		}

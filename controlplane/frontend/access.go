@@ -20,7 +20,7 @@ import (
 // checked one by one.
 const reviewInterval = time.Second
 
-// Run ends the sessions and subscriptions that have lost their right, until the context ends.
+// Run ends the sessions, subscriptions and handles that have lost their right, until the context ends.
 func (s *Server) Run(ctx context.Context) {
 	for ctx.Err() == nil {
 		clock.Sleep(ctx, reviewInterval)
@@ -36,6 +36,7 @@ func (c *conversation) review() {
 		c.sink.End(err)
 		return
 	}
+	c.reviewHandles()
 	c.mu.Lock()
 	open := slices.Collect(maps.Values(c.subscriptions))
 	c.mu.Unlock()

@@ -1,6 +1,6 @@
 // Package frontend answers the requests of client sessions: it parses the text, leads ordered
 // commands to the command service, answers reads from coherent views, and runs the session's
-// subscriptions.
+// subscriptions. It decides who may open a producer or consumer, and on which node.
 //
 // It owns the classification of a request's statements, the places of failures in the submitted
 // text, the completion catalogue, and the bridge from relay rows and runtime events to a session.

@@ -28,6 +28,7 @@ type conversation struct {
 
 	mu            sync.Mutex
 	subscriptions map[string]*subscription
+	handles       map[*guard]struct{}
 	// domain is the one that the client selected or named last.
 	domain string
 

@@ -29,6 +29,8 @@ type Peers struct {
 	Hub  *interconnect.Hub
 	// Others lists the other members.
 	Others func() []forward.Node
+	// Address returns where clients reach a member; it is empty while that is not known.
+	Address func(node string) string
 	// Replicas asks the members which of some contents of resources they have.
 	Replicas func(ctx context.Context, roots [][]byte) []distribution.Replica
 }
@@ -38,6 +40,7 @@ func NoPeers(self string) Peers {
 	return Peers{
 		Self:     self,
 		Others:   func() []forward.Node { return nil },
+		Address:  func(string) string { return "" },
 		Replicas: func(context.Context, [][]byte) []distribution.Replica { return nil },
 	}
 }

@@ -35,6 +35,7 @@ import (
 	"nervix/generated/statement"
 	"nervix/grammar"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/application"
 	"nervix/runtime/execution"
 )
 
@@ -85,8 +86,10 @@ func assemble(t *testing.T, change func(*command.Config)) (*sessiontest.Server, 
 	metrics, err := metric.New(prometheus.NewRegistry())
 	require.NoError(t, err)
 	notices := frontend.NewNotices("n1", log)
+	handles := application.NewTable()
 	host := execution.NewHost(execution.Config{
-		Node: "n1", Connectors: connector.Registry{}, Endpoints: endpoints{}, Reporter: notices, Metrics: metrics, DrainTimeout: 5 * time.Second,
+		Connectors: connector.Registry{"CLIENT": {OpenSource: handles.OpenSource, OpenSink: handles.OpenSink}}, Handles: handles,
+		Node: "n1", Endpoints: endpoints{}, Reporter: notices, Metrics: metrics, DrainTimeout: 5 * time.Second,
 	})
 	t.Cleanup(func() { host.Close(context.Background()) })
 	domains := agent.NewDomains(machine.View, host, metrics, log)
@@ -105,7 +108,7 @@ func assemble(t *testing.T, change func(*command.Config)) (*sessiontest.Server, 
 	server := &frontend.Server{
 		Clock:    config.Clock,
 		Commands: commands, Agent: local, Host: host, Peers: frontend.NoPeers("n1"), Absent: commands.Failure,
-		Notices: notices, Resources: store,
+		Notices: notices, Resources: store, Handles: handles,
 		Cluster: func() *inspect.Cluster { return &inspect.Cluster{ID: "c", Self: "n1"} },
 	}
 	var running sync.WaitGroup
@@ -153,7 +156,8 @@ CREATE WIRE JSON SCHEMA w MODE STRICT (a INTEGER);
 CREATE CODEC c FROM WIRE JSON SCHEMA w TO SCHEMA s;
 CREATE UDF half WITH ROTO_0_11 ARGS (v I64) RETURNS I64 CODE 'fn half(v: i64) -> i64 { v / 2 }';
 CREATE JUNCTION halves FROM r UNBRANCHED TO m SET a = udf::half(a) FLUSH IMMEDIATE ON MESSAGE ERROR LOG;
-CREATE INGESTOR app FROM CLIENT SCHEMA s MODE ACK PARALLEL MAX 64 ACK TIMEOUT 10s RETRY POLICY BACKOFF 100ms MAX 1s ON QUIESCE SUSPEND TO r INHERIT ALL UNBRANCHED FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;
+CREATE CLIENT socket TYPE ZEROMQ CONFIG {};
+CREATE INGESTOR app FROM ZEROMQ socket MODE NO_ACK SEQUENTIAL ON QUIESCE SUSPEND DECODE USING c TO r INHERIT ALL UNBRANCHED FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;
 CREATE DEDUPLICATOR dd FROM r DEDUPLICATE ON a MAX TIME 1m UNBRANCHED TO m INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG;
 COMMIT;`
 

@@ -23,6 +23,7 @@ type Server struct {
 	Agent    *agent.Agent
 	Host     *execution.Host
 	Notices  *Notices
+	Handles  Handles
 	// Audit gets logins and denied reads; it may be nil.
 	Audit *audit.Log
 	// Resources keeps the content of uploads.
@@ -67,7 +68,7 @@ func (s *Server) Open(_ context.Context, peer session.Peer, sink *session.Sink) 
 	if err := s.login(peer); err != nil {
 		return nil, err
 	}
-	c := &conversation{server: s, peer: peer, sink: sink, subscriptions: map[string]*subscription{}}
+	c := &conversation{server: s, peer: peer, sink: sink, subscriptions: map[string]*subscription{}, handles: map[*guard]struct{}{}}
 	s.Notices.add(c)
 	return c, nil
 }

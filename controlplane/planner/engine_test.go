@@ -17,7 +17,10 @@ import (
 const unexecutable = small + `
 CREATE RELAY kept SCHEMA s UNBRANCHED WITH MATERIALIZED STATE LAST BY TIMESTAMP;
 CREATE REORDERER o FROM r COLLECT FOR 1s BY a MAX TIME 1s UNBRANCHED USING MATERIALIZED STATE kept REQUIRED SKIP TO q INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG;
-CREATE INGESTOR p FROM CLIENT SCHEMA s MODE ACK PARALLEL MAX 64 ACK TIMEOUT 10s RETRY POLICY BACKOFF 100ms MAX 1s ON QUIESCE SUSPEND TO r INHERIT ALL UNBRANCHED FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;`
+CREATE CLIENT z TYPE ZEROMQ CONFIG {};
+CREATE WIRE JSON SCHEMA w MODE STRICT (a INTEGER, b STRING);
+CREATE CODEC c FROM WIRE JSON SCHEMA w TO SCHEMA s;
+CREATE INGESTOR p FROM ZEROMQ z MODE NO_ACK SEQUENTIAL ON QUIESCE SUSPEND DECODE USING c TO r INHERIT ALL UNBRANCHED FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;`
 
 // A domain with nodes that nothing executes is planned passively without them; it runs not at all, and
 // every missing engine is named (EP-021).
@@ -30,7 +33,7 @@ func TestMissingEngines(t *testing.T) {
 		missing[found.Node] = append(missing[found.Node], found.Engine)
 	}
 	require.Equal(t, map[string][]string{
-		"ingestor 'p'": {"the CLIENT source"},
+		"ingestor 'p'": {"the ZEROMQ source"},
 	}, missing)
 
 	passive, err := planner.Plan(schedule(t, graph, record.DomainStatusStopped), 7, nil)

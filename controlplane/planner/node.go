@@ -111,13 +111,16 @@ func (t *tables) states(dependencies []contract.State) []revision.StateDependenc
 
 func (t *tables) ingestor(m *contract.Ingestor) *revision.Ingestor {
 	lowered := &revision.Ingestor{
-		Quiesce: quiesceMode(m.Model.Quiesce), Codec: t.codec(m.Codec.Model.Name), TimestampColumn: m.Timestamp,
+		Quiesce: quiesceMode(m.Model.Quiesce), Codec: t.incoming(m), TimestampColumn: m.Timestamp,
 		Filter: t.filter(m.Filter), GeneralError: errorAction(m.Model.GeneralError),
 	}
 	lowered.Source = connector.LowerSource(m.Model.Source, connectorLowering{t})
 	lowered.Delivery = sourceDelivery(connector.UseSource(m.Model.Source).Mode)
 	if endpoint, is := m.Model.Source.(*model.EndpointSource); is && endpoint.Ack != nil {
 		lowered.Delivery = sourceDelivery(&model.AckParallel{Max: endpoint.Ack.Max, Timeout: endpoint.Ack.Timeout})
+	}
+	if client, is := lowered.Source.(*revision.ClientSource); is {
+		t.sealIngestor(&client.Exchange, m.Model)
 	}
 	if m.GeneralRoute != nil {
 		lowered.GeneralRoute = new(t.policy(m.GeneralRoute))
@@ -163,7 +166,7 @@ func (t *tables) emitter(m *contract.Emitter) *revision.Emitter {
 	}
 	lowered := &revision.Emitter{
 		Detached: m.Model.Detached, Inputs: t.inputs(m.Inputs, m.Model.Collect), Schema: t.schema(m.Inputs[0].Relay.Model.Schema),
-		States: t.states(m.States), Codec: t.body(m.Codec), Construction: t.construction(published(m), nil), Flush: *flush(m.Model.Flush),
+		States: t.states(m.States), Codec: t.outgoing(m), Construction: t.construction(published(m), nil), Flush: *flush(m.Model.Flush),
 		OnError: t.policy(&m.OnError), GeneralError: errorAction(m.Model.GeneralError),
 	}
 	lowered.Sink = connector.LowerSink(m.Model.Sink, connectorLowering{t})
@@ -171,6 +174,9 @@ func (t *tables) emitter(m *contract.Emitter) *revision.Emitter {
 	if request, is := m.Model.Sink.(*model.HTTPSink); is {
 		lowered.Delivery = revision.Delivery{Mode: revision.AckModeSequential, Window: 1, Retry: retry(request.Retry)}
 		lowerBody(m, lowered.Sink.(*revision.HTTPSink))
+	}
+	if client, is := lowered.Sink.(*revision.ClientSink); is {
+		t.sealEmitter(client, m.Model)
 	}
 	return lowered
 }

@@ -163,7 +163,7 @@ func (m *member) connect() (err error) {
 	if err != nil {
 		return err
 	}
-	m.frontend.Peers = frontend.Peers{Self: m.settings.NodeID, Hub: m.hub, Others: m.Others, Replicas: m.distributor.Replicas}
+	m.frontend.Peers = frontend.Peers{Self: m.settings.NodeID, Hub: m.hub, Others: m.Others, Address: m.sessionAddress, Replicas: m.distributor.Replicas}
 	m.frontend.Absent = func(domain string) error { return m.agent.Installation(domain).Err }
 	m.export = m.frontend.Notices.Export(&m.frontend.Peers)
 	m.watchInterconnect()

@@ -33,3 +33,13 @@ func (m *member) servePipes() error {
 			return nil
 		})
 }
+
+// sessionAddress returns where clients reach one node; empty if that is not known.
+func (m *member) sessionAddress(node string) string {
+	for _, p := range m.group.Peers() {
+		if p.Node == node {
+			return p.Addresses.Session
+		}
+	}
+	return ""
+}

@@ -28,6 +28,7 @@ import (
 	"nervix/generated/setting"
 	"nervix/runtime/budget"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/application"
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/execution"
 	"nervix/runtime/guest"
@@ -43,8 +44,8 @@ type Config struct {
 	// Version is told to clients.
 	Version string
 	Logger  *slog.Logger
-	// Connectors returns the sources and sinks that the program has. Endpoints take their records from the table.
-	Connectors func(*intake.Table) connector.Registry
+	// Connectors returns the sources and sinks that the program has. Endpoints take their records from the first table.
+	Connectors func(*intake.Table, *application.Table) connector.Registry
 	// Checks judge the clients of new sources and sinks.
 	Checks connector.Checks
 	// Fatal ends the process when a database can no longer be written. It must not return.
@@ -247,7 +248,8 @@ func (s *Server) assemble(password string) (err error) {
 		return err
 	}
 	c.host.Endpoints = intake.Endpoints{Table: table, Certificates: s.certificates, Senders: c.intake.Senders, Content: content, Logger: s.log}
-	c.host.Connectors, c.host.Store, c.host.Content = s.program.Connectors(table), s.nodes, content
+	handles := application.NewTable()
+	c.host.Connectors, c.host.Handles, c.host.Store, c.host.Content = s.program.Connectors(table, handles), handles, s.nodes, content
 	c.host.Reporter, c.host.Gather, c.host.Metrics, c.host.Budget = notices, true, s.metrics, s.budget
 	c.host.Guests = guest.NewEngine(guest.Config{
 		Cache: filepath.Join(s.settings.DBPath, "guests"), Memory: cmp.Or(c.guestMemory, s.budget.Limit()/4), Budget: s.budget,
@@ -266,6 +268,7 @@ func (s *Server) assemble(password string) (err error) {
 
 	s.frontend = &frontend.Server{
 		Commands: s.commands, Agent: s.agent, Host: s.domains.Host, Notices: notices, Resources: s.resources, Cluster: s.status, Audit: c.commands.Audit,
+		Handles: handles,
 	}
 	c.sessions.Version, c.sessions.Metrics, c.sessions.Budget = s.program.Version, s.metrics, s.budget
 	c.sessions.Token, c.sessions.Attempted = s.frontend.Token, s.frontend.Attempted

@@ -16,6 +16,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/setting"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/application"
 	"nervix/runtime/connector/intake"
 )
 
@@ -35,7 +36,7 @@ func local(t *testing.T) *setting.Server {
 func open(t *testing.T, settings *setting.Server) (*Server, error) {
 	return Open(t.Context(), Config{
 		Settings: settings, Logger: slog.New(slog.DiscardHandler), Fatal: func(err error) { panic(err) },
-		Connectors: func(table *intake.Table) connector.Registry {
+		Connectors: func(table *intake.Table, _ *application.Table) connector.Registry {
 			return connector.Registry{intake.Name: intake.System(table)}
 		},
 	})

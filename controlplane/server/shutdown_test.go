@@ -14,6 +14,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/application"
 	"nervix/runtime/connector/intake"
 )
 
@@ -44,7 +45,7 @@ var allCompleted = []string{
 func openWith(t *testing.T, shutdown *Shutdown) *Server {
 	n, err := Open(t.Context(), Config{
 		Settings: local(t), Logger: slog.New(slog.DiscardHandler), Fatal: shutdown.exit, Shutdown: shutdown,
-		Connectors: func(*intake.Table) connector.Registry { return nil },
+		Connectors: func(*intake.Table, *application.Table) connector.Registry { return nil },
 	})
 	require.NoError(t, err)
 	return n

@@ -125,6 +125,10 @@ func (d *dispatcher) Close(*wire.Close) {
 
 // inspect queues a request beside the commands. Its failure is answered as a Result.
 func (d *dispatcher) inspect(ask func(context.Context) (wire.Report, error)) {
+	d.submit(d.session.inspections, d.inspection(ask))
+}
+
+func (d *dispatcher) inspection(ask func(context.Context) (wire.Report, error)) *job {
 	ctx, cancel := context.WithCancel(d.session.ctx)
 	arrived := time.Now()
 	refuse := func(err error) wire.Report {
@@ -133,7 +137,7 @@ func (d *dispatcher) inspect(ask func(context.Context) (wire.Report, error)) {
 		d.session.server.measure(err, time.Since(arrived))
 		return &result
 	}
-	d.submit(d.session.inspections, &job{
+	return &job{
 		id: d.id, ctx: ctx, cancel: cancel, refuse: refuse,
 		run: func(ctx context.Context) wire.Report {
 			report, err := ask(ctx)
@@ -143,7 +147,7 @@ func (d *dispatcher) inspect(ask func(context.Context) (wire.Report, error)) {
 			d.session.server.measure(nil, time.Since(arrived))
 			return report
 		},
-	})
+	}
 }
 
 // submit queues a job, which keeps the room of its frame.

@@ -4,7 +4,7 @@
 // before anything else with its delay of refusals, the bytes of waiting frames, the
 // verification of every frame, the order of requests (commands one by one, inspections beside
 // them, cancel, credit and close at once), the bounded outbound queue, row subscriptions with
-// blocking and dropping delivery, clean and unclean ends, and the bounded stop.
+// blocking and dropping delivery, the credit of producers and consumers, clean and unclean ends, and the bounded stop.
 //
 // It knows nothing about commands, users, domains or relays: a Handler answers for those. It
 // never decides the outcome of a command (CC-040) and never shows a row column that its handler

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	wire "nervix/generated/session"
+	"nervix/runtime/handle"
 )
 
 // Handler answers for what sessions ask about. Its methods are called concurrently for different
@@ -67,6 +68,8 @@ type Conversation interface {
 	SelectDomain(ctx context.Context, domain string) (wire.Result, error)
 	// ListDomains lists the domains in name order.
 	ListDomains(ctx context.Context) ([]wire.Domain, error)
+	// OpenHandle attaches a client to a step, as an inspection. The session ends the handle before Closed.
+	OpenHandle(ctx context.Context, step handle.Step, client handle.Client) (handle.Handle, error)
 	// Closed is the last call: every other call has returned. A session ends clean when its client
 	// closed it with no request in flight; that also reverts its open transaction (CC-144).
 	Closed(clean bool)

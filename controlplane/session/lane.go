@@ -24,6 +24,8 @@ type job struct {
 	run func(ctx context.Context) wire.Report
 	// refuse gives the answer when the request is cancelled before it runs.
 	refuse func(err error) wire.Report
+	// answered is called when it is the turn of the answer to be sent; it may be nil.
+	answered func()
 }
 
 func newLane(places int) *lane {
@@ -73,5 +75,10 @@ func (l *lane) perform(s *session, j *job) {
 	j.cancel()
 	s.forget(j)
 	s.in.give(j.size)
-	s.out.answer(s.ctx, j.id, report, func() { <-l.places })
+	s.out.answer(s.ctx, j.id, report, func() {
+		<-l.places
+		if j.answered != nil {
+			j.answered()
+		}
+	})
 }

@@ -28,8 +28,9 @@ type outbound struct {
 	notices []outgoing
 	// noticesDropped counts notices discarded since the last one that was queued.
 	noticesDropped uint64
-	// ready holds the subscriptions that can send, in turn.
-	ready []*Subscription
+	// ready holds the subscriptions and consumers that can send, in turn.
+	ready   []turn
+	handles map[uint64]*attachment
 	// named and open hold the subscriptions by name and by number until they end and until their
 	// end was sent.
 	named map[string]*Subscription
@@ -65,7 +66,7 @@ func (e outgoing) bytes(o *outbound) ([]byte, error) {
 func newOutbound(config *Config, limits wire.Limits, rows *budget.Account) *outbound {
 	return &outbound{
 		config: config, limits: limits, rows: rows, answers: semaphore.NewWeighted(sessionFrames * int64(limits.Bytes)),
-		named: map[string]*Subscription{}, open: map[uint64]*Subscription{},
+		named: map[string]*Subscription{}, open: map[uint64]*Subscription{}, handles: map[uint64]*attachment{},
 		ended: make(chan struct{}), wake: make(chan struct{}, 1),
 	}
 }
@@ -194,9 +195,9 @@ func (o *outbound) next() (event outgoing, ok, done bool) {
 		return event, true, false
 	}
 	for len(o.ready) > 0 {
-		var s *Subscription
+		var s turn
 		s, o.ready = shift(o.ready)
-		s.waiting = false
+		*s.inLine() = false
 		report, more := s.take()
 		if more {
 			o.schedule(s)
@@ -208,12 +209,20 @@ func (o *outbound) next() (event outgoing, ok, done bool) {
 	return outgoing{}, false, false
 }
 
-// schedule puts a subscription in line when it can send; the lock is held.
-func (o *outbound) schedule(s *Subscription) {
-	if s.waiting || !s.sendable() {
+// turn is a sender of rows. The lock is held for its methods.
+type turn interface {
+	sendable() bool
+	take() (report wire.Report, more bool)
+	// inLine returns the mark of one that stands in ready.
+	inLine() *bool
+}
+
+// schedule puts a sender in line when it can send; the lock is held.
+func (o *outbound) schedule(s turn) {
+	if *s.inLine() || !s.sendable() {
 		return
 	}
-	s.waiting = true
+	*s.inLine() = true
 	o.ready = append(o.ready, s)
 	o.signal()
 }

@@ -97,5 +97,7 @@ func conclude(result *wire.Result, err error, waited time.Duration) {
 		result.Redirect = &wire.Redirection{Leader: redirect.Leader, Endpoint: redirect.Address}
 	} else if unknown, is := errors.AsType[*failure.NoLeaderAddress](err); is {
 		result.Redirect = &wire.Redirection{Leader: unknown.Leader}
+	} else if owner, is := errors.AsType[*failure.OwnerElsewhere](err); is {
+		result.Redirect = &wire.Redirection{Leader: owner.Node, Endpoint: owner.Address}
 	}
 }

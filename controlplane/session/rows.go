@@ -1,14 +1,8 @@
 package session
 
 import (
-	"bytes"
-
-	"github.com/apache/arrow-go/v18/arrow"
-	"github.com/apache/arrow-go/v18/arrow/ipc"
-
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
-	"nervix/runtime/columnar"
 	"nervix/runtime/columnar/arrowipc"
 )
 
@@ -17,10 +11,6 @@ import (
 const (
 	frameOverhead = 8 << 10
 	runOverhead   = 32
-	// streamOverhead and columnOverhead bound what an Arrow stream needs beside its buffers in
-	// most cases; a stream may outgrow them.
-	streamOverhead = 1 << 10
-	columnOverhead = 512
 	// runsPerFrame keeps a frame below the table limit of its receiver.
 	runsPerFrame = 1 << 16
 )
@@ -38,7 +28,7 @@ func rowFrames(rows Rows, limit int) ([]rowFrame, error) {
 	if count == 0 {
 		return nil, nil
 	}
-	data, err := encodeRecord(rows.Record)
+	data, err := arrowipc.Encode(rows.Record)
 	if err != nil {
 		return nil, err
 	}
@@ -77,32 +67,4 @@ func splitRuns(runs []wire.BranchRun, rows uint32) (front, back []wire.BranchRun
 		return front, append(back, runs[i+1:]...)
 	}
 	return runs, nil
-}
-
-// encodeRecord writes one record as a complete Arrow IPC stream.
-func encodeRecord(record arrow.RecordBatch) ([]byte, error) {
-	for _, column := range record.Columns() {
-		if nesting(column.DataType()) > arrowipc.MaximumNesting {
-			return nil, &failure.PayloadTooDeep{Limit: arrowipc.MaximumNesting}
-		}
-	}
-	var buffer bytes.Buffer
-	// Sized once: growing by doubling would copy and throw away as much again.
-	buffer.Grow(int(columnar.Bytes(record.Columns())) + streamOverhead + columnOverhead*int(record.NumCols()))
-	writer := ipc.NewWriter(&buffer, ipc.WithSchema(record.Schema()))
-	if err := writer.Write(record); err != nil {
-		return nil, err
-	}
-	if err := writer.Close(); err != nil {
-		return nil, err
-	}
-	return buffer.Bytes(), nil
-}
-
-// nesting returns the number of collections around the values of a type.
-func nesting(of arrow.DataType) int {
-	if list, is := of.(arrow.ListLikeType); is {
-		return 1 + nesting(list.Elem())
-	}
-	return 0
 }

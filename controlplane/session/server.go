@@ -23,6 +23,7 @@ type Server struct {
 	rows     *budget.Account     // rows and answers that wait, of all sessions
 	requests *budget.Account     // received frames, of all sessions
 	room     *semaphore.Weighted // bounds the large ones of those
+	credit   credit              // of the handles of all sessions
 	grpc     *grpc.Server
 
 	// open holds the authenticated sessions, and pipes counts those that are passed on, by node.
@@ -72,7 +73,7 @@ func New(config Config, handler Handler) *Server {
 	return s
 }
 
-// CloseAdmission closes the listeners, refuses new sessions, and says Bye to those without a subscription. The others
+// CloseAdmission closes the listeners, refuses new sessions, and says Bye to those without a subscription or handle. The others
 // go on until Stop, so that they get the rows of a drain. It does not wait.
 func (s *Server) CloseAdmission() {
 	s.closing.Do(func() {

@@ -80,6 +80,7 @@ func (s *session) run(welcome []byte) error {
 	// Publishers that wait are freed first: the conversation may wait for them.
 	s.out.end()
 	lanes.Wait()
+	s.cutHandles()
 	s.in.close()
 	s.conversation.Closed(how.clean)
 	close(s.ended)
@@ -189,13 +190,21 @@ func decodeRequest(data []byte, limits wire.Limits) (*wire.Request, error) {
 func (s *session) submit(l *lane, j *job) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if _, taken := s.requests[j.id]; taken || j.id == 0 {
-		return &failure.UnexpectedFrame{Frame: "Request with a used id"}
+	if err := s.unused(j.id); err != nil {
+		return err
 	}
 	if err := l.submit(j); err != nil {
 		return err
 	}
 	s.requests[j.id] = j
+	return nil
+}
+
+// unused checks the id of a request that gets an answer; the lock is held.
+func (s *session) unused(id uint64) error {
+	if _, taken := s.requests[id]; taken || id == 0 {
+		return &failure.UnexpectedFrame{Frame: "Request with a used id"}
+	}
 	return nil
 }
 

@@ -86,7 +86,7 @@ func (s *Sink) Find(name string) (*Subscription, bool) {
 func (o *outbound) subscribed() bool {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	return len(o.named) > 0
+	return len(o.named) > 0 || len(o.handles) > 0
 }
 
 // Subscription is one open subscription of a session. Its methods may be called concurrently;
@@ -271,6 +271,8 @@ func (s *Subscription) Losses() uint64 {
 	defer s.out.mu.Unlock()
 	return s.lost
 }
+
+func (s *Subscription) inLine() *bool { return &s.waiting }
 
 // sendable reports whether take would give something; the lock is held.
 func (s *Subscription) sendable() bool {

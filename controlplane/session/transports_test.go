@@ -39,6 +39,7 @@ var (
 		TestOneStalledSubscriptionDoesNotHoldAnother, TestSubscriptionNamesAndEnds, TestSubscriptionsAreBounded,
 		TestOnlySubscribersOutliveTheAdmission, TestAWaitingCommandHoldsUpNothingElse, TestPingsAreBounded,
 		TestLargeFramesArriveWhole, TestOneRunReachesTheHandler, TestClientsLearnWhatTheirReleaseKnowsOfNodes,
+		TestABatchBeyondTheCreditEndsItsProducer, TestOpenedComesFirstAndTheEndAnswersCloseHandle, TestOpensAreBounded,
 	}
 )
 

@@ -220,6 +220,9 @@ func (s *simulation) executable(graph *registry.Graph) error {
 	if !s.in.View.Raised() && slices.ContainsFunc(graph.Keys(), func(key model.Key) bool { return key.Kind == model.KindInferencer }) {
 		missing = append(missing, &failure.ReleasePending{Feature: "an inferencer that runs"})
 	}
+	if !s.in.View.Raised() && slices.ContainsFunc(graph.Models(), planner.ServesClients) {
+		missing = append(missing, &failure.ReleasePending{Feature: "a client ingestor or client emitter that runs"})
+	}
 	if s.in.PlainOnly {
 		missing = append(missing, planner.Unheard(graph)...)
 	}

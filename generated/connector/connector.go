@@ -251,7 +251,7 @@ var (
 		},
 	}
 	clientSource = Source{
-		Name: "CLIENT", Runs: false, Headers: false, Codec: false, Placed: true, Instanced: false, Ungrouped: true,
+		Name: "CLIENT", Runs: true, Headers: false, Codec: false, Placed: true, Instanced: false, Ungrouped: true,
 		Entities: []statement.Entity{statement.EntityClient},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
@@ -321,7 +321,7 @@ var (
 		Modes: []string{"ACK"},
 	}
 	clientSink = Sink{
-		Name: "CLIENT", Runs: false, Codec: CodecForbidden, Values: false, Headers: false, Batched: false,
+		Name: "CLIENT", Runs: true, Codec: CodecForbidden, Values: false, Headers: false, Batched: false,
 		Modes: []string{"ACK"},
 	}
 )
@@ -365,6 +365,7 @@ type SourceLowering interface {
 	MQTTSource(*model.MQTTSource) *revision.MQTTSource
 	EndpointSource(*model.EndpointSource) *revision.EndpointSource
 	WebsocketsSource(*model.WebsocketsSource) *revision.WebsocketsSource
+	ClientSource(*model.ClientSource) *revision.ClientSource
 }
 
 // LowerSource returns the plan of a source; nil for one that does not run.
@@ -384,6 +385,8 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 		return lowering.EndpointSource(m)
 	case *model.WebsocketsSource:
 		return lowering.WebsocketsSource(m)
+	case *model.ClientSource:
+		return lowering.ClientSource(m)
 	}
 	return nil
 }
@@ -397,6 +400,7 @@ type SinkLowering interface {
 	PostgresSink(*model.PostgresSink) *revision.PostgresSink
 	MySQLSink(*model.MySQLSink) *revision.MySQLSink
 	HTTPSink(*model.HTTPSink) *revision.HTTPSink
+	ClientSink(*model.ClientSink) *revision.ClientSink
 }
 
 // LowerSink returns the plan of a sink; nil for one that does not run.
@@ -416,6 +420,8 @@ func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
 		return lowering.MySQLSink(m)
 	case *model.HTTPSink:
 		return lowering.HTTPSink(m)
+	case *model.ClientSink:
+		return lowering.ClientSink(m)
 	}
 	return nil
 }

@@ -10,6 +10,7 @@ import "nervix/generated/revision"
 
 // Names of the systems.
 const (
+	Client     = "CLIENT"
 	Endpoint   = "ENDPOINT"
 	HTTP       = "HTTP"
 	Kafka      = "KAFKA"
@@ -97,6 +98,7 @@ type Set[ForSource, ForSink any] interface {
 	MQTTSource() ForSource
 	EndpointSource() ForSource
 	WebsocketsSource() ForSource
+	ClientSource() ForSource
 	KafkaSink() ForSink
 	RedisSink() ForSink
 	MQTTSink() ForSink
@@ -104,6 +106,7 @@ type Set[ForSource, ForSink any] interface {
 	PostgresSink() ForSink
 	MySQLSink() ForSink
 	HTTPSink() ForSink
+	ClientSink() ForSink
 }
 
 // Each passes every value of a set on with its description, which is shared and must not be changed.
@@ -115,6 +118,7 @@ func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Sour
 	source(&mQTTSource, set.MQTTSource())
 	source(&endpointSource, set.EndpointSource())
 	source(&websocketsSource, set.WebsocketsSource())
+	source(&clientSource, set.ClientSource())
 	sink(&kafkaSink, set.KafkaSink())
 	sink(&redisSink, set.RedisSink())
 	sink(&mQTTSink, set.MQTTSink())
@@ -122,6 +126,7 @@ func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Sour
 	sink(&postgresSink, set.PostgresSink())
 	sink(&mySQLSink, set.MySQLSink())
 	sink(&hTTPSink, set.HTTPSink())
+	sink(&clientSink, set.ClientSink())
 }
 
 // UseSource describes the plan of a source, which must not be nil.
@@ -210,6 +215,17 @@ func (uses) VisitWebsocketsSource(p *revision.WebsocketsSource) SourceUse {
 	return SourceUse{Source: &websocketsSource, Client: &p.Client}
 }
 
+var clientSource = Source{
+	Name: "CLIENT", Headers: false, Caseless: false, Instanced: false, Backlog: false,
+	Modes:   []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
+	Quiesce: []string{"SUSPEND"},
+}
+
+// VisitClientSource describes a source.
+func (uses) VisitClientSource(p *revision.ClientSource) SourceUse {
+	return SourceUse{Source: &clientSource}
+}
+
 var kafkaSink = Sink{Name: "KAFKA", Headers: true, Rows: false, Modes: []string{"NO_ACK", "ACK"}}
 
 // VisitKafkaSink describes a sink.
@@ -257,4 +273,11 @@ var hTTPSink = Sink{Name: "HTTP", Headers: true, Rows: false, Modes: []string{"A
 // VisitHTTPSink describes a sink.
 func (uses) VisitHTTPSink(p *revision.HTTPSink) SinkUse {
 	return SinkUse{Sink: &hTTPSink, Client: &p.Client}
+}
+
+var clientSink = Sink{Name: "CLIENT", Headers: false, Rows: false, Modes: []string{"ACK"}}
+
+// VisitClientSink describes a sink.
+func (uses) VisitClientSink(p *revision.ClientSink) SinkUse {
+	return SinkUse{Sink: &clientSink}
 }

@@ -184,8 +184,8 @@ func (f *InputEndsInTransaction) WithCause(cause error) *InputEndsInTransaction 
 	return f
 }
 
-// SubscribeTimeout reports: the subscribe command did not receive what it waited for; its exit
-// code is 124.
+// SubscribeTimeout reports: the command subscribe or consume did not receive what it waited for;
+// its exit code is 124.
 //
 // Code subscribe_timeout, class Timeout.
 type SubscribeTimeout struct {

@@ -210,6 +210,22 @@ const (
 	CodeGuestReset          Code = "guest_reset"
 	CodeTooManyResets       Code = "too_many_resets"
 
+	// Area handle.
+	CodeNoClientStep       Code = "no_client_step"
+	CodeDomainNotRunning   Code = "domain_not_running"
+	CodeOwnerElsewhere     Code = "owner_elsewhere"
+	CodeStepUnavailable    Code = "step_unavailable"
+	CodeHandleLimit        Code = "handle_limit"
+	CodeContractChanged    Code = "contract_changed"
+	CodeFieldsDiffer       Code = "fields_differ"
+	CodeOutputTooLarge     Code = "output_too_large"
+	CodeBatchTooLarge      Code = "batch_too_large"
+	CodeAdmissionSuspended Code = "admission_suspended"
+	CodeCreditExceeded     Code = "credit_exceeded"
+	CodeHandleEnded        Code = "handle_ended"
+	CodeBatchUnknown       Code = "batch_unknown"
+	CodeStaleAttempt       Code = "stale_attempt"
+
 	// Area inference.
 	CodeOnnxInvalid        Code = "onnx_invalid"
 	CodeOnnxUnsupported    Code = "onnx_unsupported"
@@ -787,7 +803,7 @@ func All() []Description {
 			Area:    "client",
 			Class:   ClassTimeout,
 			Code:    CodeSubscribeTimeout,
-			Meaning: "The subscribe command did not receive what it waited for; its exit code is 124.",
+			Meaning: "The command subscribe or consume did not receive what it waited for; its exit code is 124.",
 			Message: "timed out after {Timeout} with {Received} rows; wanted {Wanted}",
 			Name:    "SubscribeTimeout",
 			New: func() Failure {
@@ -2555,6 +2571,168 @@ func All() []Description {
 			Name:    "TooManyResets",
 			New: func() Failure {
 				return &TooManyResets{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassValidation,
+			Code:    CodeNoClientStep,
+			Meaning: "A producer needs an ingestor FROM CLIENT, and a consumer an emitter TO CLIENT.",
+			Message: "{Subject} is not declared {Clause}",
+			Name:    "NoClientStep",
+			New: func() Failure {
+				return &NoClientStep{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassState,
+			Code:    CodeDomainNotRunning,
+			Hint:    "START it first",
+			Meaning: "A producer or consumer needs a running domain.",
+			Message: "domain '{Domain}' is not running",
+			Name:    "DomainNotRunning",
+			New: func() Failure {
+				return &DomainNotRunning{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassRedirect,
+			Code:    CodeOwnerElsewhere,
+			Meaning: "A producer or consumer is opened on the node that runs its step.",
+			Message: "node '{Node}' at {Address} owns {Subject}",
+			Name:    "OwnerElsewhere",
+			New: func() Failure {
+				return &OwnerElsewhere{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassUnavailable,
+			Code:    CodeStepUnavailable,
+			Hint:    "try again",
+			Meaning: "The owner has not installed the step yet, or its address is not known.",
+			Message: "{Subject} is not ready for clients",
+			Name:    "StepUnavailable",
+			New: func() Failure {
+				return &StepUnavailable{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassLimit,
+			Code:    CodeHandleLimit,
+			Hint:    "close another one, or ask for less credit",
+			Meaning: "No room for another producer or consumer, or for its credit.",
+			Message: "{Holder} holds at most {Limit} {Unit}",
+			Name:    "HandleLimit",
+			New: func() Failure {
+				return &HandleLimit{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassState,
+			Code:    CodeContractChanged,
+			Hint:    "open it anew, and look at its fields",
+			Meaning: "A producer or consumer was opened again with a contract that its step no longer has.",
+			Message: "the fields, the mode or the routes of {Subject} have changed",
+			Name:    "ContractChanged",
+			New: func() Failure {
+				return &ContractChanged{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassValidation,
+			Code:    CodeFieldsDiffer,
+			Meaning: "The columns of a batch, or the fields that a client expects, are not those of the schema. Names, order and types must be equal.",
+			Message: "field {Position} is declared as {Declared}, but given as {Given}",
+			Name:    "FieldsDiffer",
+			New: func() Failure {
+				return &FieldsDiffer{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassLimit,
+			Code:    CodeOutputTooLarge,
+			Hint:    "lower its BATCH MAX SIZE, or raise --session-frame-limit",
+			Meaning: "A consumer could not take every batch of its emitter.",
+			Message: "a batch of {Subject} may have {Size} bytes, and this session takes {Limit}",
+			Name:    "OutputTooLarge",
+			New: func() Failure {
+				return &OutputTooLarge{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassLimit,
+			Code:    CodeBatchTooLarge,
+			Hint:    "send it in parts",
+			Meaning: "A batch of a producer is above its bound. No row of it has entered the graph.",
+			Message: "the batch has {Size} {Unit}, at most {Limit} are accepted",
+			Name:    "BatchTooLarge",
+			New: func() Failure {
+				return &BatchTooLarge{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassUnavailable,
+			Code:    CodeAdmissionSuspended,
+			Hint:    "when admission is open, send the refused batches again in their order, the first one with resumes",
+			Meaning: "A batch met a pause, or follows one that did. No row of it has entered the graph.",
+			Message: "ingestor '{Ingestor}' has paused",
+			Name:    "AdmissionSuspended",
+			New: func() Failure {
+				return &AdmissionSuspended{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassProtocol,
+			Code:    CodeCreditExceeded,
+			Meaning: "A producer sent a batch without waiting for earlier outcomes. That ends it.",
+			Message: "the producer has exceeded its credit of {Batches} batches and {Bytes} bytes",
+			Name:    "CreditExceeded",
+			New: func() Failure {
+				return &CreditExceeded{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassState,
+			Code:    CodeHandleEnded,
+			Meaning: "It was closed, its step was dropped or has changed its contract, or its user has lost the right. A request that names no open handle gets this too.",
+			Message: "the producer or consumer has ended{: ?Reason}",
+			Name:    "HandleEnded",
+			New: func() Failure {
+				return &HandleEnded{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassOutcomeUnknown,
+			Code:    CodeBatchUnknown,
+			Hint:    "sending it again may repeat them",
+			Meaning: "A producer ended before the outcome of a batch was known.",
+			Message: "rows of the batch may have entered the graph",
+			Name:    "BatchUnknown",
+			New: func() Failure {
+				return &BatchUnknown{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassState,
+			Code:    CodeStaleAttempt,
+			Meaning: "A consumer settled a batch after its ACK TIMEOUT, or after the end of its session.",
+			Message: "the batch no longer belongs to this attempt, and may come again",
+			Name:    "StaleAttempt",
+			New: func() Failure {
+				return &StaleAttempt{}
 			},
 		},
 		{

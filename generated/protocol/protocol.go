@@ -23,6 +23,32 @@ const UnansweredPings = 16
 // PipesPerPeer is the number of sessions that a node passes on to one other node.
 const PipesPerPeer = 8
 
+// SessionHandles is the number of producers that a session may have, and likewise of consumers.
+const SessionHandles = 32
+
+// CreditBatches is the largest credit of a handle in batches.
+const CreditBatches = 1024
+
+// SessionCreditBytes is the credit of all producers of a session, and likewise of its consumers.
+const SessionCreditBytes = 33554432
+
+// NodeCreditBytes is the credit of all producers of a node, and likewise of its consumers.
+const NodeCreditBytes = 134217728
+
+// SubmissionRows is the number of rows that a submitted batch may have.
+const SubmissionRows = 65536
+
+// SubmissionFrameBytes is the size of the frame of a submitted batch, unless the limit of all
+// frames is lower.
+const SubmissionFrameBytes = 4194304
+
+// KeptVerdicts is the number of verdicts that a consumer can repeat.
+const KeptVerdicts = 1024
+
+// WaitingBytes is the size of the batches that wait for consumers on a node, from which emitters
+// hold their relays back.
+const WaitingBytes = 134217728
+
 // ArrowTypes are the Arrow types that clients are promised, by NSPL type.
 var ArrowTypes = map[string]string{
 	"ARRAY<I64, 3>": "fixed_size_list<item: int64>[3]",

@@ -987,6 +987,37 @@ func (v *KafkaSource) Clone() *KafkaSource {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Exchange) Clone() *Exchange {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Types = slices.Clone(v.Types)
+	c.Contract = slices.Clone(v.Contract)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ClientSource) Clone() *ClientSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Exchange = *v.Exchange.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ClientSink) Clone() *ClientSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Exchange = *v.Exchange.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Quiesce) Clone() *Quiesce {
 	if v == nil {
 		return nil
@@ -1505,6 +1536,8 @@ func CloneSource(value Source) Source {
 		return v.Clone()
 	case *WebsocketsSource:
 		return v.Clone()
+	case *ClientSource:
+		return v.Clone()
 	}
 	return nil
 }
@@ -1550,6 +1583,8 @@ func CloneSink(value Sink) Sink {
 	case *RedisSink:
 		return v.Clone()
 	case *HTTPSink:
+		return v.Clone()
+	case *ClientSink:
 		return v.Clone()
 	}
 	return nil

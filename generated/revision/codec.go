@@ -1876,6 +1876,63 @@ func (v *KafkaSource) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Exchange) Encode() ([]byte, error) {
+	return canonical.Encode("Exchange", revisionwire.NewRootExchange, v.ToWire)
+}
+
+// DecodeExchange reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeExchange(data []byte) (*Exchange, error) {
+	v := new(Exchange)
+	if err := canonical.Decode("Exchange", data, revisionwire.ReadRootExchange, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Exchange) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ClientSource) Encode() ([]byte, error) {
+	return canonical.Encode("ClientSource", revisionwire.NewRootClientSource, v.ToWire)
+}
+
+// DecodeClientSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeClientSource(data []byte) (*ClientSource, error) {
+	v := new(ClientSource)
+	if err := canonical.Decode("ClientSource", data, revisionwire.ReadRootClientSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ClientSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ClientSink) Encode() ([]byte, error) {
+	return canonical.Encode("ClientSink", revisionwire.NewRootClientSink, v.ToWire)
+}
+
+// DecodeClientSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeClientSink(data []byte) (*ClientSink, error) {
+	v := new(ClientSink)
+	if err := canonical.Decode("ClientSink", data, revisionwire.ReadRootClientSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ClientSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Quiesce) Encode() ([]byte, error) {
 	return canonical.Encode("Quiesce", revisionwire.NewRootQuiesce, v.ToWire)
 }

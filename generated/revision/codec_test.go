@@ -793,6 +793,33 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.KafkaSource).Equal,
 		})
 	})
+	t.Run("Exchange", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Exchange]{
+			Clone:  (*revision.Exchange).Clone,
+			Decode: revision.DecodeExchange,
+			Draw:   revisiontest.Exchange(),
+			Encode: (*revision.Exchange).Encode,
+			Equal:  (*revision.Exchange).Equal,
+		})
+	})
+	t.Run("ClientSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ClientSource]{
+			Clone:  (*revision.ClientSource).Clone,
+			Decode: revision.DecodeClientSource,
+			Draw:   revisiontest.ClientSource(),
+			Encode: (*revision.ClientSource).Encode,
+			Equal:  (*revision.ClientSource).Equal,
+		})
+	})
+	t.Run("ClientSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ClientSink]{
+			Clone:  (*revision.ClientSink).Clone,
+			Decode: revision.DecodeClientSink,
+			Draw:   revisiontest.ClientSink(),
+			Encode: (*revision.ClientSink).Encode,
+			Equal:  (*revision.ClientSink).Equal,
+		})
+	})
 	t.Run("Quiesce", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Quiesce]{
 			Clone:  (*revision.Quiesce).Clone,

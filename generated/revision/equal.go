@@ -940,6 +940,34 @@ func (a *KafkaSource) Equal(b *KafkaSource) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Exchange) Equal(b *Exchange) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Schema == b.Schema &&
+		slices.Equal(a.Types, b.Types) &&
+		bytes.Equal(a.Contract, b.Contract)
+}
+
+// Equal compares all fields deeply.
+func (a *ClientSource) Equal(b *ClientSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Exchange.Equal(&b.Exchange)
+}
+
+// Equal compares all fields deeply.
+func (a *ClientSink) Equal(b *ClientSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Exchange.Equal(&b.Exchange) &&
+		a.MaxMessages == b.MaxMessages &&
+		a.MaxBytes == b.MaxBytes
+}
+
+// Equal compares all fields deeply.
 func (a *Quiesce) Equal(b *Quiesce) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1467,6 +1495,9 @@ func EqualSource(a, b Source) bool {
 	case *WebsocketsSource:
 		y, same := b.(*WebsocketsSource)
 		return same && x.Equal(y)
+	case *ClientSource:
+		y, same := b.(*ClientSource)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -1528,6 +1559,9 @@ func EqualSink(a, b Sink) bool {
 		return same && x.Equal(y)
 	case *HTTPSink:
 		y, same := b.(*HTTPSink)
+		return same && x.Equal(y)
+	case *ClientSink:
+		y, same := b.(*ClientSink)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "d2765140f6d131c2f5cdf0d2f9869a1dc9242a45c20da403af05e12571db14f7"
+const Fingerprint = "889632ddac181e618e40eaae2b73f6a81a9a3eb0ecde256e9bf3997fa7adf970"

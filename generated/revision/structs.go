@@ -910,6 +910,35 @@ type KafkaSource struct {
 	Tombstones Tombstones
 }
 
+// Exchange: What a step and its producers or consumers agree on.
+type Exchange struct {
+	// Schema: Index in Schemas.
+	Schema uint32
+	// Types: The type of each field in NSPL.
+	Types []string
+	// Contract: Digest of the fields, the mode and the routes. Handles outlive a change that keeps
+	// it.
+	Contract []byte
+}
+
+// ClientSource: Batches that producers submit. The codec of the ingestor is derived, and reads
+// files in a replay.
+type ClientSource struct {
+	// Exchange: With the producers.
+	Exchange Exchange
+}
+
+// ClientSink: Batches that consumers take. The codec of the emitter is derived, and shows the
+// rows in a replay.
+type ClientSink struct {
+	// Exchange: With the consumers.
+	Exchange Exchange
+	// MaxMessages: Most rows of a batch.
+	MaxMessages uint64
+	// MaxBytes: Most bytes of the Arrow stream of a batch.
+	MaxBytes uint64
+}
+
 // Quiesce: What the external source meets during a hold.
 type Quiesce struct {
 	// Mode: The mode.

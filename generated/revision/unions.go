@@ -216,6 +216,7 @@ func (*MQTTSource) isSource()       {}
 func (*RedisSource) isSource()      {}
 func (*HTTPSource) isSource()       {}
 func (*WebsocketsSource) isSource() {}
+func (*ClientSource) isSource()     {}
 
 // SourceVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -227,6 +228,7 @@ type SourceVisitor[R any] interface {
 	VisitRedisSource(*RedisSource) R
 	VisitHTTPSource(*HTTPSource) R
 	VisitWebsocketsSource(*WebsocketsSource) R
+	VisitClientSource(*ClientSource) R
 }
 
 // VisitSource calls the method of the value's variant; value must not be nil.
@@ -246,6 +248,8 @@ func VisitSource[R any](value Source, visitor SourceVisitor[R]) R {
 		return visitor.VisitHTTPSource(v)
 	case *WebsocketsSource:
 		return visitor.VisitWebsocketsSource(v)
+	case *ClientSource:
+		return visitor.VisitClientSource(v)
 	}
 	panic("revision: nil Source")
 }
@@ -320,6 +324,7 @@ func (*MySQLSink) isSink()    {}
 func (*MQTTSink) isSink()     {}
 func (*RedisSink) isSink()    {}
 func (*HTTPSink) isSink()     {}
+func (*ClientSink) isSink()   {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -331,6 +336,7 @@ type SinkVisitor[R any] interface {
 	VisitMQTTSink(*MQTTSink) R
 	VisitRedisSink(*RedisSink) R
 	VisitHTTPSink(*HTTPSink) R
+	VisitClientSink(*ClientSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -350,6 +356,8 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitRedisSink(v)
 	case *HTTPSink:
 		return visitor.VisitHTTPSink(v)
+	case *ClientSink:
+		return visitor.VisitClientSink(v)
 	}
 	panic("revision: nil Sink")
 }

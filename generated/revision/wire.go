@@ -1404,6 +1404,44 @@ func (v *KafkaSource) FromWire(w revisionwire.KafkaSource, d *canonical.Decoder)
 }
 
 // ToWire fills the wire form of the record.
+func (v *Exchange) ToWire(w revisionwire.Exchange, e *canonical.Encoder) {
+	w.SetSchema(v.Schema)
+	canonical.PutTexts(e, "types", v.Types, w.NewTypes)
+	e.Bytes("contract", v.Contract, w.SetContract)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Exchange) FromWire(w revisionwire.Exchange, d *canonical.Decoder) {
+	v.Schema = w.Schema()
+	v.Types = canonical.Texts(d, "types", w.Types)
+	v.Contract = d.Bytes("contract", w.Contract)
+}
+
+// ToWire fills the wire form of the record.
+func (v *ClientSource) ToWire(w revisionwire.ClientSource, e *canonical.Encoder) {
+	canonical.PutStruct(e, "exchange", w.NewExchange, v.Exchange.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ClientSource) FromWire(w revisionwire.ClientSource, d *canonical.Decoder) {
+	canonical.Struct(d, "exchange", w.Exchange, v.Exchange.FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *ClientSink) ToWire(w revisionwire.ClientSink, e *canonical.Encoder) {
+	canonical.PutStruct(e, "exchange", w.NewExchange, v.Exchange.ToWire)
+	w.SetMaxMessages(v.MaxMessages)
+	w.SetMaxBytes(v.MaxBytes)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ClientSink) FromWire(w revisionwire.ClientSink, d *canonical.Decoder) {
+	canonical.Struct(d, "exchange", w.Exchange, v.Exchange.FromWire)
+	v.MaxMessages = w.MaxMessages()
+	v.MaxBytes = w.MaxBytes()
+}
+
+// ToWire fills the wire form of the record.
 func (v *Quiesce) ToWire(w revisionwire.Quiesce, e *canonical.Encoder) {
 	canonical.PutEnum(e, "mode", v.Mode, w.SetMode)
 	w.SetMaxBytes(v.MaxBytes)
@@ -2248,6 +2286,8 @@ func SourceToWire(value Source, w revisionwire.Source, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewHttpSource, v.ToWire)
 	case *WebsocketsSource:
 		canonical.PutVariant(e, w.NewWebsocketsSource, v.ToWire)
+	case *ClientSource:
+		canonical.PutVariant(e, w.NewClientSource, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2283,6 +2323,10 @@ func SourceFromWire(w revisionwire.Source, d *canonical.Decoder) Source {
 	case revisionwire.Source_Which_websocketsSource:
 		v := new(WebsocketsSource)
 		canonical.Variant(d, w.WebsocketsSource, v.FromWire)
+		return v
+	case revisionwire.Source_Which_clientSource:
+		v := new(ClientSource)
+		canonical.Variant(d, w.ClientSource, v.FromWire)
 		return v
 	}
 	d.Missing()
@@ -2376,6 +2420,8 @@ func SinkToWire(value Sink, w revisionwire.Sink, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewRedisSink, v.ToWire)
 	case *HTTPSink:
 		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetHttpSink), v.ToWire)
+	case *ClientSink:
+		canonical.PutVariant(e, w.NewClientSink, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2411,6 +2457,10 @@ func SinkFromWire(w revisionwire.Sink, d *canonical.Decoder) Sink {
 	case revisionwire.Sink_Which_httpSink:
 		v := new(HTTPSink)
 		canonical.Variant(d, w.HttpSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_clientSink:
+		v := new(ClientSink)
+		canonical.Variant(d, w.ClientSink, v.FromWire)
 		return v
 	}
 	d.Missing()

@@ -331,6 +331,166 @@ func (p *packer) packClose(x *Close) flatbuffers.UOffsetT {
 }
 
 // Unpack copies the table into a value.
+func (v HandleFieldView) Unpack() HandleField {
+	var x HandleField
+	x.Name = v.Name()
+	x.Type = v.Type()
+	x.Optional = v.Optional()
+	x.Sensitive = v.Sensitive()
+	return x
+}
+
+func (p *packer) packHandleField(x *HandleField) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldName := p.text(x.Name, true)
+	fieldType := p.text(x.Type, true)
+	p.StartObject(4)
+	p.PrependUOffsetTSlot(0, fieldName, 0)
+	p.PrependUOffsetTSlot(1, fieldType, 0)
+	p.PrependBoolSlot(2, x.Optional, false)
+	p.PrependBoolSlot(3, x.Sensitive, false)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v OpenProducerView) Unpack() OpenProducer {
+	var x OpenProducer
+	x.Domain = v.Domain()
+	x.Ingestor = v.Ingestor()
+	if n := v.FieldsLen(); n > 0 {
+		x.Fields = make([]HandleField, n)
+		for i := range x.Fields {
+			x.Fields[i] = v.Fields(i).Unpack()
+		}
+	}
+	if value := v.Contract(); len(value) > 0 {
+		x.Contract = value
+	}
+	x.Batches = v.Batches()
+	x.Bytes = v.Bytes()
+	return x
+}
+
+func (p *packer) packOpenProducer(x *OpenProducer) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldDomain := p.text(x.Domain, true)
+	fieldIngestor := p.text(x.Ingestor, true)
+	fieldFields := p.vector(len(x.Fields), false, func(i int) flatbuffers.UOffsetT { return p.packHandleField(&x.Fields[i]) })
+	fieldContract := p.data(x.Contract, false)
+	p.StartObject(6)
+	p.PrependUOffsetTSlot(0, fieldDomain, 0)
+	p.PrependUOffsetTSlot(1, fieldIngestor, 0)
+	p.PrependUOffsetTSlot(2, fieldFields, 0)
+	p.PrependUOffsetTSlot(3, fieldContract, 0)
+	p.PrependUint32Slot(4, x.Batches, 0)
+	p.PrependUint64Slot(5, x.Bytes, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v SubmitView) Unpack() Submit {
+	var x Submit
+	x.Handle = v.Handle()
+	if value := v.Arrow(); len(value) > 0 {
+		x.Arrow = value
+	}
+	x.Resumes = v.Resumes()
+	return x
+}
+
+func (p *packer) packSubmit(x *Submit) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldArrow := p.data(x.Arrow, true)
+	p.StartObject(3)
+	p.PrependUint64Slot(0, x.Handle, 0)
+	p.PrependUOffsetTSlot(1, fieldArrow, 0)
+	p.PrependBoolSlot(2, x.Resumes, false)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v OpenConsumerView) Unpack() OpenConsumer {
+	var x OpenConsumer
+	x.Domain = v.Domain()
+	x.Emitter = v.Emitter()
+	if n := v.FieldsLen(); n > 0 {
+		x.Fields = make([]HandleField, n)
+		for i := range x.Fields {
+			x.Fields[i] = v.Fields(i).Unpack()
+		}
+	}
+	if value := v.Contract(); len(value) > 0 {
+		x.Contract = value
+	}
+	x.Batches = v.Batches()
+	x.Bytes = v.Bytes()
+	return x
+}
+
+func (p *packer) packOpenConsumer(x *OpenConsumer) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldDomain := p.text(x.Domain, true)
+	fieldEmitter := p.text(x.Emitter, true)
+	fieldFields := p.vector(len(x.Fields), false, func(i int) flatbuffers.UOffsetT { return p.packHandleField(&x.Fields[i]) })
+	fieldContract := p.data(x.Contract, false)
+	p.StartObject(6)
+	p.PrependUOffsetTSlot(0, fieldDomain, 0)
+	p.PrependUOffsetTSlot(1, fieldEmitter, 0)
+	p.PrependUOffsetTSlot(2, fieldFields, 0)
+	p.PrependUOffsetTSlot(3, fieldContract, 0)
+	p.PrependUint32Slot(4, x.Batches, 0)
+	p.PrependUint64Slot(5, x.Bytes, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v SettleView) Unpack() Settle {
+	var x Settle
+	x.Handle = v.Handle()
+	x.Attempt = v.Attempt()
+	x.Verdict = v.Verdict()
+	x.Reason = v.Reason()
+	return x
+}
+
+func (p *packer) packSettle(x *Settle) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldReason := p.text(x.Reason, false)
+	p.StartObject(4)
+	p.PrependUint64Slot(0, x.Handle, 0)
+	p.PrependUint64Slot(1, x.Attempt, 0)
+	p.PrependByteSlot(2, byte(x.Verdict), 0)
+	p.PrependUOffsetTSlot(3, fieldReason, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v CloseHandleView) Unpack() CloseHandle {
+	var x CloseHandle
+	x.Handle = v.Handle()
+	return x
+}
+
+func (p *packer) packCloseHandle(x *CloseHandle) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	p.StartObject(1)
+	p.PrependUint64Slot(0, x.Handle, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
 func (v RequestView) Unpack() Request {
 	var x Request
 	x.ID = v.ID()
@@ -371,6 +531,21 @@ func (v RequestView) Unpack() Request {
 		x.Action = &value
 	case ActionTagPing:
 		value := v.ActionPing().Unpack()
+		x.Action = &value
+	case ActionTagOpenProducer:
+		value := v.ActionOpenProducer().Unpack()
+		x.Action = &value
+	case ActionTagSubmit:
+		value := v.ActionSubmit().Unpack()
+		x.Action = &value
+	case ActionTagOpenConsumer:
+		value := v.ActionOpenConsumer().Unpack()
+		x.Action = &value
+	case ActionTagSettle:
+		value := v.ActionSettle().Unpack()
+		x.Action = &value
+	case ActionTagCloseHandle:
+		value := v.ActionCloseHandle().Unpack()
 		x.Action = &value
 	}
 	return x
@@ -1070,6 +1245,182 @@ func (p *packer) packBye(x *Bye) flatbuffers.UOffsetT {
 }
 
 // Unpack copies the table into a value.
+func (v OpenedView) Unpack() Opened {
+	var x Opened
+	x.Handle = v.Handle()
+	if n := v.FieldsLen(); n > 0 {
+		x.Fields = make([]HandleField, n)
+		for i := range x.Fields {
+			x.Fields[i] = v.Fields(i).Unpack()
+		}
+	}
+	if value := v.Arrow(); len(value) > 0 {
+		x.Arrow = value
+	}
+	if value := v.Contract(); len(value) > 0 {
+		x.Contract = value
+	}
+	x.Batches = v.Batches()
+	x.Bytes = v.Bytes()
+	x.LargestRows = v.LargestRows()
+	x.LargestBytes = v.LargestBytes()
+	x.Window = v.Window()
+	x.AckTimeoutNanos = v.AckTimeoutNanos()
+	x.BackoffNanos = v.BackoffNanos()
+	x.MaxBackoffNanos = v.MaxBackoffNanos()
+	x.Admitting = v.Admitting()
+	return x
+}
+
+func (p *packer) packOpened(x *Opened) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldFields := p.vector(len(x.Fields), false, func(i int) flatbuffers.UOffsetT { return p.packHandleField(&x.Fields[i]) })
+	fieldArrow := p.data(x.Arrow, true)
+	fieldContract := p.data(x.Contract, true)
+	p.StartObject(13)
+	p.PrependUint64Slot(0, x.Handle, 0)
+	p.PrependUOffsetTSlot(1, fieldFields, 0)
+	p.PrependUOffsetTSlot(2, fieldArrow, 0)
+	p.PrependUOffsetTSlot(3, fieldContract, 0)
+	p.PrependUint32Slot(4, x.Batches, 0)
+	p.PrependUint64Slot(5, x.Bytes, 0)
+	p.PrependUint32Slot(6, x.LargestRows, 0)
+	p.PrependUint64Slot(7, x.LargestBytes, 0)
+	p.PrependUint64Slot(8, x.Window, 0)
+	p.PrependInt64Slot(9, x.AckTimeoutNanos, 0)
+	p.PrependInt64Slot(10, x.BackoffNanos, 0)
+	p.PrependInt64Slot(11, x.MaxBackoffNanos, 0)
+	p.PrependBoolSlot(12, x.Admitting, false)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v OutcomeView) Unpack() Outcome {
+	var x Outcome
+	x.Outcome = v.Outcome()
+	if child, ok := v.Failure(); ok {
+		value := child.Unpack()
+		x.Failure = &value
+	}
+	if value := v.Failed(); len(value) > 0 {
+		x.Failed = value
+	}
+	return x
+}
+
+func (p *packer) packOutcome(x *Outcome) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldFailure := p.packFailure(x.Failure)
+	fieldFailed := p.data(x.Failed, false)
+	p.StartObject(3)
+	p.PrependByteSlot(0, byte(x.Outcome), 0)
+	p.PrependUOffsetTSlot(1, fieldFailure, 0)
+	p.PrependUOffsetTSlot(2, fieldFailed, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v AdmissionView) Unpack() Admission {
+	var x Admission
+	x.Handle = v.Handle()
+	x.Admitting = v.Admitting()
+	return x
+}
+
+func (p *packer) packAdmission(x *Admission) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	p.StartObject(2)
+	p.PrependUint64Slot(0, x.Handle, 0)
+	p.PrependBoolSlot(1, x.Admitting, false)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v OutputView) Unpack() Output {
+	var x Output
+	x.Handle = v.Handle()
+	x.Batch = v.Batch()
+	x.Attempt = v.Attempt()
+	x.Tries = v.Tries()
+	x.Relay = v.Relay()
+	if value := v.Branch(); len(value) > 0 {
+		x.Branch = value
+	}
+	x.Rows = v.Rows()
+	x.UnixNanos = v.UnixNanos()
+	if value := v.Arrow(); len(value) > 0 {
+		x.Arrow = value
+	}
+	return x
+}
+
+func (p *packer) packOutput(x *Output) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldRelay := p.text(x.Relay, true)
+	fieldBranch := p.data(x.Branch, false)
+	fieldArrow := p.data(x.Arrow, true)
+	p.StartObject(9)
+	p.PrependUint64Slot(0, x.Handle, 0)
+	p.PrependUint64Slot(1, x.Batch, 0)
+	p.PrependUint64Slot(2, x.Attempt, 0)
+	p.PrependUint32Slot(3, x.Tries, 0)
+	p.PrependUOffsetTSlot(4, fieldRelay, 0)
+	p.PrependUOffsetTSlot(5, fieldBranch, 0)
+	p.PrependUint32Slot(6, x.Rows, 0)
+	p.PrependInt64Slot(7, x.UnixNanos, 0)
+	p.PrependUOffsetTSlot(8, fieldArrow, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v SettledView) Unpack() Settled {
+	var x Settled
+	x.Settlement = v.Settlement()
+	return x
+}
+
+func (p *packer) packSettled(x *Settled) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	p.StartObject(1)
+	p.PrependByteSlot(0, byte(x.Settlement), 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v HandleEndedView) Unpack() HandleEnded {
+	var x HandleEnded
+	x.Handle = v.Handle()
+	x.Reason = v.Reason()
+	if child, ok := v.Failure(); ok {
+		value := child.Unpack()
+		x.Failure = &value
+	}
+	return x
+}
+
+func (p *packer) packHandleEnded(x *HandleEnded) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldFailure := p.packFailure(x.Failure)
+	p.StartObject(3)
+	p.PrependUint64Slot(0, x.Handle, 0)
+	p.PrependByteSlot(1, byte(x.Reason), 0)
+	p.PrependUOffsetTSlot(2, fieldFailure, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
 func (v EventView) Unpack() Event {
 	var x Event
 	x.Request = v.Request()
@@ -1107,6 +1458,24 @@ func (v EventView) Unpack() Event {
 		x.Report = &value
 	case ReportTagPong:
 		value := v.ReportPong().Unpack()
+		x.Report = &value
+	case ReportTagOpened:
+		value := v.ReportOpened().Unpack()
+		x.Report = &value
+	case ReportTagOutcome:
+		value := v.ReportOutcome().Unpack()
+		x.Report = &value
+	case ReportTagAdmission:
+		value := v.ReportAdmission().Unpack()
+		x.Report = &value
+	case ReportTagOutput:
+		value := v.ReportOutput().Unpack()
+		x.Report = &value
+	case ReportTagSettled:
+		value := v.ReportSettled().Unpack()
+		x.Report = &value
+	case ReportTagHandleEnded:
+		value := v.ReportHandleEnded().Unpack()
 		x.Report = &value
 	}
 	return x
@@ -1216,6 +1585,41 @@ func (u *packedAction) Ping(x *Ping) {
 	u.tag, u.offset = ActionTagPing, u.packer.packPing(x)
 }
 
+func (u *packedAction) OpenProducer(x *OpenProducer) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("OpenProducer", "")
+	}
+	u.tag, u.offset = ActionTagOpenProducer, u.packer.packOpenProducer(x)
+}
+
+func (u *packedAction) Submit(x *Submit) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("Submit", "")
+	}
+	u.tag, u.offset = ActionTagSubmit, u.packer.packSubmit(x)
+}
+
+func (u *packedAction) OpenConsumer(x *OpenConsumer) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("OpenConsumer", "")
+	}
+	u.tag, u.offset = ActionTagOpenConsumer, u.packer.packOpenConsumer(x)
+}
+
+func (u *packedAction) Settle(x *Settle) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("Settle", "")
+	}
+	u.tag, u.offset = ActionTagSettle, u.packer.packSettle(x)
+}
+
+func (u *packedAction) CloseHandle(x *CloseHandle) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("CloseHandle", "")
+	}
+	u.tag, u.offset = ActionTagCloseHandle, u.packer.packCloseHandle(x)
+}
+
 // packedReport packs one variant.
 type packedReport struct {
 	packer *packer
@@ -1268,6 +1672,48 @@ func (u *packedReport) Pong(x *Pong) {
 		u.packer.refuse("Pong", "")
 	}
 	u.tag, u.offset = ReportTagPong, u.packer.packPong(x)
+}
+
+func (u *packedReport) Opened(x *Opened) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("Opened", "")
+	}
+	u.tag, u.offset = ReportTagOpened, u.packer.packOpened(x)
+}
+
+func (u *packedReport) Outcome(x *Outcome) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("Outcome", "")
+	}
+	u.tag, u.offset = ReportTagOutcome, u.packer.packOutcome(x)
+}
+
+func (u *packedReport) Admission(x *Admission) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("Admission", "")
+	}
+	u.tag, u.offset = ReportTagAdmission, u.packer.packAdmission(x)
+}
+
+func (u *packedReport) Output(x *Output) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("Output", "")
+	}
+	u.tag, u.offset = ReportTagOutput, u.packer.packOutput(x)
+}
+
+func (u *packedReport) Settled(x *Settled) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("Settled", "")
+	}
+	u.tag, u.offset = ReportTagSettled, u.packer.packSettled(x)
+}
+
+func (u *packedReport) HandleEnded(x *HandleEnded) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("HandleEnded", "")
+	}
+	u.tag, u.offset = ReportTagHandleEnded, u.packer.packHandleEnded(x)
 }
 
 // packedBody packs one variant.

@@ -29,6 +29,10 @@
 // waits; Credit, Cancel and Close take effect at once. Every command and every inspection gets
 // exactly one answering event.
 //
+// Handles. A producer submits batches to a client ingestor, and a consumer takes those of a client
+// emitter. OpenProducer and OpenConsumer are inspections. Submit, Settle and CloseHandle wait for no
+// other request, and get exactly one answer each. Handles end with their session.
+//
 // Reconnection. A client names the session that it lost in the gRPC metadata `nervix-replaces`, or
 // in the query parameter `replaces` of a WebSocket. If that session is still open and has the same
 // user, the server ends it before it answers Welcome, so that no request runs beside its repeat.
@@ -47,8 +51,8 @@ const Identifier = "NVXS"
 // Fingerprint is the wire-contract fingerprint: the BLAKE3 digest of the schema without its
 // comments and layout. Peers with another fingerprint do not understand each other.
 var Fingerprint = [32]byte{
-	0xd3, 0xcf, 0x2d, 0xbd, 0x0d, 0x83, 0xb1, 0xdc,
-	0x0b, 0xeb, 0xce, 0x34, 0x90, 0x1d, 0xd8, 0xf0,
-	0x7b, 0x0a, 0xcd, 0xc1, 0x8a, 0x0f, 0x4a, 0xa5,
-	0x36, 0xf1, 0x82, 0x9a, 0x3a, 0xed, 0x2a, 0xd3,
+	0x98, 0x90, 0x01, 0x1a, 0x02, 0x04, 0xb5, 0x34,
+	0x9e, 0x50, 0xb4, 0x56, 0xa7, 0x6c, 0xf2, 0xd6,
+	0x79, 0x66, 0x2c, 0xce, 0xe0, 0xff, 0x8a, 0xce,
+	0xf3, 0xde, 0x29, 0x04, 0x86, 0x21, 0x62, 0xdc,
 }

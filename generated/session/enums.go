@@ -333,3 +333,129 @@ func (e ByeReason) String() string {
 	}
 	return "ByeReason(" + strconv.Itoa(int(e)) + ")"
 }
+
+// BatchOutcome: What became of a submitted batch.
+type BatchOutcome uint8
+
+// Values of BatchOutcome.
+const (
+	// The graph has acknowledged every row.
+	BatchOutcomeCompleted BatchOutcome = 0
+	// No row has entered the graph.
+	BatchOutcomeNotAdmitted BatchOutcome = 1
+	// The marked rows failed or timed out; the others are done.
+	BatchOutcomeFailed BatchOutcome = 2
+	// Rows may have entered the graph.
+	BatchOutcomeUnknown BatchOutcome = 3
+)
+
+var batchOutcomeNames = [...]string{
+	"Completed",
+	"NotAdmitted",
+	"Failed",
+	"Unknown",
+}
+
+// String gives the name of the value in the schema.
+func (e BatchOutcome) String() string {
+	if int(e) < len(batchOutcomeNames) {
+		return batchOutcomeNames[e]
+	}
+	return "BatchOutcome(" + strconv.Itoa(int(e)) + ")"
+}
+
+// Verdict: What a consumer says of an attempt.
+type Verdict uint8
+
+// Values of Verdict.
+const (
+	// The rows are done.
+	VerdictAck Verdict = 0
+	// Offer the batch again after the backoff.
+	VerdictRetry Verdict = 1
+	// The rows go to ON MESSAGE ERROR of the emitter.
+	VerdictReject Verdict = 2
+	// Start the ACK timeout again.
+	VerdictWorking Verdict = 3
+)
+
+var verdictNames = [...]string{
+	"Ack",
+	"Retry",
+	"Reject",
+	"Working",
+}
+
+// String gives the name of the value in the schema.
+func (e Verdict) String() string {
+	if int(e) < len(verdictNames) {
+		return verdictNames[e]
+	}
+	return "Verdict(" + strconv.Itoa(int(e)) + ")"
+}
+
+// Settlement: Whether a verdict counts.
+type Settlement uint8
+
+// Values of Settlement.
+const (
+	// It counts, or the same verdict did before.
+	SettlementConfirmed Settlement = 0
+	// The attempt was revoked, or has another verdict; nothing is settled.
+	SettlementStale Settlement = 1
+)
+
+var settlementNames = [...]string{
+	"Confirmed",
+	"Stale",
+}
+
+// String gives the name of the value in the schema.
+func (e Settlement) String() string {
+	if int(e) < len(settlementNames) {
+		return settlementNames[e]
+	}
+	return "Settlement(" + strconv.Itoa(int(e)) + ")"
+}
+
+// HandleEnd: Why a handle ended. After Moved, OwnerLost and DomainStopped, open it again with its contract.
+type HandleEnd uint8
+
+// Values of HandleEnd.
+const (
+	// The session closed it.
+	HandleEndClosed HandleEnd = 0
+	// Another node runs its step now.
+	HandleEndMoved HandleEnd = 1
+	// The node of its step stops or is lost, or the session ends.
+	HandleEndOwnerLost HandleEnd = 2
+	// Its domain stopped.
+	HandleEndDomainStopped HandleEnd = 3
+	// The fields, the mode or the routes of its step changed.
+	HandleEndContractChanged HandleEnd = 4
+	// Its step was dropped.
+	HandleEndDropped HandleEnd = 5
+	// Its user has lost the right.
+	HandleEndRightLost HandleEnd = 6
+	// It exceeded its credit.
+	HandleEndViolation HandleEnd = 7
+)
+
+var handleEndNames = [...]string{
+	"Closed",
+	"Moved",
+	"OwnerLost",
+	"DomainStopped",
+	"ContractChanged",
+	"Dropped",
+	"RightLost",
+	"Violation",
+}
+
+// String gives the name of the value in the schema.
+func (e HandleEnd) String() string {
+	if int(e) < len(handleEndNames) {
+		return handleEndNames[e]
+	}
+	return "HandleEnd(" + strconv.Itoa(int(e)) + ")"
+}

@@ -175,6 +175,100 @@ type Ping struct {
 type Close struct {
 }
 
+// HandleField: One field of the batches of a handle.
+type HandleField struct {
+	// Field name.
+	// At most 1024 bytes.
+	Name string
+	// NSPL type in its canonical text, such as VEC<I64>.
+	// At most 65536 bytes.
+	Type string
+	// Its values may be null.
+	Optional bool
+	// It is declared SENSITIVE. Handles carry its values unmasked.
+	Sensitive bool
+}
+
+// OpenProducer: Opens a producer of a client ingestor. Answered by Opened, or by Result on failure: one with the
+// disposition Redirect names the node that owns the ingestor.
+type OpenProducer struct {
+	// Domain name.
+	// At most 1024 bytes.
+	Domain string
+	// Ingestor name.
+	// At most 1024 bytes.
+	Ingestor string
+	// If any are given, the fields must be these.
+	// At most 65536 elements.
+	Fields []HandleField
+	// If it is given, the contract must be this one.
+	// At most 64 bytes.
+	Contract []byte
+	// Wanted credit: batches without an outcome.
+	Batches uint32
+	// Wanted credit: the bytes of their Arrow streams.
+	Bytes uint64
+}
+
+// Submit: Gives a batch to a producer. Answered by Outcome when that is known, which returns the credit.
+type Submit struct {
+	// Handle number from Opened.
+	Handle uint64
+	// A complete Arrow IPC stream: schema and one record batch.
+	// At most 268435456 bytes.
+	Arrow []byte
+	// This is the first batch that a pause has refused. Until it comes, all later ones are refused too.
+	Resumes bool
+}
+
+// String hides the content, which holds a secret.
+func (x Submit) String() string { return "Submit{<masked>}" }
+
+// GoString hides the content, which holds a secret.
+func (x Submit) GoString() string { return "Submit{<masked>}" }
+
+// LogValue hides the content, which holds a secret.
+func (x Submit) LogValue() slog.Value { return slog.StringValue("Submit{<masked>}") }
+
+// OpenConsumer: Opens a consumer of a client emitter. Answered like OpenProducer.
+type OpenConsumer struct {
+	// Domain name.
+	// At most 1024 bytes.
+	Domain string
+	// Emitter name.
+	// At most 1024 bytes.
+	Emitter string
+	// If any are given, the fields must be these.
+	// At most 65536 elements.
+	Fields []HandleField
+	// If it is given, the contract must be this one.
+	// At most 64 bytes.
+	Contract []byte
+	// Wanted credit: attempts that are neither settled nor revoked.
+	Batches uint32
+	// Wanted credit: the bytes of their Arrow streams.
+	Bytes uint64
+}
+
+// Settle: Gives the verdict on an attempt. Answered by Settled.
+type Settle struct {
+	// Handle number from Opened.
+	Handle uint64
+	// Attempt from Output.
+	Attempt uint64
+	// The verdict. All but Working return the credit.
+	Verdict Verdict
+	// For Reject. It appears in error records and logs.
+	// At most 1024 bytes.
+	Reason string
+}
+
+// CloseHandle: Ends a handle. Answered by HandleEnded after the last Outcome, or by Result if it is not open.
+type CloseHandle struct {
+	// Handle number from Opened.
+	Handle uint64
+}
+
 // Request: A frame of the client.
 type Request struct {
 	// Chosen by the client, unique among its unanswered requests; events answer with it. 0 is
@@ -229,7 +323,7 @@ type SessionLimits struct {
 	FrameBytes uint64
 	// Commands that may wait or run at once.
 	Commands uint32
-	// Complete, SelectDomain and ListDomains requests that may wait or run at once.
+	// Complete, SelectDomain, ListDomains, OpenProducer and OpenConsumer requests that may wait or run at once.
 	Inspections uint32
 	// Subscriptions that may be open at once.
 	Subscriptions uint32
@@ -281,7 +375,7 @@ type Refused struct {
 	Failure *Failure
 }
 
-// Redirection: The leader a request should be repeated at.
+// Redirection: The node a request should be repeated at: the leader, or for a handle the owner of its step.
 type Redirection struct {
 	// Leader node name.
 	// At most 1024 bytes.
@@ -521,6 +615,108 @@ type Bye struct {
 	Failure *Failure
 }
 
+// Opened: Answers OpenProducer and OpenConsumer; precedes every other event of the handle.
+type Opened struct {
+	// Number of the handle, never reused in its session.
+	Handle uint64
+	// The fields of its batches, in order.
+	// At most 65536 elements.
+	Fields []HandleField
+	// The same as an Arrow IPC stream, whose record batch has no rows.
+	// At most 268435456 bytes.
+	Arrow []byte
+	// Digest of the fields, the mode and the routes, without FLUSH.
+	// At most 64 bytes.
+	Contract []byte
+	// Granted credit in batches.
+	Batches uint32
+	// Granted credit in bytes; at least largest_bytes.
+	Bytes uint64
+	// Most rows of one batch.
+	LargestRows uint32
+	// Most bytes of the Arrow stream of one batch.
+	LargestBytes uint64
+	// Batches under way: of all producers of the ingestor, or of one relay and branch of the emitter.
+	Window uint64
+	// ACK TIMEOUT in nanoseconds.
+	AckTimeoutNanos int64
+	// First delay of the RETRY POLICY in nanoseconds.
+	BackoffNanos int64
+	// Longest delay of the RETRY POLICY in nanoseconds.
+	MaxBackoffNanos int64
+	// Whether a producer may submit now.
+	Admitting bool
+}
+
+// Outcome: Answers Submit.
+type Outcome struct {
+	// What became of the batch.
+	Outcome BatchOutcome
+	// Why, unless it is Completed. For Failed, that of the first failed row.
+	Failure *Failure
+	// For Failed: row i has failed if bit i % 8 of byte i / 8 is set, counted from the lowest.
+	// At most 8192 bytes.
+	Failed []byte
+}
+
+// Admission: The ingestor of a producer pauses or goes on.
+type Admission struct {
+	// Handle number.
+	Handle uint64
+	// Whether the producer may submit now.
+	Admitting bool
+}
+
+// Output: A batch for a consumer.
+type Output struct {
+	// Handle number.
+	Handle uint64
+	// The same whenever this batch is offered again. Rows that their source repeats form new batches.
+	Batch uint64
+	// Names this offer in Settle; new each time.
+	Attempt uint64
+	// How often the batch was sent, this time included.
+	Tries uint32
+	// The relay that the rows came from.
+	// At most 1024 bytes.
+	Relay string
+	// Digest of their branch; empty for an unbranched relay.
+	// At most 16 bytes.
+	Branch []byte
+	// Number of rows.
+	Rows uint32
+	// Domain time at which the batch was made, in nanoseconds since the Unix epoch.
+	UnixNanos int64
+	// A complete Arrow IPC stream: schema and one record batch.
+	// At most 268435456 bytes.
+	Arrow []byte
+}
+
+// String hides the content, which holds a secret.
+func (x Output) String() string { return "Output{<masked>}" }
+
+// GoString hides the content, which holds a secret.
+func (x Output) GoString() string { return "Output{<masked>}" }
+
+// LogValue hides the content, which holds a secret.
+func (x Output) LogValue() slog.Value { return slog.StringValue("Output{<masked>}") }
+
+// Settled: Answers Settle.
+type Settled struct {
+	// Whether the verdict counts.
+	Settlement Settlement
+}
+
+// HandleEnded: A handle ended. Every batch that it admitted has had its Outcome, and its attempts are revoked.
+type HandleEnded struct {
+	// Handle number.
+	Handle uint64
+	// Why it ended.
+	Reason HandleEnd
+	// For RightLost and Violation.
+	Failure *Failure
+}
+
 // Event: A frame of the server.
 type Event struct {
 	// Id of the request that caused or is answered by this event; 0 when there is none. Welcome
@@ -573,6 +769,16 @@ const (
 	ActionTagEndUpload ActionTag = 11
 	// ActionTagPing is the tag of *Ping.
 	ActionTagPing ActionTag = 12
+	// ActionTagOpenProducer is the tag of *OpenProducer.
+	ActionTagOpenProducer ActionTag = 13
+	// ActionTagSubmit is the tag of *Submit.
+	ActionTagSubmit ActionTag = 14
+	// ActionTagOpenConsumer is the tag of *OpenConsumer.
+	ActionTagOpenConsumer ActionTag = 15
+	// ActionTagSettle is the tag of *Settle.
+	ActionTagSettle ActionTag = 16
+	// ActionTagCloseHandle is the tag of *CloseHandle.
+	ActionTagCloseHandle ActionTag = 17
 )
 
 // ActionVisitor has one method for every variant of Action.
@@ -601,6 +807,16 @@ type ActionVisitor interface {
 	EndUpload(*EndUpload)
 	// Ping receives a *Ping.
 	Ping(*Ping)
+	// OpenProducer receives a *OpenProducer.
+	OpenProducer(*OpenProducer)
+	// Submit receives a *Submit.
+	Submit(*Submit)
+	// OpenConsumer receives a *OpenConsumer.
+	OpenConsumer(*OpenConsumer)
+	// Settle receives a *Settle.
+	Settle(*Settle)
+	// CloseHandle receives a *CloseHandle.
+	CloseHandle(*CloseHandle)
 }
 
 // VisitAction calls the visitor's method for the variant. The value must not be nil.
@@ -629,6 +845,16 @@ func (x *UploadPart) visitAction(visitor ActionVisitor) { visitor.UploadPart(x) 
 func (x *EndUpload) visitAction(visitor ActionVisitor) { visitor.EndUpload(x) }
 
 func (x *Ping) visitAction(visitor ActionVisitor) { visitor.Ping(x) }
+
+func (x *OpenProducer) visitAction(visitor ActionVisitor) { visitor.OpenProducer(x) }
+
+func (x *Submit) visitAction(visitor ActionVisitor) { visitor.Submit(x) }
+
+func (x *OpenConsumer) visitAction(visitor ActionVisitor) { visitor.OpenConsumer(x) }
+
+func (x *Settle) visitAction(visitor ActionVisitor) { visitor.Settle(x) }
+
+func (x *CloseHandle) visitAction(visitor ActionVisitor) { visitor.CloseHandle(x) }
 
 // Report: What a server reports.
 // It is implemented by pointers to its variants only.
@@ -665,6 +891,18 @@ const (
 	ReportTagBye ReportTag = 10
 	// ReportTagPong is the tag of *Pong.
 	ReportTagPong ReportTag = 11
+	// ReportTagOpened is the tag of *Opened.
+	ReportTagOpened ReportTag = 12
+	// ReportTagOutcome is the tag of *Outcome.
+	ReportTagOutcome ReportTag = 13
+	// ReportTagAdmission is the tag of *Admission.
+	ReportTagAdmission ReportTag = 14
+	// ReportTagOutput is the tag of *Output.
+	ReportTagOutput ReportTag = 15
+	// ReportTagSettled is the tag of *Settled.
+	ReportTagSettled ReportTag = 16
+	// ReportTagHandleEnded is the tag of *HandleEnded.
+	ReportTagHandleEnded ReportTag = 17
 )
 
 // ReportVisitor has one method for every variant of Report.
@@ -691,6 +929,18 @@ type ReportVisitor interface {
 	Bye(*Bye)
 	// Pong receives a *Pong.
 	Pong(*Pong)
+	// Opened receives a *Opened.
+	Opened(*Opened)
+	// Outcome receives a *Outcome.
+	Outcome(*Outcome)
+	// Admission receives a *Admission.
+	Admission(*Admission)
+	// Output receives a *Output.
+	Output(*Output)
+	// Settled receives a *Settled.
+	Settled(*Settled)
+	// HandleEnded receives a *HandleEnded.
+	HandleEnded(*HandleEnded)
 }
 
 // VisitReport calls the visitor's method for the variant. The value must not be nil.
@@ -717,6 +967,18 @@ func (x *Notice) visitReport(visitor ReportVisitor) { visitor.Notice(x) }
 func (x *Bye) visitReport(visitor ReportVisitor) { visitor.Bye(x) }
 
 func (x *Pong) visitReport(visitor ReportVisitor) { visitor.Pong(x) }
+
+func (x *Opened) visitReport(visitor ReportVisitor) { visitor.Opened(x) }
+
+func (x *Outcome) visitReport(visitor ReportVisitor) { visitor.Outcome(x) }
+
+func (x *Admission) visitReport(visitor ReportVisitor) { visitor.Admission(x) }
+
+func (x *Output) visitReport(visitor ReportVisitor) { visitor.Output(x) }
+
+func (x *Settled) visitReport(visitor ReportVisitor) { visitor.Settled(x) }
+
+func (x *HandleEnded) visitReport(visitor ReportVisitor) { visitor.HandleEnded(x) }
 
 // Body: The two directions of a session.
 // It is implemented by pointers to its variants only.

@@ -170,6 +170,108 @@ func verifyClose(v *verifier, at, depth int) error {
 	return err
 }
 
+func verifyHandleField(v *verifier, at, depth int) error {
+	t, err := v.table("HandleField", at, depth, 4)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "name", 1024, true); err != nil {
+		return err
+	}
+	if err := v.text(t, 1, "type", 65536, true); err != nil {
+		return err
+	}
+	if err := v.number(t, 2, "optional", 2, ProblemText); err != nil {
+		return err
+	}
+	return v.number(t, 3, "sensitive", 2, ProblemText)
+}
+
+func verifyOpenProducer(v *verifier, at, depth int) error {
+	t, err := v.table("OpenProducer", at, depth, 6)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "domain", 1024, true); err != nil {
+		return err
+	}
+	if err := v.text(t, 1, "ingestor", 1024, true); err != nil {
+		return err
+	}
+	if err := v.children(t, 2, "fields", 65536, false, verifyHandleField); err != nil {
+		return err
+	}
+	if err := v.data(t, 3, "contract", 64, false); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 4, "batches", 4); err != nil {
+		return err
+	}
+	return v.scalar(t, 5, "bytes", 8)
+}
+
+func verifySubmit(v *verifier, at, depth int) error {
+	t, err := v.table("Submit", at, depth, 3)
+	if err != nil {
+		return err
+	}
+	if err := v.scalar(t, 0, "handle", 8); err != nil {
+		return err
+	}
+	if err := v.data(t, 1, "arrow", 268435456, true); err != nil {
+		return err
+	}
+	return v.number(t, 2, "resumes", 2, ProblemText)
+}
+
+func verifyOpenConsumer(v *verifier, at, depth int) error {
+	t, err := v.table("OpenConsumer", at, depth, 6)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "domain", 1024, true); err != nil {
+		return err
+	}
+	if err := v.text(t, 1, "emitter", 1024, true); err != nil {
+		return err
+	}
+	if err := v.children(t, 2, "fields", 65536, false, verifyHandleField); err != nil {
+		return err
+	}
+	if err := v.data(t, 3, "contract", 64, false); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 4, "batches", 4); err != nil {
+		return err
+	}
+	return v.scalar(t, 5, "bytes", 8)
+}
+
+func verifySettle(v *verifier, at, depth int) error {
+	t, err := v.table("Settle", at, depth, 4)
+	if err != nil {
+		return err
+	}
+	if err := v.scalar(t, 0, "handle", 8); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 1, "attempt", 8); err != nil {
+		return err
+	}
+	if err := v.number(t, 2, "verdict", 4, ProblemUnknown); err != nil {
+		return err
+	}
+	return v.text(t, 3, "reason", 1024, false)
+}
+
+func verifyCloseHandle(v *verifier, at, depth int) error {
+	t, err := v.table("CloseHandle", at, depth, 1)
+	if err != nil {
+		return err
+	}
+	return v.scalar(t, 0, "handle", 8)
+}
+
 func verifyRequest(v *verifier, at, depth int) error {
 	t, err := v.table("Request", at, depth, 3)
 	if err != nil {
@@ -178,7 +280,7 @@ func verifyRequest(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 0, "id", 8); err != nil {
 		return err
 	}
-	actionTag, actionAt, err := v.union(t, 1, "action", 12, true)
+	actionTag, actionAt, err := v.union(t, 1, "action", 17, true)
 	if err != nil {
 		return err
 	}
@@ -230,6 +332,26 @@ func verifyRequest(v *verifier, at, depth int) error {
 		}
 	case ActionTagPing:
 		if err := verifyPing(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagOpenProducer:
+		if err := verifyOpenProducer(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagSubmit:
+		if err := verifySubmit(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagOpenConsumer:
+		if err := verifyOpenConsumer(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagSettle:
+		if err := verifySettle(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagCloseHandle:
+		if err := verifyCloseHandle(v, actionAt, t.depth-1); err != nil {
 			return err
 		}
 	}
@@ -636,6 +758,129 @@ func verifyBye(v *verifier, at, depth int) error {
 	return v.child(t, 2, "failure", false, verifyFailure)
 }
 
+func verifyOpened(v *verifier, at, depth int) error {
+	t, err := v.table("Opened", at, depth, 13)
+	if err != nil {
+		return err
+	}
+	if err := v.scalar(t, 0, "handle", 8); err != nil {
+		return err
+	}
+	if err := v.children(t, 1, "fields", 65536, false, verifyHandleField); err != nil {
+		return err
+	}
+	if err := v.data(t, 2, "arrow", 268435456, true); err != nil {
+		return err
+	}
+	if err := v.data(t, 3, "contract", 64, true); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 4, "batches", 4); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 5, "bytes", 8); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 6, "largest_rows", 4); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 7, "largest_bytes", 8); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 8, "window", 8); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 9, "ack_timeout_nanos", 8); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 10, "backoff_nanos", 8); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 11, "max_backoff_nanos", 8); err != nil {
+		return err
+	}
+	return v.number(t, 12, "admitting", 2, ProblemText)
+}
+
+func verifyOutcome(v *verifier, at, depth int) error {
+	t, err := v.table("Outcome", at, depth, 3)
+	if err != nil {
+		return err
+	}
+	if err := v.number(t, 0, "outcome", 4, ProblemUnknown); err != nil {
+		return err
+	}
+	if err := v.child(t, 1, "failure", false, verifyFailure); err != nil {
+		return err
+	}
+	return v.data(t, 2, "failed", 8192, false)
+}
+
+func verifyAdmission(v *verifier, at, depth int) error {
+	t, err := v.table("Admission", at, depth, 2)
+	if err != nil {
+		return err
+	}
+	if err := v.scalar(t, 0, "handle", 8); err != nil {
+		return err
+	}
+	return v.number(t, 1, "admitting", 2, ProblemText)
+}
+
+func verifyOutput(v *verifier, at, depth int) error {
+	t, err := v.table("Output", at, depth, 9)
+	if err != nil {
+		return err
+	}
+	if err := v.scalar(t, 0, "handle", 8); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 1, "batch", 8); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 2, "attempt", 8); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 3, "tries", 4); err != nil {
+		return err
+	}
+	if err := v.text(t, 4, "relay", 1024, true); err != nil {
+		return err
+	}
+	if err := v.data(t, 5, "branch", 16, false); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 6, "rows", 4); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 7, "unix_nanos", 8); err != nil {
+		return err
+	}
+	return v.data(t, 8, "arrow", 268435456, true)
+}
+
+func verifySettled(v *verifier, at, depth int) error {
+	t, err := v.table("Settled", at, depth, 1)
+	if err != nil {
+		return err
+	}
+	return v.number(t, 0, "settlement", 2, ProblemUnknown)
+}
+
+func verifyHandleEnded(v *verifier, at, depth int) error {
+	t, err := v.table("HandleEnded", at, depth, 3)
+	if err != nil {
+		return err
+	}
+	if err := v.scalar(t, 0, "handle", 8); err != nil {
+		return err
+	}
+	if err := v.number(t, 1, "reason", 8, ProblemUnknown); err != nil {
+		return err
+	}
+	return v.child(t, 2, "failure", false, verifyFailure)
+}
+
 func verifyEvent(v *verifier, at, depth int) error {
 	t, err := v.table("Event", at, depth, 3)
 	if err != nil {
@@ -644,7 +889,7 @@ func verifyEvent(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 0, "request", 8); err != nil {
 		return err
 	}
-	reportTag, reportAt, err := v.union(t, 1, "report", 11, true)
+	reportTag, reportAt, err := v.union(t, 1, "report", 17, true)
 	if err != nil {
 		return err
 	}
@@ -692,6 +937,30 @@ func verifyEvent(v *verifier, at, depth int) error {
 		}
 	case ReportTagPong:
 		if err := verifyPong(v, reportAt, t.depth-1); err != nil {
+			return err
+		}
+	case ReportTagOpened:
+		if err := verifyOpened(v, reportAt, t.depth-1); err != nil {
+			return err
+		}
+	case ReportTagOutcome:
+		if err := verifyOutcome(v, reportAt, t.depth-1); err != nil {
+			return err
+		}
+	case ReportTagAdmission:
+		if err := verifyAdmission(v, reportAt, t.depth-1); err != nil {
+			return err
+		}
+	case ReportTagOutput:
+		if err := verifyOutput(v, reportAt, t.depth-1); err != nil {
+			return err
+		}
+	case ReportTagSettled:
+		if err := verifySettled(v, reportAt, t.depth-1); err != nil {
+			return err
+		}
+	case ReportTagHandleEnded:
+		if err := verifyHandleEnded(v, reportAt, t.depth-1); err != nil {
 			return err
 		}
 	}

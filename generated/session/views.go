@@ -159,6 +159,104 @@ type PingView struct{ at view }
 // CloseView reads a Close of a verified frame.
 type CloseView struct{ at view }
 
+// HandleFieldView reads a HandleField of a verified frame.
+type HandleFieldView struct{ at view }
+
+// Name: Field name.
+func (v HandleFieldView) Name() string { return v.at.text(0) }
+
+// Type: NSPL type in its canonical text, such as VEC<I64>.
+func (v HandleFieldView) Type() string { return v.at.text(1) }
+
+// Optional: Its values may be null.
+func (v HandleFieldView) Optional() bool { return v.at.GetBoolSlot(8, false) }
+
+// Sensitive: It is declared SENSITIVE. Handles carry its values unmasked.
+func (v HandleFieldView) Sensitive() bool { return v.at.GetBoolSlot(10, false) }
+
+// OpenProducerView reads a OpenProducer of a verified frame.
+type OpenProducerView struct{ at view }
+
+// Domain: Domain name.
+func (v OpenProducerView) Domain() string { return v.at.text(0) }
+
+// Ingestor: Ingestor name.
+func (v OpenProducerView) Ingestor() string { return v.at.text(1) }
+
+// Fields: If any are given, the fields must be these.
+// The index must be below FieldsLen.
+func (v OpenProducerView) Fields(i int) HandleFieldView { return HandleFieldView{v.at.childAt(2, i)} }
+
+// FieldsLen is the number of elements of Fields.
+func (v OpenProducerView) FieldsLen() int { return v.at.count(2) }
+
+// Contract: If it is given, the contract must be this one.
+func (v OpenProducerView) Contract() []byte { return v.at.data(3) }
+
+// Batches: Wanted credit: batches without an outcome.
+func (v OpenProducerView) Batches() uint32 { return v.at.GetUint32Slot(12, 0) }
+
+// Bytes: Wanted credit: the bytes of their Arrow streams.
+func (v OpenProducerView) Bytes() uint64 { return v.at.GetUint64Slot(14, 0) }
+
+// SubmitView reads a Submit of a verified frame.
+type SubmitView struct{ at view }
+
+// Handle: Handle number from Opened.
+func (v SubmitView) Handle() uint64 { return v.at.GetUint64Slot(4, 0) }
+
+// Arrow: A complete Arrow IPC stream: schema and one record batch.
+func (v SubmitView) Arrow() []byte { return v.at.data(1) }
+
+// Resumes: This is the first batch that a pause has refused. Until it comes, all later ones are refused too.
+func (v SubmitView) Resumes() bool { return v.at.GetBoolSlot(8, false) }
+
+// OpenConsumerView reads a OpenConsumer of a verified frame.
+type OpenConsumerView struct{ at view }
+
+// Domain: Domain name.
+func (v OpenConsumerView) Domain() string { return v.at.text(0) }
+
+// Emitter: Emitter name.
+func (v OpenConsumerView) Emitter() string { return v.at.text(1) }
+
+// Fields: If any are given, the fields must be these.
+// The index must be below FieldsLen.
+func (v OpenConsumerView) Fields(i int) HandleFieldView { return HandleFieldView{v.at.childAt(2, i)} }
+
+// FieldsLen is the number of elements of Fields.
+func (v OpenConsumerView) FieldsLen() int { return v.at.count(2) }
+
+// Contract: If it is given, the contract must be this one.
+func (v OpenConsumerView) Contract() []byte { return v.at.data(3) }
+
+// Batches: Wanted credit: attempts that are neither settled nor revoked.
+func (v OpenConsumerView) Batches() uint32 { return v.at.GetUint32Slot(12, 0) }
+
+// Bytes: Wanted credit: the bytes of their Arrow streams.
+func (v OpenConsumerView) Bytes() uint64 { return v.at.GetUint64Slot(14, 0) }
+
+// SettleView reads a Settle of a verified frame.
+type SettleView struct{ at view }
+
+// Handle: Handle number from Opened.
+func (v SettleView) Handle() uint64 { return v.at.GetUint64Slot(4, 0) }
+
+// Attempt: Attempt from Output.
+func (v SettleView) Attempt() uint64 { return v.at.GetUint64Slot(6, 0) }
+
+// Verdict: The verdict. All but Working return the credit.
+func (v SettleView) Verdict() Verdict { return Verdict(v.at.GetByteSlot(8, 0)) }
+
+// Reason: For Reject. It appears in error records and logs.
+func (v SettleView) Reason() string { return v.at.text(3) }
+
+// CloseHandleView reads a CloseHandle of a verified frame.
+type CloseHandleView struct{ at view }
+
+// Handle: Handle number from Opened.
+func (v CloseHandleView) Handle() uint64 { return v.at.GetUint64Slot(4, 0) }
+
 // RequestView reads a Request of a verified frame.
 type RequestView struct{ at view }
 
@@ -242,6 +340,36 @@ func (v RequestView) ActionPing() PingView {
 	return PingView{child}
 }
 
+// ActionOpenProducer reads the variant *OpenProducer.
+func (v RequestView) ActionOpenProducer() OpenProducerView {
+	child, _ := v.at.child(2)
+	return OpenProducerView{child}
+}
+
+// ActionSubmit reads the variant *Submit.
+func (v RequestView) ActionSubmit() SubmitView {
+	child, _ := v.at.child(2)
+	return SubmitView{child}
+}
+
+// ActionOpenConsumer reads the variant *OpenConsumer.
+func (v RequestView) ActionOpenConsumer() OpenConsumerView {
+	child, _ := v.at.child(2)
+	return OpenConsumerView{child}
+}
+
+// ActionSettle reads the variant *Settle.
+func (v RequestView) ActionSettle() SettleView {
+	child, _ := v.at.child(2)
+	return SettleView{child}
+}
+
+// ActionCloseHandle reads the variant *CloseHandle.
+func (v RequestView) ActionCloseHandle() CloseHandleView {
+	child, _ := v.at.child(2)
+	return CloseHandleView{child}
+}
+
 // FailureFieldView reads a FailureField of a verified frame.
 type FailureFieldView struct{ at view }
 
@@ -298,7 +426,7 @@ func (v SessionLimitsView) FrameBytes() uint64 { return v.at.GetUint64Slot(4, 0)
 // Commands: Commands that may wait or run at once.
 func (v SessionLimitsView) Commands() uint32 { return v.at.GetUint32Slot(6, 0) }
 
-// Inspections: Complete, SelectDomain and ListDomains requests that may wait or run at once.
+// Inspections: Complete, SelectDomain, ListDomains, OpenProducer and OpenConsumer requests that may wait or run at once.
 func (v SessionLimitsView) Inspections() uint32 { return v.at.GetUint32Slot(8, 0) }
 
 // Subscriptions: Subscriptions that may be open at once.
@@ -685,6 +813,129 @@ func (v ByeView) Failure() (FailureView, bool) {
 	return FailureView{child}, ok
 }
 
+// OpenedView reads a Opened of a verified frame.
+type OpenedView struct{ at view }
+
+// Handle: Number of the handle, never reused in its session.
+func (v OpenedView) Handle() uint64 { return v.at.GetUint64Slot(4, 0) }
+
+// Fields: The fields of its batches, in order.
+// The index must be below FieldsLen.
+func (v OpenedView) Fields(i int) HandleFieldView { return HandleFieldView{v.at.childAt(1, i)} }
+
+// FieldsLen is the number of elements of Fields.
+func (v OpenedView) FieldsLen() int { return v.at.count(1) }
+
+// Arrow: The same as an Arrow IPC stream, whose record batch has no rows.
+func (v OpenedView) Arrow() []byte { return v.at.data(2) }
+
+// Contract: Digest of the fields, the mode and the routes, without FLUSH.
+func (v OpenedView) Contract() []byte { return v.at.data(3) }
+
+// Batches: Granted credit in batches.
+func (v OpenedView) Batches() uint32 { return v.at.GetUint32Slot(12, 0) }
+
+// Bytes: Granted credit in bytes; at least largest_bytes.
+func (v OpenedView) Bytes() uint64 { return v.at.GetUint64Slot(14, 0) }
+
+// LargestRows: Most rows of one batch.
+func (v OpenedView) LargestRows() uint32 { return v.at.GetUint32Slot(16, 0) }
+
+// LargestBytes: Most bytes of the Arrow stream of one batch.
+func (v OpenedView) LargestBytes() uint64 { return v.at.GetUint64Slot(18, 0) }
+
+// Window: Batches under way: of all producers of the ingestor, or of one relay and branch of the emitter.
+func (v OpenedView) Window() uint64 { return v.at.GetUint64Slot(20, 0) }
+
+// AckTimeoutNanos: ACK TIMEOUT in nanoseconds.
+func (v OpenedView) AckTimeoutNanos() int64 { return v.at.GetInt64Slot(22, 0) }
+
+// BackoffNanos: First delay of the RETRY POLICY in nanoseconds.
+func (v OpenedView) BackoffNanos() int64 { return v.at.GetInt64Slot(24, 0) }
+
+// MaxBackoffNanos: Longest delay of the RETRY POLICY in nanoseconds.
+func (v OpenedView) MaxBackoffNanos() int64 { return v.at.GetInt64Slot(26, 0) }
+
+// Admitting: Whether a producer may submit now.
+func (v OpenedView) Admitting() bool { return v.at.GetBoolSlot(28, false) }
+
+// OutcomeView reads a Outcome of a verified frame.
+type OutcomeView struct{ at view }
+
+// Outcome: What became of the batch.
+func (v OutcomeView) Outcome() BatchOutcome { return BatchOutcome(v.at.GetByteSlot(4, 0)) }
+
+// Failure: Why, unless it is Completed. For Failed, that of the first failed row.
+// The second result tells whether it is present.
+func (v OutcomeView) Failure() (FailureView, bool) {
+	child, ok := v.at.child(1)
+	return FailureView{child}, ok
+}
+
+// Failed: For Failed: row i has failed if bit i % 8 of byte i / 8 is set, counted from the lowest.
+func (v OutcomeView) Failed() []byte { return v.at.data(2) }
+
+// AdmissionView reads a Admission of a verified frame.
+type AdmissionView struct{ at view }
+
+// Handle: Handle number.
+func (v AdmissionView) Handle() uint64 { return v.at.GetUint64Slot(4, 0) }
+
+// Admitting: Whether the producer may submit now.
+func (v AdmissionView) Admitting() bool { return v.at.GetBoolSlot(6, false) }
+
+// OutputView reads a Output of a verified frame.
+type OutputView struct{ at view }
+
+// Handle: Handle number.
+func (v OutputView) Handle() uint64 { return v.at.GetUint64Slot(4, 0) }
+
+// Batch: The same whenever this batch is offered again. Rows that their source repeats form new batches.
+func (v OutputView) Batch() uint64 { return v.at.GetUint64Slot(6, 0) }
+
+// Attempt: Names this offer in Settle; new each time.
+func (v OutputView) Attempt() uint64 { return v.at.GetUint64Slot(8, 0) }
+
+// Tries: How often the batch was sent, this time included.
+func (v OutputView) Tries() uint32 { return v.at.GetUint32Slot(10, 0) }
+
+// Relay: The relay that the rows came from.
+func (v OutputView) Relay() string { return v.at.text(4) }
+
+// Branch: Digest of their branch; empty for an unbranched relay.
+func (v OutputView) Branch() []byte { return v.at.data(5) }
+
+// Rows: Number of rows.
+func (v OutputView) Rows() uint32 { return v.at.GetUint32Slot(16, 0) }
+
+// UnixNanos: Domain time at which the batch was made, in nanoseconds since the Unix epoch.
+func (v OutputView) UnixNanos() int64 { return v.at.GetInt64Slot(18, 0) }
+
+// Arrow: A complete Arrow IPC stream: schema and one record batch.
+func (v OutputView) Arrow() []byte { return v.at.data(8) }
+
+// SettledView reads a Settled of a verified frame.
+type SettledView struct{ at view }
+
+// Settlement: Whether the verdict counts.
+func (v SettledView) Settlement() Settlement { return Settlement(v.at.GetByteSlot(4, 0)) }
+
+// HandleEndedView reads a HandleEnded of a verified frame.
+type HandleEndedView struct{ at view }
+
+// Handle: Handle number.
+func (v HandleEndedView) Handle() uint64 { return v.at.GetUint64Slot(4, 0) }
+
+// Reason: Why it ended.
+func (v HandleEndedView) Reason() HandleEnd { return HandleEnd(v.at.GetByteSlot(6, 0)) }
+
+// Failure: For RightLost and Violation.
+// The second result tells whether it is present.
+func (v HandleEndedView) Failure() (FailureView, bool) {
+	child, ok := v.at.child(2)
+	return FailureView{child}, ok
+}
+
 // EventView reads a Event of a verified frame.
 type EventView struct{ at view }
 
@@ -760,6 +1011,42 @@ func (v EventView) ReportBye() ByeView {
 func (v EventView) ReportPong() PongView {
 	child, _ := v.at.child(2)
 	return PongView{child}
+}
+
+// ReportOpened reads the variant *Opened.
+func (v EventView) ReportOpened() OpenedView {
+	child, _ := v.at.child(2)
+	return OpenedView{child}
+}
+
+// ReportOutcome reads the variant *Outcome.
+func (v EventView) ReportOutcome() OutcomeView {
+	child, _ := v.at.child(2)
+	return OutcomeView{child}
+}
+
+// ReportAdmission reads the variant *Admission.
+func (v EventView) ReportAdmission() AdmissionView {
+	child, _ := v.at.child(2)
+	return AdmissionView{child}
+}
+
+// ReportOutput reads the variant *Output.
+func (v EventView) ReportOutput() OutputView {
+	child, _ := v.at.child(2)
+	return OutputView{child}
+}
+
+// ReportSettled reads the variant *Settled.
+func (v EventView) ReportSettled() SettledView {
+	child, _ := v.at.child(2)
+	return SettledView{child}
+}
+
+// ReportHandleEnded reads the variant *HandleEnded.
+func (v EventView) ReportHandleEnded() HandleEndedView {
+	child, _ := v.at.child(2)
+	return HandleEndedView{child}
 }
 
 // FrameView reads a Frame of a verified frame.

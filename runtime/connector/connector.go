@@ -5,22 +5,28 @@ import (
 	"errors"
 	"time"
 
+	"github.com/apache/arrow-go/v18/arrow"
+
 	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/clock"
+	"nervix/runtime/columnar"
 	"nervix/runtime/columnar/header"
 	"nervix/runtime/net/socket"
 	"nervix/runtime/store/content"
 	"nervix/runtime/watermark"
 )
 
-// Payloads is a group of records as they arrived. Exactly one of Records and Lines is set.
+// Payloads is a group of records as they arrived. Exactly one of Records, Lines and Record is set.
 type Payloads struct {
 	// Records holds one record per element.
 	Records [][]byte
 	// Lines holds newline-separated records; blank lines are no records.
 	Lines []byte
+	// Record holds rows that need no codec, one for each record. Its columns have exactly the types of the ingestor's
+	// schema, and the graph keeps them.
+	Record arrow.RecordBatch
 	// Positions tells where each of Records lies at its source; nil when the source has no such
 	// positions.
 	Positions []Position
@@ -37,6 +43,9 @@ type Payloads struct {
 
 // Size returns the bytes of the records, without headers.
 func (p *Payloads) Size() int {
+	if p.Record != nil {
+		return int(columnar.Bytes(p.Record.Columns()))
+	}
 	total := len(p.Lines)
 	for _, record := range p.Records {
 		total += len(record)
@@ -165,6 +174,8 @@ type Message struct {
 	Attributes *Attributes
 	// Row stands in for the payload of a sink that takes rows.
 	Row *Row
+	// Batch describes the payload for a BatchSink.
+	Batch *Batch
 }
 
 // Attributes are what an emitted record has beside its payload and headers.

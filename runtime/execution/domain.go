@@ -199,6 +199,9 @@ func (d *Domain) publishSnapshot(env *node.Environment) {
 	s.describeState(d.held)
 	d.snapshot.Store(s)
 	d.watch(previous, s)
+	if d.config.Handles != nil {
+		d.config.Handles.Follow(env.Revision, d.layout.runs)
+	}
 }
 
 // start runs the tasks and the upkeep; sources wait for Host.Activate.

@@ -38,12 +38,22 @@ type Endpoints interface {
 	Replace(domain string, running *revision.ExecutionRevision)
 }
 
+// Handles are the producers and consumers of the node's client steps.
+type Handles interface {
+	// Follow is told of each revision before its new tasks start, and after those that it lacks have stopped.
+	Follow(installed *revision.ExecutionRevision, runs func(revision.Identity) bool)
+	// End tells that nothing of a domain runs here any more, and whether that is because the node stops.
+	End(domain string, stopping bool)
+}
+
 // Config is what a host runs with.
 type Config struct {
 	// Node is the name of this node.
 	Node       string
 	Connectors connector.Registry
 	Endpoints  Endpoints
+	// Handles may be nil if Connectors has no client steps.
+	Handles Handles
 	// Content holds the resources that revisions bind.
 	Content content.Library
 	Secrets content.Secrets
@@ -333,6 +343,7 @@ func (h *Host) rebuild(ctx context.Context, barrier pause.Barrier, s *slot, desi
 	d, err := build(ctx, &h.config, desired, s.held, s.subscriptions)
 	if err != nil {
 		forgetDomain(&h.config, desired.Domain)
+		h.endHandles(desired.Domain)
 		return outcome, (&failure.BuildFailed{Domain: desired.Domain}).WithCause(err)
 	}
 	d.moveSubscriptions()
@@ -371,7 +382,16 @@ func (h *Host) end(ctx context.Context, barrier pause.Barrier, s *slot, withdraw
 	}
 	abandoned := s.current.stop(ctx, barrier, h.config.DrainTimeout, reason, s.force)
 	h.publish(s, nil)
+	if withdraw {
+		h.endHandles(s.domain)
+	}
 	return Outcome{Abandoned: abandoned}
+}
+
+func (h *Host) endHandles(domain string) {
+	if h.config.Handles != nil {
+		h.config.Handles.End(domain, h.Closed())
+	}
 }
 
 // Activate lets the sources of a prepared revision deliver and waits for their startup boundary and for the state of

@@ -47,15 +47,18 @@ func (d *Domain) outstanding() *outstanding {
 	for i := range d.revision.Nodes {
 		identity := d.revision.Nodes[i].Identity
 		if emitter := d.steps[identity].emitter; emitter != nil && !emitter.Task.Idle() {
-			fmt.Fprintf(&o.publishing, ", emitter '%s': %s", identity.Name, publishing(emitter.Readiness()))
+			fmt.Fprintf(&o.publishing, ", emitter '%s': %s", identity.Name, publishing(emitter))
 		}
 	}
 	return o
 }
 
 // publishing names what a busy emitter does.
-func publishing(link *node.Readiness) string {
-	if link != nil && link.Err != nil {
+func publishing(emitter *node.Emitter) string {
+	if emitter.Unattended() {
+		return "no consumer"
+	}
+	if link := emitter.Readiness(); link != nil && link.Err != nil {
 		return "retrying_infrastructure"
 	}
 	return "publishing"

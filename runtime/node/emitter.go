@@ -25,7 +25,7 @@ import (
 )
 
 // emitter constructs records, encodes them and publishes them until each is settled. While
-// confirmations or retries are pending it does not consume its relays.
+// confirmations or retries are pending it does not consume its relays, unless its sink takes batches.
 type emitter struct {
 	noHooks
 	task      *Task
@@ -56,6 +56,7 @@ type emitter struct {
 	diversion  diversion
 	refusals   refusals
 	table      *tableRows // nil unless the sink takes rows
+	offers     offers
 }
 
 // recordWidth returns the number of buffered columns that are published: fields, headers and attributes.
@@ -153,10 +154,15 @@ func (e *emitter) publishParts(ctx context.Context, parts []*batch.Batch) {
 
 // publish encodes a batch and brings every record to an end. What a program makes leaves in parts.
 func (e *emitter) publish(ctx context.Context, b *batch.Batch) {
+	e.awaitConsumers(ctx, e.offers.full)
 	for b != nil {
 		sending, allowed := e.diversion.begin(ctx)
 		if !allowed {
 			e.diversion.add(e.origin.restore(b)...)
+			return
+		}
+		if e.offers.sink != nil {
+			e.offerAll(ctx, sending, b)
 			return
 		}
 		if e.table != nil {
@@ -417,13 +423,14 @@ func (e *emitter) partial(b *batch.Batch, failed []failedRow) []arrow.Array {
 
 // deadline is given in wall time, which is the clock of the task.
 func (e *emitter) deadline() (int64, bool) {
-	if e.diversion.due() {
+	if e.diversion.due() || e.collectable() {
 		return 0, true
 	}
 	return e.buffer.Deadline()
 }
 
 func (e *emitter) tick(ctx context.Context, _ int64) bool {
+	e.collect(ctx)
 	e.replay(ctx)
 	e.publishDue(ctx)
 	return false
@@ -436,6 +443,7 @@ func (e *emitter) drop(keys []*branch.Key) {
 func (e *emitter) flush(ctx context.Context) {
 	e.replay(ctx)
 	e.publishAll(ctx)
+	e.awaitConsumers(ctx, func() bool { return true })
 }
 
 func (e *emitter) publishAll(ctx context.Context) {
@@ -443,6 +451,7 @@ func (e *emitter) publishAll(ctx context.Context) {
 }
 
 func (e *emitter) stop(err error) {
+	e.task.giveUpAll(e.withdraw(), err)
 	e.refusals.end(e.task.notices)
 	e.diversion.take(func(_ int, b *batch.Batch) { e.task.giveUp(b, err) })
 	e.task.giveUpAll(e.buffer.TakeAll(), err)
@@ -451,9 +460,11 @@ func (e *emitter) stop(err error) {
 // held is the number of rows that wait to be published.
 func (e *emitter) held() int {
 	if e.diversion.on.Load() {
-		return e.buffer.Rows()
+		return e.buffer.Rows() + e.offers.rows
 	}
-	return e.buffer.Rows() + e.diversion.rows
+	return e.buffer.Rows() + e.offers.rows + e.diversion.rows
 }
 
-func (e *emitter) unpublished() int64 { return e.buffer.Bytes() + e.publishing + e.diversion.bytes }
+func (e *emitter) unpublished() int64 {
+	return e.buffer.Bytes() + e.publishing + e.diversion.bytes + e.offers.bytes
+}

@@ -64,6 +64,7 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 		return nil, openingFailure(planned.Identity, err)
 	}
 	work.sink = sink
+	work.offers.bind(sink.current(), plan.Sink, output)
 	if fault != nil {
 		work.unready(fault, 0, 0)
 	}

@@ -66,6 +66,14 @@ func (o *origin) carry(columns []arrow.Array, input int, frame *program.Frame, s
 	return columns
 }
 
+// numbers returns the input of each row of a buffered batch; nil if there is only one.
+func (o *origin) numbers(b *batch.Batch) []int32 {
+	if len(o.inputs) == 1 {
+		return nil
+	}
+	return b.Columns[len(b.Columns)-1].(*array.Int32).Int32Values()
+}
+
 // restore returns the input rows of a buffered batch in order. It takes over the batch.
 func (o *origin) restore(b *batch.Batch) []inherited {
 	rows := &batch.Batch{Schema: o.inputs[0].relay.Schema, Rows: b.Rows, Low: b.Low, High: b.High, Keys: b.Keys, Acks: b.Acks}
@@ -77,7 +85,7 @@ func (o *origin) restore(b *batch.Batch) []inherited {
 	}
 	var list []inherited
 	var run []int32
-	numbers := b.Columns[len(b.Columns)-1].(*array.Int32).Int32Values()
+	numbers := o.numbers(b)
 	for row, input := range numbers {
 		if run = append(run, int32(row)); row+1 == len(numbers) || numbers[row+1] != input {
 			list, run = append(list, inherited{int(input), rows.Split(run)[0]}), nil

@@ -58,6 +58,8 @@ type ingestor struct {
 	// checksTime tells that a row can be refused for its event time.
 	checksTime bool
 	refusals   *refusalRoute // nil without ON GENERAL ERROR SEND TO
+	// shown writes the rows of producers for that route, because they come without a payload.
+	shown codec.Encoder
 
 	mu     sync.Mutex
 	shared *decoded      // the group that small payloads join
@@ -127,6 +129,8 @@ func (n *ingestor) Admit(ctx context.Context, payloads connector.Payloads) (conn
 // admitPart decodes and queues the next records: all of them, unless their rows swell.
 func (n *ingestor) admitPart(ctx context.Context, a *arrivals) error {
 	switch {
+	case a.Record != nil:
+		return n.admitRecord(ctx, a)
 	case a.stopped:
 		return ctx.Err()
 	case n.checksTime && a.Piece != nil:

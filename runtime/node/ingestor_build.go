@@ -48,6 +48,7 @@ func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, 
 	if err := work.compileDecoder(builder.input); err != nil {
 		builder.fault(err)
 	}
+	builder.fault(work.compileShown(builder.input))
 	work.positions, work.headers = builder.readsMetadata, builder.readsHeaders
 	work.topic = revision.VisitSource[string](plan.Source, sourcePlace{env.Revision})
 	if builder.err != nil {

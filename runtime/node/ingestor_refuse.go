@@ -135,11 +135,12 @@ func (n *ingestor) refuseUntimely(group *decoded, row int, err error, share ack.
 		return
 	}
 	n.countFailure(n.failures.timestamp)
-	if last := len(group.refused) - 1; last >= 0 && group.refused[last].same(&group.originals[row]) {
+	kept := n.originalOf(group, row)
+	if last := len(group.refused) - 1; last >= 0 && group.refused[last].same(&kept) {
 		share.Resolve(nil) // its payload is sent once, and keeps the record open until then
 		return
 	}
-	group.refused = append(group.refused, refusedRecord{group.originals[row], "timestamp", err, group.arrived[row], share, 0})
+	group.refused = append(group.refused, refusedRecord{kept, "timestamp", err, group.arrived[row], share, 0})
 }
 
 // timeVerdict tells a waiting sender which rows the task refused for their event time. The task checks them,

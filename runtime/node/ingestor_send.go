@@ -53,6 +53,10 @@ func (sourcePlace) VisitMQTTSource(s *revision.MQTTSource) string   { return s.T
 func (sourcePlace) VisitNatsSource(s *revision.NatsSource) string   { return s.Subject }
 func (sourcePlace) VisitRedisSource(s *revision.RedisSource) string { return s.Channel }
 
+func (p sourcePlace) VisitClientSource(s *revision.ClientSource) string {
+	return p.Schemas[s.Exchange.Schema].Name
+}
+
 // A URL may hold a login, so a web source is named by its client.
 func (p sourcePlace) VisitHTTPSource(s *revision.HTTPSource) string { return p.Clients[s.Client].Name }
 

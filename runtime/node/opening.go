@@ -73,7 +73,7 @@ func makeSource(ctx context.Context, env *Environment, task *Task, plan *revisio
 }
 
 // openSink opens the sink of an emitter, or one that tries with every delivery; then fault tells why.
-func openSink(ctx context.Context, env *Environment, task *Task, plan *revision.Emitter) (opened connector.Sink, fault, err error) {
+func openSink(ctx context.Context, env *Environment, task *Task, plan *revision.Emitter) (opened *reopeningSink, fault, err error) {
 	task.notices = newNotices(env, task.identity)
 	declared := driver.UseSink(plan.Sink).Client
 	sink := &reopeningSink{emitter: task.identity.Name, lost: task.loseQueued, opener: opener[connector.Sink]{

@@ -7,6 +7,14 @@ figures:
   - {name: PingDivisor, value: 4, doc: "The divisor of that silence that gives the least time between two pings of a client."}
   - {name: UnansweredPings, value: 16, doc: "The number of Ping frames of a session whose Pong may wait to be sent."}
   - {name: PipesPerPeer, value: 8, doc: "The number of sessions that a node passes on to one other node."}
+  - {name: SessionHandles, value: 32, doc: "The number of producers that a session may have, and likewise of consumers."}
+  - {name: CreditBatches, value: 1024, doc: "The largest credit of a handle in batches."}
+  - {name: SessionCreditBytes, value: 33554432, doc: "The credit of all producers of a session, and likewise of its consumers."}
+  - {name: NodeCreditBytes, value: 134217728, doc: "The credit of all producers of a node, and likewise of its consumers."}
+  - {name: SubmissionRows, value: 65536, doc: "The number of rows that a submitted batch may have."}
+  - {name: SubmissionFrameBytes, value: 4194304, doc: "The size of the frame of a submitted batch, unless the limit of all frames is lower."}
+  - {name: KeptVerdicts, value: 1024, doc: "The number of verdicts that a consumer can repeat."}
+  - {name: WaitingBytes, value: 134217728, doc: "The size of the batches that wait for consumers on a node, from which emitters hold their relays back."}
 
 # The Arrow type of each NSPL type. A test of runtime/columnar holds the
 # engine to it.

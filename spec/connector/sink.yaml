@@ -156,6 +156,7 @@ sinks:
     headers: true
   - variant: ClientSink
     name: CLIENT
+    runs: true
     doc: Records that client programs consume.
     mode: {field: Mode, offered: [ACK]}
     codec: FORBIDDEN

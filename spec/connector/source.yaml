@@ -166,6 +166,7 @@ sources:
     codec: true
   - variant: ClientSource
     name: CLIENT
+    runs: true
     doc: Records that client programs publish.
     entities: [CLIENT]
     mode: {field: Mode, offered: [ACK SEQUENTIAL, ACK PARALLEL], ungrouped: true}

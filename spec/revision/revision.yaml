@@ -307,6 +307,21 @@ structs:
   - name: KafkaSource
     doc: Kafka topic.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}, {name: ConsumerGroup, type: "?string", doc: Group that keeps the offsets; absent when the domain owns them.}, {name: Instances, type: u64, doc: Consumers.}, {name: Tombstones, type: Tombstones, doc: The rule for records without a value.}]
+  - name: Exchange
+    doc: What a step and its producers or consumers agree on.
+    fields:
+      - {name: Schema, type: u32, doc: Index in Schemas.}
+      - {name: Types, type: "[]string", doc: The type of each field in NSPL.}
+      - {name: Contract, type: bytes, doc: "Digest of the fields, the mode and the routes. Handles outlive a change that keeps it."}
+  - name: ClientSource
+    doc: Batches that producers submit. The codec of the ingestor is derived, and reads files in a replay.
+    fields: [{name: Exchange, type: Exchange, doc: With the producers.}]
+  - name: ClientSink
+    doc: Batches that consumers take. The codec of the emitter is derived, and shows the rows in a replay.
+    fields:
+      - {name: Exchange, type: Exchange, doc: With the consumers.}
+      - {name: MaxMessages, type: u64, doc: Most rows of a batch.}
+      - {name: MaxBytes, type: u64, doc: Most bytes of the Arrow stream of a batch.}
   - name: Quiesce
     doc: What the external source meets during a hold.
     fields: [{name: Mode, type: QuiesceMode, doc: The mode.}, {name: MaxBytes, type: u64, doc: Bound of BUFFER.}, {name: Overflow, type: Overflow, doc: Treatment of a full BUFFER.}, {name: RetryAfter, type: i64, doc: Nanoseconds told by REJECT.}]
@@ -490,7 +505,7 @@ structs:
       - {name: Nodes, type: "[]Node", doc: "Every node, also those placed elsewhere."}
 unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire, TextWire]}
-  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource]}
+  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource]}
   - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest, Inference]}
-  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink]}
+  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink, ClientSink]}
   - {name: Plan, doc: The typed plan of a node., variants: [RelayNode, Ingestor, Processor, Emitter]}

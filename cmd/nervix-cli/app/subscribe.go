@@ -102,6 +102,17 @@ func (a *application) subscribe(ctx context.Context, wanted *subscribing) error 
 	if err != nil {
 		return err
 	}
+	return a.receive(ctx, wanted, func(ctx context.Context, c *client.Client, talk *runner.Runner, received *int) error {
+		subscription, err := talk.Subscribe(ctx, text)
+		if err != nil {
+			return err
+		}
+		return a.follow(ctx, c, subscription, wanted.count, received)
+	})
+}
+
+// receive runs what shows and counts rows, within the count and the timeout that are wanted.
+func (a *application) receive(ctx context.Context, wanted *subscribing, show func(context.Context, *client.Client, *runner.Runner, *int) error) error {
 	ctx, stop := a.Interruptible(ctx)
 	defer stop()
 	if wanted.timeout > 0 {
@@ -110,12 +121,8 @@ func (a *application) subscribe(ctx context.Context, wanted *subscribing) error 
 		defer cancel()
 	}
 	received := 0
-	err = a.connected(ctx, func(ctx context.Context, c *client.Client, talk *runner.Runner) error {
-		subscription, err := talk.Subscribe(ctx, text)
-		if err != nil {
-			return err
-		}
-		return a.follow(ctx, c, subscription, wanted.count, &received)
+	err := a.connected(ctx, func(ctx context.Context, c *client.Client, talk *runner.Runner) error {
+		return show(ctx, c, talk, &received)
 	})
 	switch {
 	case err == nil:

@@ -82,6 +82,17 @@ func (l *Log) Statement(e Event) {
 		"transaction", e.Transaction, "reference", e.Reference)
 }
 
+// Handle writes the line of a producer or consumer that was opened, or denied.
+func (l *Log) Handle(user, address, domain, kind, step string, err error) {
+	if l == nil {
+		return
+	}
+	if errors.Is(err, failure.CodePermissionDenied) {
+		l.Metrics.PermissionDeniedTotal.Inc()
+	}
+	l.write("user", user, "address", address, "domain", domain, "kind", kind, "subject", step, "result", resultOf(err))
+}
+
 // Login writes the line of a login. Token is the name of its token, if it had one.
 func (l *Log) Login(user, address, token string, err error) {
 	if l == nil || err != nil && l.failed.Add(1) > failedLogins {

@@ -13,6 +13,7 @@ import (
 	"nervix/controlplane/session"
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
+	"nervix/runtime/handle"
 )
 
 // Password is what the scripted handler accepts for every user.
@@ -28,6 +29,7 @@ type Handler struct {
 	OnComplete     func(ctx context.Context, text string, cursor int, domain string) (wire.Completions, error)
 	OnSelectDomain func(ctx context.Context, domain string) (wire.Result, error)
 	OnListDomains  func(ctx context.Context) ([]wire.Domain, error)
+	OnOpenHandle   func(step handle.Step, client handle.Client) (handle.Handle, error)
 	OnClosed       func(clean bool)
 
 	mu     sync.Mutex
@@ -126,6 +128,13 @@ func (c *conversation) ListDomains(ctx context.Context) ([]wire.Domain, error) {
 		return nil, nil
 	}
 	return c.handler.OnListDomains(ctx)
+}
+
+func (c *conversation) OpenHandle(_ context.Context, step handle.Step, client handle.Client) (handle.Handle, error) {
+	if c.handler.OnOpenHandle == nil {
+		return nil, &failure.StepUnavailable{Subject: step.String()}
+	}
+	return c.handler.OnOpenHandle(step, client)
 }
 
 func (c *conversation) Closed(clean bool) {

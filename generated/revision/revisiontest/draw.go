@@ -1550,6 +1550,54 @@ func DrawKafkaSource(t *rapid.T, depth int) *revision.KafkaSource {
 	}
 }
 
+// Exchange draws values of any shape.
+func Exchange() *rapid.Generator[*revision.Exchange] {
+	return rapid.Custom(func(t *rapid.T) *revision.Exchange {
+		return DrawExchange(t, canonicaltest.Depth)
+	})
+}
+
+// DrawExchange draws a value that nests freely for depth levels.
+func DrawExchange(t *rapid.T, depth int) *revision.Exchange {
+	return &revision.Exchange{
+		Schema: rapid.Uint32().Draw(t, "Schema"),
+		Types: canonicaltest.List(t, "Types", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Types")
+		}),
+		Contract: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Contract"),
+	}
+}
+
+// ClientSource draws values of any shape.
+func ClientSource() *rapid.Generator[*revision.ClientSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.ClientSource {
+		return DrawClientSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawClientSource draws a value that nests freely for depth levels.
+func DrawClientSource(t *rapid.T, depth int) *revision.ClientSource {
+	return &revision.ClientSource{
+		Exchange: *DrawExchange(t, depth-1),
+	}
+}
+
+// ClientSink draws values of any shape.
+func ClientSink() *rapid.Generator[*revision.ClientSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.ClientSink {
+		return DrawClientSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawClientSink draws a value that nests freely for depth levels.
+func DrawClientSink(t *rapid.T, depth int) *revision.ClientSink {
+	return &revision.ClientSink{
+		Exchange:    *DrawExchange(t, depth-1),
+		MaxMessages: rapid.Uint64().Draw(t, "MaxMessages"),
+		MaxBytes:    rapid.Uint64().Draw(t, "MaxBytes"),
+	}
+}
+
 // Quiesce draws values of any shape.
 func Quiesce() *rapid.Generator[*revision.Quiesce] {
 	return rapid.Custom(func(t *rapid.T) *revision.Quiesce {
@@ -2278,7 +2326,10 @@ func Source() *rapid.Generator[revision.Source] {
 
 // DrawSource draws a value that nests freely for depth levels.
 func DrawSource(t *rapid.T, depth int) revision.Source {
-	variants := 7
+	variants := 8
+	if depth <= 0 {
+		variants = 7
+	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Source") {
 	case 0:
 		return DrawEndpointSource(t, depth-1)
@@ -2292,8 +2343,10 @@ func DrawSource(t *rapid.T, depth int) revision.Source {
 		return DrawRedisSource(t, depth-1)
 	case 5:
 		return DrawHTTPSource(t, depth-1)
-	default:
+	case 6:
 		return DrawWebsocketsSource(t, depth-1)
+	default:
+		return DrawClientSource(t, depth-1)
 	}
 }
 
@@ -2341,7 +2394,10 @@ func Sink() *rapid.Generator[revision.Sink] {
 
 // DrawSink draws a value that nests freely for depth levels.
 func DrawSink(t *rapid.T, depth int) revision.Sink {
-	variants := 7
+	variants := 8
+	if depth <= 0 {
+		variants = 7
+	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Sink") {
 	case 0:
 		return DrawKafkaSink(t, depth-1)
@@ -2355,8 +2411,10 @@ func DrawSink(t *rapid.T, depth int) revision.Sink {
 		return DrawMQTTSink(t, depth-1)
 	case 5:
 		return DrawRedisSink(t, depth-1)
-	default:
+	case 6:
 		return DrawHTTPSink(t, depth-1)
+	default:
+		return DrawClientSink(t, depth-1)
 	}
 }
 

@@ -1281,6 +1281,34 @@ struct KafkaSource {
   # The rule for records without a value.
 }
 
+struct Exchange {
+  # What a step and its producers or consumers agree on.
+  schema @0 :UInt32;
+  # Index in Schemas.
+  types @1 :List(Text);
+  # The type of each field in NSPL.
+  contract @2 :Data;
+  # Digest of the fields, the mode and the routes. Handles outlive a change that keeps it.
+}
+
+struct ClientSource {
+  # Batches that producers submit. The codec of the ingestor is derived, and reads files in a
+  # replay.
+  exchange @0 :Exchange;
+  # With the producers.
+}
+
+struct ClientSink {
+  # Batches that consumers take. The codec of the emitter is derived, and shows the rows in a
+  # replay.
+  exchange @0 :Exchange;
+  # With the consumers.
+  maxMessages @1 :UInt64;
+  # Most rows of a batch.
+  maxBytes @2 :UInt64;
+  # Most bytes of the Arrow stream of a batch.
+}
+
 struct Quiesce {
   # What the external source meets during a hold.
   mode @0 :QuiesceMode;
@@ -1754,6 +1782,7 @@ struct Source {
     redisSource @5 :RedisSource;
     httpSource @6 :HTTPSource;
     websocketsSource @7 :WebsocketsSource;
+    clientSource @8 :ClientSource;
   }
 }
 
@@ -1786,6 +1815,7 @@ struct Sink {
     mqttSink @5 :MQTTSink;
     redisSink @6 :RedisSink;
     httpSink @7 :HTTPSink;
+    clientSink @8 :ClientSink;
   }
 }
 

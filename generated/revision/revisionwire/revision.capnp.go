@@ -9911,6 +9911,267 @@ func NewKafkaSource_List(s *capnp.Segment, sz int32) (KafkaSource_List, error) {
 	return capnp.StructList[KafkaSource](l), err
 }
 
+type Exchange capnp.Struct
+
+// Exchange_TypeID is the unique identifier for the type Exchange.
+const Exchange_TypeID = 0x900f3c985b33b439
+
+func NewExchange(s *capnp.Segment) (Exchange, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Exchange(st), err
+}
+
+func NewRootExchange(s *capnp.Segment) (Exchange, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return Exchange(st), err
+}
+
+func ReadRootExchange(msg *capnp.Message) (Exchange, error) {
+	root, err := msg.Root()
+	return Exchange(root.Struct()), err
+}
+
+func (s Exchange) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Exchange) DecodeFromPtr(p capnp.Ptr) Exchange {
+	return Exchange(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Exchange) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Exchange) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Exchange) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Exchange) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Exchange) Schema() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s Exchange) SetSchema(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s Exchange) Types() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Exchange) HasTypes() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Exchange) SetTypes(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewTypes sets the types field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Exchange) NewTypes(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+func (s Exchange) Contract() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return []byte(p.Data()), err
+}
+
+func (s Exchange) HasContract() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Exchange) SetContract(v []byte) error {
+	return capnp.Struct(s).SetData(1, v)
+}
+
+// Exchange_List is a list of Exchange.
+type Exchange_List = capnp.StructList[Exchange]
+
+// NewExchange creates a new list of Exchange.
+func NewExchange_List(s *capnp.Segment, sz int32) (Exchange_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[Exchange](l), err
+}
+
+type ClientSource capnp.Struct
+
+// ClientSource_TypeID is the unique identifier for the type ClientSource.
+const ClientSource_TypeID = 0x90b134183249fb05
+
+func NewClientSource(s *capnp.Segment) (ClientSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ClientSource(st), err
+}
+
+func NewRootClientSource(s *capnp.Segment) (ClientSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ClientSource(st), err
+}
+
+func ReadRootClientSource(msg *capnp.Message) (ClientSource, error) {
+	root, err := msg.Root()
+	return ClientSource(root.Struct()), err
+}
+
+func (s ClientSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ClientSource) DecodeFromPtr(p capnp.Ptr) ClientSource {
+	return ClientSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ClientSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ClientSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ClientSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ClientSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ClientSource) Exchange() (Exchange, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Exchange(p.Struct()), err
+}
+
+func (s ClientSource) HasExchange() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientSource) SetExchange(v Exchange) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewExchange sets the exchange field to a newly
+// allocated Exchange struct, preferring placement in s's segment.
+func (s ClientSource) NewExchange() (Exchange, error) {
+	ss, err := NewExchange(capnp.Struct(s).Segment())
+	if err != nil {
+		return Exchange{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// ClientSource_List is a list of ClientSource.
+type ClientSource_List = capnp.StructList[ClientSource]
+
+// NewClientSource creates a new list of ClientSource.
+func NewClientSource_List(s *capnp.Segment, sz int32) (ClientSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[ClientSource](l), err
+}
+
+type ClientSink capnp.Struct
+
+// ClientSink_TypeID is the unique identifier for the type ClientSink.
+const ClientSink_TypeID = 0x9b235147462684ed
+
+func NewClientSink(s *capnp.Segment) (ClientSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return ClientSink(st), err
+}
+
+func NewRootClientSink(s *capnp.Segment) (ClientSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return ClientSink(st), err
+}
+
+func ReadRootClientSink(msg *capnp.Message) (ClientSink, error) {
+	root, err := msg.Root()
+	return ClientSink(root.Struct()), err
+}
+
+func (s ClientSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ClientSink) DecodeFromPtr(p capnp.Ptr) ClientSink {
+	return ClientSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ClientSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ClientSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ClientSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ClientSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ClientSink) Exchange() (Exchange, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Exchange(p.Struct()), err
+}
+
+func (s ClientSink) HasExchange() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientSink) SetExchange(v Exchange) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewExchange sets the exchange field to a newly
+// allocated Exchange struct, preferring placement in s's segment.
+func (s ClientSink) NewExchange() (Exchange, error) {
+	ss, err := NewExchange(capnp.Struct(s).Segment())
+	if err != nil {
+		return Exchange{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ClientSink) MaxMessages() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s ClientSink) SetMaxMessages(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s ClientSink) MaxBytes() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s ClientSink) SetMaxBytes(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// ClientSink_List is a list of ClientSink.
+type ClientSink_List = capnp.StructList[ClientSink]
+
+// NewClientSink creates a new list of ClientSink.
+func NewClientSink_List(s *capnp.Segment, sz int32) (ClientSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[ClientSink](l), err
+}
+
 type Quiesce capnp.Struct
 
 // Quiesce_TypeID is the unique identifier for the type Quiesce.
@@ -14961,10 +15222,11 @@ const (
 	Source_Which_redisSource      Source_Which = 5
 	Source_Which_httpSource       Source_Which = 6
 	Source_Which_websocketsSource Source_Which = 7
+	Source_Which_clientSource     Source_Which = 8
 )
 
 func (w Source_Which) String() string {
-	const s = "noneendpointSourcenatsSourcekafkaSourcemqttSourceredisSourcehttpSourcewebsocketsSource"
+	const s = "noneendpointSourcenatsSourcekafkaSourcemqttSourceredisSourcehttpSourcewebsocketsSourceclientSource"
 	switch w {
 	case Source_Which_none:
 		return s[0:4]
@@ -14982,6 +15244,8 @@ func (w Source_Which) String() string {
 		return s[60:70]
 	case Source_Which_websocketsSource:
 		return s[70:86]
+	case Source_Which_clientSource:
+		return s[86:98]
 
 	}
 	return "Source_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -15255,6 +15519,38 @@ func (s Source) NewWebsocketsSource() (WebsocketsSource, error) {
 	ss, err := NewWebsocketsSource(capnp.Struct(s).Segment())
 	if err != nil {
 		return WebsocketsSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Source) ClientSource() (ClientSource, error) {
+	if capnp.Struct(s).Uint16(0) != 8 {
+		panic("Which() != clientSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ClientSource(p.Struct()), err
+}
+
+func (s Source) HasClientSource() bool {
+	if capnp.Struct(s).Uint16(0) != 8 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetClientSource(v ClientSource) error {
+	capnp.Struct(s).SetUint16(0, 8)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewClientSource sets the clientSource field to a newly
+// allocated ClientSource struct, preferring placement in s's segment.
+func (s Source) NewClientSource() (ClientSource, error) {
+	capnp.Struct(s).SetUint16(0, 8)
+	ss, err := NewClientSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return ClientSource{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err
@@ -15671,10 +15967,11 @@ const (
 	Sink_Which_mqttSink     Sink_Which = 5
 	Sink_Which_redisSink    Sink_Which = 6
 	Sink_Which_httpSink     Sink_Which = 7
+	Sink_Which_clientSink   Sink_Which = 8
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSink"
+	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -15692,6 +15989,8 @@ func (w Sink_Which) String() string {
 		return s[50:59]
 	case Sink_Which_httpSink:
 		return s[59:67]
+	case Sink_Which_clientSink:
+		return s[67:77]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -15965,6 +16264,38 @@ func (s Sink) NewHttpSink() (HTTPSink, error) {
 	ss, err := NewHTTPSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return HTTPSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) ClientSink() (ClientSink, error) {
+	if capnp.Struct(s).Uint16(0) != 8 {
+		panic("Which() != clientSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ClientSink(p.Struct()), err
+}
+
+func (s Sink) HasClientSink() bool {
+	if capnp.Struct(s).Uint16(0) != 8 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetClientSink(v ClientSink) error {
+	capnp.Struct(s).SetUint16(0, 8)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewClientSink sets the clientSink field to a newly
+// allocated ClientSink struct, preferring placement in s's segment.
+func (s Sink) NewClientSink() (ClientSink, error) {
+	capnp.Struct(s).SetUint16(0, 8)
+	ss, err := NewClientSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return ClientSink{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

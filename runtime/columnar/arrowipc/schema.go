@@ -1,6 +1,8 @@
 package arrowipc
 
 import (
+	"cmp"
+	"errors"
 	"strconv"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -65,6 +67,9 @@ func (r *schemaReader) fields(t table, slot, depth int) ([]arrow.Field, error) {
 			return nil, err
 		}
 		if fields[i], err = r.field(member, depth); err != nil {
+			if foreign, is := errors.AsType[*TypeError](err); is {
+				foreign.Column = i // the outermost call is the last
+			}
 			return nil, err
 		}
 	}
@@ -91,7 +96,7 @@ func (r *schemaReader) field(t table, depth int) (arrow.Field, error) {
 		return field, err
 	}
 	if dictionary, err := t.field(4, 4); err != nil || dictionary != 0 {
-		return field, malformed("dictionaries are not accepted")
+		return field, &TypeError{Type: "dictionary"}
 	}
 	if field.Metadata, err = documentMark(t); err != nil {
 		return field, err
@@ -107,10 +112,9 @@ func (r *schemaReader) field(t table, depth int) (arrow.Field, error) {
 		field.Type, err = listType(kind, details, children[0])
 		return field, err
 	}
-	if len(children) != 0 {
-		return field, malformed("a scalar has no children")
+	if field.Type, err = scalarType(kind, details); err == nil && len(children) != 0 {
+		err = malformed("a scalar has no children")
 	}
-	field.Type, err = scalarType(kind, details)
 	return field, err
 }
 
@@ -198,6 +202,30 @@ func scalarType(kind int64, details table) (arrow.DataType, error) {
 		if unit == int64(arrow.Nanosecond) {
 			return &arrow.TimestampType{Unit: arrow.Nanosecond, TimeZone: zone}, nil
 		}
+		if unit >= 0 && unit < int64(arrow.Nanosecond) {
+			return nil, &TypeError{Type: "timestamp[" + arrow.TimeUnit(unit).String() + "]"}
+		}
 	}
-	return nil, malformed("a column type is not accepted")
+	return nil, &TypeError{Type: cmp.Or(foreignTypes[kind], "unknown")}
 }
+
+// foreignTypes names the members of Arrow's Type union that libraries write and NSPL lacks.
+var foreignTypes = map[int64]string{
+	1: "null", typeFloatingPoint: "float16", 4: "binary", 7: "decimal", 8: "date", 9: "time", 11: "interval", 13: "struct", 14: "union",
+	15: "fixed_size_binary", 17: "map", 18: "duration", 19: "large_binary", 20: "large_utf8", 21: "large_list", 22: "run_end_encoded",
+	23: "binary_view", 24: "utf8_view", 25: "list_view", 26: "large_list_view",
+}
+
+// TypeError is the ErrMalformed of a column with a type that no NSPL type maps to.
+type TypeError struct {
+	// Column counts the fields of the schema from 0. Type may be that of its elements.
+	Column int
+	Type   string
+}
+
+func (e *TypeError) Error() string {
+	return fault("a column type is not accepted: " + e.Type).Error()
+}
+
+// Is makes the error an ErrMalformed.
+func (e *TypeError) Is(target error) bool { return target == ErrMalformed }

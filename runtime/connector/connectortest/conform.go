@@ -33,14 +33,18 @@ type Server interface {
 }
 
 // Conform runs the suite for every source and sink that runs. It looks for leaked goroutines, so no other test
-// may run beside it.
+// may run beside it. A connector that exchanges Arrow batches instead of payloads has no fixture.
 func Conform(t *testing.T, fixtures driver.Set[SourceFixture, SinkFixture]) {
 	driver.Each(fixtures,
 		func(source *driver.Source, fixture SourceFixture) {
-			t.Run(source.Name+" source", func(t *testing.T) { conformSource(t, source, fixture) })
+			if fixture != nil {
+				t.Run(source.Name+" source", func(t *testing.T) { conformSource(t, source, fixture) })
+			}
 		},
 		func(sink *driver.Sink, fixture SinkFixture) {
-			t.Run(sink.Name+" sink", func(t *testing.T) { conformSink(t, sink, fixture) })
+			if fixture != nil {
+				t.Run(sink.Name+" sink", func(t *testing.T) { conformSink(t, sink, fixture) })
+			}
 		},
 	)
 }

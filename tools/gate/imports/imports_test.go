@@ -41,6 +41,8 @@ var guarded = []struct {
 	{"runtime/connector/servertest", []string{"runtime/connector/*/*test"}},
 	// The server owns the listeners of the endpoints.
 	{"runtime/connector/intake", []string{"controlplane/server", "cmd", "tools"}},
+	// It also brings sessions and client steps together.
+	{"runtime/connector/application", []string{"controlplane/server", "cmd", "tools"}},
 	// The engine reaches connectors through the registry, and no connector knows another.
 	{"runtime/connector/*", []string{"cmd", "tools"}},
 	// The client library and the server share only what has a package of its own.

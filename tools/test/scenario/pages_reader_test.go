@@ -113,6 +113,8 @@ func (r *reader) enter(command, shown string) {
 		r.serve(command, shown, r.moveCluster(strings.Fields(command)[3])...)
 	case strings.Contains(command, " subscribe "):
 		require.NoError(r.t, r.ports.subscribed(func() error { r.open(strings.TrimSuffix(command, " &"), shown); return nil }))
+	case strings.Contains(command, " consume "): // its rows wait for it
+		r.open(strings.TrimSuffix(command, " &"), shown)
 	case strings.HasPrefix(command, "kcat "):
 		r.compare(r.t, command, shown, r.kcat(command))
 	case strings.HasPrefix(command, "nats "):

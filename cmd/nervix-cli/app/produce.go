@@ -1,0 +1,169 @@
+package app
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/spf13/cobra"
+
+	"nervix/cmd/nervix-cli/datafile"
+	"nervix/cmd/nervix-cli/output"
+	"nervix/cmd/nervix-cli/replay"
+	"nervix/cmd/nervix-cli/runner"
+	"nervix/controlplane/client"
+	"nervix/generated/failure"
+	wire "nervix/generated/session"
+)
+
+const aboutProduce = `Produce sends files to an ingestor FROM CLIENT, in order, and ends when the graph has
+acknowledged every row. It reads what run reads; without a file, standard input.
+It waits through pauses, moves and STOP. It never sends a row twice.
+
+Exit codes: 0 all rows are completed; 1 some records failed, and the others are completed, or
+the producer was refused; 5 the outcome of some rows is not known; 130 interrupted.`
+
+// producing is one run of produce.
+type producing struct {
+	*application
+	reading  reading
+	producer *client.Producer
+	// sent are the batches whose outcomes were not looked at, oldest first.
+	sent []sentBatch
+	// shown is the most failures that are printed.
+	shown, printed    int
+	completed, failed int
+}
+
+type sentBatch struct {
+	*client.Pending
+	file string
+	rows int
+}
+
+func (a *application) produceCommand() *cobra.Command {
+	p := &producing{application: a}
+	command := &cobra.Command{
+		Use: "produce INGESTOR [FILE...]", Short: "Send files to a client ingestor", Long: aboutProduce, Args: cobra.MinimumNArgs(1),
+		Example: "  nervix-cli --domain sales produce orders_in monday.csv tuesday.parquet",
+		RunE: func(c *cobra.Command, args []string) error {
+			if c.Flags().Changed("type") {
+				return misuse("--type does not go with produce: the ingestor declares the types")
+			}
+			options, err := p.reading.options(c.Flags().Changed)
+			if err != nil {
+				return err
+			}
+			options.Notice = a.printer.Remark
+			files := args[1:]
+			if len(files) == 0 && a.InTerminal {
+				return misuse("name a file to read, or pipe records in")
+			} else if len(files) == 0 {
+				files = []string{datafile.Standard}
+			}
+			ctx, stop := a.Interruptible(c.Context())
+			defer stop()
+			return a.connected(ctx, func(ctx context.Context, c *client.Client, _ *runner.Runner) error {
+				return p.run(ctx, c, args[0], options, files)
+			})
+		},
+	}
+	flags := command.Flags()
+	flags.SortFlags = false
+	flags.StringVar(&p.reading.format, "in-format", "", "Format of the inputs: "+formats(datafile.Read)+".")
+	p.reading.declare(flags)
+	flags.Lookup("type").Hidden = true
+	flags.IntVar(&p.shown, "failures", 20, "Failed records that are named; all are counted.")
+	return command
+}
+
+func (p *producing) run(ctx context.Context, c *client.Client, ingestor string, options datafile.Options, files []string) (err error) {
+	if p.producer, err = c.Producer(ctx, ingestor, client.ProducerOptions{}); err != nil {
+		return output.Because("", err)
+	}
+	defer p.producer.Close(ctx)
+	for i := 0; i < len(files) && err == nil; i++ {
+		err = p.file(ctx, options, files[i])
+	}
+	// Also after a failure, so that the count is true. An unknown outcome matters more than what caused it.
+	for len(p.sent) > 0 {
+		if late := p.await(ctx, 0); late != nil && (err == nil || errors.Is(late, failure.ClassOutcomeUnknown)) {
+			err = late
+		}
+	}
+	p.printer.Remark(fmt.Sprintf("%d row(s) completed", p.completed))
+	switch {
+	case err != nil && ctx.Err() != nil:
+		return ended(output.ExitInterrupted)
+	case err != nil:
+		return output.Because("", err)
+	case p.failed > 0:
+		return &failure.RecordsFailed{Count: p.failed}
+	}
+	return nil
+}
+
+func (p *producing) file(ctx context.Context, options datafile.Options, path string) error {
+	in, err := options.Open(ctx, path, p.In)
+	if err != nil {
+		return err
+	}
+	defer in.Close()
+	for record, err := range replay.Records(in, p.producer.Schema(), func(err error) { p.fail(in.Name, 1, err) }) {
+		switch {
+		case err != nil:
+		case record.NumRows() == 0:
+			err = p.await(ctx, 0)
+		default:
+			err = p.send(ctx, in.Name, record)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// send submits rows, in halves if they are too many for one batch.
+func (p *producing) send(ctx context.Context, file string, record arrow.RecordBatch) error {
+	rows := record.NumRows()
+	pending, err := p.producer.Submit(ctx, record)
+	switch {
+	case err == nil:
+		p.sent = append(p.sent, sentBatch{pending, file, int(rows)})
+		return p.await(ctx, int(p.producer.Terms().Batches))
+	case !errors.Is(err, failure.CodeBatchTooLarge):
+		return err
+	case rows == 1:
+		p.fail(file, 1, err)
+		return nil
+	}
+	if err := p.send(ctx, file, record.NewSlice(0, rows/2)); err != nil {
+		return err
+	}
+	return p.send(ctx, file, record.NewSlice(rows/2, rows))
+}
+
+// await counts outcomes until only so many batches are left, or one is neither Completed nor Failed.
+func (p *producing) await(ctx context.Context, left int) error {
+	for len(p.sent) > left {
+		oldest := p.sent[0]
+		p.sent = p.sent[1:]
+		err := oldest.Wait(ctx)
+		if outcome, is := errors.AsType[*client.BatchError](err); is && outcome.Outcome == wire.BatchOutcomeFailed {
+			p.fail(oldest.file, len(outcome.Rows), outcome.Cause)
+			oldest.rows -= len(outcome.Rows)
+		} else if err != nil {
+			return err
+		}
+		p.completed += oldest.rows
+	}
+	return nil
+}
+
+func (p *producing) fail(file string, rows int, err error) {
+	if p.failed, p.printed = p.failed+rows, p.printed+1; p.printed <= p.shown {
+		p.printer.Record(file, output.Because("", err).Failures[0])
+	}
+}

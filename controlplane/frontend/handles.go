@@ -1,0 +1,154 @@
+package frontend
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"nervix/controlplane/access"
+	"nervix/controlplane/planner"
+	"nervix/controlplane/scheduler"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/generated/record"
+	wire "nervix/generated/session"
+	"nervix/generated/statement"
+	"nervix/runtime/handle"
+)
+
+// Handles attaches clients to the steps that run on this node.
+type Handles interface {
+	// Open fails with failure.StepUnavailable for a step that is not installed here.
+	Open(step handle.Step, client handle.Client) (handle.Handle, error)
+}
+
+// guard stands between a session and a step, and lets no row pass once the user has lost the right.
+type guard struct {
+	handle.Client
+	conversation *conversation
+	step         handle.Step
+	// Handle is set before the guard is reviewed or returned.
+	handle.Handle
+	// ended is guarded by the lock of the conversation.
+	ended bool
+}
+
+// OpenHandle implements session.Conversation.
+func (c *conversation) OpenHandle(ctx context.Context, step handle.Step, client handle.Client) (_ handle.Handle, err error) {
+	c.server.catchUp(ctx)
+	g := &guard{Client: client, conversation: c, step: step}
+	if err := g.permitted(); err != nil {
+		g.audit(err)
+		return nil, err
+	}
+	if err := c.server.ownsRunning(step); err != nil {
+		return nil, err
+	}
+	if g.Handle, err = c.server.Handles.Open(step, g); err != nil {
+		return nil, err
+	}
+	g.audit(nil)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if !g.ended {
+		c.handles[g] = struct{}{}
+	}
+	return g, nil
+}
+
+// ownsRunning tells from the committed state why a step takes no handle on this node.
+func (s *Server) ownsRunning(step handle.Step) error {
+	domain, err := s.Commands.View().Domain(step.Domain)
+	if err != nil {
+		return err
+	}
+	graph, err := domain.Graph()
+	if err != nil {
+		return err
+	}
+	key, clause := model.Key{Kind: model.KindIngestor, Name: step.Name}, "FROM CLIENT"
+	if step.Emitter {
+		key.Kind, clause = model.KindEmitter, "TO CLIENT"
+	}
+	m, exists := graph.Find(key)
+	switch placed := scheduler.Find(domain.Schedule, key); {
+	case !exists:
+		return &failure.UnknownModel{Kind: key.Kind.Text(), Model: step.Name, Domain: step.Domain}
+	case !planner.ServesClients(m):
+		return &failure.NoClientStep{Subject: step.String(), Clause: clause}
+	case domain.Record.Status != record.DomainStatusRunning:
+		return &failure.DomainNotRunning{Domain: step.Domain}
+	case placed == nil || placed.Primary == s.Peers.Self:
+		return s.Commands.Down(step.Domain)
+	default:
+		if address := s.Peers.Address(placed.Primary); address != "" && !s.Peers.lost(placed.Primary) {
+			return &failure.OwnerElsewhere{Node: placed.Primary, Address: address, Subject: step.String()}
+		}
+		return &failure.StepUnavailable{Subject: step.String()}
+	}
+}
+
+func (g *guard) action() string {
+	if g.step.Emitter {
+		return "OPEN CONSUMER"
+	}
+	return "OPEN PRODUCER"
+}
+
+func (g *guard) audit(err error) {
+	c := g.conversation
+	c.server.Audit.Handle(c.peer.User, c.peer.Address, g.step.Domain, g.action(), g.step.Name, err)
+}
+
+// permitted asks for CHANGE: a consumer takes rows away from others, and sees leaked values.
+func (g *guard) permitted() error {
+	c := g.conversation
+	if err := c.valid(); err != nil {
+		return err
+	}
+	return access.Require(c.server.Commands.View(), c.peer.User, g.action(), statement.RightChange, g.step.Domain)
+}
+
+func (g *guard) review() {
+	if err := g.permitted(); err != nil {
+		g.Cut(wire.HandleEndRightLost, err)
+	}
+}
+
+func (c *conversation) reviewHandles() {
+	c.mu.Lock()
+	open := slices.Collect(maps.Keys(c.handles))
+	c.mu.Unlock()
+	for _, g := range open {
+		g.review()
+	}
+}
+
+// Submit implements handle.Producer.
+func (g *guard) Submit(stream []byte, resumes bool, answer func(handle.Outcome)) {
+	g.review()
+	g.Handle.(handle.Producer).Submit(stream, resumes, answer)
+}
+
+// Settle implements handle.Consumer.
+func (g *guard) Settle(attempt uint64, verdict wire.Verdict, reason string, answer func(wire.Settlement)) {
+	g.review()
+	g.Handle.(handle.Consumer).Settle(attempt, verdict, reason, answer)
+}
+
+// Output implements handle.Client. It must not call the handle, so the next review revokes what it withholds.
+func (g *guard) Output(output *wire.Output) {
+	if g.permitted() == nil {
+		g.Client.Output(output)
+	}
+}
+
+// Ended implements handle.Client.
+func (g *guard) Ended(reason wire.HandleEnd, cause error) {
+	c := g.conversation
+	c.mu.Lock()
+	g.ended = true
+	delete(c.handles, g)
+	c.mu.Unlock()
+	g.Client.Ended(reason, cause)
+}

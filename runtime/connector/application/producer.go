@@ -1,0 +1,222 @@
+package application
+
+import (
+	"slices"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	wire "nervix/generated/session"
+	"nervix/runtime/handle"
+)
+
+// entrance is a client ingestor with its producers. A source takes their batches while there is one.
+type entrance struct {
+	agreement
+	name string
+	// wake tells the source of a batch, or of room in the window.
+	wake chan struct{}
+
+	producers []*producer // in the order of their turns
+	admitting bool
+	underWay  uint64 // batches that count against the window
+}
+
+// producer implements handle.Producer.
+type producer struct {
+	at     *entrance
+	client handle.Client
+	// queue waits for the source. It is empty while the entrance does not admit.
+	queue []*submission
+	// taken are the batches that the source has, or the graph.
+	taken []*submission
+	// refusing is set from the first batch that a pause refuses until that one comes again. One that was on its way
+	// meanwhile would overtake it.
+	refusing bool
+	ending   *ending
+}
+
+type ending struct {
+	reason wire.HandleEnd
+	cause  error
+}
+
+func (e *ending) err() error {
+	return (&failure.HandleEnded{Reason: e.reason.String()}).WithCause(e.cause)
+}
+
+type submission struct {
+	of     *producer
+	stream []byte
+	answer func(handle.Outcome)
+}
+
+func (e *entrance) open(client handle.Client) (handle.Handle, error) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	terms := e.terms
+	terms.Admitting = e.admitting
+	if _, err := client.Opened(terms); err != nil {
+		return nil, err
+	}
+	p := &producer{at: e, client: client}
+	e.producers = append(e.producers, p)
+	return p, nil
+}
+
+func (e *entrance) adopt(terms handle.Terms) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if !e.replace(terms) {
+		e.endAll(wire.HandleEndContractChanged)
+	}
+}
+
+func (e *entrance) end(reason wire.HandleEnd) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.endAll(reason)
+}
+
+func (e *entrance) endAll(reason wire.HandleEnd) {
+	for _, p := range slices.Clone(e.producers) {
+		p.end(reason, nil)
+	}
+}
+
+func (e *entrance) signal() {
+	select {
+	case e.wake <- struct{}{}:
+	default:
+	}
+}
+
+// next takes the batch whose turn it is, with the terms that it must meet; nil while none waits or the window is full.
+func (e *entrance) next() (*submission, handle.Terms) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if e.underWay >= window(e.terms.Delivery) {
+		return nil, e.terms
+	}
+	p := takeTurn(e.producers, func(p *producer) bool { return len(p.queue) > 0 })
+	if p == nil {
+		return nil, e.terms
+	}
+	s := p.queue[0]
+	p.queue, p.taken = slices.Delete(p.queue, 0, 1), append(p.taken, s)
+	e.underWay++
+	return s, e.terms
+}
+
+func window(delivery revision.Delivery) uint64 { return max(delivery.Window, 1) }
+
+// conclude gives a batch of next its outcome, unless its producer was cut off.
+func (e *entrance) conclude(s *submission, outcome handle.Outcome) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if e.release(s) {
+		s.answer(outcome)
+		s.of.finish()
+	}
+	e.signal()
+}
+
+// release frees the place of a batch in the window, and reports whether its producer still awaits it.
+func (e *entrance) release(s *submission) bool {
+	e.underWay--
+	at := slices.Index(s.of.taken, s)
+	if at >= 0 {
+		s.of.taken = slices.Delete(s.of.taken, at, at+1)
+	}
+	return at >= 0
+}
+
+// resume opens the admission.
+func (e *entrance) resume() {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	e.admitting = true
+	for _, p := range e.producers {
+		p.client.Admission(true)
+	}
+}
+
+// suspend refuses all that waits. bounced is a batch of next that the ingestor did not take; it may be nil.
+func (e *entrance) suspend(bounced *submission) {
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if bounced != nil && e.release(bounced) {
+		bounced.of.queue = slices.Insert(bounced.of.queue, 0, bounced)
+	}
+	if !e.admitting {
+		return
+	}
+	e.admitting = false
+	for _, p := range slices.Clone(e.producers) {
+		p.client.Admission(false)
+		p.refusing = p.refusing || len(p.queue) > 0
+		p.refuseQueue(&failure.AdmissionSuspended{Ingestor: e.name})
+		p.finish()
+	}
+}
+
+// Submit implements handle.Producer.
+func (p *producer) Submit(stream []byte, resumes bool, answer func(handle.Outcome)) {
+	e := p.at
+	e.mu.Lock()
+	defer e.mu.Unlock()
+	if p.ending != nil {
+		answer(handle.NotAdmitted(p.ending.err()))
+		return
+	}
+	if p.refusing = !e.admitting || p.refusing && !resumes; p.refusing {
+		answer(handle.NotAdmitted(&failure.AdmissionSuspended{Ingestor: e.name}))
+		return
+	}
+	p.queue = append(p.queue, &submission{of: p, stream: stream, answer: answer})
+	e.signal()
+}
+
+// End implements handle.Handle.
+func (p *producer) End(reason wire.HandleEnd, cause error) {
+	p.at.mu.Lock()
+	defer p.at.mu.Unlock()
+	p.end(reason, cause)
+}
+
+// Cut implements handle.Handle.
+func (p *producer) Cut(reason wire.HandleEnd, cause error) {
+	p.at.mu.Lock()
+	defer p.at.mu.Unlock()
+	why := (&ending{reason, cause}).err()
+	for _, s := range p.taken {
+		s.answer(handle.Outcome{Kind: wire.BatchOutcomeUnknown, Err: (&failure.BatchUnknown{}).WithCause(why)})
+	}
+	p.taken = nil
+	p.refuseQueue(why)
+	p.end(reason, cause)
+}
+
+func (p *producer) refuseQueue(cause error) {
+	for _, s := range p.queue {
+		s.answer(handle.NotAdmitted(cause))
+	}
+	p.queue = nil
+}
+
+func (p *producer) end(reason wire.HandleEnd, cause error) {
+	if p.ending == nil {
+		p.ending = &ending{reason, cause}
+	}
+	p.finish()
+}
+
+// finish tells the client of an end, once no batch lacks its outcome.
+func (p *producer) finish() {
+	if p.ending == nil || len(p.queue)+len(p.taken) > 0 {
+		return
+	}
+	if at := slices.Index(p.at.producers, p); at >= 0 {
+		p.at.producers = slices.Delete(p.at.producers, at, at+1)
+		p.client.Ended(p.ending.reason, p.ending.cause)
+	}
+}

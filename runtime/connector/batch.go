@@ -1,0 +1,29 @@
+package connector
+
+// BatchSink is a Sink whose messages are Arrow streams of many rows. Its Publish keeps them and returns at once, so
+// that a slow batch holds up no other; each is reported later, through its Batch. Only Attended is safe for concurrent use.
+type BatchSink interface {
+	Sink
+	// Start is the first call. The predecessor of the emitter has stopped by then.
+	Start()
+	// Full reports whether so much waits that the emitter should hold its relays back.
+	Full() bool
+	// Withdraw takes back every batch that is not settled. None of them is reported after the return.
+	Withdraw()
+	// Attended reports whether anybody is there to take batches.
+	Attended() bool
+}
+
+// Batch describes the rows of one message. They are of one relay and branch, whose batches keep their order.
+type Batch struct {
+	Relay string
+	// Branch is the digest of the key; nil for an unbranched relay.
+	Branch []byte
+	Rows   int
+	// Time is the domain time in nanoseconds since the Unix epoch.
+	Time int64
+	// Held is the memory that the batch takes while it waits.
+	Held int64
+	// Settled is called once, from any goroutine: with nil for a success, or with why the rows can never succeed. It must not block.
+	Settled func(rejection error)
+}
