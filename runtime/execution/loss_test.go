@@ -2,6 +2,7 @@ package execution
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -9,6 +10,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/report"
 )
 
 // lossy is in → pass → out → sink, where pass takes its rows attached or detached.
@@ -108,4 +110,7 @@ func TestEvictionCountsWhatItLoses(t *testing.T) {
 	require.Eventually(t, func() bool { return pass.Pending() == 1 }, 5*time.Second, time.Millisecond)
 	b.feed(`{"tenant":"b","amount":2}`)
 	require.Eventually(t, func() bool { return b.lost("evicted") == 1 }, 5*time.Second, time.Millisecond)
+	b.events.mu.Lock()
+	defer b.events.mu.Unlock()
+	require.True(t, slices.ContainsFunc(b.events.events, func(e report.Event) bool { return e.Kind == report.RowLoss && e.Rows == 1 }))
 }

@@ -40,7 +40,9 @@ func (t *Task) lose(rows int, err error) {
 	}
 	loss := metric.LossStopped
 	if errors.Is(err, ack.ErrEvicted) {
-		loss = metric.LossEvicted
+		if loss = metric.LossEvicted; !t.env.Replayed {
+			t.tellLoss(rows, "were discarded: their branch has expired or was evicted", err)
+		}
 	} else {
 		t.lost += rows
 	}

@@ -229,7 +229,7 @@ func (t *Task) stuck() bool {
 // Overtake lets windows close without the rows that the task retains.
 func (t *Task) Overtake() { t.overtaken = true }
 
-// ReportEvicted tells of the rows that were on their way when their branches ended. A server only counts them.
+// ReportEvicted tells of the rows that were on their way when their branches ended. A server tells at once of those that are lost.
 func (t *Task) ReportEvicted() {
 	if t.evicted == 0 {
 		return
