@@ -112,6 +112,27 @@ func TestRowsWithoutAValueAreTold(t *testing.T) {
 	})
 }
 
+func TestValuesWithoutTheListOfEachAreTold(t *testing.T) {
+	const page, other = `{"data":[{"a":1}]}`, `{"errors":["rate limit"]}`
+	each := flags("--each", "data")
+	try(t, map[string]trial{
+		"behind a page": {"a.json", page + " / " + other, each, 0, `{"a":1}`, []string{"value 2 is the first without a list"}},
+		"before one":    {"a.json", `{"data":null} / ` + page, each, 0, `{"a":1}`, []string{"value 1 is the first without a list"}},
+		"an empty list": {"a.json", page + ` / {"data":[]}`, each, 0, `{"a":1}`, nil},
+	})
+}
+
+func TestTimesThatMayMeanOthersAreTold(t *testing.T) {
+	days := func(column string) []string { return flags("--time", column, "--window", "1d", "--out-format", "csv") }
+	on := func(day string) string { return "window_start,count / " + day + "T00:00:00+00:00,1" }
+	try(t, map[string]trial{
+		"the day first":        {"a.csv", "date,v / 12032026,1", days("date"), 0, on("1970-05-20"), []string{"as seconds since 1970"}},
+		"a year of two digits": {"a.csv", "date,v / 260301,1", days("date"), 0, on("1970-01-04"), []string{"as seconds since 1970"}},
+		"a zone in the header": {"a.csv", "Time (GMT-05:00),v / 2026-03-01 22:00:00,1", days("Time (GMT-05:00)"), 0, on("2026-03-01"), []string{"seems to tell a zone"}},
+		"UTC in the header":    {"a.csv", "Time (UTC),v / 2026-03-01 22:00:00,1", days("Time (UTC)"), 0, on("2026-03-01"), nil},
+	})
+}
+
 func TestNumbersThatMayBeVersionsAreTold(t *testing.T) {
 	const versions = "n,v / a,1.10 / b,1.1"
 	told, both := []string{"line 2 has '1.10'", "--type 'v=STRING'"}, `{"n":"a","v":1.1} / {"n":"b","v":1.1}`
@@ -121,6 +142,7 @@ func TestNumbersThatMayBeVersionsAreTold(t *testing.T) {
 		"passed":    {"a.csv", versions, flags("--out-format", "csv"), 0, versions, nil},
 		"corrected": {"a.csv", versions, flags("--type", "v=STRING"), 0, `{"n":"a","v":"1.10"} / {"n":"b","v":"1.1"}`, nil},
 		"confirmed": {"a.csv", versions, flags("--type", "v=F64"), 0, both, nil},
+		"commas":    {"a.csv", "n;v / a;1,10 / b;1,1", nil, 0, both, []string{"line 2 has '1,10'"}},
 		"prices":    {"a.csv", "v / 1.10 / 1.25 / 2.5", nil, 0, `{"v":1.1} / {"v":1.25} / {"v":2.5}`, nil},
 		"a group": {
 			"a.csv", "time,v / 2026-03-01,1.10 / 2026-03-01,1.1", flags("--window", "1d", "--by", "v"), 0,

@@ -2,10 +2,12 @@ package datafile
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"strings"
+	"sync/atomic"
 
 	"github.com/go-json-experiment/json/jsontext"
 
@@ -38,6 +40,9 @@ type elements struct {
 	// values counts them, and lists those that have the list. inList tells that an element or its end is next.
 	values, lists int
 	inList        bool
+	// first is the number of the first value without the list. lacking is that too, once another has had one; any goroutine may read it.
+	first   int
+	lacking atomic.Int64
 }
 
 func newElements(name string, path jsonpath.Path, from io.Reader) *elements {
@@ -56,6 +61,13 @@ func (e *elements) Read(to []byte) (int, error) {
 		}
 	}
 	return e.lines.Read(to)
+}
+
+// tell names the first value that gives no record, as a page with an error among those of an API does.
+func (e *elements) tell(in *Input) {
+	if e != nil && e.lacking.Load() > 0 {
+		in.notice("its value %d is the first without a list at %s, which --each names; such values are left out", e.lacking.Load(), e.path)
+	}
 }
 
 // advance reads an element, or what lies between two.
@@ -77,7 +89,12 @@ func (e *elements) advance() (err error) {
 		e.top = e.decoder.StackDepth()
 	default:
 		e.values++
-		err = e.descend()
+		if err = e.descend(); !e.inList {
+			e.first = cmp.Or(e.first, e.values)
+		}
+		if e.lists > 0 {
+			e.lacking.Store(int64(e.first))
+		}
 	}
 	return err
 }

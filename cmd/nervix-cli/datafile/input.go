@@ -43,6 +43,7 @@ type Input struct {
 	Size int64
 
 	options Options
+	each    *elements // nil without --each
 	// told are the notices that were given.
 	told   []string
 	counts []counts
@@ -124,7 +125,8 @@ func (o Options) Open(ctx context.Context, path string, standard io.Reader) (_ *
 		return nil, err
 	}
 	if o.Each != nil {
-		in.layer(newElements(in.Name, o.Each, in.rest()))
+		in.each = newElements(in.Name, o.Each, in.rest())
+		in.layer(in.each)
 		in.Format, in.lines = JSON, 0
 	}
 	if err := in.fillLines(sniffedLines); err != nil {
@@ -249,6 +251,7 @@ func (in *Input) fill(size int, patience time.Duration) error {
 		}
 		in.idle = in.pipe != nil && n > 0 && !in.pipe.ready(patience)
 	}
+	in.each.tell(in)
 	return nil
 }
 

@@ -351,7 +351,7 @@ func (in *Input) appendObject(to []byte, members []member, cells []cell) []byte 
 		if len(value) == 0 || (value[0]-'0' > 9 || options.Nulls != nil) && options.isNull(value, m.mark) {
 			continue
 		}
-		if m.versions != nil && m.versions.note(value, sight{in, in.lines + 1}) {
+		if m.versions != nil && m.versions.note(value, m.mark, sight{in, in.lines + 1}) {
 			in.notice("%s", shortened(m.inferred.Name, m.versions.found))
 		}
 		switch to = append(to, m.key...); {

@@ -144,9 +144,8 @@ func (t *tally) cell(value []byte, mark byte, guessed bool, at sight) {
 		t.spelled(value, code, 0, at)
 		return
 	}
-	if t.spelled(value, number, mark, at); mark != ',' {
-		t.versions.note(value, at)
-	}
+	t.spelled(value, number, mark, at)
+	t.versions.note(value, mark, at)
 }
 
 var address = regexp.MustCompile(`^\d{1,3}(?:\.\d{1,3}){3}$`)

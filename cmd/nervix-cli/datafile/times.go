@@ -278,8 +278,8 @@ func DoubtfulCount(c *Column) string {
 		return "as microseconds since 1970"
 	case unit == Units["ns"] && c.Largest < 7e17: // FILETIME of Windows and the ticks of .NET
 		return "as nanoseconds since 1970"
-	// Years, days of a spreadsheet, months, hours, and what lies behind the year 2100.
-	case unit == instant.Seconds && (within(1900, 2100) || within(30000, 60000) || within(190001, 210012) ||
+	// Years, days of a spreadsheet, dates of five to eight digits in any order, hours, and what lies behind the year 2100.
+	case unit == instant.Seconds && (within(1900, 2100) || within(1e4, 1e8) ||
 		within(1900010100, 2100000000) && spellsHour || c.Largest > 4.1e9):
 		return asSeconds
 	}

@@ -2,6 +2,7 @@ package datafile
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 
 	"nervix/generated/datatype"
@@ -32,10 +33,10 @@ const (
 	minorSorts
 )
 
-// note takes a cell, and reports whether it is the first that shows such numbers.
-func (v *versions) note(value []byte, at sight) bool {
+// note takes a cell with its decimal mark, and reports whether it is the first that shows such numbers.
+func (v *versions) note(value []byte, mark byte, at sight) bool {
 	major, rest := leadingDigits(bytes.TrimPrefix(value, []byte("-")))
-	minor, rest := leadingDigits(bytes.TrimPrefix(rest, []byte(".")))
+	minor, rest := leadingDigits(bytes.TrimPrefix(rest, []byte{cmp.Or(mark, '.')}))
 	switch {
 	case v.found != nil, len(major)+len(minor) == 0, string(value) == "0": // many programs write 0 so at any width
 		return false
@@ -78,7 +79,7 @@ func shortened(column string, padded *place) string {
 func (f *Inference) versionsOf(m *member) *versions {
 	guessed := !m.inferred.Converted || m.inferred.Readings != nil
 	floats := m.field.Type == revision.WireTypeNumber || m.field.Type == revision.WireTypeObject && m.usual == datatype.KindF64
-	if !guessed || !floats || m.mark == ',' {
+	if !guessed || !floats {
 		return nil
 	}
 	return &f.tallies[f.index[m.inferred.Name]].versions

@@ -20,6 +20,8 @@ var (
 	// timeNames are those under which loggers write a number as the time.
 	timeNames = []string{"time", "ts", "timestamp", "t", "epoch", "__realtime_timestamp"}
 	timeLike  = regexp.MustCompile(`(?:^|_)(?:date|time|datetime|timestamp|ts|hour|minute|zone|timezone|tz|offset)$|_at$`)
+	// namesZone finds what data loggers write into the header, as in "Date Time (GMT-05:00)".
+	namesZone = regexp.MustCompile(`(?:GMT|UTC) ?[-+]0?[1-9]|\b(?:[A-Z]{1,2}[SD]T|[CEW]ET)\b|\b(?:Africa|America|Asia|Australia|Europe|Pacific)/`)
 )
 
 // timeColumns returns the column of the event time, and that of its time of day; -1 where there is none.
@@ -136,6 +138,9 @@ func (s *Short) date(d *Drawn) error {
 	if clock >= 0 {
 		d.input.clock, d.reshaping.Day, d.reshaping.Clock = s.columns[clock].field, column.Name, s.columns[clock].Name
 		d.reshaping.ClockDigits = d.clockDigits(&s.columns[clock])
+	}
+	if s.Times.Zone == nil && namesZone.MatchString(column.Name) {
+		d.remark("the name of '%s' seems to tell a zone, and times without an offset are read as UTC; --zone names theirs", field.Name)
 	}
 	unit, isNumber := datafile.UnitOf(column.Largest), column.Type.Kind <= datatype.KindF64
 	if how := datafile.DoubtfulCount(&column.Column); how != "" && !s.Formatted && !column.Instants {
