@@ -16,7 +16,7 @@ func (c *connection) receive() {
 			break
 		}
 		arrival := &arrival{connection: c, request: event.Request}
-		wire.VisitReport(event.Report, arrival)
+		wire.VisitReport(event.Report, wire.FullReportVisitor(arrival))
 		err = arrival.err
 	}
 	// A violation by the server leaves the stream open; end it.
@@ -41,6 +41,7 @@ func (c *connection) receive() {
 // arrival handles one event. It has one method for every report of the protocol, so that a new
 // report does not compile until it is handled here.
 type arrival struct {
+	wire.EveryReport
 	connection *connection
 	request    uint64
 	err        error

@@ -11,6 +11,7 @@ import (
 // dispatcher sends one request to where it belongs. It has one method for every action of the
 // protocol, so that a new action does not compile until it is handled here.
 type dispatcher struct {
+	wire.EveryAction
 	session *session
 	id      uint64
 	// size is that of the frame, until a job takes it over.

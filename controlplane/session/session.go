@@ -165,7 +165,7 @@ func (s *session) dispatch(data []byte) bool {
 		return false
 	}
 	d := &dispatcher{session: s, id: request.ID, size: len(data)}
-	wire.VisitAction(request.Action, d)
+	wire.VisitAction(request.Action, wire.FullActionVisitor(d))
 	s.in.give(d.size)
 	if d.err != nil {
 		s.violated(d.err)

@@ -128,7 +128,11 @@ func (p *printer) packSlot(f *Field) {
 func (p *printer) packUnion(union *Union) {
 	name := union.Name
 	p.line("// packed%s packs one variant.", name)
-	p.line("type packed%s struct {\npacker *packer\ntag %sTag\noffset flatbuffers.UOffsetT\n}\n", name, name)
+	p.line("type packed%s struct {", name)
+	if len(union.later) > 0 {
+		p.line("Every%s", name)
+	}
+	p.line("packer *packer\ntag %sTag\noffset flatbuffers.UOffsetT\n}\n", name)
 	for i, variant := range union.Variants {
 		p.line("func (u *packed%s) %s(x *%s) {", name, variant.Name, variant.Name)
 		if release := after(union.later, i); release > 0 {

@@ -121,7 +121,7 @@ func (f *Field) unit() string {
 	return "elements"
 }
 
-// union prints the sealed interface, its tags and its exhaustive visitor.
+// union prints the sealed interface, its tags and its visitors.
 func (p *printer) union(union *Union) {
 	name := union.Name
 	p.doc(name, union.Doc)
@@ -140,16 +140,45 @@ func (p *printer) union(union *Union) {
 		p.line("%sTag%s %sTag = %d", name, variant.Name, name, i+1)
 	}
 	p.line(")\n")
-	p.line("// %sVisitor has one method for every variant of %s.", name, name)
-	p.line("type %sVisitor interface {", name)
-	for _, variant := range union.Variants {
-		p.line("// %s receives a *%s.", variant.Name, variant.Name)
-		p.line("%s(*%s)", variant.Name, variant.Name)
+	p.visitors(union)
+}
+
+// visitors prints the visitor of a union. A method that it gained would break the visitors that were written against a
+// release, so later variants are in a second interface, which only those can implement who ask for that.
+func (p *printer) visitors(union *Union) {
+	name, first, later := union.Name, union.Variants, []*Table(nil)
+	methods := func(variants []*Table) {
+		for _, variant := range variants {
+			p.line("// %s receives a *%s.", variant.Name, variant.Name)
+			p.line("%s(*%s)", variant.Name, variant.Name)
+		}
+		p.line("}\n")
 	}
-	p.line("}\n")
+	if len(union.later) == 0 {
+		p.line("// %sVisitor has one method for every variant of %s.", name, name)
+	} else {
+		since := union.later[0]
+		first, later = first[:since.index], first[since.index:]
+		p.line("// %sVisitor has one method for every variant that %s had in release %d.", name, name, since.release)
+		p.line("// The later ones reach only a Full%sVisitor.", name)
+	}
+	p.line("type %sVisitor interface {", name)
+	methods(first)
+	if len(later) > 0 {
+		p.line("// Every%s is embedded by a visitor that shall stop compiling when %s gains a variant.", name, name)
+		p.line("type Every%s struct{}\n", name)
+		p.line("func (Every%s) every%s() {}\n", name, name)
+		p.line("// Full%sVisitor has one method for every variant of %s. It is implemented by embedding Every%s.", name, name, name)
+		p.line("type Full%sVisitor interface {\n%sVisitor\nevery%s()", name, name, name)
+		methods(later)
+	}
 	p.line("// Visit%s calls the visitor's method for the variant. The value must not be nil.", name)
 	p.line("func Visit%s(value %s, visitor %sVisitor) { value.visit%s(visitor) }\n", name, name, name, name)
-	for _, variant := range union.Variants {
+	for _, variant := range first {
 		p.line("func (x *%s) visit%s(visitor %sVisitor) { visitor.%s(x) }\n", variant.Name, name, name, variant.Name)
+	}
+	for _, variant := range later {
+		p.line("func (x *%s) visit%s(visitor %sVisitor) {", variant.Name, name, name)
+		p.line("if full, is := visitor.(Full%sVisitor); is { full.%s(x) }\n}\n", name, variant.Name)
 	}
 }

@@ -123,6 +123,7 @@ func (p *packer) packFrame(x *Frame) flatbuffers.UOffsetT {
 
 // packedContent packs one variant.
 type packedContent struct {
+	EveryContent
 	packer *packer
 	tag    ContentTag
 	offset flatbuffers.UOffsetT

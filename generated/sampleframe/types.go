@@ -45,10 +45,22 @@ const (
 	ContentTagEmpty ContentTag = 2
 )
 
-// ContentVisitor has one method for every variant of Content.
+// ContentVisitor has one method for every variant that Content had in release 1.
+// The later ones reach only a FullContentVisitor.
 type ContentVisitor interface {
 	// Node receives a *Node.
 	Node(*Node)
+}
+
+// EveryContent is embedded by a visitor that shall stop compiling when Content gains a variant.
+type EveryContent struct{}
+
+func (EveryContent) everyContent() {}
+
+// FullContentVisitor has one method for every variant of Content. It is implemented by embedding EveryContent.
+type FullContentVisitor interface {
+	ContentVisitor
+	everyContent()
 	// Empty receives a *Empty.
 	Empty(*Empty)
 }
@@ -58,4 +70,8 @@ func VisitContent(value Content, visitor ContentVisitor) { value.visitContent(vi
 
 func (x *Node) visitContent(visitor ContentVisitor) { visitor.Node(x) }
 
-func (x *Empty) visitContent(visitor ContentVisitor) { visitor.Empty(x) }
+func (x *Empty) visitContent(visitor ContentVisitor) {
+	if full, is := visitor.(FullContentVisitor); is {
+		full.Empty(x)
+	}
+}

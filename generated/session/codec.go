@@ -1529,6 +1529,7 @@ func (p *packer) packFrame(x *Frame) flatbuffers.UOffsetT {
 
 // packedAction packs one variant.
 type packedAction struct {
+	EveryAction
 	packer *packer
 	tag    ActionTag
 	offset flatbuffers.UOffsetT
@@ -1622,6 +1623,7 @@ func (u *packedAction) CloseHandle(x *CloseHandle) {
 
 // packedReport packs one variant.
 type packedReport struct {
+	EveryReport
 	packer *packer
 	tag    ReportTag
 	offset flatbuffers.UOffsetT

@@ -781,7 +781,8 @@ const (
 	ActionTagCloseHandle ActionTag = 17
 )
 
-// ActionVisitor has one method for every variant of Action.
+// ActionVisitor has one method for every variant that Action had in release 1.
+// The later ones reach only a FullActionVisitor.
 type ActionVisitor interface {
 	// Authenticate receives a *Authenticate.
 	Authenticate(*Authenticate)
@@ -805,6 +806,17 @@ type ActionVisitor interface {
 	UploadPart(*UploadPart)
 	// EndUpload receives a *EndUpload.
 	EndUpload(*EndUpload)
+}
+
+// EveryAction is embedded by a visitor that shall stop compiling when Action gains a variant.
+type EveryAction struct{}
+
+func (EveryAction) everyAction() {}
+
+// FullActionVisitor has one method for every variant of Action. It is implemented by embedding EveryAction.
+type FullActionVisitor interface {
+	ActionVisitor
+	everyAction()
 	// Ping receives a *Ping.
 	Ping(*Ping)
 	// OpenProducer receives a *OpenProducer.
@@ -844,17 +856,41 @@ func (x *UploadPart) visitAction(visitor ActionVisitor) { visitor.UploadPart(x) 
 
 func (x *EndUpload) visitAction(visitor ActionVisitor) { visitor.EndUpload(x) }
 
-func (x *Ping) visitAction(visitor ActionVisitor) { visitor.Ping(x) }
+func (x *Ping) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.Ping(x)
+	}
+}
 
-func (x *OpenProducer) visitAction(visitor ActionVisitor) { visitor.OpenProducer(x) }
+func (x *OpenProducer) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.OpenProducer(x)
+	}
+}
 
-func (x *Submit) visitAction(visitor ActionVisitor) { visitor.Submit(x) }
+func (x *Submit) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.Submit(x)
+	}
+}
 
-func (x *OpenConsumer) visitAction(visitor ActionVisitor) { visitor.OpenConsumer(x) }
+func (x *OpenConsumer) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.OpenConsumer(x)
+	}
+}
 
-func (x *Settle) visitAction(visitor ActionVisitor) { visitor.Settle(x) }
+func (x *Settle) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.Settle(x)
+	}
+}
 
-func (x *CloseHandle) visitAction(visitor ActionVisitor) { visitor.CloseHandle(x) }
+func (x *CloseHandle) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.CloseHandle(x)
+	}
+}
 
 // Report: What a server reports.
 // It is implemented by pointers to its variants only.
@@ -905,7 +941,8 @@ const (
 	ReportTagHandleEnded ReportTag = 17
 )
 
-// ReportVisitor has one method for every variant of Report.
+// ReportVisitor has one method for every variant that Report had in release 1.
+// The later ones reach only a FullReportVisitor.
 type ReportVisitor interface {
 	// Welcome receives a *Welcome.
 	Welcome(*Welcome)
@@ -927,6 +964,17 @@ type ReportVisitor interface {
 	Notice(*Notice)
 	// Bye receives a *Bye.
 	Bye(*Bye)
+}
+
+// EveryReport is embedded by a visitor that shall stop compiling when Report gains a variant.
+type EveryReport struct{}
+
+func (EveryReport) everyReport() {}
+
+// FullReportVisitor has one method for every variant of Report. It is implemented by embedding EveryReport.
+type FullReportVisitor interface {
+	ReportVisitor
+	everyReport()
 	// Pong receives a *Pong.
 	Pong(*Pong)
 	// Opened receives a *Opened.
@@ -966,19 +1014,47 @@ func (x *Notice) visitReport(visitor ReportVisitor) { visitor.Notice(x) }
 
 func (x *Bye) visitReport(visitor ReportVisitor) { visitor.Bye(x) }
 
-func (x *Pong) visitReport(visitor ReportVisitor) { visitor.Pong(x) }
+func (x *Pong) visitReport(visitor ReportVisitor) {
+	if full, is := visitor.(FullReportVisitor); is {
+		full.Pong(x)
+	}
+}
 
-func (x *Opened) visitReport(visitor ReportVisitor) { visitor.Opened(x) }
+func (x *Opened) visitReport(visitor ReportVisitor) {
+	if full, is := visitor.(FullReportVisitor); is {
+		full.Opened(x)
+	}
+}
 
-func (x *Outcome) visitReport(visitor ReportVisitor) { visitor.Outcome(x) }
+func (x *Outcome) visitReport(visitor ReportVisitor) {
+	if full, is := visitor.(FullReportVisitor); is {
+		full.Outcome(x)
+	}
+}
 
-func (x *Admission) visitReport(visitor ReportVisitor) { visitor.Admission(x) }
+func (x *Admission) visitReport(visitor ReportVisitor) {
+	if full, is := visitor.(FullReportVisitor); is {
+		full.Admission(x)
+	}
+}
 
-func (x *Output) visitReport(visitor ReportVisitor) { visitor.Output(x) }
+func (x *Output) visitReport(visitor ReportVisitor) {
+	if full, is := visitor.(FullReportVisitor); is {
+		full.Output(x)
+	}
+}
 
-func (x *Settled) visitReport(visitor ReportVisitor) { visitor.Settled(x) }
+func (x *Settled) visitReport(visitor ReportVisitor) {
+	if full, is := visitor.(FullReportVisitor); is {
+		full.Settled(x)
+	}
+}
 
-func (x *HandleEnded) visitReport(visitor ReportVisitor) { visitor.HandleEnded(x) }
+func (x *HandleEnded) visitReport(visitor ReportVisitor) {
+	if full, is := visitor.(FullReportVisitor); is {
+		full.HandleEnded(x)
+	}
+}
 
 // Body: The two directions of a session.
 // It is implemented by pointers to its variants only.
