@@ -286,8 +286,9 @@ func TestStopSaysByeAndWaits(t *testing.T) {
 		return wire.Result{}, ctx.Err()
 	}}
 	server := sessiontest.Start(t, session.DefaultConfig(), handler)
-	r := openRaw(t, server)
+	// It comes first, because a connection that is still being upgraded at the stop may be closed without a word.
 	silent := dialRaw(t, server)
+	r := openRaw(t, server)
 	r.request(1, &wire.Execute{Text: "x"})
 	receive(t, running)
 	server.Stop()

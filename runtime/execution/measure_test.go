@@ -72,7 +72,7 @@ func TestSeriesFollowTheGraphAndEndWithIt(t *testing.T) {
 		require.Positive(t, waiting, series)
 	}
 	capacities := b.measured("nervix_queue_capacity")
-	require.InDelta(t, 8192, capacities["owner=INGESTOR source,queue=decoded_rows"], 0)
+	require.InDelta(t, 2048, capacities["owner=INGESTOR source,queue=decoded_rows"], 0)
 	require.InDelta(t, 16, capacities["owner=JUNCTION pass,queue=node_requests"], 0)
 	require.Len(t, b.measured("nervix_queue_length"), len(capacities))
 

@@ -27,7 +27,6 @@ import (
 // emitter constructs records, encodes them and publishes them until each is settled. While
 // confirmations or retries are pending it does not consume its relays, unless its sink takes batches.
 type emitter struct {
-	noHooks
 	task      *Task
 	plan      *revision.Emitter
 	construct *program.Construction

@@ -121,7 +121,8 @@ func TestJSONAndEnumsOfParquetAreReadAtAnyDepth(t *testing.T) {
 	to, err := os.Create("a.parquet")
 	require.NoError(t, err)
 	writer := file.NewParquetWriter(to, root)
-	group := writer.AppendRowGroup()
+	group, err := writer.AppendRowGroupChecked()
+	require.NoError(t, err)
 	for _, value := range []string{`{"a":1}`, "ON", "x", "[2]", "K", "true", "OFF", "x"} {
 		column, err := group.NextColumn()
 		require.NoError(t, err)

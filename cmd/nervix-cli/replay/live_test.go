@@ -19,6 +19,7 @@ import (
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/cmd/nervix-cli/script"
 	"nervix/controlplane/check"
+	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
@@ -184,6 +185,15 @@ func (s *seen) Report(event report.Event) {
 	}
 }
 
+// untilAsked hears what a replay tells before it is asked: not of the waiting rows that end with their branch.
+type untilAsked struct{ *seen }
+
+func (u untilAsked) Report(event report.Event) {
+	if event.Kind != report.RowLoss || event.Code != string(failure.CodeBranchEvicted) {
+		u.seen.Report(event)
+	}
+}
+
 func (s *seen) Publish(_ context.Context, messages []connector.Message, outcomes []error) {
 	clear(outcomes)
 	for _, message := range messages {
@@ -216,7 +226,7 @@ func live(t *testing.T, plan *Plan, records []timed) (lines []string) {
 		for _, name := range ingestors {
 			sources[name] = &source{ready: make(chan struct{})}
 		}
-		host := execution.NewHost(execution.Config{Endpoints: s, Reporter: s, Metrics: families, DrainTimeout: time.Second, Connectors: connector.Registry{
+		host := execution.NewHost(execution.Config{Endpoints: s, Reporter: untilAsked{s}, Metrics: families, DrainTimeout: time.Second, Connectors: connector.Registry{
 			"ENDPOINT": {OpenSource: func(_ context.Context, c connector.SourceConfig) (connector.Source, error) {
 				return sources[c.Ingestor], nil
 			}},

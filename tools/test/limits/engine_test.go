@@ -63,9 +63,9 @@ func (e *engine) Close(context.Context) error { return nil }
 func (e *engine) Prepare(*revision.ExecutionRevision) (func(), error) { return func() {}, nil }
 func (e *engine) Replace(string, *revision.ExecutionRevision)         {}
 
-// Report fails the test, except for the rows of open windows that end with their branches.
+// Report fails the test, except for the rows that end with their branches.
 func (e *engine) Report(event report.Event) {
-	if event.Kind != report.StateLoss || event.Code != string(failure.CodeBranchEvicted) {
+	if event.Kind != report.StateLoss && event.Kind != report.RowLoss || event.Code != string(failure.CodeBranchEvicted) {
 		e.t.Error(event.Text())
 	}
 }

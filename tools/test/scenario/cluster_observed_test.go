@@ -117,7 +117,7 @@ func nodesTalkThroughOnePort(c *running) {
 		return ports
 	}
 	for _, n := range c.Nodes {
-		own, others := portsOf(n.Session, n.HTTP, n.HTTPS, n.Observability, n.Endpoint), c.Running(n)
+		own, others := portsOf(n.Session, n.Console, n.HTTP, n.HTTPS, n.Observability, n.Endpoint), c.Running(n)
 		// The table is no snapshot, and may leave a socket out. What one look has found stays.
 		listening, dialled := map[string]bool{}, map[string]bool{}
 		c.must(c.Until(c.ctx, func() error {

@@ -31,7 +31,7 @@ func (l *losses) Report(event report.Event) {
 	switch {
 	case event.Kind == report.InternalError, event.Kind == report.StateLoss && event.Code != string(failure.CodeBranchEvicted):
 		l.fail("accounts: %s", event.Text())
-	case event.Kind == report.RowLoss:
+	case event.Kind == report.RowLoss && event.Code != string(failure.CodeBranchEvicted): // records allows for the evicted
 		l.lose(event)
 	case event.Node.Kind == revision.NodeKindIngestor && event.Code == string(new(failure.DecodeFailed).Code()):
 		select {
