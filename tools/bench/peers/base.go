@@ -39,7 +39,7 @@ func (b *bench) against(commit string, chosen *regexp.Regexp) error {
 	}
 	var all []*comparison
 	for i := range rows {
-		if r := &rows[i]; chosen.MatchString(r.name) && !r.guest { // no release runs a guest
+		if r := &rows[i]; chosen.MatchString(r.name) && r.beside == "" { // no release runs a guest or a producer
 			d := b.dataset(b.records(r), r.repeats)
 			base, today := b.nervix(r, "base", tree.Programs), b.nervix(r, "nervix", b.bin)
 			all = append(all, compare(r.name, b.pairs, func() result { return b.run(r, d, base) }, func() result { return b.run(r, d, today) }))

@@ -1,11 +1,9 @@
 package main
 
 import (
-	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strings"
 )
 
 // guestFolder has the module of the rows with a guest, and its compiled form.
@@ -19,28 +17,4 @@ func (b *bench) buildGuest(r *row) {
 	d := b.dataset(leastRecords, false)
 	defer d.close()
 	b.run(r, d, b.nervix(r, "nervix", b.bin))
-}
-
-// guestTable compares the rows with a guest with the same filter in NSPL.
-func (b *bench) guestTable() string {
-	var text strings.Builder
-	plain, compared := b.median(&rows[0], "nervix", cpuOf)
-	for i := range rows {
-		r := &rows[i]
-		cpu, measured := b.median(r, "nervix", cpuOf)
-		if !r.guest || !measured {
-			continue
-		}
-		if text.Len() == 0 {
-			fmt.Fprintf(&text, "\n| row | work | CPU s per million | times %s | peak MB | lost |\n| --- | --- | --: | --: | --: | --: |\n", rows[0].name)
-		}
-		rss, _ := b.median(r, "nervix", rssOf)
-		lost, _ := b.median(r, "nervix", lostOf)
-		times := "-"
-		if compared {
-			times = fmt.Sprintf("%.1f", cpu/plain)
-		}
-		fmt.Fprintf(&text, "| %s | %s | **%.2f** | %s | %.0f | %.0f |\n", r.name, r.work, cpu, times, rss, lost)
-	}
-	return text.String()
 }

@@ -91,7 +91,7 @@ type setting struct {
 	broker      *child
 }
 
-func (b *bench) set(d *dataset) *setting {
+func (b *bench) set(r *row, d *dataset) *setting {
 	id := fmt.Sprint(time.Now().UnixNano())
 	s := &setting{out: filepath.Join(b.dir, "out.ndjson"), topicIn: "in." + id, topicOut: "out." + id}
 	_ = os.Remove(s.out)
@@ -99,6 +99,7 @@ func (b *bench) set(d *dataset) *setting {
 		"IN=" + d.path, "OUT=" + s.out, "HTTP_ADDR=" + intakeAddress, "NATS_URL=nats://" + natsAddress, "KAFKA_ADDR=" + kafkaAddress,
 		"TOPIC_IN=" + s.topicIn, "TOPIC_OUT=" + s.topicOut, "GROUP=group." + id,
 		"GUEST=" + b.guestFolder(), "POSTGRES_URL=" + postgresURL, "MQTT_URL=" + mqttURL, "RECEIVER_URL=http://" + receiverAddress,
+		fmt.Sprint("PER_BATCH=", r.perPost/2), // half of the records are kept
 	}
 	return s
 }
@@ -125,6 +126,8 @@ func (b *bench) openBroker(r *row, d *dataset, s *setting) {
 
 func openSink(r *row, d *dataset, s *setting) *sink {
 	switch r.out {
+	case byArrow:
+		return &sink{} // exchange fills it, once the server runs
 	case byHTTP:
 		return receive(d)
 	case byPostgres:
@@ -140,7 +143,7 @@ func openSink(r *row, d *dataset, s *setting) *sink {
 }
 
 func (b *bench) run(r *row, d *dataset, p *product) result {
-	s := b.set(d)
+	s := b.set(r, d)
 	b.openBroker(r, d, s)
 	defer s.broker.stop()
 	out := openSink(r, d, s)
@@ -170,6 +173,10 @@ func feed(r *row, d *dataset, s *setting, out *sink, process *child, want int64,
 	share := float64(want) / float64(d.facts.records)
 	ahead := func(sent int) bool { return float64(sent)-float64(out.count.Load())/share < inFlight }
 	switch r.in {
+	case byArrow:
+		send := exchange(d, r.perPost, out)
+		from = usageNow(process, s.broker)
+		send()
 	case byHTTP:
 		awaitPort(process, intakeAddress)
 		from = usageNow(process, s.broker)

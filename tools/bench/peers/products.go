@@ -33,9 +33,9 @@ func (b *bench) config(folder, name string) string {
 }
 
 // nervix runs a whole server for rows whose ways in and out are the server's own, and the program
-// engine for the others, and for all when profiles are wanted. Its programs are in the folder bin.
+// engine for the others, and for all but Arrow when profiles are wanted. Its programs are in the folder bin.
 func (b *bench) nervix(r *row, name, bin string) *product {
-	if r.out != byFile && b.profiles == "" {
+	if r.out == byArrow || r.out != byFile && b.profiles == "" {
 		return &product{name, func(s *setting) *child { return b.server(r, s, bin) }}
 	}
 	return &product{name, func(s *setting) *child {

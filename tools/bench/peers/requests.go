@@ -41,19 +41,27 @@ func receive(d *dataset) *sink {
 	return s
 }
 
-// checkBodies fails unless every line is what the filter and the mapping make of its record, once.
 func checkBodies(bodies [][]byte, d *dataset) {
-	seen := make([]bool, d.facts.records)
+	judge := judgeOnce(d)
 	for _, body := range bodies {
 		for line := range bytes.Lines(body) {
-			var got, want item
+			var got item
 			check(json.Unmarshal(line, &got))
-			check(json.Unmarshal(d.record(got.ID), &want))
-			kept := strings.Contains(want.Value, "x")
-			if want.Value, got.TS = strings.ToUpper(want.Value), got.TS.UTC(); got != want || !kept || seen[got.ID] {
-				fatal("a result is wrong or repeated: %.300s", line)
-			}
-			seen[got.ID] = true
+			judge(got)
 		}
+	}
+}
+
+// judgeOnce returns what fails unless a result is what the filter and the mapping make of its record, and comes once.
+func judgeOnce(d *dataset) func(item) {
+	seen := make([]bool, d.facts.records)
+	return func(got item) {
+		var want item
+		check(json.Unmarshal(d.record(got.ID), &want))
+		kept := strings.Contains(want.Value, "x")
+		if want.Value, got.TS = strings.ToUpper(want.Value), got.TS.UTC(); got != want || !kept || seen[got.ID] {
+			fatal("a result is wrong or repeated: %v", got)
+		}
+		seen[got.ID] = true
 	}
 }

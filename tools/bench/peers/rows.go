@@ -5,9 +5,9 @@ type row struct {
 	name, work string
 	in, out    way
 	repeats    bool // the input repeats one record in ten
-	guest      bool // the graph has a WASM processor; no peer is compared
+	guest      bool // the graph has a WASM processor
 	records    int
-	perPost    int // records in one HTTP body
+	perPost    int // records in one HTTP body or Arrow batch
 	expect     func(*facts) int
 	// each judges one line of results; nil counts lines and checks a sample as filtered records.
 	each  func(*sink, []byte)
@@ -16,6 +16,8 @@ type row struct {
 	peer     string
 	recorded recorded
 	target   float64 // times less CPU than the peer
+	// beside names the row that this one is compared with, in place of a peer.
+	beside string
 }
 
 // way is how records reach a product or leave it.
@@ -71,11 +73,23 @@ var rows = []row{
 	},
 	{
 		name: "guest", work: "as w1a, in a guest in Go", in: byFile, out: byFile, guest: true,
-		records: 5_000_000, expect: kept, graph: "guest.nspl",
+		records: 5_000_000, expect: kept, graph: "guest.nspl", beside: "w1a",
 	},
 	{
 		name: "guest-branches", work: "the same in 10,000 branches with state, one row a callback", in: byFile, out: byFile, guest: true,
-		records: 200_000, expect: kept, graph: "guest-branches.nspl",
+		records: 200_000, expect: kept, graph: "guest-branches.nspl", beside: "w1a",
+	},
+	{
+		name: "arrow", work: "as http-out, from a producer to a consumer", in: byArrow, out: byArrow, perPost: 100,
+		records: 2_000_000, expect: kept, graph: "arrow.nspl", beside: "http-out",
+	},
+	{
+		name: "http-large", work: "as http-out, 1,000 lines a POST and 500 a request", in: byHTTP, out: byHTTP, perPost: 1000,
+		records: 3_000_000, expect: kept, graph: "http-out.nspl", beside: "http-out",
+	},
+	{
+		name: "arrow-large", work: "the same from a producer to a consumer", in: byArrow, out: byArrow, perPost: 1000,
+		records: 3_000_000, expect: kept, graph: "arrow.nspl", beside: "http-large",
 	},
 }
 

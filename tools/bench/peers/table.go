@@ -47,7 +47,7 @@ func (b *bench) table() string {
 	for i := range rows {
 		r := &rows[i]
 		cpu, measured := b.median(r, "nervix", cpuOf)
-		if !measured || r.guest {
+		if !measured || r.beside != "" {
 			continue
 		}
 		rss, _ := b.median(r, "nervix", rssOf)
@@ -77,7 +77,7 @@ func (b *bench) table() string {
 		noise = max(noise, b.results[i].noise)
 	}
 	fmt.Fprintf(&text, ". Others used at most %.0f %% of the machine during a run.\n", noise)
-	return text.String() + b.guestTable()
+	return text.String() + b.besideTable()
 }
 
 // speed tells how much longer than recorded Benthos takes on this machine: the least of its rows, to
@@ -127,4 +127,28 @@ func machine() string {
 		}
 	}
 	return fmt.Sprintf("%d cores (%s)%s", runtime.NumCPU(), model, memory)
+}
+
+// besideTable has the rows that are compared with another row of Nervix.
+func (b *bench) besideTable() string {
+	var text strings.Builder
+	for i := range rows {
+		r := &rows[i]
+		cpu, measured := b.median(r, "nervix", cpuOf)
+		if r.beside == "" || !measured {
+			continue
+		}
+		if text.Len() == 0 {
+			text.WriteString("\n| row | work | CPU s per million | times | that of | peak MB | lost |\n| --- | --- | --: | --: | --- | --: | --: |\n")
+		}
+		rss, _ := b.median(r, "nervix", rssOf)
+		lost, _ := b.median(r, "nervix", lostOf)
+		times := "-"
+		other := slices.IndexFunc(rows, func(other row) bool { return other.name == r.beside })
+		if theirs, compared := b.median(&rows[other], "nervix", cpuOf); compared {
+			times = fmt.Sprintf("%.2f", cpu/theirs)
+		}
+		fmt.Fprintf(&text, "| %s | %s | **%.2f** | %s | %s | %.0f | %.0f |\n", r.name, r.work, cpu, times, r.beside, rss, lost)
+	}
+	return text.String()
 }
