@@ -153,6 +153,7 @@ func (s *sink) exchange(ctx context.Context, bare *http.Request, messages []conn
 		return 0, s.unavailable(worded(err))
 	}
 	if !s.repeats(answer) {
+		s.notices.Warn("redirect", "")
 		return answer.StatusCode, nil
 	}
 	switch answer.StatusCode {
@@ -168,10 +169,19 @@ func (s *sink) exchange(ctx context.Context, bare *http.Request, messages []conn
 // follow makes a call, and the calls that 307 and 308 ask for within the origin. Another origin would get the
 // records and the credentials without anybody having named it.
 func (s *sink) follow(ctx context.Context, request *http.Request) (*http.Response, error) {
+	var detour *http.Response
 	for left := mostRedirects; ; left-- {
 		answer, err := s.call(ctx, request)
+		// A gateway sends who is not logged in to a page that answers 200 to anything.
+		if err == nil && detour != nil && answer.StatusCode/100 == 2 && strings.HasPrefix(strings.ToLower(answer.Header.Get("Content-Type")), "text/html") {
+			s.notices.Warn("redirect", "307 leads to a web page, such as that of a login, so the records wait; if it does take them, name it in PATH")
+			return detour, nil
+		}
 		if err != nil || left == 0 || answer.StatusCode != http.StatusTemporaryRedirect && answer.StatusCode != http.StatusPermanentRedirect {
 			return answer, err
+		}
+		if answer.StatusCode == http.StatusTemporaryRedirect {
+			detour = answer
 		}
 		target, err := request.URL.Parse(answer.Header.Get("Location"))
 		if err != nil || origin(target) != origin(s.endpoint) || target.RequestURI() == request.URL.RequestURI() {

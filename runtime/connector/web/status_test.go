@@ -97,6 +97,20 @@ func TestRedirectsAreFollowedWithinTheOrigin(t *testing.T) {
 	require.Len(t, s.got(), 3+1+1+mostRedirects)
 }
 
+func TestALoginPageAcceptsNoRecord(t *testing.T) {
+	for status, want := range map[int]string{http.StatusTemporaryRedirect: "?", http.StatusPermanentRedirect: "+"} {
+		s := receive(t, func(w http.ResponseWriter, r *http.Request, _ string) {
+			if r.URL.Path == "/page" {
+				always(http.StatusOK, "Content-Type", "Text/HTML; charset=utf-8")(w, r, "")
+			} else {
+				always(status, "Location", "/page")(w, r, "")
+			}
+		})
+		require.Equal(t, want, verdicts(publish(t, declared(s.URL), single, message("POST", "/in", "1"))), status)
+		require.Equal(t, "+", verdicts(publish(t, declared(s.URL), single, message("POST", "/page", "1"))))
+	}
+}
+
 // repeating publishes until nothing is left, as an emitter does.
 func repeating(t *testing.T, c *revision.Client, plan revision.HTTPSink, left []connector.Message) {
 	sink, err := OpenSink(t.Context(), connector.SinkConfig{Client: c, Sink: &plan})
