@@ -122,6 +122,14 @@ func TestValuesWithoutTheListOfEachAreTold(t *testing.T) {
 	})
 }
 
+func TestAKeyInTwoSpellingsIsTold(t *testing.T) {
+	const keys = `{"userId":1,"v":1} / {"user_id":1,"v":2}`
+	try(t, map[string]trial{
+		"read":     {"a.json", keys, flags("--where", "user_id = 1", "--fields", "v"), 0, `{"v":2}`, []string{"'user_id' and 'userId' are two fields"}},
+		"not read": {"a.json", keys, flags("--where", "v = 1", "--fields", "v"), 0, `{"v":1}`, nil},
+	})
+}
+
 func TestTimesThatMayMeanOthersAreTold(t *testing.T) {
 	days := func(column string) []string { return flags("--time", column, "--window", "1d", "--out-format", "csv") }
 	on := func(day string) string { return "window_start,count / " + day + "T00:00:00+00:00,1" }
@@ -129,6 +137,10 @@ func TestTimesThatMayMeanOthersAreTold(t *testing.T) {
 		"the day first":        {"a.csv", "date,v / 12032026,1", days("date"), 0, on("1970-05-20"), []string{"as seconds since 1970"}},
 		"a year of two digits": {"a.csv", "date,v / 260301,1", days("date"), 0, on("1970-01-04"), []string{"as seconds since 1970"}},
 		"a zone in the header": {"a.csv", "Time (GMT-05:00),v / 2026-03-01 22:00:00,1", days("Time (GMT-05:00)"), 0, on("2026-03-01"), []string{"seems to tell a zone"}},
+		"a unit in the name":   {"a.csv", "time_ms,v / 1500,1", days("time_ms"), 0, on("1970-01-01"), []string{"another unit than the name says"}},
+		"the right unit":       {"a.csv", "time_ms,v / 1772359200000,1", days("time_ms"), 0, on("2026-03-01"), nil},
+		"a column of zones":    {"a.csv", "time,Time Zone / 2026-03-01 22:00:00,America/Lima", days("time"), 0, on("2026-03-01"), []string{"'time_zone' is not read as a part"}},
+		"a column of PM":       {"a.csv", "time,AM/PM / 2026-03-01 01:00:00,PM", days("time"), 0, on("2026-03-01"), []string{"'am_pm' is not read as a part"}},
 		"UTC in the header":    {"a.csv", "Time (UTC),v / 2026-03-01 22:00:00,1", days("Time (UTC)"), 0, on("2026-03-01"), nil},
 	})
 }

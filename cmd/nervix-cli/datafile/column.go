@@ -70,6 +70,9 @@ type Column struct {
 	version, impossible *place
 }
 
+// Keyed reports whether each record names the column by itself, as in JSON, and no header or schema does for all.
+func (c *Column) Keyed() bool { return c.typed && !c.declared }
+
 // place is a value, and where it stands.
 type place struct {
 	file  string

@@ -94,6 +94,19 @@ func (d *Drawn) tellRivals(flags []string) {
 		rival := slices.IndexFunc(columns, func(c inferred) bool { return strings.EqualFold(c.Name, name) })
 		if meant >= 0 && rival >= 0 && found[0] != '`' {
 			d.remark("%s is the column '%s'; the column '%s' is written %s", name, columns[meant].Name, columns[rival].Name, columns[rival].field)
+		} else if at := slices.IndexFunc(columns, func(c inferred) bool { return c.field == name }); at >= 0 && found[0] != '`' {
+			d.tellTwin(&columns[at])
+		}
+	}
+}
+
+var wordBreaks = strings.NewReplacer("_", "", "-", "", " ", "")
+
+// tellTwin tells of another spelling of a key, as when a program has changed from userId to user_id.
+func (d *Drawn) tellTwin(column *inferred) {
+	for _, other := range d.short.columns {
+		if other.Keyed() && other.Name != column.Name && strings.EqualFold(wordBreaks.Replace(other.Name), wordBreaks.Replace(column.Name)) {
+			d.remark("'%s' and '%s' are two fields; if they mean the same, coalesce(%s, %s) reads both", column.Name, other.Name, column.field, other.field)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -22,6 +23,10 @@ var (
 	timeLike  = regexp.MustCompile(`(?:^|_)(?:date|time|datetime|timestamp|ts|hour|minute|zone|timezone|tz|offset)$|_at$`)
 	// namesZone finds what data loggers write into the header, as in "Date Time (GMT-05:00)".
 	namesZone = regexp.MustCompile(`(?:GMT|UTC) ?[-+]0?[1-9]|\b(?:[A-Z]{1,2}[SD]T|[CEW]ET)\b|\b(?:Africa|America|Asia|Australia|Europe|Pacific)/`)
+	// namesUnit finds the unit in a name such as time_ms. A group has the first letter of its key in datafile.Units; none has for microseconds.
+	namesUnit = regexp.MustCompile(`_(?:([mun])s(?:ecs?)?|(m)illis?(?:econds)?|(n)anos?(?:econds)?|micros?(?:econds)?)$`)
+	// completesTime finds a column with a part of the time that another column lacks.
+	completesTime = regexp.MustCompile(`(?:^|_)(?:am_?pm|meridiem|time_?zone|tz|(?:utc|gmt|tz)_?offset)$`)
 )
 
 // timeColumns returns the column of the event time, and that of its time of day; -1 where there is none.
@@ -143,8 +148,19 @@ func (s *Short) date(d *Drawn) error {
 		d.remark("the name of '%s' seems to tell a zone, and times without an offset are read as UTC; --zone names theirs", field.Name)
 	}
 	unit, isNumber := datafile.UnitOf(column.Largest), column.Type.Kind <= datatype.KindF64
-	if how := datafile.DoubtfulCount(&column.Column); how != "" && !s.Formatted && !column.Instants {
+	how := datafile.DoubtfulCount(&column.Column)
+	if named := namesUnit.FindStringSubmatch(field.Name); how == "" && named != nil && column.Largest > 0 &&
+		unit != datafile.Units[cmp.Or(named[1], named[2], named[3], "u")+"s"] {
+		how = "in another unit than the name says"
+	}
+	if how != "" && !s.Formatted && !column.Instants {
 		d.remark(datafile.CountNotice, field.Name, how)
+	}
+	for _, other := range s.columns {
+		spelled := other.Type.Kind == datatype.KindString && (other.field == "zone" || other.field == "offset")
+		if !isNumber && s.timing == "" && s.Times.Zone == nil && other.field != field.Name && (spelled || completesTime.MatchString(other.field)) {
+			d.remark("'%s' is not read as a part of the time in '%s'; --time t --set 't = parse_time(…)' makes one time of both", other.field, field.Name)
+		}
 	}
 	switch plain := isNumber && !s.Formatted && !column.Converted && clock < 0 && unit == datafile.UnitOf(column.Smallest); {
 	case plain && unit == instant.Seconds:
