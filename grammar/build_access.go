@@ -84,8 +84,21 @@ func (b *builder) requirement(path string, tree nspl.IRequirementContext, endpoi
 		endpoint.Requires = model.CredentialCertificate
 	default:
 		endpoint.Requires = model.CredentialToken
-		for i, user := range tree.AllUserRef() {
-			endpoint.Users = append(endpoint.Users, b.folded(list(path, "users", i), user))
-		}
+		endpoint.Users = b.users(path, tree.AllUserRef())
 	}
+}
+
+// requiredUsers returns those of a client step; none without the clause.
+func (b *builder) requiredUsers(path string, tree nspl.IRequiredUsersContext) []string {
+	if tree == nil {
+		return nil
+	}
+	return b.users(path, tree.AllUserRef())
+}
+
+func (b *builder) users(path string, trees []nspl.IUserRefContext) (names []string) {
+	for i, user := range trees {
+		names = append(names, b.folded(list(path, "users", i), user))
+	}
+	return names
 }

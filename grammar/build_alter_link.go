@@ -93,7 +93,12 @@ func (b emitterOperations) VisitSetToHttpSink(tree nspl.IEmitterOperationContext
 }
 
 func (b emitterOperations) VisitSetToClientSink(tree nspl.IEmitterOperationContext) statement.Operation {
-	return &statement.SetSink{Sink: b.clientSink(join(b.path, "sink"), tree.ClientSink())}
+	sink := b.clientSink(join(b.path, "sink"), tree.ClientSink())
+	// In `REQUIRE USER a, SET MODE ACK …` the parser takes SET for a user. As an operation it sets the same mode, and lets nobody in.
+	if last := len(sink.Users) - 1; last > 0 && sink.Users[last] == "set" && tree.ClientSink().AckMode() != nil {
+		sink.Users = sink.Users[:last]
+	}
+	return &statement.SetSink{Sink: sink}
 }
 
 func (b emitterOperations) VisitSetMode(tree nspl.IEmitterOperationContext) statement.Operation {

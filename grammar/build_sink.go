@@ -376,10 +376,11 @@ func (b *builder) httpSink(path string, tree nspl.IHttpSinkContext) model.Sink {
 	}
 }
 
-func (b *builder) clientSink(path string, tree nspl.IClientSinkContext) model.Sink {
+func (b *builder) clientSink(path string, tree nspl.IClientSinkContext) *model.ClientSink {
 	b.mark(path, tree)
 	return &model.ClientSink{
-		Schema: b.folded(join(path, "schema"), tree.SchemaRef()), Mode: b.sinkMode(join(path, "mode"), nil, tree.AckMode()),
+		Schema: b.folded(join(path, "schema"), tree.SchemaRef()), Users: b.requiredUsers(path, tree.RequiredUsers()),
+		Mode: b.sinkMode(join(path, "mode"), nil, tree.AckMode()),
 	}
 }
 

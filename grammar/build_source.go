@@ -201,7 +201,7 @@ func (b *builder) quality(path string, tree nspl.IUnsignedContext, highest uint8
 
 func (b *builder) clientSource(path string, tree nspl.IClientSourceContext) model.Source {
 	b.mark(path, tree)
-	result := &model.ClientSource{Schema: b.folded(join(path, "schema"), tree.SchemaRef())}
+	result := &model.ClientSource{Schema: b.folded(join(path, "schema"), tree.SchemaRef()), Users: b.requiredUsers(path, tree.RequiredUsers())}
 	at := join(path, "mode")
 	switch mode := b.ackMode(at, tree.AckMode()).(type) {
 	case *model.SinkAckParallel:

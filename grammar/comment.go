@@ -129,7 +129,7 @@ func (s *scanner) leavesOut(types []int, from int) bool {
 
 // These do not go on with an expression behind two dashes: `a --b is null` has been a comment since release 2, and stays one.
 var (
-	laterWords = []int{nspl.NsplLexerIS, nspl.NsplLexerIN, nspl.NsplLexerLIKE, nspl.NsplLexerILIKE, nspl.NsplLexerBETWEEN, nspl.NsplLexerINTO, nspl.NsplLexerORDER}
+	laterWords = []int{nspl.NsplLexerIS, nspl.NsplLexerIN, nspl.NsplLexerLIKE, nspl.NsplLexerILIKE, nspl.NsplLexerBETWEEN, nspl.NsplLexerINTO, nspl.NsplLexerORDER, nspl.NsplLexerREQUIRE}
 	laterMarks = []int{nspl.NsplLexerDOUBLE_EQUAL, nspl.NsplLexerLESS_OR_GREATER, nspl.NsplLexerDOUBLE_BAR}
 )
 

@@ -107,7 +107,7 @@ func (renderer) VisitSyslogSource(s *model.SyslogSource) string {
 
 // VisitClientSource renders FROM CLIENT.
 func (r renderer) VisitClientSource(s *model.ClientSource) string {
-	return "CLIENT SCHEMA " + s.Schema + " MODE " + model.VisitSourceMode(s.Mode, r)
+	return "CLIENT SCHEMA " + s.Schema + prefixed(" REQUIRE USER ", strings.Join(s.Users, ", ")) + " MODE " + model.VisitSourceMode(s.Mode, r)
 }
 
 // VisitKafkaSink renders TO KAFKA.
@@ -253,5 +253,5 @@ func (renderer) VisitHTTPSink(s *model.HTTPSink) string {
 
 // VisitClientSink renders TO CLIENT.
 func (r renderer) VisitClientSink(s *model.ClientSink) string {
-	return "CLIENT SCHEMA " + s.Schema + " MODE " + model.VisitSinkMode(s.Mode, r)
+	return "CLIENT SCHEMA " + s.Schema + prefixed(" REQUIRE USER ", strings.Join(s.Users, ", ")) + " MODE " + model.VisitSinkMode(s.Mode, r)
 }

@@ -21,6 +21,13 @@ type HandleOptions struct {
 	Fields []wire.HandleField
 	// Batches and Bytes bound what is under way; default 8 batches and 8 MiB. The server may grant another amount.
 	Batches, Bytes int
+
+	// Log makes a producer number its rows from Offset on, so that state counts a repeated one once. An offset of a log
+	// must always mean the same row. The producer ends any earlier one of that log.
+	Log    string
+	Offset uint64
+	// OnRepeat is told why a producer with a log sends a failed batch again. It runs on a goroutine of the producer.
+	OnRepeat func(cause error)
 }
 
 // handle is what producers and consumers share: a session with the owner of the step, which it opens again when it must.

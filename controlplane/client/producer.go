@@ -19,6 +19,8 @@ type ProducerOptions = HandleOptions
 
 // Producer submits batches to an ingestor FROM CLIENT. Its methods may be called concurrently; batches enter the graph
 // in the order in which Submit took them. What a pause, a move or a stop has refused is sent again.
+//
+// With a log, a batch that is Failed or Unknown is sent again too, until it is Completed or the producer ends.
 type Producer struct {
 	handle
 	// queue holds the batches without an outcome in order, and bytes is the size of their streams.
@@ -26,6 +28,8 @@ type Producer struct {
 	bytes uint64
 	// admitting is the last word of the server. refused tells that the next batch that is sent resumes.
 	admitting, refused bool
+	// log is nil without one.
+	log *producerLog
 }
 
 // Pending is a batch on its way.
@@ -33,8 +37,11 @@ type Pending struct {
 	stream []byte
 	// request is 0 while the server does not have the batch.
 	request uint64
-	err     error
-	done    chan struct{}
+	// offset is that of its first row in a log. doubts counts the tries after which rows may have entered the graph.
+	offset uint64
+	doubts int
+	err    error
+	done   chan struct{}
 }
 
 // BatchError is an outcome other than Completed.
@@ -50,17 +57,25 @@ func (e *BatchError) Error() string { return "batch " + e.Outcome.String() + ": 
 // Unwrap returns the cause.
 func (e *BatchError) Unwrap() error { return e.Cause }
 
-// Producer opens a producer. It needs a running domain, and the right to change it.
+// Producer opens a producer. It needs a running domain, and the right to change it or a place in the REQUIRE USER of the ingestor.
 func (c *Client) Producer(ctx context.Context, ingestor string, options ProducerOptions) (*Producer, error) {
 	o, err := options.complete(c)
 	if err != nil {
 		return nil, err
 	}
 	p := &Producer{}
+	if o.Log != "" {
+		p.log = &producerLog{next: o.Offset, onRepeat: o.OnRepeat}
+	}
 	if err := p.start(ctx, c, p, func(contract []byte) wire.Action {
-		return &wire.OpenProducer{
+		open := &wire.OpenProducer{
 			Domain: o.Domain, Ingestor: ingestor, Fields: o.Fields, Contract: contract, Batches: uint32(min(o.Batches, protocol.CreditBatches)), Bytes: uint64(o.Bytes),
+			Log: o.Log,
 		}
+		if contract != nil {
+			open.Epoch = p.Terms().Epoch
+		}
+		return open
 	}); err != nil {
 		return nil, err
 	}
@@ -94,10 +109,13 @@ func (p *Producer) Submit(ctx context.Context, record arrow.RecordBatch) (*Pendi
 	default:
 		err = p.await(ctx, func() bool { return len(p.queue) < int(p.terms.Batches) && p.bytes+size <= p.terms.Bytes })
 	}
+	pending := &Pending{stream: stream, done: make(chan struct{})}
+	if err == nil && p.log != nil {
+		pending.offset, err = p.log.extend(rows)
+	}
 	if err != nil {
 		return nil, notAdmitted(err)
 	}
-	pending := &Pending{stream: stream, done: make(chan struct{})}
 	p.queue, p.bytes = append(p.queue, pending), p.bytes+size
 	p.transmit()
 	return pending, nil
@@ -118,6 +136,7 @@ func (p *Pending) Wait(ctx context.Context) error {
 func (p *Producer) Close(ctx context.Context) {
 	p.mu.Lock()
 	_ = p.await(ctx, func() bool { return len(p.queue) == 0 }) // each Pending tells what became of it
+	p.finishLog()
 	p.mu.Unlock()
 	p.close(ctx)
 }
@@ -141,12 +160,13 @@ func (p *Producer) firstUnsent() int {
 // transmit sends what the server does not have, once all refusals have come.
 func (p *Producer) transmit() {
 	unsent := p.queue[p.firstUnsent():]
-	if p.over == nil || !p.admitting || slices.ContainsFunc(unsent, func(b *Pending) bool { return b.request != 0 }) {
+	if p.over == nil || !p.admitting || p.log != nil && p.log.backoff != nil || slices.ContainsFunc(unsent, func(b *Pending) bool { return b.request != 0 }) {
 		return
 	}
 	for _, b := range slices.Clone(unsent) {
 		b.request = p.over.number()
-		if err := p.over.send(&wire.Request{ID: b.request, Action: &wire.Submit{Handle: p.terms.Handle, Arrow: b.stream, Resumes: p.refused}}); err != nil {
+		submit := &wire.Submit{Handle: p.terms.Handle, Arrow: b.stream, Resumes: p.refused, Offset: b.offset, Lowest: p.lowest()}
+		if err := p.over.send(&wire.Request{ID: b.request, Action: submit}); err != nil {
 			p.conclude(b, notAdmitted(err))
 			continue
 		}
@@ -155,6 +175,9 @@ func (p *Producer) transmit() {
 }
 
 func (p *Producer) conclude(b *Pending, err error) {
+	if err != nil && p.log != nil {
+		err = p.log.giveUp(b, err)
+	}
 	p.queue, p.bytes = slices.DeleteFunc(p.queue, func(other *Pending) bool { return other == b }), p.bytes-uint64(len(b.stream))
 	b.stream, b.err = nil, err
 	close(b.done)
@@ -188,6 +211,10 @@ func (p *Producer) take(b *Pending, outcome *wire.Outcome) {
 		b.request, p.refused, p.admitting = 0, true, p.admitting && !ending
 		return
 	}
+	if p.log != nil && outcome.Outcome != wire.BatchOutcomeNotAdmitted {
+		p.repeat(b, cause)
+		return
+	}
 	err := &BatchError{Outcome: outcome.Outcome, Cause: cause}
 	for row := range 8 * len(outcome.Failed) {
 		if bitutil.BitIsSet(outcome.Failed, row) {
@@ -200,7 +227,9 @@ func (p *Producer) take(b *Pending, outcome *wire.Outcome) {
 func (p *Producer) detached(lost error) {
 	if lost != nil {
 		for _, b := range slices.Clone(p.queue[:p.firstUnsent()]) {
-			p.conclude(b, unknown(lost))
+			if b.doubts++; p.log == nil {
+				p.conclude(b, unknown(lost))
+			}
 		}
 	}
 	for _, b := range p.queue {
@@ -209,6 +238,9 @@ func (p *Producer) detached(lost error) {
 }
 
 func (p *Producer) finished(err error) {
+	if p.log != nil && p.log.backoff != nil {
+		p.log.backoff.Stop()
+	}
 	for len(p.queue) > 0 {
 		p.conclude(p.queue[0], notAdmitted(err))
 	}

@@ -121,7 +121,11 @@ func TestShortStatementsAndDocumentsWaitForTheRaise(t *testing.T) {
 	for _, constant := range []string{"CREATE SCHEMA s (a I64);", "CREATE RELAY r SCHEMA s;", "CREATE JUNCTION j FROM r UNBRANCHED TO r INHERIT ALL;"} {
 		n.must("s", "d", constant)
 	}
-	newer := []string{"CREATE JUNCTION k FROM r INTO q;", "CREATE SCHEMA nested (body JSON);", "CREATE CODEC c FROM CSV TO SCHEMA s;"}
+	newer := []string{
+		"CREATE JUNCTION k FROM r INTO q;", "CREATE SCHEMA nested (body JSON);", "CREATE CODEC c FROM CSV TO SCHEMA s;",
+		"CREATE INGESTOR i FROM CLIENT SCHEMA s REQUIRE USER ann TO r INHERIT ALL UNBRANCHED;",
+		"CREATE EMITTER e FROM r TO CLIENT SCHEMA s REQUIRE USER ann INHERIT ALL BATCH MAX MESSAGES 1 MAX SIZE 1KiB;",
+	}
 	for _, text := range newer {
 		n.must("t", "d", "BEGIN;")
 		for _, session := range []string{"s", "t"} {

@@ -8,6 +8,7 @@ import (
 	"nervix/controlplane/access"
 	"nervix/controlplane/planner"
 	"nervix/controlplane/scheduler"
+	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/record"
@@ -100,13 +101,39 @@ func (g *guard) audit(err error) {
 	c.server.Audit.Handle(c.peer.User, c.peer.Address, g.step.Domain, g.action(), g.step.Name, err)
 }
 
-// permitted asks for CHANGE: a consumer takes rows away from others, and sees leaked values.
+// permitted asks for a user that the step names, or else for CHANGE: a consumer takes rows away from others, and sees
+// leaked values. One who may not read the domain is not told which it is.
 func (g *guard) permitted() error {
 	c := g.conversation
 	if err := c.valid(); err != nil {
 		return err
 	}
-	return access.Require(c.server.Commands.View(), c.peer.User, g.action(), statement.RightChange, g.step.Domain)
+	view, user := c.server.Commands.View(), c.peer.User
+	switch listed := requiredUsers(view, g.step); {
+	case slices.Contains(listed, user):
+		return nil
+	case len(listed) > 0 && access.Holds(view, user, statement.RightRead, g.step.Domain):
+		return &failure.UserNotListed{Subject: g.step.String(), User: user}
+	}
+	return access.Require(view, user, g.action(), statement.RightChange, g.step.Domain)
+}
+
+// requiredUsers returns the REQUIRE USER of a step; none if there is no such step.
+func requiredUsers(view *state.View, step handle.Step) []string {
+	domain, err := view.Domain(step.Domain)
+	if err != nil {
+		return nil
+	}
+	graph, err := domain.Graph()
+	if err != nil {
+		return nil
+	}
+	key := model.Key{Kind: model.KindIngestor, Name: step.Name}
+	if step.Emitter {
+		key.Kind = model.KindEmitter
+	}
+	m, _ := graph.Find(key)
+	return planner.RequiredUsers(m)
 }
 
 func (g *guard) review() {
@@ -124,10 +151,17 @@ func (c *conversation) reviewHandles() {
 	}
 }
 
+// Claim implements handle.Client. Each user has logs of its own.
+func (g *guard) Claim() handle.Claim {
+	claim := g.Client.Claim()
+	claim.User = g.conversation.peer.User
+	return claim
+}
+
 // Submit implements handle.Producer.
-func (g *guard) Submit(stream []byte, resumes bool, answer func(handle.Outcome)) {
+func (g *guard) Submit(batch handle.Batch, answer func(handle.Outcome)) {
 	g.review()
-	g.Handle.(handle.Producer).Submit(stream, resumes, answer)
+	g.Handle.(handle.Producer).Submit(batch, answer)
 }
 
 // Settle implements handle.Consumer.

@@ -20,6 +20,21 @@ func ServesClients(m model.Model) (is bool) {
 	return is
 }
 
+// RequiredUsers returns the REQUIRE USER of such a model; none for any other, and for nil.
+func RequiredUsers(m model.Model) []string {
+	switch m := m.(type) {
+	case *model.Ingestor:
+		if source, is := m.Source.(*model.ClientSource); is {
+			return source.Users
+		}
+	case *model.Emitter:
+		if sink, is := m.Sink.(*model.ClientSink); is {
+			return sink.Users
+		}
+	}
+	return nil
+}
+
 func (l connectorLowering) ClientSource(m *model.ClientSource) *revision.ClientSource {
 	return &revision.ClientSource{Exchange: l.exchange(m.Schema)}
 }
@@ -37,10 +52,10 @@ func (t *tables) exchange(schema string) revision.Exchange {
 	return lowered
 }
 
-// sealIngestor sets the contract. What only decides when rows leave, or which are kept, is no part of it.
+// sealIngestor sets the contract. What only decides when rows leave, which are kept or who may send them, is no part of it.
 func (t *tables) sealIngestor(exchange *revision.Exchange, m *model.Ingestor) {
 	agreed := m.Clone()
-	agreed.Filter = nil
+	agreed.Filter, agreed.Source.(*model.ClientSource).Users = nil, nil
 	for i := range agreed.Routes {
 		agreed.Routes[i].Flush = &model.FlushImmediate{}
 	}
@@ -51,7 +66,7 @@ func (t *tables) sealIngestor(exchange *revision.Exchange, m *model.Ingestor) {
 func (t *tables) sealEmitter(sink *revision.ClientSink, m *model.Emitter) {
 	sink.MaxMessages, sink.MaxBytes = m.Batch.MaxMessages, m.Batch.MaxSize.Bytes
 	agreed := m.Clone()
-	agreed.Flush, agreed.Collect = &model.FlushImmediate{}, nil
+	agreed.Flush, agreed.Collect, agreed.Sink.(*model.ClientSink).Users = &model.FlushImmediate{}, nil, nil
 	t.seal(&sink.Exchange, agreed.Encode)
 }
 

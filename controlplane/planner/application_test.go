@@ -40,6 +40,7 @@ func TestClientStepsAndTheirContracts(t *testing.T) {
 		kept     bool
 	}{
 		{"FLUSH IMMEDIATE", "FLUSH EACH 1s MAX BATCH SIZE 1MiB", true},
+		{"SCHEMA s MODE", "SCHEMA s REQUIRE USER ann MODE", true},
 		{"a I64", "a I32", false},
 		{"TIMEOUT 3s", "TIMEOUT 4s", false},
 		{"INHERIT ALL", "INHERIT ALL SET a = 1", false},

@@ -22,6 +22,7 @@ type attachment struct {
 	// fields and contract are what the client expects; empty for anything.
 	fields   []wire.HandleField
 	contract []byte
+	claim    handle.Claim
 
 	// These are set while the open runs. Before that, credit is what the client wants.
 	credit handle.Credit
@@ -60,6 +61,9 @@ func (c *credit) reserve(step handle.Step, change int64) bool {
 	}
 	return after <= protocol.NodeCreditBytes
 }
+
+// Claim implements handle.Client. The conversation adds the user.
+func (a *attachment) Claim() handle.Claim { return a.claim }
 
 // Opened implements handle.Client.
 func (a *attachment) Opened(terms handle.Terms) (handle.Credit, error) {
@@ -108,7 +112,7 @@ func (a *attachment) agree(terms handle.Terms) (_ *wire.Opened, err error) {
 		}
 	}
 	opened := &wire.Opened{
-		Contract: terms.Contract, LargestRows: uint32(terms.Rows), LargestBytes: largest, Admitting: terms.Admitting,
+		Contract: terms.Contract, LargestRows: uint32(terms.Rows), LargestBytes: largest, Admitting: terms.Admitting, Epoch: terms.Epoch,
 		Batches: uint32(min(max(a.credit.Batches, 1), protocol.CreditBatches)), Bytes: min(max(a.credit.Bytes, largest), protocol.SessionCreditBytes),
 		Window: delivery.Window, AckTimeoutNanos: delivery.AckTimeout, BackoffNanos: delivery.Retry.Backoff, MaxBackoffNanos: delivery.Retry.Max,
 	}

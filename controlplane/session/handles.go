@@ -17,6 +17,7 @@ func (d *dispatcher) OpenProducer(action *wire.OpenProducer) {
 	d.open(&attachment{
 		step:   handle.Step{Domain: strings.ToLower(action.Domain), Name: strings.ToLower(action.Ingestor)},
 		fields: action.Fields, contract: action.Contract, credit: handle.Credit{Batches: uint64(action.Batches), Bytes: action.Bytes},
+		claim: handle.Claim{Log: action.Log, Epoch: action.Epoch},
 	})
 }
 
@@ -92,12 +93,12 @@ func (d *dispatcher) Submit(action *wire.Submit) {
 		}
 		return
 	}
-	stream := action.Arrow
+	batch := handle.Batch{Stream: action.Arrow, Resumes: action.Resumes, Offset: action.Offset, Lowest: action.Lowest}
 	if d.size > size+frameOverhead {
-		stream = bytes.Clone(stream) // it would keep a frame alive that the credit does not cover
+		batch.Stream = bytes.Clone(batch.Stream) // it would keep a frame alive that the credit does not cover
 	}
 	s.server.requests.Add(int64(size))
-	a.handle.(handle.Producer).Submit(stream, action.Resumes, func(outcome handle.Outcome) {
+	a.handle.(handle.Producer).Submit(batch, func(outcome handle.Outcome) {
 		s.server.requests.Add(-int64(size))
 		s.forget(j)
 		// The credit returns when the answer is sent, so it bounds the answers that wait.

@@ -22,9 +22,9 @@ type scriptedStep struct {
 	ends    chan wire.HandleEnd
 }
 
-func (s *scriptedStep) Submit(_ []byte, _ bool, answer func(handle.Outcome)) { s.answers <- answer }
-func (s *scriptedStep) End(reason wire.HandleEnd, _ error)                   { s.ends <- reason }
-func (s *scriptedStep) Cut(reason wire.HandleEnd, cause error)               { s.client.Ended(reason, cause) }
+func (s *scriptedStep) Submit(_ handle.Batch, answer func(handle.Outcome)) { s.answers <- answer }
+func (s *scriptedStep) End(reason wire.HandleEnd, _ error)                 { s.ends <- reason }
+func (s *scriptedStep) Cut(reason wire.HandleEnd, cause error)             { s.client.Ended(reason, cause) }
 
 // serveSteps opens every handle. The batches of the emitter huge fit no frame.
 func serveSteps(t *testing.T) (*sessiontest.Server, chan *scriptedStep) {

@@ -654,8 +654,9 @@ func (f *CreditExceeded) WithCause(cause error) *CreditExceeded {
 	return f
 }
 
-// HandleEnded reports: it was closed, its step was dropped or has changed its contract, or its
-// user has lost the right. A request that names no open handle gets this too.
+// HandleEnded reports: it was closed, its step was dropped or has changed its contract, its user
+// has lost the right, or a later producer has its log. A request that names no open handle gets
+// this too.
 //
 // Code handle_ended, class State.
 type HandleEnded struct {
@@ -815,6 +816,182 @@ func (f *StaleAttempt) Is(target error) bool {
 
 // WithCause records what led to the failure and gives the failure back.
 func (f *StaleAttempt) WithCause(cause error) *StaleAttempt {
+	f.cause = cause
+	return f
+}
+
+// TooManyLogs reports: a producer named a new log, and its ingestor has no room for one.
+//
+// Code too_many_logs, class Limit.
+type TooManyLogs struct {
+	Ingestor string
+	Limit    uint64
+	cause    error
+}
+
+// Message gives the text of the failure itself.
+func (f *TooManyLogs) Message() string {
+	return "ingestor '" + f.Ingestor + "' has " + strconv.FormatUint(f.Limit, 10) + " logs"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *TooManyLogs) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives too_many_logs.
+func (f *TooManyLogs) Code() Code {
+	return CodeTooManyLogs
+}
+
+// Class gives Limit.
+func (f *TooManyLogs) Class() Class {
+	return ClassLimit
+}
+
+// Hint advises what to do.
+func (f *TooManyLogs) Hint() string {
+	return "go on in one of them; a log gives up its place after a day without a producer"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *TooManyLogs) Fields() []Field {
+	return []Field{
+		{"Ingestor", f.Ingestor},
+		{"Limit", strconv.FormatUint(f.Limit, 10)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *TooManyLogs) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *TooManyLogs) Is(target error) bool {
+	return target == CodeTooManyLogs || target == ClassLimit
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *TooManyLogs) WithCause(cause error) *TooManyLogs {
+	f.cause = cause
+	return f
+}
+
+// InvalidOffset reports: a batch lies before what its producer has called completed, or beyond
+// the end of any log. No row of it has entered the graph.
+//
+// Code invalid_offset, class Validation.
+type InvalidOffset struct {
+	Offset uint64
+	Lowest uint64
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *InvalidOffset) Message() string {
+	return "the batch has the offset " + strconv.FormatUint(f.Offset, 10) + ", which must be between " + strconv.FormatUint(f.Lowest, 10) + " and 2^62"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *InvalidOffset) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives invalid_offset.
+func (f *InvalidOffset) Code() Code {
+	return CodeInvalidOffset
+}
+
+// Class gives Validation.
+func (f *InvalidOffset) Class() Class {
+	return ClassValidation
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *InvalidOffset) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *InvalidOffset) Fields() []Field {
+	return []Field{
+		{"Offset", strconv.FormatUint(f.Offset, 10)},
+		{"Lowest", strconv.FormatUint(f.Lowest, 10)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *InvalidOffset) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *InvalidOffset) Is(target error) bool {
+	return target == CodeInvalidOffset || target == ClassValidation
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *InvalidOffset) WithCause(cause error) *InvalidOffset {
+	f.cause = cause
+	return f
+}
+
+// UserNotListed reports: a step with REQUIRE USER takes producers or consumers of those users
+// only, whatever rights another one has.
+//
+// Code user_not_listed, class Permission.
+type UserNotListed struct {
+	Subject string
+	User    string
+	cause   error
+}
+
+// Message gives the text of the failure itself.
+func (f *UserNotListed) Message() string {
+	return f.Subject + " does not name user '" + f.User + "' in its REQUIRE USER"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UserNotListed) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives user_not_listed.
+func (f *UserNotListed) Code() Code {
+	return CodeUserNotListed
+}
+
+// Class gives Permission.
+func (f *UserNotListed) Class() Class {
+	return ClassPermission
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *UserNotListed) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UserNotListed) Fields() []Field {
+	return []Field{
+		{"Subject", f.Subject},
+		{"User", f.User},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UserNotListed) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UserNotListed) Is(target error) bool {
+	return target == CodeUserNotListed || target == ClassPermission
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UserNotListed) WithCause(cause error) *UserNotListed {
 	f.cause = cause
 	return f
 }

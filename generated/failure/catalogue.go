@@ -225,6 +225,9 @@ const (
 	CodeHandleEnded        Code = "handle_ended"
 	CodeBatchUnknown       Code = "batch_unknown"
 	CodeStaleAttempt       Code = "stale_attempt"
+	CodeTooManyLogs        Code = "too_many_logs"
+	CodeInvalidOffset      Code = "invalid_offset"
+	CodeUserNotListed      Code = "user_not_listed"
 
 	// Area inference.
 	CodeOnnxInvalid        Code = "onnx_invalid"
@@ -2705,7 +2708,7 @@ func All() []Description {
 			Area:    "handle",
 			Class:   ClassState,
 			Code:    CodeHandleEnded,
-			Meaning: "It was closed, its step was dropped or has changed its contract, or its user has lost the right. A request that names no open handle gets this too.",
+			Meaning: "It was closed, its step was dropped or has changed its contract, its user has lost the right, or a later producer has its log. A request that names no open handle gets this too.",
 			Message: "the producer or consumer has ended{: ?Reason}",
 			Name:    "HandleEnded",
 			New: func() Failure {
@@ -2733,6 +2736,40 @@ func All() []Description {
 			Name:    "StaleAttempt",
 			New: func() Failure {
 				return &StaleAttempt{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassLimit,
+			Code:    CodeTooManyLogs,
+			Hint:    "go on in one of them; a log gives up its place after a day without a producer",
+			Meaning: "A producer named a new log, and its ingestor has no room for one.",
+			Message: "ingestor '{Ingestor}' has {Limit} logs",
+			Name:    "TooManyLogs",
+			New: func() Failure {
+				return &TooManyLogs{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassValidation,
+			Code:    CodeInvalidOffset,
+			Meaning: "A batch lies before what its producer has called completed, or beyond the end of any log. No row of it has entered the graph.",
+			Message: "the batch has the offset {Offset}, which must be between {Lowest} and 2^62",
+			Name:    "InvalidOffset",
+			New: func() Failure {
+				return &InvalidOffset{}
+			},
+		},
+		{
+			Area:    "handle",
+			Class:   ClassPermission,
+			Code:    CodeUserNotListed,
+			Meaning: "A step with REQUIRE USER takes producers or consumers of those users only, whatever rights another one has.",
+			Message: "{Subject} does not name user '{User}' in its REQUIRE USER",
+			Name:    "UserNotListed",
+			New: func() Failure {
+				return &UserNotListed{}
 			},
 		},
 		{

@@ -1549,6 +1549,7 @@ func (v *ClientSink) Clone() *ClientSink {
 	}
 	c := *v
 	c.Mode = CloneSinkMode(v.Mode)
+	c.Users = slices.Clone(v.Users)
 	return &c
 }
 
@@ -1782,6 +1783,7 @@ func (v *ClientSource) Clone() *ClientSource {
 	}
 	c := *v
 	c.Mode = CloneSourceMode(v.Mode)
+	c.Users = slices.Clone(v.Users)
 	return &c
 }
 

@@ -2528,9 +2528,19 @@ func (v *HTTPSink) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *ClientSink) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 2)
+	if len(v.Users) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ClientSink) Encode() ([]byte, error) {
-	return canonical.Encode("ClientSink", modelwire.NewRootClientSink, v.ToWire)
+	return canonical.Encode("ClientSink", canonical.Root[modelwire.ClientSink](v.WireSize()), v.ToWire)
 }
 
 // DecodeClientSink reads canonical bytes and refuses any others with a *canonical.Error.
@@ -2966,9 +2976,19 @@ func (v *SyslogSource) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *ClientSource) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 2)
+	if len(v.Users) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ClientSource) Encode() ([]byte, error) {
-	return canonical.Encode("ClientSource", modelwire.NewRootClientSource, v.ToWire)
+	return canonical.Encode("ClientSource", canonical.Root[modelwire.ClientSource](v.WireSize()), v.ToWire)
 }
 
 // DecodeClientSource reads canonical bytes and refuses any others with a *canonical.Error.

@@ -1424,7 +1424,8 @@ func (a *ClientSink) Equal(b *ClientSink) bool {
 		return a == b
 	}
 	return a.Schema == b.Schema &&
-		EqualSinkMode(a.Mode, b.Mode)
+		EqualSinkMode(a.Mode, b.Mode) &&
+		slices.Equal(a.Users, b.Users)
 }
 
 // Equal compares all fields deeply.
@@ -1651,7 +1652,8 @@ func (a *ClientSource) Equal(b *ClientSource) bool {
 		return a == b
 	}
 	return a.Schema == b.Schema &&
-		EqualSourceMode(a.Mode, b.Mode)
+		EqualSourceMode(a.Mode, b.Mode) &&
+		slices.Equal(a.Users, b.Users)
 }
 
 // Equal compares all fields deeply.

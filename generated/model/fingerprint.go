@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "7efd39e3ebffe60c34022c825d8e0c33811488263c2ac20c7e66d696a8ed4569"
+const Fingerprint = "2c345849b4cc68c0c831a8b6aa979b6f3226c694d7af1c21c448af7157902ac7"

@@ -1703,6 +1703,8 @@ type ClientSink struct {
 	Schema string
 	// Mode: ACK SEQUENTIAL or ACK PARALLEL.
 	Mode SinkMode
+	// Users: Who may consume; empty for all who may change the domain.
+	Users []string
 }
 
 // ClientBatch: BATCH of an emitter to clients or to an HTTP server.
@@ -1942,6 +1944,8 @@ type ClientSource struct {
 	Schema string
 	// Mode: ACK SEQUENTIAL or ACK PARALLEL without batch timeout.
 	Mode SourceMode
+	// Users: Who may produce; empty for all who may change the domain.
+	Users []string
 }
 
 // QuiesceSuspend: ON QUIESCE SUSPEND.

@@ -737,6 +737,15 @@ func (v *HTTPSink) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *ClientSink) Unreleased() string {
+	if len(v.Users) > 0 {
+		return "ClientSink.Users"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Emitter) Unreleased() string {
 	for i := range v.Inputs {
 		if name := v.Inputs[i].Unreleased(); name != "" {
@@ -765,6 +774,15 @@ func (v *Emitter) Unreleased() string {
 func (v *EmitterInput) Unreleased() string {
 	if name := UnreleasedExpression(v.Where); name != "" {
 		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *ClientSource) Unreleased() string {
+	if len(v.Users) > 0 {
+		return "ClientSource.Users"
 	}
 	return ""
 }
@@ -809,6 +827,9 @@ func (v *GeneralRoute) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *Ingestor) Unreleased() string {
+	if name := UnreleasedSource(v.Source); name != "" {
+		return name
+	}
 	if name := UnreleasedExpression(v.Filter); name != "" {
 		return name
 	}
@@ -991,6 +1012,18 @@ func UnreleasedSink(v Sink) string {
 	case *IcebergSink:
 		return v.Unreleased()
 	case *HTTPSink:
+		return v.Unreleased()
+	case *ClientSink:
+		return v.Unreleased()
+	}
+	return ""
+}
+
+// UnreleasedSource names the first thing in v that the last release cannot decode; it is empty if
+// there is none.
+func UnreleasedSource(v Source) string {
+	switch v := v.(type) {
+	case *ClientSource:
 		return v.Unreleased()
 	}
 	return ""

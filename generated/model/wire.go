@@ -2035,12 +2035,14 @@ func (v *HTTPSink) FromWire(w modelwire.HTTPSink, d *canonical.Decoder) {
 func (v *ClientSink) ToWire(w modelwire.ClientSink, e *canonical.Encoder) {
 	e.Text("schema", v.Schema, w.SetSchema)
 	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SinkModeToWire)
+	canonical.PutTexts(e, "users", v.Users, w.NewUsers)
 }
 
 // FromWire reads the wire form of the record.
 func (v *ClientSink) FromWire(w modelwire.ClientSink, d *canonical.Decoder) {
 	v.Schema = d.Text("schema", w.Schema)
 	v.Mode = canonical.Union(d, "mode", w.Mode, SinkModeFromWire)
+	v.Users = canonical.Texts(d, "users", w.Users)
 }
 
 // ToWire fills the wire form of the record.
@@ -2373,12 +2375,14 @@ func (v *SyslogSource) FromWire(w modelwire.SyslogSource, d *canonical.Decoder) 
 func (v *ClientSource) ToWire(w modelwire.ClientSource, e *canonical.Encoder) {
 	e.Text("schema", v.Schema, w.SetSchema)
 	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SourceModeToWire)
+	canonical.PutTexts(e, "users", v.Users, w.NewUsers)
 }
 
 // FromWire reads the wire form of the record.
 func (v *ClientSource) FromWire(w modelwire.ClientSource, d *canonical.Decoder) {
 	v.Schema = d.Text("schema", w.Schema)
 	v.Mode = canonical.Union(d, "mode", w.Mode, SourceModeFromWire)
+	v.Users = canonical.Texts(d, "users", w.Users)
 }
 
 // ToWire fills the wire form of the record.
@@ -3195,7 +3199,7 @@ func SinkToWire(value Sink, w modelwire.Sink, e *canonical.Encoder) {
 	case *HTTPSink:
 		canonical.PutVariant(e, w.NewHttpSink, v.ToWire)
 	case *ClientSink:
-		canonical.PutVariant(e, w.NewClientSink, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetClientSink), v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -3347,7 +3351,7 @@ func SourceToWire(value Source, w modelwire.Source, e *canonical.Encoder) {
 	case *SyslogSource:
 		canonical.PutVariant(e, w.NewSyslogSource, v.ToWire)
 	case *ClientSource:
-		canonical.PutVariant(e, w.NewClientSource, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetClientSource), v.ToWire)
 	default:
 		e.Missing()
 	}

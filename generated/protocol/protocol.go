@@ -42,6 +42,9 @@ const SubmissionRows = 65536
 // frames is lower.
 const SubmissionFrameBytes = 4194304
 
+// IngestorLogs is the number of logs of an ingestor that have had a producer within a day.
+const IngestorLogs = 1024
+
 // KeptVerdicts is the number of verdicts that a consumer can repeat.
 const KeptVerdicts = 1024
 

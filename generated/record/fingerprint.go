@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "a6f5e769d10819fcedadbb4bee70b3d7a2325fcb7531537d95f5ce0a8ebc9469"
+const Fingerprint = "c1eeebda1cbc447c2ffc333f0214a51b1dea650e7d781e9197f065a9307d181c"
 
 // Released is the Fingerprint of the last release.
 const Released = "1e67b57132d4b2cab3128373537b3e65bf90cbe974e550a0b8b90c091057c7c6"

@@ -370,6 +370,8 @@ func (v OpenProducerView) Unpack() OpenProducer {
 	}
 	x.Batches = v.Batches()
 	x.Bytes = v.Bytes()
+	x.Log = v.Log()
+	x.Epoch = v.Epoch()
 	return x
 }
 
@@ -381,13 +383,16 @@ func (p *packer) packOpenProducer(x *OpenProducer) flatbuffers.UOffsetT {
 	fieldIngestor := p.text(x.Ingestor, true)
 	fieldFields := p.vector(len(x.Fields), false, func(i int) flatbuffers.UOffsetT { return p.packHandleField(&x.Fields[i]) })
 	fieldContract := p.data(x.Contract, false)
-	p.StartObject(6)
+	fieldLog := p.text(x.Log, false)
+	p.StartObject(8)
 	p.PrependUOffsetTSlot(0, fieldDomain, 0)
 	p.PrependUOffsetTSlot(1, fieldIngestor, 0)
 	p.PrependUOffsetTSlot(2, fieldFields, 0)
 	p.PrependUOffsetTSlot(3, fieldContract, 0)
 	p.PrependUint32Slot(4, x.Batches, 0)
 	p.PrependUint64Slot(5, x.Bytes, 0)
+	p.PrependUOffsetTSlot(6, fieldLog, 0)
+	p.PrependUint64Slot(7, x.Epoch, 0)
 	return p.EndObject()
 }
 
@@ -399,6 +404,8 @@ func (v SubmitView) Unpack() Submit {
 		x.Arrow = value
 	}
 	x.Resumes = v.Resumes()
+	x.Offset = v.Offset()
+	x.Lowest = v.Lowest()
 	return x
 }
 
@@ -407,10 +414,12 @@ func (p *packer) packSubmit(x *Submit) flatbuffers.UOffsetT {
 		return 0
 	}
 	fieldArrow := p.data(x.Arrow, true)
-	p.StartObject(3)
+	p.StartObject(5)
 	p.PrependUint64Slot(0, x.Handle, 0)
 	p.PrependUOffsetTSlot(1, fieldArrow, 0)
 	p.PrependBoolSlot(2, x.Resumes, false)
+	p.PrependUint64Slot(3, x.Offset, 0)
+	p.PrependUint64Slot(4, x.Lowest, 0)
 	return p.EndObject()
 }
 
@@ -1269,6 +1278,7 @@ func (v OpenedView) Unpack() Opened {
 	x.BackoffNanos = v.BackoffNanos()
 	x.MaxBackoffNanos = v.MaxBackoffNanos()
 	x.Admitting = v.Admitting()
+	x.Epoch = v.Epoch()
 	return x
 }
 
@@ -1279,7 +1289,7 @@ func (p *packer) packOpened(x *Opened) flatbuffers.UOffsetT {
 	fieldFields := p.vector(len(x.Fields), false, func(i int) flatbuffers.UOffsetT { return p.packHandleField(&x.Fields[i]) })
 	fieldArrow := p.data(x.Arrow, true)
 	fieldContract := p.data(x.Contract, true)
-	p.StartObject(13)
+	p.StartObject(14)
 	p.PrependUint64Slot(0, x.Handle, 0)
 	p.PrependUOffsetTSlot(1, fieldFields, 0)
 	p.PrependUOffsetTSlot(2, fieldArrow, 0)
@@ -1293,6 +1303,7 @@ func (p *packer) packOpened(x *Opened) flatbuffers.UOffsetT {
 	p.PrependInt64Slot(10, x.BackoffNanos, 0)
 	p.PrependInt64Slot(11, x.MaxBackoffNanos, 0)
 	p.PrependBoolSlot(12, x.Admitting, false)
+	p.PrependUint64Slot(13, x.Epoch, 0)
 	return p.EndObject()
 }
 

@@ -439,6 +439,8 @@ const (
 	HandleEndRightLost HandleEnd = 6
 	// It exceeded its credit.
 	HandleEndViolation HandleEnd = 7
+	// A later producer has its log.
+	HandleEndReplaced HandleEnd = 8
 )
 
 var handleEndNames = [...]string{
@@ -450,6 +452,7 @@ var handleEndNames = [...]string{
 	"Dropped",
 	"RightLost",
 	"Violation",
+	"Replaced",
 }
 
 // String gives the name of the value in the schema.

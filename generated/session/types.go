@@ -208,6 +208,11 @@ type OpenProducer struct {
 	Batches uint32
 	// Wanted credit: the bytes of their Arrow streams.
 	Bytes uint64
+	// If it is given, the batches have offsets in this log of the user, and state counts a repeated row once.
+	// At most 256 bytes.
+	Log string
+	// That of Opened, when a producer with a log is opened again. 0 takes the log from any other producer.
+	Epoch uint64
 }
 
 // Submit: Gives a batch to a producer. Answered by Outcome when that is known, which returns the credit.
@@ -217,8 +222,12 @@ type Submit struct {
 	// A complete Arrow IPC stream: schema and one record batch.
 	// At most 268435456 bytes.
 	Arrow []byte
-	// This is the first batch that a pause has refused. Until it comes, all later ones are refused too.
+	// This is the first batch that a pause has refused, or that has failed in a log. Until it comes, all later ones are refused too.
 	Resumes bool
+	// With a log: the offset of the first row; the others follow it. At most 2^62.
+	Offset uint64
+	// With a log: every row before this offset is Completed. At most offset.
+	Lowest uint64
 }
 
 // String hides the content, which holds a secret.
@@ -646,6 +655,8 @@ type Opened struct {
 	MaxBackoffNanos int64
 	// Whether a producer may submit now.
 	Admitting bool
+	// With a log: higher than that of the producers that had it before.
+	Epoch uint64
 }
 
 // Outcome: Answers Submit.

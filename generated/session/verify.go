@@ -188,7 +188,7 @@ func verifyHandleField(v *verifier, at, depth int) error {
 }
 
 func verifyOpenProducer(v *verifier, at, depth int) error {
-	t, err := v.table("OpenProducer", at, depth, 6)
+	t, err := v.table("OpenProducer", at, depth, 8)
 	if err != nil {
 		return err
 	}
@@ -207,11 +207,17 @@ func verifyOpenProducer(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 4, "batches", 4); err != nil {
 		return err
 	}
-	return v.scalar(t, 5, "bytes", 8)
+	if err := v.scalar(t, 5, "bytes", 8); err != nil {
+		return err
+	}
+	if err := v.text(t, 6, "log", 256, false); err != nil {
+		return err
+	}
+	return v.scalar(t, 7, "epoch", 8)
 }
 
 func verifySubmit(v *verifier, at, depth int) error {
-	t, err := v.table("Submit", at, depth, 3)
+	t, err := v.table("Submit", at, depth, 5)
 	if err != nil {
 		return err
 	}
@@ -221,7 +227,13 @@ func verifySubmit(v *verifier, at, depth int) error {
 	if err := v.data(t, 1, "arrow", 268435456, true); err != nil {
 		return err
 	}
-	return v.number(t, 2, "resumes", 2, ProblemText)
+	if err := v.number(t, 2, "resumes", 2, ProblemText); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 3, "offset", 8); err != nil {
+		return err
+	}
+	return v.scalar(t, 4, "lowest", 8)
 }
 
 func verifyOpenConsumer(v *verifier, at, depth int) error {
@@ -759,7 +771,7 @@ func verifyBye(v *verifier, at, depth int) error {
 }
 
 func verifyOpened(v *verifier, at, depth int) error {
-	t, err := v.table("Opened", at, depth, 13)
+	t, err := v.table("Opened", at, depth, 14)
 	if err != nil {
 		return err
 	}
@@ -799,7 +811,10 @@ func verifyOpened(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 11, "max_backoff_nanos", 8); err != nil {
 		return err
 	}
-	return v.number(t, 12, "admitting", 2, ProblemText)
+	if err := v.number(t, 12, "admitting", 2, ProblemText); err != nil {
+		return err
+	}
+	return v.scalar(t, 13, "epoch", 8)
 }
 
 func verifyOutcome(v *verifier, at, depth int) error {
@@ -875,7 +890,7 @@ func verifyHandleEnded(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 0, "handle", 8); err != nil {
 		return err
 	}
-	if err := v.number(t, 1, "reason", 8, ProblemUnknown); err != nil {
+	if err := v.number(t, 1, "reason", 9, ProblemUnknown); err != nil {
 		return err
 	}
 	return v.child(t, 2, "failure", false, verifyFailure)

@@ -199,6 +199,12 @@ func (v OpenProducerView) Batches() uint32 { return v.at.GetUint32Slot(12, 0) }
 // Bytes: Wanted credit: the bytes of their Arrow streams.
 func (v OpenProducerView) Bytes() uint64 { return v.at.GetUint64Slot(14, 0) }
 
+// Log: If it is given, the batches have offsets in this log of the user, and state counts a repeated row once.
+func (v OpenProducerView) Log() string { return v.at.text(6) }
+
+// Epoch: That of Opened, when a producer with a log is opened again. 0 takes the log from any other producer.
+func (v OpenProducerView) Epoch() uint64 { return v.at.GetUint64Slot(18, 0) }
+
 // SubmitView reads a Submit of a verified frame.
 type SubmitView struct{ at view }
 
@@ -208,8 +214,14 @@ func (v SubmitView) Handle() uint64 { return v.at.GetUint64Slot(4, 0) }
 // Arrow: A complete Arrow IPC stream: schema and one record batch.
 func (v SubmitView) Arrow() []byte { return v.at.data(1) }
 
-// Resumes: This is the first batch that a pause has refused. Until it comes, all later ones are refused too.
+// Resumes: This is the first batch that a pause has refused, or that has failed in a log. Until it comes, all later ones are refused too.
 func (v SubmitView) Resumes() bool { return v.at.GetBoolSlot(8, false) }
+
+// Offset: With a log: the offset of the first row; the others follow it. At most 2^62.
+func (v SubmitView) Offset() uint64 { return v.at.GetUint64Slot(10, 0) }
+
+// Lowest: With a log: every row before this offset is Completed. At most offset.
+func (v SubmitView) Lowest() uint64 { return v.at.GetUint64Slot(12, 0) }
 
 // OpenConsumerView reads a OpenConsumer of a verified frame.
 type OpenConsumerView struct{ at view }
@@ -858,6 +870,9 @@ func (v OpenedView) MaxBackoffNanos() int64 { return v.at.GetInt64Slot(26, 0) }
 
 // Admitting: Whether a producer may submit now.
 func (v OpenedView) Admitting() bool { return v.at.GetBoolSlot(28, false) }
+
+// Epoch: With a log: higher than that of the producers that had it before.
+func (v OpenedView) Epoch() uint64 { return v.at.GetUint64Slot(30, 0) }
 
 // OutcomeView reads a Outcome of a verified frame.
 type OutcomeView struct{ at view }

@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "a0032605b9cc3b51161beb77e1a44888cd56a6ca435fc6b300e7579309a806cc"
+const Fingerprint = "459cbfdc552220eb3d9d9e70d9571ccd69701b30809d47fde13d7bbfc9b48e17"

@@ -33,6 +33,15 @@ func (v *SetFieldType) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *SetSource) Unreleased() string {
+	if name := model.UnreleasedSource(v.Source); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *SetGeneralError) Unreleased() string {
 	if v.Route != nil {
 		if name := v.Route.Unreleased(); name != "" {
@@ -262,6 +271,8 @@ func UnreleasedOperation(v Operation) string {
 	case *AddWireField:
 		return v.Unreleased()
 	case *SetFieldType:
+		return v.Unreleased()
+	case *SetSource:
 		return v.Unreleased()
 	case *SetGeneralError:
 		return v.Unreleased()

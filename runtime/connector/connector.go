@@ -27,6 +27,9 @@ type Payloads struct {
 	// Record holds rows that need no codec, one for each record. Its columns have exactly the types of the ingestor's
 	// schema, and the graph keeps them.
 	Record arrow.RecordBatch
+	// Log has the rows of Record from Offset on, as that of a Position has its record; it may be nil.
+	Log    *ack.Log
+	Offset int64
 	// Positions tells where each of Records lies at its source; nil when the source has no such
 	// positions.
 	Positions []Position

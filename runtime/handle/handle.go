@@ -34,6 +34,21 @@ type Terms struct {
 	Rows, Bytes uint64
 	// Admitting tells that a producer may submit now.
 	Admitting bool
+	// Epoch is that of a producer with a log.
+	Epoch uint64
+}
+
+// Claim is the log that a producer names; see wire.OpenProducer. Log is empty for none.
+type Claim struct {
+	User, Log string
+	Epoch     uint64
+}
+
+// Batch is what a producer submits; see wire.Submit.
+type Batch struct {
+	Stream         []byte
+	Resumes        bool
+	Offset, Lowest uint64
 }
 
 // Credit bounds the batches of a handle that are under way, and the bytes of their streams.
@@ -52,7 +67,9 @@ func (c *Credit) Return(bytes int) { c.Batches, c.Bytes = c.Batches-1, c.Bytes-u
 
 // Client is the session's end of a handle. Its methods are called one at a time. They must neither block nor call the handle.
 type Client interface {
-	// Opened is the first call. It grants credit; after an error the handle does not exist.
+	// Claim may be asked of a producer at any time.
+	Claim() Claim
+	// Opened is the first event. It grants credit; after an error the handle does not exist.
 	Opened(terms Terms) (Credit, error)
 	// Admission tells a producer that its ingestor pauses or goes on.
 	Admission(admitting bool)
@@ -73,8 +90,8 @@ type Handle interface {
 // Producer submits batches. Its caller keeps to the credit.
 type Producer interface {
 	Handle
-	// Submit takes over an Arrow stream. answer is called once, under the rules of Client.
-	Submit(stream []byte, resumes bool, answer func(Outcome))
+	// Submit takes over the stream of a batch. answer is called once, under the rules of Client.
+	Submit(batch Batch, answer func(Outcome))
 }
 
 // Consumer settles the attempts that its client was given.

@@ -19,6 +19,9 @@ func (n *ingestor) admitRecord(ctx context.Context, a *arrivals) error {
 	group, rows := n.newGroup(), int(a.Record.NumRows())
 	n.returnDecoder(group)
 	n.announce(a, rows)
+	if log, first := a.Log, a.Offset; log != nil {
+		a.root.Locate(func(row int) (*ack.Log, int64) { return log, first + int64(row) })
+	}
 	group.columns = slices.Clone(a.Record.Columns())
 	group.add(ack.Records(a.root), rows, n.arrival(a.Payloads))
 	n.charge(group, a, true, 0)

@@ -13,6 +13,7 @@ figures:
   - {name: NodeCreditBytes, value: 134217728, doc: "The credit of all producers of a node, and likewise of its consumers."}
   - {name: SubmissionRows, value: 65536, doc: "The number of rows that a submitted batch may have."}
   - {name: SubmissionFrameBytes, value: 4194304, doc: "The size of the frame of a submitted batch, unless the limit of all frames is lower."}
+  - {name: IngestorLogs, value: 1024, doc: "The number of logs of an ingestor that have had a producer within a day."}
   - {name: KeptVerdicts, value: 1024, doc: "The number of verdicts that a consumer can repeat."}
   - {name: WaitingBytes, value: 134217728, doc: "The size of the batches that wait for consumers on a node, from which emitters hold their relays back."}
 

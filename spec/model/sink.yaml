@@ -98,7 +98,7 @@ structs:
       - {name: Retry, type: Retry, doc: Infrastructure retry of a request.}
   - name: ClientSink
     doc: TO CLIENT, records that client programs consume.
-    fields: [{name: Schema, type: string, ref: SCHEMA, role: schema, doc: Fields of the records.}, {name: Mode, type: SinkMode, only: [SinkAckSequential, SinkAckParallel], doc: ACK SEQUENTIAL or ACK PARALLEL.}]
+    fields: [{name: Schema, type: string, ref: SCHEMA, role: schema, doc: Fields of the records.}, {name: Mode, type: SinkMode, only: [SinkAckSequential, SinkAckParallel], doc: ACK SEQUENTIAL or ACK PARALLEL.}, {name: Users, type: "[]string", pattern: name, doc: Who may consume; empty for all who may change the domain.}]
   - name: ClientBatch
     doc: BATCH of an emitter to clients or to an HTTP server.
     fields: [{name: MaxMessages, type: u64, bound: ClientBatch, min: 1, max: 65536, doc: Most records of a batch.}, {name: MaxSize, type: ByteSize, doc: Most bytes of a batch.}]

@@ -94,7 +94,7 @@ structs:
     fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A SYSLOG client.}]
   - name: ClientSource
     doc: FROM CLIENT, records that client programs publish.
-    fields: [{name: Schema, type: string, ref: SCHEMA, role: schema, doc: Fields of the records.}, {name: Mode, type: SourceMode, only: [AckSequential, AckParallel], doc: ACK SEQUENTIAL or ACK PARALLEL without batch timeout.}]
+    fields: [{name: Schema, type: string, ref: SCHEMA, role: schema, doc: Fields of the records.}, {name: Mode, type: SourceMode, only: [AckSequential, AckParallel], doc: ACK SEQUENTIAL or ACK PARALLEL without batch timeout.}, {name: Users, type: "[]string", pattern: name, doc: Who may produce; empty for all who may change the domain.}]
   - name: QuiesceSuspend
     doc: ON QUIESCE SUSPEND.
     fields: []

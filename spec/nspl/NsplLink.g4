@@ -61,7 +61,8 @@ mqttSource
 zeromqSource : ZEROMQ clientRef ( MODE noAckSequential )? ;
 websocketsSource : WEBSOCKETS clientRef ( MODE noAckSequential )? ;
 syslogSource : SYSLOG clientRef ( MODE noAckSequential )? ;
-clientSource : CLIENT SCHEMA schemaRef ( MODE ackMode )? ;
+clientSource : CLIENT SCHEMA schemaRef requiredUsers? ( MODE ackMode )? ;
+requiredUsers : REQUIRE USER userRef ( ',' userRef )* ;
 
 instances : INSTANCES count ;
 logMode : ackParallel | ackSequential | noAckParallel ;
@@ -182,7 +183,7 @@ commitPolicy : COMMIT EACH duration MAX SIZE byteSize ;
 httpSink : HTTP clientRef method? PATH expr ( MODE requestMode )? ;
 method : METHOD expr ;
 requestMode : ACK retry? ;
-clientSink : CLIENT SCHEMA schemaRef ( MODE ackMode )? ;
+clientSink : CLIENT SCHEMA schemaRef requiredUsers? ( MODE ackMode )? ;
 clientBatch : BATCH MAX MESSAGES count MAX SIZE byteSize ;
 
 alterEmitter : EMITTER emitterRef emitterOperation ( ',' emitterOperation )* FORCE? ;

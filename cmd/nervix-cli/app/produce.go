@@ -19,7 +19,11 @@ import (
 
 const aboutProduce = `Produce sends files to an ingestor FROM CLIENT, in order, and ends when the graph has
 acknowledged every row. It reads what run reads; without a file, standard input.
-It waits through pauses, moves and STOP. It never sends a row twice.
+It waits through pauses, moves and STOP. Without --log it never sends a row twice.
+
+With --log it numbers the rows from 0, and sends again what has failed or is not known.
+Windows and other state count such a row once, also when the whole command is repeated.
+So a name must always go with the same input. It ends at a record that cannot be sent.
 
 Exit codes: 0 all rows are completed; 1 some records failed, and the others are completed, or
 the producer was refused; 5 the outcome of some rows is not known; 130 interrupted.`
@@ -28,6 +32,7 @@ the producer was refused; 5 the outcome of some rows is not known; 130 interrupt
 type producing struct {
 	*application
 	reading  reading
+	log      string
 	producer *client.Producer
 	// sent are the batches whose outcomes were not looked at, oldest first.
 	sent []sentBatch
@@ -50,6 +55,9 @@ func (a *application) produceCommand() *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			if c.Flags().Changed("type") {
 				return misuse("--type does not go with produce: the ingestor declares the types")
+			}
+			if c.Flags().Changed("log") && p.log == "" {
+				return misuse("--log needs a name")
 			}
 			options, err := p.reading.options(c.Flags().Changed)
 			if err != nil {
@@ -74,16 +82,18 @@ func (a *application) produceCommand() *cobra.Command {
 	flags.StringVar(&p.reading.format, "in-format", "", "Format of the inputs: "+formats(datafile.Read)+".")
 	p.reading.declare(flags)
 	flags.Lookup("type").Hidden = true
+	flags.StringVar(&p.log, "log", "", "Name of this input, under which state counts a repeated row once.")
 	flags.IntVar(&p.shown, "failures", 20, "Failed records that are named; all are counted.")
 	return command
 }
 
 func (p *producing) run(ctx context.Context, c *client.Client, ingestor string, options datafile.Options, files []string) (err error) {
-	if p.producer, err = c.Producer(ctx, ingestor, client.ProducerOptions{}); err != nil {
+	repeating := func(cause error) { p.printer.Remark("sending rows again: " + cause.Error()) }
+	if p.producer, err = c.Producer(ctx, ingestor, client.ProducerOptions{Log: p.log, OnRepeat: repeating}); err != nil {
 		return output.Because("", err)
 	}
 	defer p.producer.Close(ctx)
-	for i := 0; i < len(files) && err == nil; i++ {
+	for i := 0; i < len(files) && err == nil && !p.halted(); i++ {
 		err = p.file(ctx, options, files[i])
 	}
 	// Also after a failure, so that the count is true. An unknown outcome matters more than what caused it.
@@ -113,6 +123,8 @@ func (p *producing) file(ctx context.Context, options datafile.Options, path str
 	for record, err := range replay.Records(in, p.producer.Schema(), func(err error) { p.fail(in.Name, 1, err) }) {
 		switch {
 		case err != nil:
+		case p.halted():
+			return nil
 		case record.NumRows() == 0:
 			err = p.await(ctx, 0)
 		default:
@@ -124,6 +136,9 @@ func (p *producing) file(ctx context.Context, options datafile.Options, path str
 	}
 	return nil
 }
+
+// halted reports whether a log lacks a record. Once that is mended, the rows behind it have other offsets, so none may be sent.
+func (p *producing) halted() bool { return p.log != "" && p.failed > 0 }
 
 // send submits rows, in halves if they are too many for one batch.
 func (p *producing) send(ctx context.Context, file string, record arrow.RecordBatch) error {
@@ -139,7 +154,7 @@ func (p *producing) send(ctx context.Context, file string, record arrow.RecordBa
 		p.fail(file, 1, err)
 		return nil
 	}
-	if err := p.send(ctx, file, record.NewSlice(0, rows/2)); err != nil {
+	if err := p.send(ctx, file, record.NewSlice(0, rows/2)); err != nil || p.halted() {
 		return err
 	}
 	return p.send(ctx, file, record.NewSlice(rows/2, rows))

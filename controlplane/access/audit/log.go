@@ -87,7 +87,7 @@ func (l *Log) Handle(user, address, domain, kind, step string, err error) {
 	if l == nil {
 		return
 	}
-	if errors.Is(err, failure.CodePermissionDenied) {
+	if errors.Is(err, failure.ClassPermission) {
 		l.Metrics.PermissionDeniedTotal.Inc()
 	}
 	l.write("user", user, "address", address, "domain", domain, "kind", kind, "subject", step, "result", resultOf(err))

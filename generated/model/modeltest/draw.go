@@ -2351,6 +2351,9 @@ func DrawClientSink(t *rapid.T, depth int) *model.ClientSink {
 				return DrawSinkAckParallel(t, depth-1)
 			}
 		}(),
+		Users: canonicaltest.List(t, "Users", 0, 3, func() string {
+			return rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Users")
+		}),
 	}
 }
 
@@ -2739,6 +2742,9 @@ func DrawClientSource(t *rapid.T, depth int) *model.ClientSource {
 				return DrawAckParallel(t, depth-1)
 			}
 		}(),
+		Users: canonicaltest.List(t, "Users", 0, 3, func() string {
+			return rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Users")
+		}),
 	}
 }
 

@@ -1737,6 +1737,8 @@ struct ClientSink {
   # Fields of the records.
   mode @1 :SinkMode;
   # ACK SEQUENTIAL or ACK PARALLEL.
+  users @2 :List(Text);
+  # Who may consume; empty for all who may change the domain.
 }
 
 struct ClientBatch {
@@ -1962,6 +1964,8 @@ struct ClientSource {
   # Fields of the records.
   mode @1 :SourceMode;
   # ACK SEQUENTIAL or ACK PARALLEL without batch timeout.
+  users @2 :List(Text);
+  # Who may produce; empty for all who may change the domain.
 }
 
 struct QuiesceSuspend {

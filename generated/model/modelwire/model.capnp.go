@@ -15647,12 +15647,12 @@ type ClientSink capnp.Struct
 const ClientSink_TypeID = 0x9f90b16bfaf2d29f
 
 func NewClientSink(s *capnp.Segment) (ClientSink, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
 	return ClientSink(st), err
 }
 
 func NewRootClientSink(s *capnp.Segment) (ClientSink, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
 	return ClientSink(st), err
 }
 
@@ -15725,12 +15725,36 @@ func (s ClientSink) NewMode() (SinkMode, error) {
 	return ss, err
 }
 
+func (s ClientSink) Users() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return capnp.TextList(p.List()), err
+}
+
+func (s ClientSink) HasUsers() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s ClientSink) SetUsers(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewUsers sets the users field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s ClientSink) NewUsers(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+
 // ClientSink_List is a list of ClientSink.
 type ClientSink_List = capnp.StructList[ClientSink]
 
 // NewClientSink creates a new list of ClientSink.
 func NewClientSink_List(s *capnp.Segment, sz int32) (ClientSink_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3}, sz)
 	return capnp.StructList[ClientSink](l), err
 }
 
@@ -17993,12 +18017,12 @@ type ClientSource capnp.Struct
 const ClientSource_TypeID = 0x9214304b6d12e21d
 
 func NewClientSource(s *capnp.Segment) (ClientSource, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
 	return ClientSource(st), err
 }
 
 func NewRootClientSource(s *capnp.Segment) (ClientSource, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
 	return ClientSource(st), err
 }
 
@@ -18071,12 +18095,36 @@ func (s ClientSource) NewMode() (SourceMode, error) {
 	return ss, err
 }
 
+func (s ClientSource) Users() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return capnp.TextList(p.List()), err
+}
+
+func (s ClientSource) HasUsers() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s ClientSource) SetUsers(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewUsers sets the users field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s ClientSource) NewUsers(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+
 // ClientSource_List is a list of ClientSource.
 type ClientSource_List = capnp.StructList[ClientSource]
 
 // NewClientSource creates a new list of ClientSource.
 func NewClientSource_List(s *capnp.Segment, sz int32) (ClientSource_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3}, sz)
 	return capnp.StructList[ClientSource](l), err
 }
 

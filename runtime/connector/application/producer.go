@@ -2,6 +2,7 @@ package application
 
 import (
 	"slices"
+	"time"
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
@@ -12,13 +13,14 @@ import (
 // entrance is a client ingestor with its producers. A source takes their batches while there is one.
 type entrance struct {
 	agreement
-	name string
+	domain, name string
 	// wake tells the source of a batch, or of room in the window.
 	wake chan struct{}
 
 	producers []*producer // in the order of their turns
 	admitting bool
 	underWay  uint64 // batches that count against the window
+	logs      map[uint64]*log
 }
 
 // producer implements handle.Producer.
@@ -29,10 +31,13 @@ type producer struct {
 	queue []*submission
 	// taken are the batches that the source has, or the graph.
 	taken []*submission
-	// refusing is set from the first batch that a pause refuses until that one comes again. One that was on its way
-	// meanwhile would overtake it.
+	// refusing is set from the first batch that a pause refuses, or that fails in a log, until that one comes again.
+	// One that was on its way meanwhile would overtake it.
 	refusing bool
 	ending   *ending
+	// log is nil unless it has named one. No batch of it may lie before lowest.
+	log    *log
+	lowest uint64
 }
 
 type ending struct {
@@ -47,18 +52,26 @@ func (e *ending) err() error {
 type submission struct {
 	of     *producer
 	stream []byte
+	offset int64
 	answer func(handle.Outcome)
 }
 
-func (e *entrance) open(client handle.Client) (handle.Handle, error) {
+func (e *entrance) open(client handle.Client) (_ handle.Handle, err error) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	terms := e.terms
+	p, terms := &producer{at: e, client: client}, e.terms
 	terms.Admitting = e.admitting
+	if claim := client.Claim(); claim.Log != "" {
+		if p.log, terms.Epoch, err = e.logFor(claim); err != nil {
+			return nil, err
+		}
+	}
 	if _, err := client.Opened(terms); err != nil {
 		return nil, err
 	}
-	p := &producer{at: e, client: client}
+	if p.log != nil {
+		p.hold(terms.Epoch)
+	}
 	e.producers = append(e.producers, p)
 	return p, nil
 }
@@ -113,9 +126,14 @@ func window(delivery revision.Delivery) uint64 { return max(delivery.Window, 1) 
 func (e *entrance) conclude(s *submission, outcome handle.Outcome) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if e.release(s) {
+	if p := s.of; e.release(s) {
 		s.answer(outcome)
-		s.of.finish()
+		if p.log != nil && (outcome.Kind == wire.BatchOutcomeFailed || outcome.Kind == wire.BatchOutcomeUnknown) {
+			// It comes again, and would be late for a window behind the rows that follow it.
+			p.refusing = true
+			p.refuseQueue(&failure.AdmissionSuspended{Ingestor: e.name})
+		}
+		p.finish()
 	}
 	e.signal()
 }
@@ -160,7 +178,7 @@ func (e *entrance) suspend(bounced *submission) {
 }
 
 // Submit implements handle.Producer.
-func (p *producer) Submit(stream []byte, resumes bool, answer func(handle.Outcome)) {
+func (p *producer) Submit(batch handle.Batch, answer func(handle.Outcome)) {
 	e := p.at
 	e.mu.Lock()
 	defer e.mu.Unlock()
@@ -168,11 +186,17 @@ func (p *producer) Submit(stream []byte, resumes bool, answer func(handle.Outcom
 		answer(handle.NotAdmitted(p.ending.err()))
 		return
 	}
-	if p.refusing = !e.admitting || p.refusing && !resumes; p.refusing {
+	if p.log != nil {
+		if err := p.follow(batch); err != nil {
+			answer(handle.NotAdmitted(err))
+			return
+		}
+	}
+	if p.refusing = !e.admitting || p.refusing && !batch.Resumes; p.refusing {
 		answer(handle.NotAdmitted(&failure.AdmissionSuspended{Ingestor: e.name}))
 		return
 	}
-	p.queue = append(p.queue, &submission{of: p, stream: stream, answer: answer})
+	p.queue = append(p.queue, &submission{of: p, stream: batch.Stream, offset: int64(batch.Offset), answer: answer})
 	e.signal()
 }
 
@@ -187,6 +211,10 @@ func (p *producer) End(reason wire.HandleEnd, cause error) {
 func (p *producer) Cut(reason wire.HandleEnd, cause error) {
 	p.at.mu.Lock()
 	defer p.at.mu.Unlock()
+	p.cut(reason, cause)
+}
+
+func (p *producer) cut(reason wire.HandleEnd, cause error) {
 	why := (&ending{reason, cause}).err()
 	for _, s := range p.taken {
 		s.answer(handle.Outcome{Kind: wire.BatchOutcomeUnknown, Err: (&failure.BatchUnknown{}).WithCause(why)})
@@ -217,6 +245,9 @@ func (p *producer) finish() {
 	}
 	if at := slices.Index(p.at.producers, p); at >= 0 {
 		p.at.producers = slices.Delete(p.at.producers, at, at+1)
+		if p.log != nil {
+			p.log.holder, p.log.left = nil, time.Now()
+		}
 		p.client.Ended(p.ending.reason, p.ending.cause)
 	}
 }

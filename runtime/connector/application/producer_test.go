@@ -26,6 +26,7 @@ type ingestor struct {
 	table *Table
 	held  atomic.Pointer[connector.Held]
 	roots [10]*ack.Root
+	last  connector.Payloads
 	stop  func()
 }
 
@@ -65,6 +66,7 @@ func (n *ingestor) Admit(_ context.Context, payloads connector.Payloads) (connec
 	}
 	first := payloads.Record.Column(0).(*array.Int64).Value(0)
 	n.roots[first] = ack.NewRoot(int(payloads.Record.NumRows()), nil)
+	n.last = payloads
 	n.add(first)
 	return n.roots[first], nil
 }
@@ -83,8 +85,12 @@ func (n *ingestor) complete(batch int) { ack.Records(n.roots[batch]).Resolve(nil
 
 // submit sends a batch of three rows, and notes its outcome.
 func (p *peer) submit(t *testing.T, batch int, resumes bool) {
-	stream := streamOf(t, fmt.Sprintf(`[{"n":%d},{"n":0},{"n":0}]`, batch), arrow.Field{Name: "n", Type: arrow.PrimitiveTypes.Int64})
-	p.handle.(handle.Producer).Submit(stream, resumes, func(outcome handle.Outcome) { p.add(fmt.Sprint(batch, " ", outcomeText(outcome))) })
+	p.submitAs(t, batch, handle.Batch{Resumes: resumes})
+}
+
+func (p *peer) submitAs(t *testing.T, batch int, as handle.Batch) {
+	as.Stream = streamOf(t, fmt.Sprintf(`[{"n":%d},{"n":0},{"n":0}]`, batch), arrow.Field{Name: "n", Type: arrow.PrimitiveTypes.Int64})
+	p.handle.(handle.Producer).Submit(as, func(outcome handle.Outcome) { p.add(fmt.Sprint(batch, " ", outcomeText(outcome))) })
 }
 
 func outcomeText(outcome handle.Outcome) string {
@@ -104,7 +110,7 @@ func TestEachOutcome(t *testing.T) {
 		for batch := range 3 {
 			p.submit(t, batch+1, false)
 		}
-		p.handle.(handle.Producer).Submit([]byte("no stream"), false, func(outcome handle.Outcome) { p.add(outcomeText(outcome)) })
+		p.handle.(handle.Producer).Submit(handle.Batch{Stream: []byte("no stream")}, func(outcome handle.Outcome) { p.add(outcomeText(outcome)) })
 		require.Equal(t, []string{"NotAdmitted malformed_payload"}, p.news())
 		require.Equal(t, []int64{1, 2, 3}, n.news())
 

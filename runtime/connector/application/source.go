@@ -66,7 +66,11 @@ func (e *entrance) admit(ctx context.Context, admission connector.Admission, s *
 		e.conclude(s, handle.Outcome{})
 		return nil
 	}
-	attempt, err := admission.Admit(ctx, connector.Payloads{Record: record, Arrived: time.Now().UnixNano()})
+	payloads := connector.Payloads{Record: record, Arrived: time.Now().UnixNano()}
+	if l := s.of.log; l != nil {
+		payloads.Log, payloads.Offset = &l.Log, s.offset
+	}
+	attempt, err := admission.Admit(ctx, payloads)
 	if err != nil {
 		return err
 	}

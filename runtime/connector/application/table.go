@@ -71,7 +71,7 @@ func (t *Table) Follow(installed *revision.ExecutionRevision, runs func(revision
 		case name.Emitter:
 			t.steps[name] = &exit{table: t, name: name.Name, lanes: map[laneKey]*lane{}}
 		default:
-			t.steps[name] = &entrance{name: name.Name, wake: make(chan struct{}, 1)}
+			t.steps[name] = &entrance{domain: name.Domain, name: name.Name, wake: make(chan struct{}, 1), logs: map[uint64]*log{}}
 		}
 		t.steps[name].adopt(terms)
 	}

@@ -73,6 +73,7 @@ type peer struct {
 	outputs journal[*wire.Output]
 	credit  handle.Credit
 	handle  handle.Handle
+	claim   handle.Claim
 }
 
 func attach(t *testing.T, table *Table, step handle.Step, batches uint64) *peer {
@@ -83,9 +84,14 @@ func attach(t *testing.T, table *Table, step handle.Step, batches uint64) *peer 
 	return p
 }
 
-func (p *peer) Opened(handle.Terms) (handle.Credit, error) { return p.credit, nil }
-func (p *peer) Output(output *wire.Output)                 { p.outputs.add(output) }
-func (p *peer) Ended(reason wire.HandleEnd, _ error)       { p.add(reason.String()) }
+func (p *peer) Opened(terms handle.Terms) (handle.Credit, error) {
+	p.claim.Epoch = terms.Epoch
+	return p.credit, nil
+}
+
+func (p *peer) Claim() handle.Claim                  { return p.claim }
+func (p *peer) Output(output *wire.Output)           { p.outputs.add(output) }
+func (p *peer) Ended(reason wire.HandleEnd, _ error) { p.add(reason.String()) }
 func (p *peer) Admission(admitting bool) {
 	p.add(map[bool]string{true: "open", false: "suspended"}[admitting])
 }

@@ -8,6 +8,8 @@
 //
 // guest_test.go runs WASM processors on three nodes. -guest-kills lengthens its crash test.
 //
+// cluster_log_test.go runs a window over a producer with a log. -log-kills lengthens it.
+//
 // web_test.go runs HTTP emitters and WebSocket endpoints. -web-kills lengthens its crash test.
 //
 // The files pages*_test.go run the blocks of the README and of the manual; spec/manual/development.md has their rules.
