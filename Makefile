@@ -45,6 +45,8 @@ package: ## Write archives, .deb, .rpm and OCI images of PLATFORMS into dist/
 	$(call stripped,$(PLATFORMS))
 	rm -rf dist
 	$(PACK) -platforms '$(PLATFORMS)' -maintainer '$(MAINTAINER)' -dist dist
+	cd tools/typescript && npm ci --ignore-scripts --no-audit --no-fund
+	node tools/typescript/pack.mjs dist '$(VERSION)'
 
 install: ## Install the programs, completions, manual pages and the systemd unit below DESTDIR and PREFIX
 	$(call stripped)
