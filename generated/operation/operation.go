@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "2c618f9b4ce4316845ffecd9e4810e80665c82568904df1293c8160a40daa0f3"
+const Fingerprint = "cec3215f1cf0168c48ab697c383b38e57473d4cf5439bc40e535409f48917d0c"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"

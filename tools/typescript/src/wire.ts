@@ -1,6 +1,6 @@
 // Generated from generated/session by generate.mjs. DO NOT EDIT.
 
-export const fingerprint = '9890011a0204b5349e50b456a76cf2d679662ccee0ff8acef3de2904862162dc';
+export const fingerprint = 'a20ab4c29dc4be4f0fc54118e1e23957f9855313171526f9ee42f44a5231f191';
 
 /** How a command ended for its waiter. Only Completed, Failed, PreviewRefused and Busy are terminal; the other dispositions leave the execution, or its absence, as it is. */
 export type Disposition =
@@ -109,7 +109,8 @@ export type HandleEnd =
   | 'ContractChanged'
   | 'Dropped'
   | 'RightLost'
-  | 'Violation';
+  | 'Violation'
+  | 'Replaced';
 
 /** Identifies the preview of a transaction that a COMMIT expects to apply. */
 export interface PreviewIdentity {
@@ -248,6 +249,10 @@ export interface OpenProducer {
   batches: number;
   /** Wanted credit: the bytes of their Arrow streams. */
   bytes: bigint;
+  /** If it is given, the batches have offsets in this log of the user, and state counts a repeated row once. */
+  log: string;
+  /** That of Opened, when a producer with a log is opened again. 0 takes the log from any other producer. */
+  epoch: bigint;
 }
 
 /** Gives a batch to a producer. Answered by Outcome when that is known, which returns the credit. */
@@ -256,8 +261,12 @@ export interface Submit {
   handle: bigint;
   /** A complete Arrow IPC stream: schema and one record batch. */
   arrow: Uint8Array;
-  /** This is the first batch that a pause has refused. Until it comes, all later ones are refused too. */
+  /** This is the first batch that a pause has refused, or that has failed in a log. Until it comes, all later ones are refused too. */
   resumes: boolean;
+  /** With a log: the offset of the first row; the others follow it. At most 2^62. */
+  offset: bigint;
+  /** With a log: every row before this offset is Completed. At most offset. */
+  lowest: bigint;
 }
 
 /** Opens a consumer of a client emitter. Answered like OpenProducer. */
@@ -631,6 +640,8 @@ export interface Opened {
   maxBackoffNanos: bigint;
   /** Whether a producer may submit now. */
   admitting: boolean;
+  /** With a log: higher than that of the producers that had it before. */
+  epoch: bigint;
 }
 
 /** Answers Submit. */
@@ -742,7 +753,7 @@ export const enums: Record<string, string[]> = {
   BatchOutcome: ['Completed', 'NotAdmitted', 'Failed', 'Unknown'],
   Verdict: ['Ack', 'Retry', 'Reject', 'Working'],
   Settlement: ['Confirmed', 'Stale'],
-  HandleEnd: ['Closed', 'Moved', 'OwnerLost', 'DomainStopped', 'ContractChanged', 'Dropped', 'RightLost', 'Violation'],
+  HandleEnd: ['Closed', 'Moved', 'OwnerLost', 'DomainStopped', 'ContractChanged', 'Dropped', 'RightLost', 'Violation', 'Replaced'],
 };
 
 export const unions: Record<string, string[]> = {
@@ -768,8 +779,8 @@ export const tables: Record<string, Record<string, string>> = {
   Ping: { },
   Close: { },
   HandleField: { name: 'string', type: 'string', optional: 'bool', sensitive: 'bool' },
-  OpenProducer: { domain: 'string', ingestor: 'string', fields: '[HandleField]', contract: '[ubyte]', batches: 'uint', bytes: 'ulong' },
-  Submit: { handle: 'ulong', arrow: '[ubyte]', resumes: 'bool' },
+  OpenProducer: { domain: 'string', ingestor: 'string', fields: '[HandleField]', contract: '[ubyte]', batches: 'uint', bytes: 'ulong', log: 'string', epoch: 'ulong' },
+  Submit: { handle: 'ulong', arrow: '[ubyte]', resumes: 'bool', offset: 'ulong', lowest: 'ulong' },
   OpenConsumer: { domain: 'string', emitter: 'string', fields: '[HandleField]', contract: '[ubyte]', batches: 'uint', bytes: 'ulong' },
   Settle: { handle: 'ulong', attempt: 'ulong', verdict: 'Verdict', reason: 'string' },
   CloseHandle: { handle: 'ulong' },
@@ -797,7 +808,7 @@ export const tables: Record<string, Record<string, string>> = {
   SubscriptionClosed: { subscription: 'ulong', name: 'string', reason: 'SubscriptionEnd', text: 'string', dropped: 'ulong', failure: 'Failure' },
   Notice: { severity: 'Severity', unixNanos: 'long', text: 'string', code: 'string', domain: 'string', node: 'string', dropped: 'ulong' },
   Bye: { reason: 'ByeReason', text: 'string', failure: 'Failure' },
-  Opened: { handle: 'ulong', fields: '[HandleField]', arrow: '[ubyte]', contract: '[ubyte]', batches: 'uint', bytes: 'ulong', largestRows: 'uint', largestBytes: 'ulong', window: 'ulong', ackTimeoutNanos: 'long', backoffNanos: 'long', maxBackoffNanos: 'long', admitting: 'bool' },
+  Opened: { handle: 'ulong', fields: '[HandleField]', arrow: '[ubyte]', contract: '[ubyte]', batches: 'uint', bytes: 'ulong', largestRows: 'uint', largestBytes: 'ulong', window: 'ulong', ackTimeoutNanos: 'long', backoffNanos: 'long', maxBackoffNanos: 'long', admitting: 'bool', epoch: 'ulong' },
   Outcome: { outcome: 'BatchOutcome', failure: 'Failure', failed: '[ubyte]' },
   Admission: { handle: 'ulong', admitting: 'bool' },
   Output: { handle: 'ulong', batch: 'ulong', attempt: 'ulong', tries: 'uint', relay: 'string', branch: '[ubyte]', rows: 'uint', unixNanos: 'long', arrow: '[ubyte]' },
