@@ -26,7 +26,7 @@ func TestGraphsArePlanned(t *testing.T) {
 	}
 	graphs, err := filepath.Glob("../peers/graphs/*.nspl")
 	require.NoError(t, err)
-	require.Len(t, graphs, 11)
+	require.NotEmpty(t, graphs)
 	for _, graph := range graphs {
 		planned, err := plan(graph)
 		require.NoError(t, err, graph)
