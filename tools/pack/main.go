@@ -98,6 +98,15 @@ func (r *release) pack(platforms []string, dist string, out io.Writer) error {
 			fmt.Fprintln(out, filepath.Join(dist, made.path))
 		}
 	}
+	wheel, err := r.wheel()
+	if err == nil {
+		err = os.WriteFile(filepath.Join(dist, wheel.path), wheel.content, 0o644)
+	}
+	if err != nil {
+		return err
+	}
+	sums[wheel.path] = sha256.Sum256(wheel.content)
+	fmt.Fprintln(out, filepath.Join(dist, wheel.path))
 	var list []byte
 	for _, name := range slices.Sorted(maps.Keys(sums)) {
 		list = fmt.Appendf(list, "%x  %s\n", sums[name], name)

@@ -93,6 +93,7 @@ func TestTwoRunsGiveTheSameBytes(t *testing.T) {
 	for _, name := range []string{
 		"nervix-%s-1.aarch64.rpm", "nervix-%s-1.x86_64.rpm", "nervix-%s-darwin-amd64.tar.gz", "nervix-%s-darwin-arm64.tar.gz",
 		"nervix-%s-linux-amd64.oci.tar", "nervix-%s-linux-amd64.tar.gz", "nervix-%s-linux-arm64.oci.tar", "nervix-%s-linux-arm64.tar.gz",
+		"nervix-%s-py3-none-any.whl",
 		"nervix_%s-1_amd64.deb", "nervix_%s-1_arm64.deb",
 	} {
 		name = fmt.Sprintf(name, version)
