@@ -21,6 +21,7 @@ func TestGraphsArePlanned(t *testing.T) {
 	t.Setenv("MQTT_URL", "mqtt://127.0.0.1:1883")
 	t.Setenv("POSTGRES_URL", "postgres://bench@127.0.0.1:5432/bench")
 	t.Setenv("RECEIVER_URL", "http://127.0.0.1:8080")
+	t.Setenv("PER_BATCH", "1000")
 	for _, name := range []string{"TOPIC_IN", "TOPIC_OUT", "GROUP", "GUEST"} {
 		t.Setenv(name, "name")
 	}
