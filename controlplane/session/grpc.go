@@ -1,6 +1,7 @@
 package session
 
 import (
+	"bytes"
 	"context"
 	"crypto/tls"
 	"encoding/binary"
@@ -126,7 +127,11 @@ func (g grpcStream) Expect(limit int) (int, error) {
 func (g grpcStream) Receive(size int) ([]byte, error) {
 	parts, err := g.below.Read(size)
 	defer parts.Free()
-	return parts.Materialize(), err
+	pieces := make([][]byte, len(parts))
+	for i, part := range parts {
+		pieces[i] = part.ReadOnlyData()
+	}
+	return bytes.Join(pieces, nil), err // unlike Materialize, it does not clear the memory first
 }
 
 // introduce names the nodes in metadata, for clients whose Welcome has no place for them.

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"bufio"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -23,6 +24,8 @@ type link struct {
 	// trusted tells that it has carried a session. Until then read counts its bytes.
 	trusted atomic.Bool
 	read    int
+	// ahead is the buffer of a trusted connection that has sent a large frame; nil before.
+	ahead   *bufio.Reader
 	unwatch func() bool
 
 	mu       sync.Mutex
@@ -33,11 +36,16 @@ type link struct {
 
 // Read implements net.Conn. It limits what an unauthenticated client sends, and so what the transport holds for it.
 func (l *link) Read(to []byte) (int, error) {
+	if l.ahead != nil {
+		return l.ahead.Read(to)
+	}
 	n, err := l.Conn.Read(to)
 	if !l.trusted.Load() {
 		if l.read += n; l.read > unauthenticatedBytes {
 			l.Cut(metric.CauseTooLarge)
 		}
+	} else if n > streamWindow/8 {
+		l.ahead = bufio.NewReaderSize(l.Conn, streamWindow) // saves two system calls for each 16 KiB of HTTP/2
 	}
 	return n, err
 }

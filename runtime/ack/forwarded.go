@@ -26,7 +26,7 @@ func (r *Root) GiveUp(record int, err error) {
 	if r.Settled(record) {
 		return
 	}
-	if r.settle(record, err); r.tracker != nil {
+	if r.count(r.settle(record, err)); r.tracker != nil {
 		r.tracker.failures.Add(1)
 	}
 }

@@ -52,10 +52,11 @@ type Root struct {
 
 // record packs the open shares and the outcome of one record.
 //
-// Invariant: every share is resolved once, so that shares never falls below zero. Only the holder of an open
-// share forks it, so that shares never rises from zero. Either breach would acknowledge a record too early.
+// Invariant: every share is resolved once, so that the count never falls below none. Only the holder of an open
+// share forks it, so that the count never rises from none. Either breach would acknowledge a record too early.
 type record struct {
-	shares  atomic.Int64
+	// extra is the number of open shares less one, so that a new record needs no store.
+	extra   atomic.Int64
 	outcome atomic.Uint32
 }
 
@@ -76,9 +77,6 @@ func NewRoot(n int, tracker *Tracker) *Root {
 	root := &Root{tracker: tracker}
 	if root.records = root.single[:]; n != 1 {
 		root.records = make([]record, n)
-	}
-	for i := range root.records {
-		root.records[i].shares.Store(1)
 	}
 	root.open.Store(int64(n))
 	root.Alive()
@@ -177,41 +175,50 @@ func (r *Root) Wait(ctx context.Context, timeout time.Duration) (bool, error) {
 // Abandon fails every record that is still open.
 func (r *Root) Abandon(err error) {
 	for i := range r.records {
-		r.settle(i, err)
+		r.count(r.settle(i, err))
 	}
 }
 
 // add opens n more shares of a record.
 func (r *Root) add(i, n int) {
-	open := r.records[i].shares.Add(int64(n))
+	open := r.records[i].extra.Add(int64(n)) + 1
 	invariant.Check(n == 0 || open > int64(n), "only an open share is forked")
 }
 
 // resolve closes n shares of a record.
-func (r *Root) resolve(i, n int, err error) {
+func (r *Root) resolve(i, n int, err error) { r.count(r.close(i, n, err)) }
+
+// close is resolve for a caller that gives the result to count.
+func (r *Root) close(i, n int, err error) (settled int) {
 	if err != nil {
-		r.settle(i, err)
+		settled = r.settle(i, err)
 	}
-	open := r.records[i].shares.Add(-int64(n))
+	open := r.records[i].extra.Add(-int64(n)) + 1
 	invariant.Check(open >= 0, "a share is resolved once")
 	if open <= 0 {
-		r.settle(i, nil)
+		settled += r.settle(i, nil)
 	}
+	return settled
 }
 
-// settle ends a record once; later calls for it have no effect.
-func (r *Root) settle(i int, err error) {
+// settle ends a record and returns 1. Later calls for it have no effect, and return 0.
+func (r *Root) settle(i int, err error) int {
 	if err != nil {
 		if !r.fail(i, err) {
-			return
+			return 0
 		}
 	} else if !r.records[i].outcome.CompareAndSwap(pending, succeeded) {
-		return
+		return 0
 	}
 	if r.settled != nil {
 		r.settled(i, err)
 	}
-	if r.open.Add(-1) == 0 {
+	return 1
+}
+
+// count takes settled records from the open ones. The root may be nil if there are none.
+func (r *Root) count(settled int) {
+	if settled > 0 && r.open.Add(-int64(settled)) == 0 {
 		r.finish()
 	}
 }

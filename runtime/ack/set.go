@@ -137,9 +137,19 @@ func (s Set) Resolve(err error) {
 		s.uniform.root.resolve(0, s.rows, err)
 		return
 	}
+	var root *Root
+	settled := 0 // of the latest rows, which all belong to root
 	for _, share := range s.shares {
-		share.Resolve(err)
+		if share.root == nil {
+			continue
+		}
+		if share.root != root {
+			root.count(settled)
+			root, settled = share.root, 0
+		}
+		settled += root.close(int(share.index), 1, err)
 	}
+	root.count(settled)
 }
 
 // Alive reports progress of every record in the set.

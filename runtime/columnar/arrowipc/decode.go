@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"errors"
+	"unsafe"
 
 	"github.com/apache/arrow-go/v18/arrow"
 )
@@ -30,8 +31,8 @@ const (
 // never needed. Every error is ErrMalformed.
 func Decode(data []byte) (arrow.RecordBatch, error) { return decode(data, false) }
 
-// Adopt is Decode for a caller that gives data up, so that the record can keep its columns there. The data must
-// begin at a multiple of eight bytes in its allocation.
+// Adopt is Decode for a caller that gives data up, so that the record can keep its columns there. It copies them only
+// if the data is not aligned, or lacks the end marker.
 func Adopt(data []byte) (arrow.RecordBatch, error) { return decode(data, true) }
 
 // endMarker may follow the batch.
@@ -60,7 +61,7 @@ func decode(data []byte, adopt bool) (arrow.RecordBatch, error) {
 	if len(rest) > 0 && !bytes.Equal(rest, endMarker) {
 		return nil, malformed("more than one batch")
 	}
-	if start := len(data) - len(rest) - len(body); !adopt || start%alignment != 0 || len(rest) < alignment {
+	if !adopt || uintptr(unsafe.Pointer(unsafe.SliceData(body)))%alignment != 0 || len(rest) < alignment {
 		// The copy is aligned, whatever place the stream had in its frame.
 		body = append(make([]byte, 0, len(body)+alignment), body...)
 	}

@@ -12,6 +12,8 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"nervix/runtime/columnar"
 )
 
 func write(t require.TestingT, record arrow.RecordBatch, options ...ipc.Option) []byte {
@@ -206,6 +208,14 @@ func TestInvalidTextIsRefused(t *testing.T) {
 	require.Positive(t, at)
 	data[at] = 0xff
 	_, err := Decode(data)
+	require.ErrorContains(t, err, "UTF-8")
+}
+
+// The bytes of both texts together are UTF-8, and those of each are not.
+func TestACharacterAcrossTwoTextsIsRefused(t *testing.T) {
+	texts := columnar.Strings(2, nil, []int32{0, 1, 2}, []byte("é"))
+	schema := arrow.NewSchema([]arrow.Field{{Name: "text", Type: texts.DataType()}}, nil)
+	_, err := Decode(write(t, array.NewRecordBatch(schema, []arrow.Array{texts}, 2)))
 	require.ErrorContains(t, err, "UTF-8")
 }
 

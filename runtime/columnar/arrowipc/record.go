@@ -180,14 +180,21 @@ func (b *batch) texts(kind arrow.DataType, validity *memory.Buffer, length int64
 	if err != nil {
 		return nil, err
 	}
-	for i := range length {
-		start, stop := binary.LittleEndian.Uint32(offsets[4*i:]), binary.LittleEndian.Uint32(offsets[4*i+4:])
-		if !utf8.Valid(values[start:stop]) {
-			return nil, malformed("text is not UTF-8")
-		}
+	if !validTexts(values[:end], arrow.GetData[int32](offsets[:4*length+4])) {
+		return nil, malformed("text is not UTF-8")
 	}
 	buffers := []*memory.Buffer{validity, memory.NewBufferBytes(offsets), memory.NewBufferBytes(values)}
 	return array.NewData(kind, int(length), buffers, nil, nulls, 0), nil
+}
+
+// validTexts reports whether each text is UTF-8. That holds if all together are, and none begins inside a character.
+func validTexts(text []byte, offsets []int32) bool {
+	for _, at := range offsets {
+		if int(at) < len(text) && !utf8.RuneStart(text[at]) {
+			return false
+		}
+	}
+	return utf8.Valid(text[offsets[0]:])
 }
 
 func (b *batch) lists(kind *arrow.ListType, validity *memory.Buffer, length int64, nulls int) (*array.Data, error) {

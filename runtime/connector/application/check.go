@@ -16,8 +16,8 @@ import (
 	"nervix/runtime/handle"
 )
 
-// check reads a submitted stream, and returns its rows as the engine keeps them. Arrow libraries mark every field
-// nullable, and differ in the names of list items and of UTC, so only the data is judged on those points.
+// check reads a submitted stream, and returns its rows as the engine keeps them, in the memory of the stream. Arrow libraries mark
+// every field nullable, and differ in the names of list items and of UTC, so only the data is judged on those points.
 func check(stream []byte, terms handle.Terms) (arrow.RecordBatch, error) {
 	fields := terms.Schema.Fields
 	differs := func(column int, given string) error {
@@ -27,7 +27,7 @@ func check(stream []byte, terms handle.Terms) (arrow.RecordBatch, error) {
 		}
 		return &failure.FieldsDiffer{Position: column + 1, Declared: declared, Given: given}
 	}
-	record, err := arrowipc.Decode(stream)
+	record, err := arrowipc.Adopt(stream)
 	if foreign, is := errors.AsType[*arrowipc.TypeError](err); is {
 		return nil, differs(foreign.Column, foreign.Type)
 	}

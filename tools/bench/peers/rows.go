@@ -91,6 +91,14 @@ var rows = []row{
 		name: "arrow-large", work: "the same from a producer to a consumer", in: byArrow, out: byArrow, perPost: 1000,
 		records: 3_000_000, expect: kept, graph: "arrow.nspl", beside: "http-large",
 	},
+	{
+		name: "http-bulk", work: "as http-out, 10,000 lines a POST and 5,000 a request", in: byHTTP, out: byHTTP, perPost: 10000,
+		records: 3_000_000, expect: kept, graph: "http-out.nspl", beside: "http-out",
+	},
+	{
+		name: "arrow-bulk", work: "the same from a producer to a consumer", in: byArrow, out: byArrow, perPost: 10000,
+		records: 3_000_000, expect: kept, graph: "arrow.nspl", beside: "http-bulk",
+	},
 }
 
 func kept(f *facts) int   { return f.kept }
