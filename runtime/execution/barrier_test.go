@@ -3,6 +3,7 @@ package execution
 import (
 	"context"
 	"fmt"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -34,7 +35,8 @@ func TestWaitsAtTheBarrier(t *testing.T) {
 		waits := func(change func(pause.Barrier) error) []string {
 			barrier := &recordingBarrier{Barrier: pause.Alone}
 			require.NoError(t, change(barrier))
-			return barrier.waits
+			// A task that is just awake counts as busy. All nodes learn that from the wait, and repeat the round together.
+			return slices.Compact(barrier.waits)
 		}
 		number := uint64(0)
 		engage := func(scope pause.Scope) []string {
