@@ -45,15 +45,19 @@ func TestTotalsTellOfAnOrderThatMayNotBeMeant(t *testing.T) {
 func TestRowsThatSpoilASumAreTold(t *testing.T) {
 	sum := flags("--set", "s = sum(v)", "--out-format", "csv")
 	trials := map[string]trial{
-		"sums in another column": {"a.csv", "d,k,v / x,a,1 / y,b,2 / ,Total,3", sum, 0, "s / 6", []string{"line 4 begins with 'Total'"}},
-		"sums above a footer":    {"a.csv", "k,v / a,1 / b,2 / Sum,3 / Source: us,", sum, 0, "s / 6", []string{"line 4 begins with 'Sum'"}},
-		"subtotals":              {"a.csv", "k,v / a,1 / Subtotal,1 / b,2 / Subtotal,2", sum, 0, "s / 6", []string{"line 5 begins"}},
-		"a value of that name":   {"a.csv", "k,v / total,1 / free,2 / total,3 / summer,4", sum, 0, "s / 10", nil},
-		"a shifted row":          {"a.csv", "k,p,v,note / tea,3,2, / cake,4,50,1,", sum, 0, "s / 52", []string{"line 3 has more cells than line 2"}},
-		"a shifted first row":    {"a.csv", "k,p,v,note / cake,4,50,1, / tea,3,2,", sum, 0, "s / 52", []string{"line 2 has more cells than line 3"}},
-		"separators at all ends": {"a.csv", "name,v / a,1, / b,2,", sum, 0, "s / 3", nil},
-		"blanks in thousands":    {"a.csv", "name;v / a;1 200,50 / b;10,00 / c;1\u00a0000,25", sum, 0, "s / 2210.75", nil},
-		"an amount in brackets":  {"a.csv", "name,v / a,1.5 / b,(5.00) / c,2.5", sum, 1, "s / 4.0", []string{"--null would leave its value out"}},
+		"sums in another column":     {"a.csv", "d,k,v / x,a,1 / y,b,2 / ,Total,3", sum, 0, "s / 6", []string{"line 4 begins with 'Total'"}},
+		"sums above a footer":        {"a.csv", "k,v / a,1 / b,2 / Sum,3 / Source: us,", sum, 0, "s / 6", []string{"line 4 begins with 'Sum'"}},
+		"sums come first":            {"a.csv", "k,v / Total,600 / " + strings.Repeat("a,1 / ", 599) + "b,1", sum, 0, "s / 1200", []string{"line 2 begins with 'Total'"}},
+		"sums without a label":       {"a.csv", "k,v / a,1 / b,2 / ,3", sum, 0, "s / 6", []string{"line 4, is the only one without 'k'"}},
+		"several rows without a key": {"a.csv", "k,v / a,1 / ,2 / b,2 / ,3", sum, 0, "s / 8", nil},
+		"a header in other capitals": {"a.csv", "k,v / a,1 / K,V / b,2", sum, 0, "s / 3", []string{"line 3 on repeat the header"}},
+		"subtotals":                  {"a.csv", "k,v / a,1 / Subtotal,1 / b,2 / Subtotal,2", sum, 0, "s / 6", []string{"line 5 begins"}},
+		"a value of that name":       {"a.csv", "k,v / total,1 / free,2 / total,3 / summer,4", sum, 0, "s / 10", nil},
+		"a shifted row":              {"a.csv", "k,p,v,note / tea,3,2, / cake,4,50,1,", sum, 0, "s / 52", []string{"line 3 has more cells than line 2"}},
+		"a shifted first row":        {"a.csv", "k,p,v,note / cake,4,50,1, / tea,3,2,", sum, 0, "s / 52", []string{"line 2 has more cells than line 3"}},
+		"separators at all ends":     {"a.csv", "name,v / a,1, / b,2,", sum, 0, "s / 3", nil},
+		"blanks in thousands":        {"a.csv", "name;v / a;1 200,50 / b;10,00 / c;1\u00a0000,25", sum, 0, "s / 2210.75", nil},
+		"an amount in brackets":      {"a.csv", "name,v / a,1.5 / b,(5.00) / c,2.5", sum, 1, "s / 4.0", []string{"--null would leave its value out"}},
 	}
 	for _, label := range []string{"Total:", "Gesamtergebnis", "Total général", "Totale", "Eindtotaal", "Gesamtsumme", "a Total", "Общий итог", "总计"} {
 		trials[label] = trial{"a.csv", "k,v / a,1 / b,2 / " + label + ",3", sum, 0, "s / 6", []string{"line 4 begins with '" + label + "'"}}

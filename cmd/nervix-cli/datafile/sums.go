@@ -6,12 +6,18 @@ import (
 	"slices"
 )
 
-// rowOfSums finds the row with which a spreadsheet closes its table. Summed with the others, it doubles every total.
+// rowOfSums finds the row with which a spreadsheet opens or closes its table. Summed with the others, it doubles every total.
 type rowOfSums struct {
 	// line is that of the last row with such a label, and else 0. row is its number among the rows.
 	line, row, rows int
 	// labels are those of the last rows. One that comes again is a value like any other, unless it names a subtotal.
 	labels []string
+	// opening is such a label of the first row, until another row has it too. openingLine is its line.
+	opening     string
+	openingLine int
+	// blanks counts the rows whose first cell is empty. bareLine is the line of the latest row, if it is one of them
+	// and begins with a number, and else 0.
+	blanks, bareLine int
 }
 
 const (
@@ -24,14 +30,35 @@ const (
 var sumLabel = regexp.MustCompile(`(?i)(?:^|\PL)(sub|sous-|zwischen|teil)?(?:gesamt|end|eind)?` +
 	`(?:total[est]?|totalen|totaal|sum|summ[ae]|suma|somm[ae]|soma|gesamt|ergebnis|razem|toplam|celkem|итого?|всего)(?:\PL|$)|[合总總][计計]`)
 
+// amount is a number with its marks and its sign of a currency.
+var amount = regexp.MustCompile(`^\PL*\d\PL*$`)
+
 // note takes each row that has cells, with the bytes that are read behind it.
 func (r *rowOfSums) note(table *textTable, cells []cell, line, behind int) {
-	if r.rows++; behind > closingBytes || table.known != nil {
-		r.line, r.labels = 0, r.labels[:0]
+	if table.known != nil {
 		return
 	}
+	r.rows, r.bareLine = r.rows+1, 0
 	at := slices.IndexFunc(cells, func(c cell) bool { return len(bytes.TrimSpace(c.Text)) > 0 })
+	if at != 0 {
+		r.blanks++
+	}
+	closing := behind <= closingBytes
+	if !closing {
+		r.line, r.labels = 0, r.labels[:0]
+	}
 	if at < 0 || len(cells[at].Text) > longestLabel {
+		return
+	}
+	switch text := cells[at].Text; {
+	case r.rows == 1 && sumLabel.Match(text):
+		r.opening, r.openingLine = string(text), line
+	case string(text) == r.opening:
+		r.opening = ""
+	case closing && at > 0 && amount.Match(text):
+		r.bareLine = line
+	}
+	if !closing {
 		return
 	}
 	label := string(cells[at].Text)
@@ -46,8 +73,18 @@ func (r *rowOfSums) note(table *textTable, cells []cell, line, behind int) {
 
 // tell comes at the end of the table.
 func (r *rowOfSums) tell(in *Input) {
-	if r.line > 0 && r.row > 1 && r.rows-r.row <= footerRows && len(in.table.names) > 1 {
-		in.notice("the row in line %d begins with '%s' and counts like any other; if it holds sums, --where can leave it out", r.line, r.labels[len(r.labels)-1])
-		r.line = 0
+	if r.rows < 2 || len(in.table.names) < 2 {
+		return
 	}
+	const advice = "counts like any other; if it holds sums, --where can leave it out"
+	if r.opening != "" {
+		in.notice("the row in line %d begins with '%s' and %s", r.openingLine, r.opening, advice)
+	}
+	if r.line > 0 && r.row > 1 && r.rows-r.row <= footerRows {
+		in.notice("the row in line %d begins with '%s' and %s", r.line, r.labels[len(r.labels)-1], advice)
+	}
+	if r.bareLine > 0 && r.blanks == 1 && r.rows > 2 {
+		in.notice("the last row, in line %d, is the only one without '%s' and %s", r.bareLine, in.table.names[0], advice)
+	}
+	*r = rowOfSums{}
 }

@@ -141,7 +141,7 @@ func (t *textTable) row(text []byte, ended bool, to []cell) ([]cell, int, error)
 	for t.surplus = 0; len(cells) > len(t.names) && len(cells[len(cells)-1].Text) == 0; t.surplus++ {
 		cells = cells[:len(cells)-1]
 	}
-	t.repeated = len(cells) > 1 && slices.EqualFunc(cells, t.header, func(c cell, name string) bool { return string(bytes.TrimSpace(c.Text)) == name })
+	t.repeated = len(cells) > 1 && slices.EqualFunc(cells, t.header, func(c cell, name string) bool { return strings.EqualFold(string(bytes.TrimSpace(c.Text)), name) })
 	if t.repeated {
 		return cells[:0], size, err
 	}
