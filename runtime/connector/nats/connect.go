@@ -20,8 +20,12 @@ import (
 // Name is the system under which the connector is registered.
 const Name = driver.Nats
 
-// dialTimeout bounds one connection attempt.
-const dialTimeout = 5 * time.Second
+const (
+	// dialTimeout bounds one connection attempt.
+	dialTimeout = 5 * time.Second
+	// A connection is lost when a ping is due while so many have no answer. The client library's own values take six minutes.
+	pingInterval, unansweredPings = 5 * time.Second, 2
+)
 
 // System offers sources and sinks for NATS. The clients of sources also get the given options, such as a dialer.
 func System(options ...nats.Option) connector.System {
@@ -60,6 +64,7 @@ func newDialer(client *revision.Client, name string, retry revision.Retry, notic
 	d := &dialer{address: address, retry: retry}
 	d.options = []nats.Option{
 		nats.Name(name), nats.Timeout(dialTimeout), nats.MaxReconnects(-1), nats.CustomReconnectDelay(d.delay),
+		nats.PingInterval(pingInterval), nats.MaxPingsOutstanding(unansweredPings),
 		nats.IgnoreAuthErrorAbort(), // a login that is refused now may be accepted after a rotation
 	}
 	login, err := keyLogin(settings)

@@ -222,6 +222,32 @@ func TestSinkConfirms(t *testing.T) {
 	}
 }
 
+func TestDuplicatesOfJetStreamAreCounted(t *testing.T) {
+	s := broker(t, -1, t.TempDir())
+	js, err := jetstream.New(connect(t, s))
+	require.NoError(t, err)
+	_, err = js.CreateStream(t.Context(), jetstream.StreamConfig{Name: "S", Subjects: []string{"out"}, Storage: jetstream.MemoryStorage})
+	require.NoError(t, err)
+	opened := openSinkTo(t, s.ClientURL(), revision.Delivery{Mode: revision.AckModeSequential, AckTimeout: int64(patience)}).(*sink)
+	opened.notices = connector.NewNotices(func(connector.Notice) {})
+	batch := messages("1", "2", "3")
+	for i := range batch {
+		batch[i].Headers = []connector.Header{{Name: jetstream.MsgIDHeader, Value: "same"}}
+	}
+	require.Equal(t, make([]error, 3), send(opened, batch))
+	fact := opened.notices.List()[0]
+	require.Equal(t, []string{"skipped rows", "2"}, []string{fact.Subject, fact.Text})
+}
+
+func TestASilentServerIsLeftWithinFifteenSeconds(t *testing.T) {
+	d, err := newDialer(client(broker(t, -1, t.TempDir()).ClientURL()), "d.i", reconnect, nil)
+	require.NoError(t, err)
+	conn, err := d.dial(t.Context())
+	require.NoError(t, err)
+	defer conn.close(t.Context())
+	require.Equal(t, 15*time.Second, conn.Opts.PingInterval*time.Duration(conn.Opts.MaxPingsOut+1))
+}
+
 func portOf(t *testing.T, address string) (number int) {
 	_, err := fmt.Sscan(address[strings.LastIndexByte(address, ':')+1:], &number)
 	require.NoError(t, err)

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/nats-io/nats.go"
@@ -25,6 +27,9 @@ type sink struct {
 	emitter  string
 	delivery revision.Delivery
 	window   connector.Window
+	notices  *connector.Notices
+	// skipped counts the messages that JetStream has confirmed and not stored, because it knew their Nats-Msg-Id.
+	skipped atomic.Int64
 
 	mu   sync.Mutex // Publish and Close exclude each other
 	conn *connection
@@ -44,7 +49,7 @@ func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, e
 	dialer.options = append(dialer.options, nats.ReconnectBufSize(-1), nats.ErrorHandler(func(*nats.Conn, *nats.Subscription, error) {}))
 	return &sink{
 		dialer: dialer, subject: plan.Subject, emitter: config.Emitter, delivery: config.Delivery,
-		window: connector.NewWindow(config.Delivery, flushTimeout),
+		window: connector.NewWindow(config.Delivery, flushTimeout), notices: config.Notices,
 	}, nil
 }
 
@@ -151,7 +156,10 @@ func (s *sink) publishConfirmed(ctx context.Context, messages []connector.Messag
 // await returns the outcome of one message.
 func (s *sink) await(ctx context.Context, future jetstream.PubAckFuture, stream func() *jetstream.StreamConfig) error {
 	select {
-	case <-future.Ok():
+	case confirmed := <-future.Ok():
+		if confirmed.Duplicate {
+			s.notices.Show("skipped rows", strconv.FormatInt(s.skipped.Add(1), 10))
+		}
 		return nil
 	case err := <-future.Err():
 		switch {

@@ -1,6 +1,7 @@
 package web
 
 import (
+	"cmp"
 	"errors"
 	"net/http"
 	"strings"
@@ -101,11 +102,12 @@ func TestALoginPageAcceptsNoRecord(t *testing.T) {
 	for status, want := range map[int]string{http.StatusTemporaryRedirect: "?", http.StatusPermanentRedirect: "+"} {
 		s := receive(t, func(w http.ResponseWriter, r *http.Request, _ string) {
 			if r.URL.Path == "/page" {
-				always(http.StatusOK, "Content-Type", "Text/HTML; charset=utf-8")(w, r, "")
+				always(http.StatusOK, "Content-Type", cmp.Or(r.URL.RawQuery, "Text/HTML; charset=utf-8"))(w, r, "")
 			} else {
-				always(status, "Location", "/page")(w, r, "")
+				always(status, "Location", "/page?"+r.URL.RawQuery)(w, r, "")
 			}
 		})
+		require.Equal(t, want, verdicts(publish(t, declared(s.URL), single, message("POST", "/in?application/xhtml+xml", "1"))), status)
 		require.Equal(t, want, verdicts(publish(t, declared(s.URL), single, message("POST", "/in", "1"))), status)
 		require.Equal(t, "+", verdicts(publish(t, declared(s.URL), single, message("POST", "/page", "1"))))
 	}
