@@ -1,6 +1,7 @@
 package app
 
 import (
+	"encoding/binary"
 	"errors"
 	"os"
 	"strings"
@@ -91,6 +92,24 @@ func TestTheZoneHoldsForTypedTimesWithoutOne(t *testing.T) {
 		d.gives(`{"local":"2026-03-01T09:00:00+00:00"}`, "", "g.nspl", "--in", "r="+file, "--out", "r=-", "--zone", "Europe/Berlin")
 		_, errs := d.ends(0, "", append(flags("run"), berlin("--fields", "twice")...)...)
 		require.Contains(t, errs, "show twice")
+	}
+}
+
+// pyarrow wrote the file: k with a dictionary and v from 1000 to 1099, in two row groups of several pages.
+func TestAPageThatDoesNotMatchItsChecksumIsRefused(t *testing.T) {
+	sound, err := os.ReadFile("testdata/checksums.parquet")
+	require.NoError(t, err)
+	value := func(v uint64) string { return string(binary.LittleEndian.AppendUint64(nil, v)) }
+	d := newDesk(t, map[string]string{
+		"sound.parquet":      string(sound),
+		"value.parquet":      strings.Replace(string(sound), value(1095), value(7), 1),
+		"dictionary.parquet": strings.Replace(string(sound), "\x01\x00\x00\x00b", "\x01\x00\x00\x00c", 1),
+	})
+	d.gives(`{"s":104950}`, "", "sound.parquet", "--set", "s = sum(v)")
+	for file, place := range map[string]string{"value.parquet": "group 2, a page of column 2", "dictionary.parquet": "group 1, a page of column 1"} {
+		out, errs := d.ends(2, "", "run", file)
+		require.Empty(t, out)
+		require.Contains(t, errs, "it is damaged: in row "+place+" does not match its checksum")
 	}
 }
 

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -124,9 +125,14 @@ func TestValuesWithoutTheListOfEachAreTold(t *testing.T) {
 
 func TestAKeyInTwoSpellingsIsTold(t *testing.T) {
 	const keys = `{"userId":1,"v":1} / {"user_id":1,"v":2}`
+	usual, other := strings.Repeat(`{"user_id":1} / `, 1100), strings.Repeat(`{"userId":1} / `, 1200)
+	sum, later := flags("--set", "s = sum(user_id)"), []string{"later records have a member 'userId', which is not read as 'user_id'"}
 	try(t, map[string]trial{
-		"read":     {"a.json", keys, flags("--where", "user_id = 1", "--fields", "v"), 0, `{"v":2}`, []string{"'user_id' and 'userId' are two fields"}},
-		"not read": {"a.json", keys, flags("--where", "v = 1", "--fields", "v"), 0, `{"v":1}`, nil},
+		"behind the sample": {"a.json", usual + `{"userId":1}`, sum, 0, `{"s":1100}`, later},
+		"in the middle":     {"a.json", usual + other + usual, sum, 0, `{"s":2200}`, later},
+		"in an array":       {"a.json", "[" + strings.ReplaceAll(usual+other+usual, " / ", ",") + "{}]", sum, 0, `{"s":2200}`, later},
+		"read":              {"a.json", keys, flags("--where", "user_id = 1", "--fields", "v"), 0, `{"v":2}`, []string{"'user_id' and 'userId' are two fields"}},
+		"not read":          {"a.json", keys, flags("--where", "v = 1", "--fields", "v"), 0, `{"v":1}`, nil},
 	})
 }
 
@@ -138,6 +144,8 @@ func TestTimesThatMayMeanOthersAreTold(t *testing.T) {
 		"a year of two digits": {"a.csv", "date,v / 260301,1", days("date"), 0, on("1970-01-04"), []string{"as seconds since 1970"}},
 		"a zone in the header": {"a.csv", "Time (GMT-05:00),v / 2026-03-01 22:00:00,1", days("Time (GMT-05:00)"), 0, on("2026-03-01"), []string{"seems to tell a zone"}},
 		"a unit in the name":   {"a.csv", "time_ms,v / 1500,1", days("time_ms"), 0, on("1970-01-01"), []string{"another unit than the name says"}},
+		"a span of time":       {"a.csv", "time,v / 2026-03-01 13:00-14:00,1", days("time"), 0, on("2026-03-02"), []string{"read as an offset from UTC"}},
+		"an offset":            {"a.csv", "time,v / 2026-03-01 13:00:00-14:00,1", days("time"), 0, on("2026-03-02"), nil},
 		"the right unit":       {"a.csv", "time_ms,v / 1772359200000,1", days("time_ms"), 0, on("2026-03-01"), nil},
 		"a column of zones":    {"a.csv", "time,Time Zone / 2026-03-01 22:00:00,America/Lima", days("time"), 0, on("2026-03-01"), []string{"'time_zone' is not read as a part"}},
 		"a column of PM":       {"a.csv", "time,AM/PM / 2026-03-01 01:00:00,PM", days("time"), 0, on("2026-03-01"), []string{"'am_pm' is not read as a part"}},

@@ -179,7 +179,7 @@ func (in *Input) openArrow() error {
 	})
 }
 
-func (in *Input) openParquet(from parquet.ReaderAtSeeker) error {
+func (in *Input) openParquet(from positioned) error {
 	properties := parquet.NewReaderProperties(allocator)
 	properties.BufferedStreamEnabled = true // or each column of a row group is read as a whole
 	opened, err := file.NewParquetReader(from, file.WithReadProps(properties))
@@ -212,7 +212,8 @@ func (in *Input) openParquet(from parquet.ReaderAtSeeker) error {
 	}
 	batches, err := reader.GetRecordReader(context.Background(), nil, nil)
 	if err == nil {
-		in.batches = &arrowTable{schema: batches.Schema(), next: batches.Read, int96: int96, declared: declared, opaque: opaque}
+		next := in.checked(batches.Read, from.File, opened.MetaData())
+		in.batches = &arrowTable{schema: batches.Schema(), next: next, int96: int96, declared: declared, opaque: opaque}
 	}
 	return err
 }

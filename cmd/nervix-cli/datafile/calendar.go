@@ -24,6 +24,8 @@ type stamp struct {
 	place        *Zone
 	// dotted tells of a date such as 03.01.2026, halved of AM or PM, and coarse of a time without seconds.
 	dotted, halved, coarse bool
+	// spanned tells of an offset that could be the end of a span of time, as in 08:00-09:00.
+	spanned bool
 	// digitsEnd is where the digits of the time of day end in the text.
 	digitsEnd int
 }

@@ -65,6 +65,7 @@ func (s *speller) plainZone(t *stamp, detached bool) bool {
 		if !s.offset(t, false) {
 			return false
 		}
+		t.spanned = t.coarse && t.offset < 0 && s.text[s.at-len(":00")] == ':'
 		// A blank and two digits may be a number of the message. PostgreSQL writes its process behind such an offset.
 		if rest := s.text[s.at:]; detached && s.at-from == len("+01") && len(rest) > 0 && !bytes.HasPrefix(rest, []byte(" [")) && rest[0] != ']' {
 			t.zoned, t.offset, t.unclear = false, 0, s.text[from:s.at]

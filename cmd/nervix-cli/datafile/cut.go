@@ -46,12 +46,13 @@ func (p *Piece) Single() connector.Payloads {
 func (in *Input) Objects(fields []revision.WireField) (cut Cutter, err error) {
 	switch in.Format {
 	case JSON:
+		seen := in.members
 		if in.inference == nil {
-			in.tellUnmatched(fields)
+			seen = in.tellUnmatched(fields)
 		} else {
 			in.tellLacking()
 		}
-		cut = in.Values(true)
+		cut = in.tellRespelled(in.Values(true), fields, seen)
 	case Arrow, Parquet:
 		cut, err = in.arrowObjects(fields)
 	default:

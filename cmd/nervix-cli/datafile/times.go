@@ -121,6 +121,9 @@ func (t *Times) of(written *stamp) (int64, bool) {
 	if written.dotted && written.halved && written.day <= 12 && written.day != written.month {
 		t.tell("its dates with points are read with the day first, although AM and PM often go with the month first; --time-format names the order")
 	}
+	if written.spanned {
+		t.tell("it has times such as 08:00-09:00, whose second part is read as an offset from UTC; if they are spans of time, their ends must be cut off")
+	}
 	local, exists := written.local()
 	zone := cmp.Or(written.place, t.Zone)
 	offset, own := zone.offsetOf(written.abbreviation, local)

@@ -1,6 +1,7 @@
 package datafile
 
 import (
+	"bytes"
 	"maps"
 	"slices"
 	"strings"
@@ -15,8 +16,8 @@ import (
 const sampledObjects = 1000
 
 // tellUnmatched tells of the optional fields of a graph that the first records of JSON seem to have under another name.
-// A member that is just left out is how JSON says null.
-func (in *Input) tellUnmatched(fields []revision.WireField) {
+// A member that is just left out is how JSON says null. It returns the names of their members.
+func (in *Input) tellUnmatched(fields []revision.WireField) map[string]bool {
 	split, seen := connector.Splitter{Elements: true}, map[string]bool{}
 	var finder finder
 	for range sampledObjects {
@@ -37,7 +38,55 @@ func (in *Input) tellUnmatched(fields []revision.WireField) {
 			in.notice("records at its start have no member '%s', so that field is null there%s", field.Name, nearest(unread, field.Name))
 		}
 	}
+	return seen
 }
+
+// A further pass over every record would double the time, so tellRespelled looks at one in so many bytes, or records.
+const glanceBytes, glanceRecords = 16 << 10, 128
+
+// tellRespelled tells of a member that the first records have not had, and whose name is that of a field that is read
+// in other capitals or punctuation. The decoder takes it for an unknown one, and the field for null.
+func (in *Input) tellRespelled(cut Cutter, fields []revision.WireField, sampled map[string]bool) Cutter {
+	read, seen := map[string]string{}, map[string]bool{}
+	maps.Copy(seen, sampled)
+	for _, field := range fields {
+		if seen[field.Name] = true; field.Optional && (in.inference == nil || in.inference.named(field.Name)) && plain(field.Name) != "" {
+			read[plain(field.Name)] = field.Name
+		}
+	}
+	if len(read) == 0 {
+		return cut
+	}
+	var finder finder
+	look := func(record []byte) {
+		finder.member(record, func(name []byte) bool {
+			if seen[string(name)] {
+				return false
+			}
+			if field, is := read[plain(string(name))]; is {
+				in.notice("later records have a member %s, which is not read as '%s'", shown(name), field)
+				delete(read, plain(field))
+			}
+			return false
+		})
+	}
+	return func() (Piece, error) {
+		piece, err := cut()
+		for i := len(piece.Records) - 1; i >= 0; i -= glanceRecords {
+			look(piece.Records[i])
+		}
+		for text := bytes.TrimSpace(piece.Lines); len(text) > 0; {
+			from := bytes.LastIndexByte(text, '\n') + 1
+			look(text[from:])
+			text = text[:max(0, from-glanceBytes)]
+			text = text[:max(0, bytes.LastIndexByte(text, '\n'))]
+		}
+		return piece, err
+	}
+}
+
+// plain is the same for names that differ only in capitals, accents or punctuation.
+func plain(name string) string { return strings.ReplaceAll(csv.Latin(name), "_", "") }
 
 // tellLacking tells of the columns that flags read, and that only other inputs have.
 func (in *Input) tellLacking() {
@@ -74,16 +123,16 @@ func (in *Input) tellTwins(members []member) {
 
 // nearest ends a notice with the one of some names that a field may mean; empty if none is near.
 func nearest(names []string, field string) string {
-	plain := make([]string, len(names))
+	known := make([]string, len(names))
 	for i, name := range names {
-		plain[i] = strings.ReplaceAll(csv.Latin(name), "_", "")
+		known[i] = plain(name)
 	}
-	wanted := strings.ReplaceAll(csv.Latin(field), "_", "")
-	if !slices.Contains(plain, wanted) {
-		wanted = near.Nearest(wanted, plain)
+	wanted := plain(field)
+	if !slices.Contains(known, wanted) {
+		wanted = near.Nearest(wanted, known)
 	}
 	if wanted == "" {
 		return ""
 	}
-	return "; the nearest is " + shown([]byte(names[slices.Index(plain, wanted)]))
+	return "; the nearest is " + shown([]byte(names[slices.Index(known, wanted)]))
 }

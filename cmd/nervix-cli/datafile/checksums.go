@@ -1,0 +1,79 @@
+package datafile
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"hash/crc32"
+	"io"
+
+	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/apache/arrow-go/v18/parquet/metadata"
+	"github.com/apache/thrift/lib/go/thrift"
+)
+
+// checked lets next read only row groups whose pages match their checksums. The Arrow module ignores those, and would
+// give other values for a damaged page.
+func (in *Input) checked(next func() (arrow.RecordBatch, error), file io.ReaderAt, meta *metadata.FileMetaData) func() (arrow.RecordBatch, error) {
+	group, ahead := 0, int64(0)
+	return func() (arrow.RecordBatch, error) {
+		for ; ahead < pieceRecords && group < meta.NumRowGroups(); group++ {
+			rows := meta.RowGroup(group)
+			for column := range rows.NumColumns() {
+				if chunk, err := rows.ColumnChunk(column); err == nil && damaged(file, chunk) {
+					return nil, unusable(in.Name, fmt.Sprintf("it is damaged: in row group %d, a page of column %d does not match its checksum", group+1, column+1))
+				}
+			}
+			ahead += rows.NumRows()
+		}
+		ahead -= pieceRecords
+		return next()
+	}
+}
+
+// damaged reports whether a page of a chunk has another checksum than its header. Writers give one to all pages or to
+// none. A header that cannot be read is left to the Arrow module.
+func damaged(file io.ReaderAt, chunk *metadata.ColumnChunkMetaData) bool {
+	start := chunk.DataPageOffset()
+	if chunk.HasDictionaryPage() && chunk.DictionaryPageOffset() > 0 {
+		start = min(start, chunk.DictionaryPageOffset())
+	}
+	pages := bufio.NewReader(io.NewSectionReader(file, start, chunk.TotalCompressedSize()))
+	headers := thrift.NewTCompactProtocolConf(&thrift.StreamTransport{Reader: pages}, nil)
+	for {
+		size, sum, has := pageHeader(headers)
+		if !has {
+			return false
+		}
+		found := crc32.NewIEEE()
+		if _, err := io.CopyN(found, pages, int64(size)); err != nil {
+			return false // early writers gave a chunk too small a size
+		}
+		if found.Sum32() != uint32(sum) {
+			return true
+		}
+	}
+}
+
+// pageHeader reads a PageHeader of parquet.thrift, and reports whether it has a checksum.
+func pageHeader(from *thrift.TCompactProtocol) (size, sum int32, has bool) {
+	const sizeField, sumField = 3, 4
+	ctx := context.Background()
+	for _, err := from.ReadStructBegin(ctx); err == nil; {
+		_, kind, id, failed := from.ReadFieldBegin(ctx)
+		switch {
+		case failed != nil:
+			return 0, 0, false
+		case kind == thrift.STOP:
+			return size, sum, has && from.ReadStructEnd(ctx) == nil
+		case kind == thrift.I32 && id == sizeField:
+			size, err = from.ReadI32(ctx)
+		case kind == thrift.I32 && id == sumField:
+			sum, err = from.ReadI32(ctx)
+			has = true
+		default:
+			err = from.Skip(ctx, kind)
+		}
+	}
+	return 0, 0, false
+}
