@@ -14,6 +14,7 @@ import (
 	"nervix/generated/record"
 	wire "nervix/generated/session"
 	"nervix/generated/statement"
+	"nervix/runtime/clientlink"
 	"nervix/runtime/handle"
 )
 
@@ -42,13 +43,11 @@ func (c *conversation) OpenHandle(ctx context.Context, step handle.Step, client 
 		g.audit(err)
 		return nil, err
 	}
-	if err := c.server.ownsRunning(step); err != nil {
-		return nil, err
-	}
-	if g.Handle, err = c.server.Handles.Open(step, g); err != nil {
+	if g.Handle, err = c.server.attach(ctx, step, g); err != nil {
 		return nil, err
 	}
 	g.audit(nil)
+	defer g.review() // no change of the rights has found it while it waited for the owner
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if !g.ended {
@@ -57,15 +56,36 @@ func (c *conversation) OpenHandle(ctx context.Context, step handle.Step, client 
 	return g, nil
 }
 
-// ownsRunning tells from the committed state why a step takes no handle on this node.
-func (s *Server) ownsRunning(step handle.Step) error {
+// attach opens a handle on the node that runs its step. Where no link can lead there, the client is told to go itself.
+func (s *Server) attach(ctx context.Context, step handle.Step, client handle.Client) (handle.Handle, error) {
+	owner, err := s.ownerOf(step)
+	switch {
+	case err != nil:
+		return nil, err
+	case owner == s.Peers.Self:
+		return s.Handles.Open(step, client)
+	case s.Peers.lost(owner):
+		return nil, &failure.StepUnavailable{Subject: step.String()}
+	}
+	opened, err := s.Peers.Link(ctx, owner, step, client)
+	if !clientlink.Unlinkable(err) {
+		return opened, err
+	}
+	if address := s.Peers.Address(owner); address != "" {
+		return nil, &failure.OwnerElsewhere{Node: owner, Address: address, Subject: step.String()}
+	}
+	return nil, &failure.StepUnavailable{Subject: step.String()}
+}
+
+// ownerOf tells from the committed state which node runs a step, or why that takes no handle.
+func (s *Server) ownerOf(step handle.Step) (string, error) {
 	domain, err := s.Commands.View().Domain(step.Domain)
 	if err != nil {
-		return err
+		return "", err
 	}
 	graph, err := domain.Graph()
 	if err != nil {
-		return err
+		return "", err
 	}
 	key, clause := model.Key{Kind: model.KindIngestor, Name: step.Name}, "FROM CLIENT"
 	if step.Emitter {
@@ -74,18 +94,15 @@ func (s *Server) ownsRunning(step handle.Step) error {
 	m, exists := graph.Find(key)
 	switch placed := scheduler.Find(domain.Schedule, key); {
 	case !exists:
-		return &failure.UnknownModel{Kind: key.Kind.Text(), Model: step.Name, Domain: step.Domain}
+		return "", &failure.UnknownModel{Kind: key.Kind.Text(), Model: step.Name, Domain: step.Domain}
 	case !planner.ServesClients(m):
-		return &failure.NoClientStep{Subject: step.String(), Clause: clause}
+		return "", &failure.NoClientStep{Subject: step.String(), Clause: clause}
 	case domain.Record.Status != record.DomainStatusRunning:
-		return &failure.DomainNotRunning{Domain: step.Domain}
-	case placed == nil || placed.Primary == s.Peers.Self:
-		return s.Commands.Down(step.Domain)
+		return "", &failure.DomainNotRunning{Domain: step.Domain}
+	case placed == nil:
+		return s.Peers.Self, s.Commands.Down(step.Domain)
 	default:
-		if address := s.Peers.Address(placed.Primary); address != "" && !s.Peers.lost(placed.Primary) {
-			return &failure.OwnerElsewhere{Node: placed.Primary, Address: address, Subject: step.String()}
-		}
-		return &failure.StepUnavailable{Subject: step.String()}
+		return placed.Primary, s.Commands.Down(step.Domain)
 	}
 }
 

@@ -20,6 +20,7 @@ import (
 	"nervix/generated/statement"
 	"nervix/runtime/clock"
 	"nervix/runtime/forward"
+	"nervix/runtime/handle"
 	"nervix/runtime/interconnect"
 )
 
@@ -31,6 +32,8 @@ type Peers struct {
 	Others func() []forward.Node
 	// Address returns where clients reach a member; it is empty while that is not known.
 	Address func(node string) string
+	// Link opens a handle of a step that another member runs; see clientlink.Node.Open.
+	Link func(ctx context.Context, owner string, step handle.Step, client handle.Client) (handle.Handle, error)
 	// Replicas asks the members which of some contents of resources they have.
 	Replicas func(ctx context.Context, roots [][]byte) []distribution.Replica
 }
@@ -42,6 +45,9 @@ func NoPeers(self string) Peers {
 		Others:   func() []forward.Node { return nil },
 		Address:  func(string) string { return "" },
 		Replicas: func(context.Context, [][]byte) []distribution.Replica { return nil },
+		Link: func(_ context.Context, _ string, step handle.Step, _ handle.Client) (handle.Handle, error) {
+			return nil, &failure.StepUnavailable{Subject: step.String()}
+		},
 	}
 }
 

@@ -21,6 +21,7 @@ import (
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/record"
+	"nervix/runtime/clientlink"
 	"nervix/runtime/execution"
 	"nervix/runtime/forward"
 	"nervix/runtime/interconnect"
@@ -37,6 +38,7 @@ type member struct {
 	hub         *interconnect.Hub
 	group       *cluster.Cluster
 	port        *forward.Port
+	links       *clientlink.Node
 	copies      *replica.Node
 	distributor *distribution.Distributor
 	pacer       *pacing.Pacer
@@ -163,7 +165,11 @@ func (m *member) connect() (err error) {
 	if err != nil {
 		return err
 	}
-	m.frontend.Peers = frontend.Peers{Self: m.settings.NodeID, Hub: m.hub, Others: m.Others, Address: m.sessionAddress, Replicas: m.distributor.Replicas}
+	m.links, err = clientlink.New(clientlink.Config{Self: m.settings.NodeID, Hub: m.hub, Steps: m.frontend.Handles, Reserves: m.sessions.Reserves(), Logger: m.log})
+	if err != nil {
+		return err
+	}
+	m.frontend.Peers = frontend.Peers{Self: m.settings.NodeID, Hub: m.hub, Others: m.Others, Address: m.sessionAddress, Link: m.links.Open, Replicas: m.distributor.Replicas}
 	m.frontend.Absent = func(domain string) error { return m.agent.Installation(domain).Err }
 	m.export = m.frontend.Notices.Export(&m.frontend.Peers)
 	m.watchInterconnect()
@@ -224,6 +230,9 @@ func (m *member) close() error {
 	defer m.hub.Close()
 	if m.port != nil {
 		m.port.Close()
+	}
+	if m.links != nil {
+		m.links.Close()
 	}
 	if m.group == nil {
 		return nil

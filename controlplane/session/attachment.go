@@ -2,7 +2,6 @@ package session
 
 import (
 	"bytes"
-	"sync"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
@@ -41,27 +40,6 @@ type attachment struct {
 	closing *job // nil before CloseHandle
 }
 
-// credit counts the bytes that the handles of a node have reserved in each direction.
-type credit struct {
-	mu                   sync.Mutex
-	producers, consumers uint64
-}
-
-// reserve adds bytes, or takes them away, and reports whether they fit.
-func (c *credit) reserve(step handle.Step, change int64) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	total := &c.producers
-	if step.Emitter {
-		total = &c.consumers
-	}
-	after := uint64(int64(*total) + change)
-	if after <= protocol.NodeCreditBytes {
-		*total = after
-	}
-	return after <= protocol.NodeCreditBytes
-}
-
 // Claim implements handle.Client. The conversation adds the user.
 func (a *attachment) Claim() handle.Claim { return a.claim }
 
@@ -71,10 +49,7 @@ func (a *attachment) Opened(terms handle.Terms) (handle.Credit, error) {
 	if err != nil {
 		return handle.Credit{}, err
 	}
-	kind := "producers"
-	if a.step.Emitter {
-		kind = "consumers"
-	}
+	kind := a.step.Handles()
 	o := a.session.out
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -89,8 +64,9 @@ func (a *attachment) Opened(terms handle.Terms) (handle.Credit, error) {
 		return handle.Credit{}, &failure.HandleLimit{Holder: "a session", Limit: protocol.SessionHandles, Unit: kind}
 	case reserved > protocol.SessionCreditBytes:
 		return handle.Credit{}, &failure.HandleLimit{Holder: "a session", Limit: protocol.SessionCreditBytes, Unit: "bytes of credit for " + kind}
-	case !a.session.server.credit.reserve(a.step, int64(opened.Bytes)):
-		return handle.Credit{}, &failure.HandleLimit{Holder: "a node", Limit: protocol.NodeCreditBytes, Unit: "bytes of credit for " + kind}
+	}
+	if err := a.session.server.reserves.Take(a.step, opened.Bytes); err != nil {
+		return handle.Credit{}, err
 	}
 	o.last++
 	opened.Handle, o.handles[o.last] = o.last, a
@@ -197,15 +173,21 @@ func (a *attachment) Output(output *wire.Output) {
 	o.schedule(a)
 }
 
-// Ended implements handle.Client. Outputs that were not sent are revoked, and so are discarded.
-func (a *attachment) Ended(reason wire.HandleEnd, cause error) {
+// release gives up the number and the credit of the handle, and returns the request that closes it, if any.
+// Outputs that were not sent are revoked, and so are discarded.
+func (a *attachment) release() (closing *job) {
 	s := a.session
 	s.out.mu.Lock()
+	defer s.out.mu.Unlock()
 	delete(s.out.handles, a.opened.Handle)
 	a.outputs = nil
-	closing := a.closing
-	s.out.mu.Unlock()
-	s.server.credit.reserve(a.step, -int64(a.credit.Bytes))
+	s.server.reserves.Return(a.step, a.credit.Bytes)
+	return a.closing
+}
+
+// Ended implements handle.Client.
+func (a *attachment) Ended(reason wire.HandleEnd, cause error) {
+	s, closing := a.session, a.release()
 	report, request := &wire.HandleEnded{Handle: a.opened.Handle, Reason: reason}, uint64(0)
 	if cause != nil {
 		report.Failure = firstFailure(cause)

@@ -12,6 +12,9 @@ import (
 	"nervix/runtime/handle"
 )
 
+// Reserves returns the credit that the node has granted, for the handles that other nodes serve.
+func (s *Server) Reserves() *handle.Reserves { return &s.reserves }
+
 // OpenProducer queues the opening of a producer.
 func (d *dispatcher) OpenProducer(action *wire.OpenProducer) {
 	d.open(&attachment{
@@ -35,7 +38,9 @@ func (d *dispatcher) open(a *attachment) {
 	}
 	a.session = d.session
 	j := d.inspection(func(ctx context.Context) (_ wire.Report, err error) {
-		a.handle, err = a.session.conversation.OpenHandle(ctx, a.step, a)
+		if a.handle, err = a.session.conversation.OpenHandle(ctx, a.step, a); err != nil && a.opened != nil {
+			a.release() // the session had agreed, and the owner of the step has not
+		}
 		return a.opened, err
 	})
 	j.answered = a.announce
@@ -141,15 +146,24 @@ func (d *dispatcher) Settle(action *wire.Settle) {
 	if j == nil {
 		return
 	}
-	answer := func(settlement wire.Settlement) { s.reply(j, &wire.Settled{Settlement: settlement}) }
 	s.out.mu.Lock()
 	a := s.out.attached(action.Handle)
 	s.out.mu.Unlock()
 	if a == nil || !a.step.Emitter {
-		answer(wire.SettlementStale)
+		s.reply(j, &wire.Settled{Settlement: wire.SettlementStale})
 		return
 	}
-	a.handle.(handle.Consumer).Settle(action.Attempt, action.Verdict, action.Reason, answer)
+	// No credit bounds verdicts, and their answers may come from another node. So the receiver waits here, and they never do.
+	select {
+	case s.out.verdicts <- struct{}{}:
+	case <-s.ctx.Done():
+		s.reply(j, &wire.Settled{Settlement: wire.SettlementStale})
+		return
+	}
+	a.handle.(handle.Consumer).Settle(action.Attempt, action.Verdict, action.Reason, func(settlement wire.Settlement) {
+		s.forget(j)
+		a.tell(j.id, &wire.Settled{Settlement: settlement}, func() { <-s.out.verdicts })
+	})
 }
 
 // CloseHandle ends a handle, whose end is the answer.

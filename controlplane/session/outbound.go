@@ -7,6 +7,7 @@ import (
 	"golang.org/x/sync/semaphore"
 
 	"nervix/generated/failure"
+	"nervix/generated/protocol"
 	wire "nervix/generated/session"
 	"nervix/runtime/budget"
 )
@@ -22,6 +23,8 @@ type outbound struct {
 	limits wire.Limits
 	// answers bounds the bytes of the answers that wait.
 	answers *semaphore.Weighted
+	// verdicts holds a token for each one whose answer is not being sent yet.
+	verdicts chan struct{}
 
 	mu      sync.Mutex
 	control []outgoing
@@ -67,7 +70,7 @@ func newOutbound(config *Config, limits wire.Limits, rows *budget.Account) *outb
 	return &outbound{
 		config: config, limits: limits, rows: rows, answers: semaphore.NewWeighted(sessionFrames * int64(limits.Bytes)),
 		named: map[string]*Subscription{}, open: map[uint64]*Subscription{}, handles: map[uint64]*attachment{},
-		ended: make(chan struct{}), wake: make(chan struct{}, 1),
+		ended: make(chan struct{}), wake: make(chan struct{}, 1), verdicts: make(chan struct{}, protocol.CreditBatches),
 	}
 }
 

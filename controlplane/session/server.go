@@ -11,6 +11,7 @@ import (
 	"nervix/generated/metric"
 	wire "nervix/generated/session"
 	"nervix/runtime/budget"
+	"nervix/runtime/handle"
 	"nervix/runtime/net/connlimit"
 )
 
@@ -23,7 +24,7 @@ type Server struct {
 	rows     *budget.Account     // rows and answers that wait, of all sessions
 	requests *budget.Account     // received frames, of all sessions
 	room     *semaphore.Weighted // bounds the large ones of those
-	credit   credit              // of the handles of all sessions
+	reserves handle.Reserves
 	grpc     *grpc.Server
 
 	// open holds the authenticated sessions, and pipes counts those that are passed on, by node.

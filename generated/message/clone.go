@@ -254,6 +254,23 @@ func (v *Fault) Clone() *Fault {
 		return nil
 	}
 	c := *v
+	c.Fields = slices.Clone(v.Fields)
+	for i := range c.Fields {
+		c.Fields[i] = *v.Fields[i].Clone()
+	}
+	c.Causes = slices.Clone(v.Causes)
+	for i := range c.Causes {
+		c.Causes[i] = *v.Causes[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *FaultField) Clone() *FaultField {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 
@@ -705,6 +722,164 @@ func (v *PipePiece) Clone() *PipePiece {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *ClientOpening) Clone() *ClientOpening {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ClientFrame) Clone() *ClientFrame {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Word = CloneClientWord(v.Word)
+	c.Bytes = slices.Clone(v.Bytes)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HandleOpen) Clone() *HandleOpen {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Grant = v.Grant.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HandleGrant) Clone() *HandleGrant {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Contract = slices.Clone(v.Contract)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HandleField) Clone() *HandleField {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Type = *v.Type.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HandleTerms) Clone() *HandleTerms {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Fields = slices.Clone(v.Fields)
+	for i := range c.Fields {
+		c.Fields[i] = *v.Fields[i].Clone()
+	}
+	c.Contract = slices.Clone(v.Contract)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HandleAdmission) Clone() *HandleAdmission {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HandleSubmit) Clone() *HandleSubmit {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HandleAdmitting) Clone() *HandleAdmitting {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HandleClear) Clone() *HandleClear {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HandleOutcome) Clone() *HandleOutcome {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Fault = v.Fault.Clone()
+	c.Failed = slices.Clone(v.Failed)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HandleOutput) Clone() *HandleOutput {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Branch = slices.Clone(v.Branch)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HandleSettle) Clone() *HandleSettle {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HandleSettled) Clone() *HandleSettled {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HandleClose) Clone() *HandleClose {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HandleEnded) Clone() *HandleEnded {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Fault = v.Fault.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *StatePlace) Clone() *StatePlace {
 	if v == nil {
 		return nil
@@ -776,4 +951,35 @@ func (v *Applied) Clone() *Applied {
 	}
 	c := *v
 	return &c
+}
+
+// CloneClientWord copies a value of the union deeply; nil gives nil.
+func CloneClientWord(value ClientWord) ClientWord {
+	switch v := value.(type) {
+	case *HandleOpen:
+		return v.Clone()
+	case *HandleTerms:
+		return v.Clone()
+	case *HandleAdmission:
+		return v.Clone()
+	case *HandleSubmit:
+		return v.Clone()
+	case *HandleAdmitting:
+		return v.Clone()
+	case *HandleClear:
+		return v.Clone()
+	case *HandleOutcome:
+		return v.Clone()
+	case *HandleOutput:
+		return v.Clone()
+	case *HandleSettle:
+		return v.Clone()
+	case *HandleSettled:
+		return v.Clone()
+	case *HandleClose:
+		return v.Clone()
+	case *HandleEnded:
+		return v.Clone()
+	}
+	return nil
 }

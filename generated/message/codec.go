@@ -454,9 +454,25 @@ func (v *Offer) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Fault) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 3)
+	if v.Hint != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	if len(v.Fields) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 5))
+	}
+	if len(v.Causes) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 6))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Fault) Encode() ([]byte, error) {
-	return canonical.Encode("Fault", messagewire.NewRootFault, v.ToWire)
+	return canonical.Encode("Fault", canonical.Root[messagewire.Fault](v.WireSize()), v.ToWire)
 }
 
 // DecodeFault reads canonical bytes and refuses any others with a *canonical.Error.
@@ -470,6 +486,25 @@ func DecodeFault(data []byte) (*Fault, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Fault) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *FaultField) Encode() ([]byte, error) {
+	return canonical.Encode("FaultField", messagewire.NewRootFaultField, v.ToWire)
+}
+
+// DecodeFaultField reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeFaultField(data []byte) (*FaultField, error) {
+	v := new(FaultField)
+	if err := canonical.Decode("FaultField", data, messagewire.ReadRootFaultField, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *FaultField) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
@@ -1284,6 +1319,310 @@ func (v *PipePiece) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ClientOpening) Encode() ([]byte, error) {
+	return canonical.Encode("ClientOpening", messagewire.NewRootClientOpening, v.ToWire)
+}
+
+// DecodeClientOpening reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeClientOpening(data []byte) (*ClientOpening, error) {
+	v := new(ClientOpening)
+	if err := canonical.Decode("ClientOpening", data, messagewire.ReadRootClientOpening, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ClientOpening) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ClientFrame) Encode() ([]byte, error) {
+	return canonical.Encode("ClientFrame", messagewire.NewRootClientFrame, v.ToWire)
+}
+
+// DecodeClientFrame reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeClientFrame(data []byte) (*ClientFrame, error) {
+	v := new(ClientFrame)
+	if err := canonical.Decode("ClientFrame", data, messagewire.ReadRootClientFrame, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ClientFrame) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HandleOpen) Encode() ([]byte, error) {
+	return canonical.Encode("HandleOpen", messagewire.NewRootHandleOpen, v.ToWire)
+}
+
+// DecodeHandleOpen reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandleOpen(data []byte) (*HandleOpen, error) {
+	v := new(HandleOpen)
+	if err := canonical.Decode("HandleOpen", data, messagewire.ReadRootHandleOpen, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HandleOpen) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HandleGrant) Encode() ([]byte, error) {
+	return canonical.Encode("HandleGrant", messagewire.NewRootHandleGrant, v.ToWire)
+}
+
+// DecodeHandleGrant reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandleGrant(data []byte) (*HandleGrant, error) {
+	v := new(HandleGrant)
+	if err := canonical.Decode("HandleGrant", data, messagewire.ReadRootHandleGrant, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HandleGrant) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HandleField) Encode() ([]byte, error) {
+	return canonical.Encode("HandleField", messagewire.NewRootHandleField, v.ToWire)
+}
+
+// DecodeHandleField reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandleField(data []byte) (*HandleField, error) {
+	v := new(HandleField)
+	if err := canonical.Decode("HandleField", data, messagewire.ReadRootHandleField, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HandleField) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HandleTerms) Encode() ([]byte, error) {
+	return canonical.Encode("HandleTerms", messagewire.NewRootHandleTerms, v.ToWire)
+}
+
+// DecodeHandleTerms reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandleTerms(data []byte) (*HandleTerms, error) {
+	v := new(HandleTerms)
+	if err := canonical.Decode("HandleTerms", data, messagewire.ReadRootHandleTerms, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HandleTerms) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HandleAdmission) Encode() ([]byte, error) {
+	return canonical.Encode("HandleAdmission", messagewire.NewRootHandleAdmission, v.ToWire)
+}
+
+// DecodeHandleAdmission reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandleAdmission(data []byte) (*HandleAdmission, error) {
+	v := new(HandleAdmission)
+	if err := canonical.Decode("HandleAdmission", data, messagewire.ReadRootHandleAdmission, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HandleAdmission) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HandleSubmit) Encode() ([]byte, error) {
+	return canonical.Encode("HandleSubmit", messagewire.NewRootHandleSubmit, v.ToWire)
+}
+
+// DecodeHandleSubmit reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandleSubmit(data []byte) (*HandleSubmit, error) {
+	v := new(HandleSubmit)
+	if err := canonical.Decode("HandleSubmit", data, messagewire.ReadRootHandleSubmit, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HandleSubmit) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HandleAdmitting) Encode() ([]byte, error) {
+	return canonical.Encode("HandleAdmitting", messagewire.NewRootHandleAdmitting, v.ToWire)
+}
+
+// DecodeHandleAdmitting reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandleAdmitting(data []byte) (*HandleAdmitting, error) {
+	v := new(HandleAdmitting)
+	if err := canonical.Decode("HandleAdmitting", data, messagewire.ReadRootHandleAdmitting, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HandleAdmitting) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HandleClear) Encode() ([]byte, error) {
+	return canonical.Encode("HandleClear", messagewire.NewRootHandleClear, v.ToWire)
+}
+
+// DecodeHandleClear reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandleClear(data []byte) (*HandleClear, error) {
+	v := new(HandleClear)
+	if err := canonical.Decode("HandleClear", data, messagewire.ReadRootHandleClear, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HandleClear) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HandleOutcome) Encode() ([]byte, error) {
+	return canonical.Encode("HandleOutcome", messagewire.NewRootHandleOutcome, v.ToWire)
+}
+
+// DecodeHandleOutcome reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandleOutcome(data []byte) (*HandleOutcome, error) {
+	v := new(HandleOutcome)
+	if err := canonical.Decode("HandleOutcome", data, messagewire.ReadRootHandleOutcome, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HandleOutcome) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HandleOutput) Encode() ([]byte, error) {
+	return canonical.Encode("HandleOutput", messagewire.NewRootHandleOutput, v.ToWire)
+}
+
+// DecodeHandleOutput reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandleOutput(data []byte) (*HandleOutput, error) {
+	v := new(HandleOutput)
+	if err := canonical.Decode("HandleOutput", data, messagewire.ReadRootHandleOutput, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HandleOutput) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HandleSettle) Encode() ([]byte, error) {
+	return canonical.Encode("HandleSettle", messagewire.NewRootHandleSettle, v.ToWire)
+}
+
+// DecodeHandleSettle reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandleSettle(data []byte) (*HandleSettle, error) {
+	v := new(HandleSettle)
+	if err := canonical.Decode("HandleSettle", data, messagewire.ReadRootHandleSettle, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HandleSettle) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HandleSettled) Encode() ([]byte, error) {
+	return canonical.Encode("HandleSettled", messagewire.NewRootHandleSettled, v.ToWire)
+}
+
+// DecodeHandleSettled reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandleSettled(data []byte) (*HandleSettled, error) {
+	v := new(HandleSettled)
+	if err := canonical.Decode("HandleSettled", data, messagewire.ReadRootHandleSettled, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HandleSettled) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HandleClose) Encode() ([]byte, error) {
+	return canonical.Encode("HandleClose", messagewire.NewRootHandleClose, v.ToWire)
+}
+
+// DecodeHandleClose reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandleClose(data []byte) (*HandleClose, error) {
+	v := new(HandleClose)
+	if err := canonical.Decode("HandleClose", data, messagewire.ReadRootHandleClose, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HandleClose) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HandleEnded) Encode() ([]byte, error) {
+	return canonical.Encode("HandleEnded", messagewire.NewRootHandleEnded, v.ToWire)
+}
+
+// DecodeHandleEnded reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHandleEnded(data []byte) (*HandleEnded, error) {
+	v := new(HandleEnded)
+	if err := canonical.Decode("HandleEnded", data, messagewire.ReadRootHandleEnded, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HandleEnded) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *StatePlace) Encode() ([]byte, error) {
 	return canonical.Encode("StatePlace", messagewire.NewRootStatePlace, v.ToWire)
 }
@@ -1414,4 +1753,31 @@ func DecodeApplied(data []byte) (*Applied, error) {
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Applied) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
+}
+
+// EncodeClientWord gives the canonical bytes; it fails for values that the spec does not admit.
+func EncodeClientWord(value ClientWord) ([]byte, error) {
+	return canonical.Encode("ClientWord", messagewire.NewRootClientWord, func(w messagewire.ClientWord, e *canonical.Encoder) {
+		ClientWordToWire(value, w, e)
+	})
+}
+
+// DecodeClientWord reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeClientWord(data []byte) (ClientWord, error) {
+	var value ClientWord
+	err := canonical.Decode("ClientWord", data, messagewire.ReadRootClientWord, func(w messagewire.ClientWord, d *canonical.Decoder) {
+		value = ClientWordFromWire(w, d)
+	}, func() ([]byte, error) {
+		return EncodeClientWord(value)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return value, nil
+}
+
+// DigestClientWord gives the BLAKE3 digest of the canonical bytes; it fails when EncodeClientWord
+// does.
+func DigestClientWord(value ClientWord) ([32]byte, error) {
+	return canonical.Digest(EncodeClientWord(value))
 }

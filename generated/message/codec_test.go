@@ -226,6 +226,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*message.Fault).Equal,
 		})
 	})
+	t.Run("FaultField", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.FaultField]{
+			Clone:  (*message.FaultField).Clone,
+			Decode: message.DecodeFaultField,
+			Draw:   messagetest.FaultField(),
+			Encode: (*message.FaultField).Encode,
+			Equal:  (*message.FaultField).Equal,
+		})
+	})
 	t.Run("Verdict", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Verdict]{
 			Clone:  (*message.Verdict).Clone,
@@ -586,6 +595,150 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*message.PipePiece).Equal,
 		})
 	})
+	t.Run("ClientOpening", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ClientOpening]{
+			Clone:  (*message.ClientOpening).Clone,
+			Decode: message.DecodeClientOpening,
+			Draw:   messagetest.ClientOpening(),
+			Encode: (*message.ClientOpening).Encode,
+			Equal:  (*message.ClientOpening).Equal,
+		})
+	})
+	t.Run("ClientFrame", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ClientFrame]{
+			Clone:  (*message.ClientFrame).Clone,
+			Decode: message.DecodeClientFrame,
+			Draw:   messagetest.ClientFrame(),
+			Encode: (*message.ClientFrame).Encode,
+			Equal:  (*message.ClientFrame).Equal,
+		})
+	})
+	t.Run("HandleOpen", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleOpen]{
+			Clone:  (*message.HandleOpen).Clone,
+			Decode: message.DecodeHandleOpen,
+			Draw:   messagetest.HandleOpen(),
+			Encode: (*message.HandleOpen).Encode,
+			Equal:  (*message.HandleOpen).Equal,
+		})
+	})
+	t.Run("HandleGrant", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleGrant]{
+			Clone:  (*message.HandleGrant).Clone,
+			Decode: message.DecodeHandleGrant,
+			Draw:   messagetest.HandleGrant(),
+			Encode: (*message.HandleGrant).Encode,
+			Equal:  (*message.HandleGrant).Equal,
+		})
+	})
+	t.Run("HandleField", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleField]{
+			Clone:  (*message.HandleField).Clone,
+			Decode: message.DecodeHandleField,
+			Draw:   messagetest.HandleField(),
+			Encode: (*message.HandleField).Encode,
+			Equal:  (*message.HandleField).Equal,
+		})
+	})
+	t.Run("HandleTerms", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleTerms]{
+			Clone:  (*message.HandleTerms).Clone,
+			Decode: message.DecodeHandleTerms,
+			Draw:   messagetest.HandleTerms(),
+			Encode: (*message.HandleTerms).Encode,
+			Equal:  (*message.HandleTerms).Equal,
+		})
+	})
+	t.Run("HandleAdmission", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleAdmission]{
+			Clone:  (*message.HandleAdmission).Clone,
+			Decode: message.DecodeHandleAdmission,
+			Draw:   messagetest.HandleAdmission(),
+			Encode: (*message.HandleAdmission).Encode,
+			Equal:  (*message.HandleAdmission).Equal,
+		})
+	})
+	t.Run("HandleSubmit", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleSubmit]{
+			Clone:  (*message.HandleSubmit).Clone,
+			Decode: message.DecodeHandleSubmit,
+			Draw:   messagetest.HandleSubmit(),
+			Encode: (*message.HandleSubmit).Encode,
+			Equal:  (*message.HandleSubmit).Equal,
+		})
+	})
+	t.Run("HandleAdmitting", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleAdmitting]{
+			Clone:  (*message.HandleAdmitting).Clone,
+			Decode: message.DecodeHandleAdmitting,
+			Draw:   messagetest.HandleAdmitting(),
+			Encode: (*message.HandleAdmitting).Encode,
+			Equal:  (*message.HandleAdmitting).Equal,
+		})
+	})
+	t.Run("HandleClear", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleClear]{
+			Clone:  (*message.HandleClear).Clone,
+			Decode: message.DecodeHandleClear,
+			Draw:   messagetest.HandleClear(),
+			Encode: (*message.HandleClear).Encode,
+			Equal:  (*message.HandleClear).Equal,
+		})
+	})
+	t.Run("HandleOutcome", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleOutcome]{
+			Clone:  (*message.HandleOutcome).Clone,
+			Decode: message.DecodeHandleOutcome,
+			Draw:   messagetest.HandleOutcome(),
+			Encode: (*message.HandleOutcome).Encode,
+			Equal:  (*message.HandleOutcome).Equal,
+		})
+	})
+	t.Run("HandleOutput", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleOutput]{
+			Clone:  (*message.HandleOutput).Clone,
+			Decode: message.DecodeHandleOutput,
+			Draw:   messagetest.HandleOutput(),
+			Encode: (*message.HandleOutput).Encode,
+			Equal:  (*message.HandleOutput).Equal,
+		})
+	})
+	t.Run("HandleSettle", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleSettle]{
+			Clone:  (*message.HandleSettle).Clone,
+			Decode: message.DecodeHandleSettle,
+			Draw:   messagetest.HandleSettle(),
+			Encode: (*message.HandleSettle).Encode,
+			Equal:  (*message.HandleSettle).Equal,
+		})
+	})
+	t.Run("HandleSettled", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleSettled]{
+			Clone:  (*message.HandleSettled).Clone,
+			Decode: message.DecodeHandleSettled,
+			Draw:   messagetest.HandleSettled(),
+			Encode: (*message.HandleSettled).Encode,
+			Equal:  (*message.HandleSettled).Equal,
+		})
+	})
+	t.Run("HandleClose", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleClose]{
+			Clone:  (*message.HandleClose).Clone,
+			Decode: message.DecodeHandleClose,
+			Draw:   messagetest.HandleClose(),
+			Encode: (*message.HandleClose).Encode,
+			Equal:  (*message.HandleClose).Equal,
+		})
+	})
+	t.Run("HandleEnded", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleEnded]{
+			Clone:  (*message.HandleEnded).Clone,
+			Decode: message.DecodeHandleEnded,
+			Draw:   messagetest.HandleEnded(),
+			Encode: (*message.HandleEnded).Encode,
+			Equal:  (*message.HandleEnded).Equal,
+		})
+	})
 	t.Run("StatePlace", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.StatePlace]{
 			Clone:  (*message.StatePlace).Clone,
@@ -647,6 +800,15 @@ func TestRoundTrip(t *testing.T) {
 			Draw:   messagetest.Applied(),
 			Encode: (*message.Applied).Encode,
 			Equal:  (*message.Applied).Equal,
+		})
+	})
+	t.Run("ClientWord", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[message.ClientWord]{
+			Clone:  message.CloneClientWord,
+			Decode: message.DecodeClientWord,
+			Draw:   messagetest.ClientWord(),
+			Encode: message.EncodeClientWord,
+			Equal:  message.EqualClientWord,
 		})
 	})
 }
@@ -963,6 +1125,24 @@ func FuzzDecodePipePiece(f *testing.F) {
 		Draw:   messagetest.PipePiece(),
 		Encode: (*message.PipePiece).Encode,
 		Equal:  (*message.PipePiece).Equal,
+	})
+}
+func FuzzDecodeClientOpening(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.ClientOpening]{
+		Clone:  (*message.ClientOpening).Clone,
+		Decode: message.DecodeClientOpening,
+		Draw:   messagetest.ClientOpening(),
+		Encode: (*message.ClientOpening).Encode,
+		Equal:  (*message.ClientOpening).Equal,
+	})
+}
+func FuzzDecodeClientFrame(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.ClientFrame]{
+		Clone:  (*message.ClientFrame).Clone,
+		Decode: message.DecodeClientFrame,
+		Draw:   messagetest.ClientFrame(),
+		Encode: (*message.ClientFrame).Encode,
+		Equal:  (*message.ClientFrame).Equal,
 	})
 }
 func FuzzDecodeStateWrite(f *testing.F) {

@@ -244,7 +244,23 @@ func (a *Fault) Equal(b *Fault) bool {
 	}
 	return a.Code == b.Code &&
 		a.Class == b.Class &&
-		a.Message == b.Message
+		a.Message == b.Message &&
+		a.Hint == b.Hint &&
+		slices.EqualFunc(a.Fields, b.Fields, func(x, y FaultField) bool {
+			return x.Equal(&y)
+		}) &&
+		slices.EqualFunc(a.Causes, b.Causes, func(x, y Fault) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *FaultField) Equal(b *FaultField) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.Value == b.Value
 }
 
 // Equal compares all fields deeply.
@@ -701,6 +717,178 @@ func (a *PipePiece) Equal(b *PipePiece) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *ClientOpening) Equal(b *ClientOpening) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Node == b.Node
+}
+
+// Equal compares all fields deeply.
+func (a *ClientFrame) Equal(b *ClientFrame) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Key == b.Key &&
+		EqualClientWord(a.Word, b.Word) &&
+		a.Size == b.Size &&
+		bytes.Equal(a.Bytes, b.Bytes)
+}
+
+// Equal compares all fields deeply.
+func (a *HandleOpen) Equal(b *HandleOpen) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		a.Step == b.Step &&
+		a.User == b.User &&
+		a.Log == b.Log &&
+		a.Epoch == b.Epoch &&
+		a.Grant.Equal(b.Grant)
+}
+
+// Equal compares all fields deeply.
+func (a *HandleGrant) Equal(b *HandleGrant) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return bytes.Equal(a.Contract, b.Contract) &&
+		a.Batches == b.Batches &&
+		a.Bytes == b.Bytes
+}
+
+// Equal compares all fields deeply.
+func (a *HandleField) Equal(b *HandleField) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.Type.Equal(&b.Type) &&
+		a.Declared == b.Declared &&
+		a.Nullable == b.Nullable &&
+		a.Sensitive == b.Sensitive &&
+		a.Document == b.Document
+}
+
+// Equal compares all fields deeply.
+func (a *HandleTerms) Equal(b *HandleTerms) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return slices.EqualFunc(a.Fields, b.Fields, func(x, y HandleField) bool {
+		return x.Equal(&y)
+	}) &&
+		bytes.Equal(a.Contract, b.Contract) &&
+		a.Window == b.Window &&
+		a.AckTimeout == b.AckTimeout &&
+		a.Backoff == b.Backoff &&
+		a.MaxBackoff == b.MaxBackoff &&
+		a.Rows == b.Rows &&
+		a.Bytes == b.Bytes &&
+		a.Admitting == b.Admitting &&
+		a.Epoch == b.Epoch
+}
+
+// Equal compares all fields deeply.
+func (a *HandleAdmission) Equal(b *HandleAdmission) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Admitting == b.Admitting
+}
+
+// Equal compares all fields deeply.
+func (a *HandleSubmit) Equal(b *HandleSubmit) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Batch == b.Batch &&
+		a.Resumes == b.Resumes &&
+		a.Offset == b.Offset &&
+		a.Lowest == b.Lowest
+}
+
+// Equal compares all fields deeply.
+func (a *HandleAdmitting) Equal(b *HandleAdmitting) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Batch == b.Batch
+}
+
+// Equal compares all fields deeply.
+func (a *HandleClear) Equal(b *HandleClear) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Batch == b.Batch
+}
+
+// Equal compares all fields deeply.
+func (a *HandleOutcome) Equal(b *HandleOutcome) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Batch == b.Batch &&
+		a.Outcome == b.Outcome &&
+		a.Fault.Equal(b.Fault) &&
+		bytes.Equal(a.Failed, b.Failed)
+}
+
+// Equal compares all fields deeply.
+func (a *HandleOutput) Equal(b *HandleOutput) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Batch == b.Batch &&
+		a.Attempt == b.Attempt &&
+		a.Tries == b.Tries &&
+		a.Relay == b.Relay &&
+		bytes.Equal(a.Branch, b.Branch) &&
+		a.Rows == b.Rows &&
+		a.Time == b.Time
+}
+
+// Equal compares all fields deeply.
+func (a *HandleSettle) Equal(b *HandleSettle) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Request == b.Request &&
+		a.Attempt == b.Attempt &&
+		a.Verdict == b.Verdict &&
+		a.Reason == b.Reason
+}
+
+// Equal compares all fields deeply.
+func (a *HandleSettled) Equal(b *HandleSettled) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Request == b.Request &&
+		a.Settlement == b.Settlement
+}
+
+// Equal compares all fields deeply.
+func (a *HandleClose) Equal(b *HandleClose) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Reason == b.Reason &&
+		a.Detach == b.Detach
+}
+
+// Equal compares all fields deeply.
+func (a *HandleEnded) Equal(b *HandleEnded) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Reason == b.Reason &&
+		a.Fault.Equal(b.Fault)
+}
+
+// Equal compares all fields deeply.
 func (a *StatePlace) Equal(b *StatePlace) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -770,4 +958,47 @@ func (a *Applied) Equal(b *Applied) bool {
 		return a == b
 	}
 	return a.Index == b.Index
+}
+
+// EqualClientWord compares two values of the union deeply; nil equals nil alone.
+func EqualClientWord(a, b ClientWord) bool {
+	switch x := a.(type) {
+	case *HandleOpen:
+		y, same := b.(*HandleOpen)
+		return same && x.Equal(y)
+	case *HandleTerms:
+		y, same := b.(*HandleTerms)
+		return same && x.Equal(y)
+	case *HandleAdmission:
+		y, same := b.(*HandleAdmission)
+		return same && x.Equal(y)
+	case *HandleSubmit:
+		y, same := b.(*HandleSubmit)
+		return same && x.Equal(y)
+	case *HandleAdmitting:
+		y, same := b.(*HandleAdmitting)
+		return same && x.Equal(y)
+	case *HandleClear:
+		y, same := b.(*HandleClear)
+		return same && x.Equal(y)
+	case *HandleOutcome:
+		y, same := b.(*HandleOutcome)
+		return same && x.Equal(y)
+	case *HandleOutput:
+		y, same := b.(*HandleOutput)
+		return same && x.Equal(y)
+	case *HandleSettle:
+		y, same := b.(*HandleSettle)
+		return same && x.Equal(y)
+	case *HandleSettled:
+		y, same := b.(*HandleSettled)
+		return same && x.Equal(y)
+	case *HandleClose:
+		y, same := b.(*HandleClose)
+		return same && x.Equal(y)
+	case *HandleEnded:
+		y, same := b.(*HandleEnded)
+		return same && x.Equal(y)
+	}
+	return a == nil && b == nil
 }

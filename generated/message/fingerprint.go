@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "39a3e1e2301b039651753e0975f1e72e9a17eb84bca1dc7c101b94975dbf36cb"
+const Fingerprint = "24cad0ba570429b915f201ce01dd9f0f5a9e2293fbbe21b4d82d8b869d74169c"

@@ -2,6 +2,8 @@
 
 package message
 
+import "nervix/generated/datatype"
+
 // Hello: Binds a connection. The fingerprint travels in a header, because it must be compared
 // before anything is decoded.
 type Hello struct {
@@ -215,6 +217,20 @@ type Fault struct {
 	Class string
 	// Message: Text without values.
 	Message string
+	// Hint: Advice. Only a fault that goes to a client has this and what follows.
+	Hint string
+	// Fields: Its subject.
+	Fields []FaultField
+	// Causes: What led to it.
+	Causes []Fault
+}
+
+// FaultField: One subject field of a failure.
+type FaultField struct {
+	// Name: Its name.
+	Name string
+	// Value: Never a value of a row.
+	Value string
 }
 
 // Verdict: Answers an offer or its cancellation.
@@ -665,6 +681,187 @@ type PipePiece struct {
 	Bytes []byte
 	// Receipt: The sender has taken a piece, and has room for another.
 	Receipt bool
+}
+
+// ClientOpening: Begins a link that carries producers or a consumer.
+type ClientOpening struct {
+	// Node: The node that serves their sessions.
+	Node string
+}
+
+// ClientFrame: A word about one handle, more bytes of the last word, or with neither a heartbeat.
+type ClientFrame struct {
+	// Key: The handle. The serving process gives no key twice.
+	Key uint64
+	// Word: What is said.
+	Word ClientWord
+	// Size: The bytes of the Arrow stream that belongs to the word.
+	Size uint64
+	// Bytes: The next of them, at most 1 MiB.
+	Bytes []byte
+}
+
+// HandleOpen: Asks the owner for the terms of a step, or with a grant for a handle.
+type HandleOpen struct {
+	// Domain: The domain.
+	Domain string
+	// Step: The ingestor or emitter.
+	Step string
+	// User: The user of the session.
+	User string
+	// Log: The log of a producer; empty for none.
+	Log string
+	// Epoch: Its epoch; 0 asks for a new one.
+	Epoch uint64
+	// Grant: What the session has agreed to.
+	Grant *HandleGrant
+}
+
+// HandleGrant: What a session has agreed to.
+type HandleGrant struct {
+	// Contract: That of the terms.
+	Contract []byte
+	// Batches: The credit in batches.
+	Batches uint64
+	// Bytes: The credit in bytes.
+	Bytes uint64
+}
+
+// HandleField: One column of a client step.
+type HandleField struct {
+	// Name: Its name.
+	Name string
+	// Type: Its type in the engine.
+	Type datatype.Type
+	// Declared: Its type in NSPL.
+	Declared string
+	// Nullable: Values may be null.
+	Nullable bool
+	// Sensitive: It is declared SENSITIVE.
+	Sensitive bool
+	// Document: Its texts are JSON.
+	Document bool
+}
+
+// HandleTerms: Answers an open without a grant. The owner keeps nothing of it.
+type HandleTerms struct {
+	// Fields: In order.
+	Fields []HandleField
+	// Contract: Digest of the fields, the mode and the routes.
+	Contract []byte
+	// Window: Batches under way.
+	Window uint64
+	// AckTimeout: Nanoseconds.
+	AckTimeout int64
+	// Backoff: Nanoseconds.
+	Backoff int64
+	// MaxBackoff: Nanoseconds.
+	MaxBackoff int64
+	// Rows: The rows of the largest batch.
+	Rows uint64
+	// Bytes: The bytes of the largest batch of an emitter.
+	Bytes uint64
+	// Admitting: A producer may submit.
+	Admitting bool
+	// Epoch: That of a producer with a log.
+	Epoch uint64
+}
+
+// HandleAdmission: Answers an open with a grant, and later tells a producer that its ingestor
+// pauses or goes on.
+type HandleAdmission struct {
+	// Admitting: A producer may submit.
+	Admitting bool
+}
+
+// HandleSubmit: Gives the owner a batch.
+type HandleSubmit struct {
+	// Batch: Its number within the handle.
+	Batch uint64
+	// Resumes: As in the session's Submit.
+	Resumes bool
+	// Offset: Likewise.
+	Offset uint64
+	// Lowest: Likewise.
+	Lowest uint64
+}
+
+// HandleAdmitting: Tells that a batch has its place in the window, and waits for its clearance.
+type HandleAdmitting struct {
+	// Batch: Its number.
+	Batch uint64
+}
+
+// HandleClear: Lets a batch enter the graph.
+type HandleClear struct {
+	// Batch: Its number.
+	Batch uint64
+}
+
+// HandleOutcome: What became of a batch.
+type HandleOutcome struct {
+	// Batch: Its number.
+	Batch uint64
+	// Outcome: A BatchOutcome of the session.
+	Outcome uint8
+	// Fault: Why it is not completed.
+	Fault *Fault
+	// Failed: A bit for each row.
+	Failed []byte
+}
+
+// HandleOutput: Gives a consumer an attempt. The fields are those of the session's Output.
+type HandleOutput struct {
+	// Batch: The same for each attempt.
+	Batch uint64
+	// Attempt: New each time.
+	Attempt uint64
+	// Tries: This one included.
+	Tries uint32
+	// Relay: Where the rows came from.
+	Relay string
+	// Branch: Digest of their branch.
+	Branch []byte
+	// Rows: Their number.
+	Rows uint32
+	// Time: Domain time in Unix nanoseconds.
+	Time int64
+}
+
+// HandleSettle: Gives the verdict on an attempt.
+type HandleSettle struct {
+	// Request: Its number within the handle.
+	Request uint64
+	// Attempt: The attempt.
+	Attempt uint64
+	// Verdict: A Verdict of the session.
+	Verdict uint8
+	// Reason: For a rejection.
+	Reason string
+}
+
+// HandleSettled: Answers a verdict.
+type HandleSettled struct {
+	// Request: Its number.
+	Request uint64
+	// Settlement: A Settlement of the session.
+	Settlement uint8
+}
+
+// HandleClose: Asks the owner to end a handle.
+type HandleClose struct {
+	// Reason: A HandleEnd of the session.
+	Reason uint8
+	// Detach: The serving node has ended it already, and waits for no outcome.
+	Detach bool
+}
+
+// HandleEnded: Is the owner's last word about a handle. It also refuses an open.
+type HandleEnded struct {
+	// Reason: A HandleEnd of the session.
+	Reason uint8
+	// Fault: Why an open is refused.
+	Fault *Fault
 }
 
 // StatePlace: Names one saved state.

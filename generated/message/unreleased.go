@@ -24,6 +24,63 @@ func (v *Offer) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *Fault) Unreleased() string {
+	if v.Hint != "" {
+		return "Fault.Hint"
+	}
+	if len(v.Fields) > 0 {
+		return "Fault.Fields"
+	}
+	if len(v.Causes) > 0 {
+		return "Fault.Causes"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Verdict) Unreleased() string {
+	if v.Fault != nil {
+		if name := v.Fault.Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *FailedRows) Unreleased() string {
+	if name := v.Fault.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Outcomes) Unreleased() string {
+	for i := range v.Failed {
+		if name := v.Failed[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Report) Unreleased() string {
+	for i := range v.Outcomes {
+		if name := v.Outcomes[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Attendance) Unreleased() string {
 	if len(v.Stuck) > 0 {
 		return "Attendance.Stuck"

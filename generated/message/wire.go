@@ -308,6 +308,11 @@ func (v *Fault) ToWire(w messagewire.Fault, e *canonical.Encoder) {
 	e.Text("code", v.Code, w.SetCode)
 	e.Text("class", v.Class, w.SetClass)
 	e.Text("message", v.Message, w.SetMessageField)
+	if v.Hint != "" {
+		e.Text("hint", v.Hint, w.SetHint)
+	}
+	canonical.PutStructs(e, "fields", v.Fields, w.NewFields, (*FaultField).ToWire)
+	canonical.PutStructs(e, "causes", v.Causes, canonical.SizedList(w.Segment(), v.Causes, (*Fault).WireSize, w.SetCauses), (*Fault).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -315,6 +320,21 @@ func (v *Fault) FromWire(w messagewire.Fault, d *canonical.Decoder) {
 	v.Code = d.Text("code", w.Code)
 	v.Class = d.Text("class", w.Class)
 	v.Message = d.Text("message", w.MessageField)
+	v.Hint = d.Text("hint", w.Hint)
+	v.Fields = canonical.Structs(d, "fields", w.Fields, (*FaultField).FromWire)
+	v.Causes = canonical.Structs(d, "causes", w.Causes, (*Fault).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *FaultField) ToWire(w messagewire.FaultField, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+	e.Text("value", v.Value, w.SetValue)
+}
+
+// FromWire reads the wire form of the record.
+func (v *FaultField) FromWire(w messagewire.FaultField, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+	v.Value = d.Text("value", w.Value)
 }
 
 // ToWire fills the wire form of the record.
@@ -323,7 +343,7 @@ func (v *Verdict) ToWire(w messagewire.Verdict, e *canonical.Encoder) {
 	w.SetReceiver(v.Receiver)
 	w.SetEpoch(v.Epoch)
 	if v.Fault != nil {
-		canonical.PutStruct(e, "fault", w.NewFault, v.Fault.ToWire)
+		canonical.PutStruct(e, "fault", canonical.Sized(w.Segment(), v.Fault.WireSize(), w.SetFault), v.Fault.ToWire)
 	}
 }
 
@@ -340,7 +360,7 @@ func (v *Verdict) FromWire(w messagewire.Verdict, d *canonical.Decoder) {
 
 // ToWire fills the wire form of the record.
 func (v *FailedRows) ToWire(w messagewire.FailedRows, e *canonical.Encoder) {
-	canonical.PutStruct(e, "fault", w.NewFault, v.Fault.ToWire)
+	canonical.PutStruct(e, "fault", canonical.Sized(w.Segment(), v.Fault.WireSize(), w.SetFault), v.Fault.ToWire)
 	e.Bytes("rows", v.Rows, w.SetRows)
 }
 
@@ -938,6 +958,269 @@ func (v *PipePiece) FromWire(w messagewire.PipePiece, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *ClientOpening) ToWire(w messagewire.ClientOpening, e *canonical.Encoder) {
+	e.Text("node", v.Node, w.SetNode)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ClientOpening) FromWire(w messagewire.ClientOpening, d *canonical.Decoder) {
+	v.Node = d.Text("node", w.Node)
+}
+
+// ToWire fills the wire form of the record.
+func (v *ClientFrame) ToWire(w messagewire.ClientFrame, e *canonical.Encoder) {
+	w.SetKey(v.Key)
+	if v.Word != nil {
+		canonical.PutUnion(e, "word", v.Word, w.NewWord, ClientWordToWire)
+	}
+	w.SetSize(v.Size)
+	e.Bytes("bytes", v.Bytes, w.SetBytes)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ClientFrame) FromWire(w messagewire.ClientFrame, d *canonical.Decoder) {
+	v.Key = w.Key()
+	if w.HasWord() {
+		v.Word = canonical.Union(d, "word", w.Word, ClientWordFromWire)
+	}
+	v.Size = w.Size()
+	v.Bytes = d.Bytes("bytes", w.Bytes)
+}
+
+// ToWire fills the wire form of the record.
+func (v *HandleOpen) ToWire(w messagewire.HandleOpen, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	e.Text("step", v.Step, w.SetStep)
+	e.Text("user", v.User, w.SetUser)
+	e.Text("log", v.Log, w.SetLog)
+	w.SetEpoch(v.Epoch)
+	if v.Grant != nil {
+		canonical.PutStruct(e, "grant", w.NewGrant, v.Grant.ToWire)
+	}
+}
+
+// FromWire reads the wire form of the record.
+func (v *HandleOpen) FromWire(w messagewire.HandleOpen, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	v.Step = d.Text("step", w.Step)
+	v.User = d.Text("user", w.User)
+	v.Log = d.Text("log", w.Log)
+	v.Epoch = w.Epoch()
+	if w.HasGrant() {
+		v.Grant = new(HandleGrant)
+		canonical.Struct(d, "grant", w.Grant, v.Grant.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *HandleGrant) ToWire(w messagewire.HandleGrant, e *canonical.Encoder) {
+	e.Bytes("contract", v.Contract, w.SetContract)
+	w.SetBatches(v.Batches)
+	w.SetBytes(v.Bytes)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HandleGrant) FromWire(w messagewire.HandleGrant, d *canonical.Decoder) {
+	v.Contract = d.Bytes("contract", w.Contract)
+	v.Batches = w.Batches()
+	v.Bytes = w.Bytes()
+}
+
+// ToWire fills the wire form of the record.
+func (v *HandleField) ToWire(w messagewire.HandleField, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+	canonical.PutStruct(e, "type", w.NewType, v.Type.ToWire)
+	e.Text("declared", v.Declared, w.SetDeclared)
+	w.SetNullable(v.Nullable)
+	w.SetSensitive(v.Sensitive)
+	w.SetDocument(v.Document)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HandleField) FromWire(w messagewire.HandleField, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+	canonical.Struct(d, "type", w.Type, v.Type.FromWire)
+	v.Declared = d.Text("declared", w.Declared)
+	v.Nullable = w.Nullable()
+	v.Sensitive = w.Sensitive()
+	v.Document = w.Document()
+}
+
+// ToWire fills the wire form of the record.
+func (v *HandleTerms) ToWire(w messagewire.HandleTerms, e *canonical.Encoder) {
+	canonical.PutStructs(e, "fields", v.Fields, w.NewFields, (*HandleField).ToWire)
+	e.Bytes("contract", v.Contract, w.SetContract)
+	w.SetWindow(v.Window)
+	w.SetAckTimeout(v.AckTimeout)
+	w.SetBackoff(v.Backoff)
+	w.SetMaxBackoff(v.MaxBackoff)
+	w.SetRows(v.Rows)
+	w.SetBytes(v.Bytes)
+	w.SetAdmitting(v.Admitting)
+	w.SetEpoch(v.Epoch)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HandleTerms) FromWire(w messagewire.HandleTerms, d *canonical.Decoder) {
+	v.Fields = canonical.Structs(d, "fields", w.Fields, (*HandleField).FromWire)
+	v.Contract = d.Bytes("contract", w.Contract)
+	v.Window = w.Window()
+	v.AckTimeout = w.AckTimeout()
+	v.Backoff = w.Backoff()
+	v.MaxBackoff = w.MaxBackoff()
+	v.Rows = w.Rows()
+	v.Bytes = w.Bytes()
+	v.Admitting = w.Admitting()
+	v.Epoch = w.Epoch()
+}
+
+// ToWire fills the wire form of the record.
+func (v *HandleAdmission) ToWire(w messagewire.HandleAdmission, e *canonical.Encoder) {
+	w.SetAdmitting(v.Admitting)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HandleAdmission) FromWire(w messagewire.HandleAdmission, d *canonical.Decoder) {
+	v.Admitting = w.Admitting()
+}
+
+// ToWire fills the wire form of the record.
+func (v *HandleSubmit) ToWire(w messagewire.HandleSubmit, e *canonical.Encoder) {
+	w.SetBatch(v.Batch)
+	w.SetResumes(v.Resumes)
+	w.SetOffset(v.Offset)
+	w.SetLowest(v.Lowest)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HandleSubmit) FromWire(w messagewire.HandleSubmit, d *canonical.Decoder) {
+	v.Batch = w.Batch()
+	v.Resumes = w.Resumes()
+	v.Offset = w.Offset()
+	v.Lowest = w.Lowest()
+}
+
+// ToWire fills the wire form of the record.
+func (v *HandleAdmitting) ToWire(w messagewire.HandleAdmitting, e *canonical.Encoder) {
+	w.SetBatch(v.Batch)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HandleAdmitting) FromWire(w messagewire.HandleAdmitting, d *canonical.Decoder) {
+	v.Batch = w.Batch()
+}
+
+// ToWire fills the wire form of the record.
+func (v *HandleClear) ToWire(w messagewire.HandleClear, e *canonical.Encoder) {
+	w.SetBatch(v.Batch)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HandleClear) FromWire(w messagewire.HandleClear, d *canonical.Decoder) {
+	v.Batch = w.Batch()
+}
+
+// ToWire fills the wire form of the record.
+func (v *HandleOutcome) ToWire(w messagewire.HandleOutcome, e *canonical.Encoder) {
+	w.SetBatch(v.Batch)
+	w.SetOutcome(v.Outcome)
+	if v.Fault != nil {
+		canonical.PutStruct(e, "fault", canonical.Sized(w.Segment(), v.Fault.WireSize(), w.SetFault), v.Fault.ToWire)
+	}
+	e.Bytes("failed", v.Failed, w.SetFailed)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HandleOutcome) FromWire(w messagewire.HandleOutcome, d *canonical.Decoder) {
+	v.Batch = w.Batch()
+	v.Outcome = w.Outcome()
+	if w.HasFault() {
+		v.Fault = new(Fault)
+		canonical.Struct(d, "fault", w.Fault, v.Fault.FromWire)
+	}
+	v.Failed = d.Bytes("failed", w.Failed)
+}
+
+// ToWire fills the wire form of the record.
+func (v *HandleOutput) ToWire(w messagewire.HandleOutput, e *canonical.Encoder) {
+	w.SetBatch(v.Batch)
+	w.SetAttempt(v.Attempt)
+	w.SetTries(v.Tries)
+	e.Text("relay", v.Relay, w.SetRelay)
+	e.Bytes("branch", v.Branch, w.SetBranch)
+	w.SetRows(v.Rows)
+	w.SetTime(v.Time)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HandleOutput) FromWire(w messagewire.HandleOutput, d *canonical.Decoder) {
+	v.Batch = w.Batch()
+	v.Attempt = w.Attempt()
+	v.Tries = w.Tries()
+	v.Relay = d.Text("relay", w.Relay)
+	v.Branch = d.Bytes("branch", w.Branch)
+	v.Rows = w.Rows()
+	v.Time = w.Time()
+}
+
+// ToWire fills the wire form of the record.
+func (v *HandleSettle) ToWire(w messagewire.HandleSettle, e *canonical.Encoder) {
+	w.SetRequest(v.Request)
+	w.SetAttempt(v.Attempt)
+	w.SetVerdict(v.Verdict)
+	e.Text("reason", v.Reason, w.SetReason)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HandleSettle) FromWire(w messagewire.HandleSettle, d *canonical.Decoder) {
+	v.Request = w.Request()
+	v.Attempt = w.Attempt()
+	v.Verdict = w.Verdict()
+	v.Reason = d.Text("reason", w.Reason)
+}
+
+// ToWire fills the wire form of the record.
+func (v *HandleSettled) ToWire(w messagewire.HandleSettled, e *canonical.Encoder) {
+	w.SetRequest(v.Request)
+	w.SetSettlement(v.Settlement)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HandleSettled) FromWire(w messagewire.HandleSettled, d *canonical.Decoder) {
+	v.Request = w.Request()
+	v.Settlement = w.Settlement()
+}
+
+// ToWire fills the wire form of the record.
+func (v *HandleClose) ToWire(w messagewire.HandleClose, e *canonical.Encoder) {
+	w.SetReason(v.Reason)
+	w.SetDetach(v.Detach)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HandleClose) FromWire(w messagewire.HandleClose, d *canonical.Decoder) {
+	v.Reason = w.Reason()
+	v.Detach = w.Detach()
+}
+
+// ToWire fills the wire form of the record.
+func (v *HandleEnded) ToWire(w messagewire.HandleEnded, e *canonical.Encoder) {
+	w.SetReason(v.Reason)
+	if v.Fault != nil {
+		canonical.PutStruct(e, "fault", canonical.Sized(w.Segment(), v.Fault.WireSize(), w.SetFault), v.Fault.ToWire)
+	}
+}
+
+// FromWire reads the wire form of the record.
+func (v *HandleEnded) FromWire(w messagewire.HandleEnded, d *canonical.Decoder) {
+	v.Reason = w.Reason()
+	if w.HasFault() {
+		v.Fault = new(Fault)
+		canonical.Struct(d, "fault", w.Fault, v.Fault.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
 func (v *StatePlace) ToWire(w messagewire.StatePlace, e *canonical.Encoder) {
 	e.Text("domain", v.Domain, w.SetDomain)
 	e.Text("kind", v.Kind, w.SetKind)
@@ -1043,4 +1326,92 @@ func (v *Applied) ToWire(w messagewire.Applied, e *canonical.Encoder) {
 // FromWire reads the wire form of the record.
 func (v *Applied) FromWire(w messagewire.Applied, d *canonical.Decoder) {
 	v.Index = w.Index()
+}
+
+// ClientWordToWire fills the wire form of the union.
+func ClientWordToWire(value ClientWord, w messagewire.ClientWord, e *canonical.Encoder) {
+	switch v := value.(type) {
+	case *HandleOpen:
+		canonical.PutVariant(e, w.NewHandleOpen, v.ToWire)
+	case *HandleTerms:
+		canonical.PutVariant(e, w.NewHandleTerms, v.ToWire)
+	case *HandleAdmission:
+		canonical.PutVariant(e, w.NewHandleAdmission, v.ToWire)
+	case *HandleSubmit:
+		canonical.PutVariant(e, w.NewHandleSubmit, v.ToWire)
+	case *HandleAdmitting:
+		canonical.PutVariant(e, w.NewHandleAdmitting, v.ToWire)
+	case *HandleClear:
+		canonical.PutVariant(e, w.NewHandleClear, v.ToWire)
+	case *HandleOutcome:
+		canonical.PutVariant(e, w.NewHandleOutcome, v.ToWire)
+	case *HandleOutput:
+		canonical.PutVariant(e, w.NewHandleOutput, v.ToWire)
+	case *HandleSettle:
+		canonical.PutVariant(e, w.NewHandleSettle, v.ToWire)
+	case *HandleSettled:
+		canonical.PutVariant(e, w.NewHandleSettled, v.ToWire)
+	case *HandleClose:
+		canonical.PutVariant(e, w.NewHandleClose, v.ToWire)
+	case *HandleEnded:
+		canonical.PutVariant(e, w.NewHandleEnded, v.ToWire)
+	default:
+		e.Missing()
+	}
+}
+
+// ClientWordFromWire reads the wire form of the union.
+func ClientWordFromWire(w messagewire.ClientWord, d *canonical.Decoder) ClientWord {
+	switch w.Which() {
+	case messagewire.ClientWord_Which_handleOpen:
+		v := new(HandleOpen)
+		canonical.Variant(d, w.HandleOpen, v.FromWire)
+		return v
+	case messagewire.ClientWord_Which_handleTerms:
+		v := new(HandleTerms)
+		canonical.Variant(d, w.HandleTerms, v.FromWire)
+		return v
+	case messagewire.ClientWord_Which_handleAdmission:
+		v := new(HandleAdmission)
+		canonical.Variant(d, w.HandleAdmission, v.FromWire)
+		return v
+	case messagewire.ClientWord_Which_handleSubmit:
+		v := new(HandleSubmit)
+		canonical.Variant(d, w.HandleSubmit, v.FromWire)
+		return v
+	case messagewire.ClientWord_Which_handleAdmitting:
+		v := new(HandleAdmitting)
+		canonical.Variant(d, w.HandleAdmitting, v.FromWire)
+		return v
+	case messagewire.ClientWord_Which_handleClear:
+		v := new(HandleClear)
+		canonical.Variant(d, w.HandleClear, v.FromWire)
+		return v
+	case messagewire.ClientWord_Which_handleOutcome:
+		v := new(HandleOutcome)
+		canonical.Variant(d, w.HandleOutcome, v.FromWire)
+		return v
+	case messagewire.ClientWord_Which_handleOutput:
+		v := new(HandleOutput)
+		canonical.Variant(d, w.HandleOutput, v.FromWire)
+		return v
+	case messagewire.ClientWord_Which_handleSettle:
+		v := new(HandleSettle)
+		canonical.Variant(d, w.HandleSettle, v.FromWire)
+		return v
+	case messagewire.ClientWord_Which_handleSettled:
+		v := new(HandleSettled)
+		canonical.Variant(d, w.HandleSettled, v.FromWire)
+		return v
+	case messagewire.ClientWord_Which_handleClose:
+		v := new(HandleClose)
+		canonical.Variant(d, w.HandleClose, v.FromWire)
+		return v
+	case messagewire.ClientWord_Which_handleEnded:
+		v := new(HandleEnded)
+		canonical.Variant(d, w.HandleEnded, v.FromWire)
+		return v
+	}
+	d.Missing()
+	return nil
 }

@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "cec3215f1cf0168c48ab697c383b38e57473d4cf5439bc40e535409f48917d0c"
+const Fingerprint = "14c584882b1f21abdff7fd7a54f1503075f04125eda95e7fe408657e18dd08a1"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"
@@ -410,6 +410,23 @@ var SessionPipe = &Duplex[*message.PipeOpening, *message.PipePiece, *message.Pip
 	Request:   message.DecodePipeOpening,
 	Frame:     message.DecodePipePiece,
 	Answer:    message.DecodePipePiece,
+}
+
+// ClientProducerLink carries all producers that one node serves for the ingestors of another.
+var ClientProducerLink = &Duplex[*message.ClientOpening, *message.ClientFrame, *message.ClientFrame]{
+	Operation: Operation{Name: "client_producer_link", Quota: QuotaRelay, Deadline: 5 * time.Second, Progress: 5 * time.Second, Limit: 32768 << 10, Unreleased: true},
+	Request:   message.DecodeClientOpening,
+	Frame:     message.DecodeClientFrame,
+	Answer:    message.DecodeClientFrame,
+}
+
+// ClientConsumerStream carries one consumer between the node that serves its session and the
+// owner of its emitter.
+var ClientConsumerStream = &Duplex[*message.ClientOpening, *message.ClientFrame, *message.ClientFrame]{
+	Operation: Operation{Name: "client_consumer_stream", Quota: QuotaRelay, Deadline: 5 * time.Second, Progress: 5 * time.Second, Limit: 32768 << 10, Unreleased: true},
+	Request:   message.DecodeClientOpening,
+	Frame:     message.DecodeClientFrame,
+	Answer:    message.DecodeClientFrame,
 }
 
 // StoppingNodeDrain asks the leader to move the work of the authenticated node, and is answered

@@ -5,6 +5,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/message"
+	"nervix/runtime/interconnect"
 )
 
 // faultText bounds the text of a fault, so that a report fits its limit.
@@ -28,25 +29,7 @@ func errorOf(f *message.Fault) error {
 	if f == nil || f.Code == "" {
 		return errUntyped
 	}
-	return remote{*f}
-}
-
-// remote implements failure.Failure for a failure of another node.
-type remote struct{ fault message.Fault }
-
-func (r remote) Error() string         { return r.fault.Message }
-func (r remote) Message() string       { return r.fault.Message }
-func (r remote) Code() failure.Code    { return failure.Code(r.fault.Code) }
-func (remote) Hint() string            { return "" }
-func (remote) Fields() []failure.Field { return nil }
-func (remote) Unwrap() error           { return nil }
-func (r remote) Is(target error) bool  { return target == r.Code() || target == r.Class() }
-
-func (r remote) Class() failure.Class {
-	if class, known := failure.ParseClass(r.fault.Class); known {
-		return class
-	}
-	return failure.ClassInternal
+	return interconnect.Carried(*f)
 }
 
 // bits is a set of rows.

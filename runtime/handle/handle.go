@@ -23,6 +23,14 @@ func (s Step) String() string {
 	return "ingestor '" + s.Name + "'"
 }
 
+// Handles names its kind of handle in failures.
+func (s Step) Handles() string {
+	if s.Emitter {
+		return "consumers"
+	}
+	return "producers"
+}
+
 // Terms are what a step offers to its handles.
 type Terms struct {
 	Schema *revision.Schema
@@ -49,6 +57,9 @@ type Batch struct {
 	Stream         []byte
 	Resumes        bool
 	Offset, Lowest uint64
+	// Ask may be nil. Otherwise it is called, under the rules of Client, when the batch has its place in the window.
+	// The batch then keeps that place, and enters the graph only after proceed.
+	Ask func(proceed func())
 }
 
 // Credit bounds the batches of a handle that are under way, and the bytes of their streams.
@@ -70,6 +81,7 @@ type Client interface {
 	// Claim may be asked of a producer at any time.
 	Claim() Claim
 	// Opened is the first event. It grants credit; after an error the handle does not exist.
+	// The owner of a step on another node may still refuse. The open then fails, and no event follows.
 	Opened(terms Terms) (Credit, error)
 	// Admission tells a producer that its ingestor pauses or goes on.
 	Admission(admitting bool)
@@ -97,7 +109,7 @@ type Producer interface {
 // Consumer settles the attempts that its client was given.
 type Consumer interface {
 	Handle
-	// Settle gives a verdict. answer is called once; if that is before the return, it may block.
+	// Settle gives a verdict. answer is called once. It must neither block nor call the handle.
 	Settle(attempt uint64, verdict wire.Verdict, reason string, answer func(wire.Settlement))
 }
 

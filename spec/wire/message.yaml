@@ -1,5 +1,6 @@
 package: message
 exchanged: true
+imports: [datatype]
 doc: |
   What nodes send to each other. Nothing of it is stored. Package operation says which operation
   carries which record.
@@ -188,6 +189,14 @@ structs:
       - {name: Code, type: string, doc: Stable code; empty for a failure without one.}
       - {name: Class, type: string, doc: How callers decide on it.}
       - {name: Message, type: string, doc: Text without values.}
+      - {name: Hint, type: string, doc: Advice. Only a fault that goes to a client has this and what follows.}
+      - {name: Fields, type: "[]FaultField", doc: Its subject.}
+      - {name: Causes, type: "[]Fault", doc: What led to it.}
+  - name: FaultField
+    doc: One subject field of a failure.
+    fields:
+      - {name: Name, type: string, doc: Its name.}
+      - {name: Value, type: string, doc: Never a value of a row.}
   - name: Verdict
     doc: Answers an offer or its cancellation.
     fields:
@@ -449,6 +458,112 @@ structs:
       - {name: Size, type: u64, doc: The bytes of the whole frame.}
       - {name: Bytes, type: bytes, doc: At most 1 MiB of them.}
       - {name: Receipt, type: bool, doc: "The sender has taken a piece, and has room for another."}
+  - name: ClientOpening
+    doc: Begins a link that carries producers or a consumer.
+    fields:
+      - {name: Node, type: string, doc: The node that serves their sessions.}
+  - name: ClientFrame
+    doc: A word about one handle, more bytes of the last word, or with neither a heartbeat.
+    fields:
+      - {name: Key, type: u64, doc: The handle. The serving process gives no key twice.}
+      - {name: Word, type: "?ClientWord", doc: What is said.}
+      - {name: Size, type: u64, doc: The bytes of the Arrow stream that belongs to the word.}
+      - {name: Bytes, type: bytes, doc: "The next of them, at most 1 MiB."}
+  - name: HandleOpen
+    doc: Asks the owner for the terms of a step, or with a grant for a handle.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Step, type: string, doc: The ingestor or emitter.}
+      - {name: User, type: string, doc: The user of the session.}
+      - {name: Log, type: string, doc: The log of a producer; empty for none.}
+      - {name: Epoch, type: u64, doc: Its epoch; 0 asks for a new one.}
+      - {name: Grant, type: "?HandleGrant", doc: What the session has agreed to.}
+  - name: HandleGrant
+    doc: What a session has agreed to.
+    fields:
+      - {name: Contract, type: bytes, doc: That of the terms.}
+      - {name: Batches, type: u64, doc: The credit in batches.}
+      - {name: Bytes, type: u64, doc: The credit in bytes.}
+  - name: HandleField
+    doc: One column of a client step.
+    fields:
+      - {name: Name, type: string, doc: Its name.}
+      - {name: Type, type: datatype.Type, doc: Its type in the engine.}
+      - {name: Declared, type: string, doc: Its type in NSPL.}
+      - {name: Nullable, type: bool, doc: Values may be null.}
+      - {name: Sensitive, type: bool, doc: It is declared SENSITIVE.}
+      - {name: Document, type: bool, doc: Its texts are JSON.}
+  - name: HandleTerms
+    doc: Answers an open without a grant. The owner keeps nothing of it.
+    fields:
+      - {name: Fields, type: "[]HandleField", doc: In order.}
+      - {name: Contract, type: bytes, doc: "Digest of the fields, the mode and the routes."}
+      - {name: Window, type: u64, doc: Batches under way.}
+      - {name: AckTimeout, type: i64, doc: Nanoseconds.}
+      - {name: Backoff, type: i64, doc: Nanoseconds.}
+      - {name: MaxBackoff, type: i64, doc: Nanoseconds.}
+      - {name: Rows, type: u64, doc: The rows of the largest batch.}
+      - {name: Bytes, type: u64, doc: The bytes of the largest batch of an emitter.}
+      - {name: Admitting, type: bool, doc: A producer may submit.}
+      - {name: Epoch, type: u64, doc: That of a producer with a log.}
+  - name: HandleAdmission
+    doc: Answers an open with a grant, and later tells a producer that its ingestor pauses or goes on.
+    fields:
+      - {name: Admitting, type: bool, doc: A producer may submit.}
+  - name: HandleSubmit
+    doc: Gives the owner a batch.
+    fields:
+      - {name: Batch, type: u64, doc: Its number within the handle.}
+      - {name: Resumes, type: bool, doc: As in the session's Submit.}
+      - {name: Offset, type: u64, doc: Likewise.}
+      - {name: Lowest, type: u64, doc: Likewise.}
+  - name: HandleAdmitting
+    doc: Tells that a batch has its place in the window, and waits for its clearance.
+    fields:
+      - {name: Batch, type: u64, doc: Its number.}
+  - name: HandleClear
+    doc: Lets a batch enter the graph.
+    fields:
+      - {name: Batch, type: u64, doc: Its number.}
+  - name: HandleOutcome
+    doc: What became of a batch.
+    fields:
+      - {name: Batch, type: u64, doc: Its number.}
+      - {name: Outcome, type: u8, doc: A BatchOutcome of the session.}
+      - {name: Fault, type: "?Fault", doc: Why it is not completed.}
+      - {name: Failed, type: bytes, doc: A bit for each row.}
+  - name: HandleOutput
+    doc: Gives a consumer an attempt. The fields are those of the session's Output.
+    fields:
+      - {name: Batch, type: u64, doc: The same for each attempt.}
+      - {name: Attempt, type: u64, doc: New each time.}
+      - {name: Tries, type: u32, doc: This one included.}
+      - {name: Relay, type: string, doc: Where the rows came from.}
+      - {name: Branch, type: bytes, doc: Digest of their branch.}
+      - {name: Rows, type: u32, doc: Their number.}
+      - {name: Time, type: i64, doc: Domain time in Unix nanoseconds.}
+  - name: HandleSettle
+    doc: Gives the verdict on an attempt.
+    fields:
+      - {name: Request, type: u64, doc: Its number within the handle.}
+      - {name: Attempt, type: u64, doc: The attempt.}
+      - {name: Verdict, type: u8, doc: A Verdict of the session.}
+      - {name: Reason, type: string, doc: For a rejection.}
+  - name: HandleSettled
+    doc: Answers a verdict.
+    fields:
+      - {name: Request, type: u64, doc: Its number.}
+      - {name: Settlement, type: u8, doc: A Settlement of the session.}
+  - name: HandleClose
+    doc: Asks the owner to end a handle.
+    fields:
+      - {name: Reason, type: u8, doc: A HandleEnd of the session.}
+      - {name: Detach, type: bool, doc: "The serving node has ended it already, and waits for no outcome."}
+  - name: HandleEnded
+    doc: Is the owner's last word about a handle. It also refuses an open.
+    fields:
+      - {name: Reason, type: u8, doc: A HandleEnd of the session.}
+      - {name: Fault, type: "?Fault", doc: Why an open is refused.}
   - name: StatePlace
     doc: Names one saved state.
     fields:
@@ -491,3 +606,7 @@ structs:
     doc: How far the leader has come.
     fields:
       - {name: Index, type: u64, doc: The last entry that it has applied.}
+unions:
+  - name: ClientWord
+    doc: What the two ends of a link say about a handle.
+    variants: [HandleOpen, HandleTerms, HandleAdmission, HandleSubmit, HandleAdmitting, HandleClear, HandleOutcome, HandleOutput, HandleSettle, HandleSettled, HandleClose, HandleEnded]

@@ -4,6 +4,7 @@ package messagetest
 
 import (
 	"nervix/generated/canonical/canonicaltest"
+	"nervix/generated/datatype/datatypetest"
 	"nervix/generated/message"
 	"pgregory.net/rapid"
 )
@@ -384,11 +385,33 @@ func Fault() *rapid.Generator[*message.Fault] {
 }
 
 // DrawFault draws a value that nests freely for depth levels.
-func DrawFault(t *rapid.T, _ int) *message.Fault {
+func DrawFault(t *rapid.T, depth int) *message.Fault {
 	return &message.Fault{
 		Code:    canonicaltest.Text().Draw(t, "Code"),
 		Class:   canonicaltest.Text().Draw(t, "Class"),
 		Message: canonicaltest.Text().Draw(t, "Message"),
+		Hint:    canonicaltest.Text().Draw(t, "Hint"),
+		Fields: canonicaltest.List(t, "Fields", 0, max(0, min(3, depth)), func() message.FaultField {
+			return *DrawFaultField(t, depth-1)
+		}),
+		Causes: canonicaltest.List(t, "Causes", 0, max(0, min(3, depth)), func() message.Fault {
+			return *DrawFault(t, depth-1)
+		}),
+	}
+}
+
+// FaultField draws values of any shape.
+func FaultField() *rapid.Generator[*message.FaultField] {
+	return rapid.Custom(func(t *rapid.T) *message.FaultField {
+		return DrawFaultField(t, canonicaltest.Depth)
+	})
+}
+
+// DrawFaultField draws a value that nests freely for depth levels.
+func DrawFaultField(t *rapid.T, _ int) *message.FaultField {
+	return &message.FaultField{
+		Name:  canonicaltest.Text().Draw(t, "Name"),
+		Value: canonicaltest.Text().Draw(t, "Value"),
 	}
 }
 
@@ -1105,6 +1128,282 @@ func DrawPipePiece(t *rapid.T, _ int) *message.PipePiece {
 	}
 }
 
+// ClientOpening draws values of any shape.
+func ClientOpening() *rapid.Generator[*message.ClientOpening] {
+	return rapid.Custom(func(t *rapid.T) *message.ClientOpening {
+		return DrawClientOpening(t, canonicaltest.Depth)
+	})
+}
+
+// DrawClientOpening draws a value that nests freely for depth levels.
+func DrawClientOpening(t *rapid.T, _ int) *message.ClientOpening {
+	return &message.ClientOpening{
+		Node: canonicaltest.Text().Draw(t, "Node"),
+	}
+}
+
+// ClientFrame draws values of any shape.
+func ClientFrame() *rapid.Generator[*message.ClientFrame] {
+	return rapid.Custom(func(t *rapid.T) *message.ClientFrame {
+		return DrawClientFrame(t, canonicaltest.Depth)
+	})
+}
+
+// DrawClientFrame draws a value that nests freely for depth levels.
+func DrawClientFrame(t *rapid.T, depth int) *message.ClientFrame {
+	return &message.ClientFrame{
+		Key: rapid.Uint64().Draw(t, "Key"),
+		Word: canonicaltest.Maybe(t, "Word", depth > 0, func() message.ClientWord {
+			return DrawClientWord(t, depth-1)
+		}),
+		Size:  rapid.Uint64().Draw(t, "Size"),
+		Bytes: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Bytes"),
+	}
+}
+
+// HandleOpen draws values of any shape.
+func HandleOpen() *rapid.Generator[*message.HandleOpen] {
+	return rapid.Custom(func(t *rapid.T) *message.HandleOpen {
+		return DrawHandleOpen(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandleOpen draws a value that nests freely for depth levels.
+func DrawHandleOpen(t *rapid.T, depth int) *message.HandleOpen {
+	return &message.HandleOpen{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Step:   canonicaltest.Text().Draw(t, "Step"),
+		User:   canonicaltest.Text().Draw(t, "User"),
+		Log:    canonicaltest.Text().Draw(t, "Log"),
+		Epoch:  rapid.Uint64().Draw(t, "Epoch"),
+		Grant: canonicaltest.Maybe(t, "Grant", depth > 0, func() *message.HandleGrant {
+			return DrawHandleGrant(t, depth-1)
+		}),
+	}
+}
+
+// HandleGrant draws values of any shape.
+func HandleGrant() *rapid.Generator[*message.HandleGrant] {
+	return rapid.Custom(func(t *rapid.T) *message.HandleGrant {
+		return DrawHandleGrant(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandleGrant draws a value that nests freely for depth levels.
+func DrawHandleGrant(t *rapid.T, _ int) *message.HandleGrant {
+	return &message.HandleGrant{
+		Contract: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Contract"),
+		Batches:  rapid.Uint64().Draw(t, "Batches"),
+		Bytes:    rapid.Uint64().Draw(t, "Bytes"),
+	}
+}
+
+// HandleField draws values of any shape.
+func HandleField() *rapid.Generator[*message.HandleField] {
+	return rapid.Custom(func(t *rapid.T) *message.HandleField {
+		return DrawHandleField(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandleField draws a value that nests freely for depth levels.
+func DrawHandleField(t *rapid.T, depth int) *message.HandleField {
+	return &message.HandleField{
+		Name:      canonicaltest.Text().Draw(t, "Name"),
+		Type:      *datatypetest.DrawType(t, depth-1),
+		Declared:  canonicaltest.Text().Draw(t, "Declared"),
+		Nullable:  rapid.Bool().Draw(t, "Nullable"),
+		Sensitive: rapid.Bool().Draw(t, "Sensitive"),
+		Document:  rapid.Bool().Draw(t, "Document"),
+	}
+}
+
+// HandleTerms draws values of any shape.
+func HandleTerms() *rapid.Generator[*message.HandleTerms] {
+	return rapid.Custom(func(t *rapid.T) *message.HandleTerms {
+		return DrawHandleTerms(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandleTerms draws a value that nests freely for depth levels.
+func DrawHandleTerms(t *rapid.T, depth int) *message.HandleTerms {
+	return &message.HandleTerms{
+		Fields: canonicaltest.List(t, "Fields", 0, max(0, min(3, depth)), func() message.HandleField {
+			return *DrawHandleField(t, depth-1)
+		}),
+		Contract:   rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Contract"),
+		Window:     rapid.Uint64().Draw(t, "Window"),
+		AckTimeout: rapid.Int64().Draw(t, "AckTimeout"),
+		Backoff:    rapid.Int64().Draw(t, "Backoff"),
+		MaxBackoff: rapid.Int64().Draw(t, "MaxBackoff"),
+		Rows:       rapid.Uint64().Draw(t, "Rows"),
+		Bytes:      rapid.Uint64().Draw(t, "Bytes"),
+		Admitting:  rapid.Bool().Draw(t, "Admitting"),
+		Epoch:      rapid.Uint64().Draw(t, "Epoch"),
+	}
+}
+
+// HandleAdmission draws values of any shape.
+func HandleAdmission() *rapid.Generator[*message.HandleAdmission] {
+	return rapid.Custom(func(t *rapid.T) *message.HandleAdmission {
+		return DrawHandleAdmission(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandleAdmission draws a value that nests freely for depth levels.
+func DrawHandleAdmission(t *rapid.T, _ int) *message.HandleAdmission {
+	return &message.HandleAdmission{
+		Admitting: rapid.Bool().Draw(t, "Admitting"),
+	}
+}
+
+// HandleSubmit draws values of any shape.
+func HandleSubmit() *rapid.Generator[*message.HandleSubmit] {
+	return rapid.Custom(func(t *rapid.T) *message.HandleSubmit {
+		return DrawHandleSubmit(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandleSubmit draws a value that nests freely for depth levels.
+func DrawHandleSubmit(t *rapid.T, _ int) *message.HandleSubmit {
+	return &message.HandleSubmit{
+		Batch:   rapid.Uint64().Draw(t, "Batch"),
+		Resumes: rapid.Bool().Draw(t, "Resumes"),
+		Offset:  rapid.Uint64().Draw(t, "Offset"),
+		Lowest:  rapid.Uint64().Draw(t, "Lowest"),
+	}
+}
+
+// HandleAdmitting draws values of any shape.
+func HandleAdmitting() *rapid.Generator[*message.HandleAdmitting] {
+	return rapid.Custom(func(t *rapid.T) *message.HandleAdmitting {
+		return DrawHandleAdmitting(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandleAdmitting draws a value that nests freely for depth levels.
+func DrawHandleAdmitting(t *rapid.T, _ int) *message.HandleAdmitting {
+	return &message.HandleAdmitting{
+		Batch: rapid.Uint64().Draw(t, "Batch"),
+	}
+}
+
+// HandleClear draws values of any shape.
+func HandleClear() *rapid.Generator[*message.HandleClear] {
+	return rapid.Custom(func(t *rapid.T) *message.HandleClear {
+		return DrawHandleClear(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandleClear draws a value that nests freely for depth levels.
+func DrawHandleClear(t *rapid.T, _ int) *message.HandleClear {
+	return &message.HandleClear{
+		Batch: rapid.Uint64().Draw(t, "Batch"),
+	}
+}
+
+// HandleOutcome draws values of any shape.
+func HandleOutcome() *rapid.Generator[*message.HandleOutcome] {
+	return rapid.Custom(func(t *rapid.T) *message.HandleOutcome {
+		return DrawHandleOutcome(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandleOutcome draws a value that nests freely for depth levels.
+func DrawHandleOutcome(t *rapid.T, depth int) *message.HandleOutcome {
+	return &message.HandleOutcome{
+		Batch:   rapid.Uint64().Draw(t, "Batch"),
+		Outcome: rapid.Uint8().Draw(t, "Outcome"),
+		Fault: canonicaltest.Maybe(t, "Fault", depth > 0, func() *message.Fault {
+			return DrawFault(t, depth-1)
+		}),
+		Failed: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Failed"),
+	}
+}
+
+// HandleOutput draws values of any shape.
+func HandleOutput() *rapid.Generator[*message.HandleOutput] {
+	return rapid.Custom(func(t *rapid.T) *message.HandleOutput {
+		return DrawHandleOutput(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandleOutput draws a value that nests freely for depth levels.
+func DrawHandleOutput(t *rapid.T, _ int) *message.HandleOutput {
+	return &message.HandleOutput{
+		Batch:   rapid.Uint64().Draw(t, "Batch"),
+		Attempt: rapid.Uint64().Draw(t, "Attempt"),
+		Tries:   rapid.Uint32().Draw(t, "Tries"),
+		Relay:   canonicaltest.Text().Draw(t, "Relay"),
+		Branch:  rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Branch"),
+		Rows:    rapid.Uint32().Draw(t, "Rows"),
+		Time:    rapid.Int64().Draw(t, "Time"),
+	}
+}
+
+// HandleSettle draws values of any shape.
+func HandleSettle() *rapid.Generator[*message.HandleSettle] {
+	return rapid.Custom(func(t *rapid.T) *message.HandleSettle {
+		return DrawHandleSettle(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandleSettle draws a value that nests freely for depth levels.
+func DrawHandleSettle(t *rapid.T, _ int) *message.HandleSettle {
+	return &message.HandleSettle{
+		Request: rapid.Uint64().Draw(t, "Request"),
+		Attempt: rapid.Uint64().Draw(t, "Attempt"),
+		Verdict: rapid.Uint8().Draw(t, "Verdict"),
+		Reason:  canonicaltest.Text().Draw(t, "Reason"),
+	}
+}
+
+// HandleSettled draws values of any shape.
+func HandleSettled() *rapid.Generator[*message.HandleSettled] {
+	return rapid.Custom(func(t *rapid.T) *message.HandleSettled {
+		return DrawHandleSettled(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandleSettled draws a value that nests freely for depth levels.
+func DrawHandleSettled(t *rapid.T, _ int) *message.HandleSettled {
+	return &message.HandleSettled{
+		Request:    rapid.Uint64().Draw(t, "Request"),
+		Settlement: rapid.Uint8().Draw(t, "Settlement"),
+	}
+}
+
+// HandleClose draws values of any shape.
+func HandleClose() *rapid.Generator[*message.HandleClose] {
+	return rapid.Custom(func(t *rapid.T) *message.HandleClose {
+		return DrawHandleClose(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandleClose draws a value that nests freely for depth levels.
+func DrawHandleClose(t *rapid.T, _ int) *message.HandleClose {
+	return &message.HandleClose{
+		Reason: rapid.Uint8().Draw(t, "Reason"),
+		Detach: rapid.Bool().Draw(t, "Detach"),
+	}
+}
+
+// HandleEnded draws values of any shape.
+func HandleEnded() *rapid.Generator[*message.HandleEnded] {
+	return rapid.Custom(func(t *rapid.T) *message.HandleEnded {
+		return DrawHandleEnded(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHandleEnded draws a value that nests freely for depth levels.
+func DrawHandleEnded(t *rapid.T, depth int) *message.HandleEnded {
+	return &message.HandleEnded{
+		Reason: rapid.Uint8().Draw(t, "Reason"),
+		Fault: canonicaltest.Maybe(t, "Fault", depth > 0, func() *message.Fault {
+			return DrawFault(t, depth-1)
+		}),
+	}
+}
+
 // StatePlace draws values of any shape.
 func StatePlace() *rapid.Generator[*message.StatePlace] {
 	return rapid.Custom(func(t *rapid.T) *message.StatePlace {
@@ -1220,5 +1519,43 @@ func Applied() *rapid.Generator[*message.Applied] {
 func DrawApplied(t *rapid.T, _ int) *message.Applied {
 	return &message.Applied{
 		Index: rapid.Uint64().Draw(t, "Index"),
+	}
+}
+
+// ClientWord draws values of any shape.
+func ClientWord() *rapid.Generator[message.ClientWord] {
+	return rapid.Custom(func(t *rapid.T) message.ClientWord {
+		return DrawClientWord(t, canonicaltest.Depth)
+	})
+}
+
+// DrawClientWord draws a value that nests freely for depth levels.
+func DrawClientWord(t *rapid.T, depth int) message.ClientWord {
+	variants := 12
+	switch rapid.IntRange(0, variants-1).Draw(t, "ClientWord") {
+	case 0:
+		return DrawHandleOpen(t, depth-1)
+	case 1:
+		return DrawHandleTerms(t, depth-1)
+	case 2:
+		return DrawHandleAdmission(t, depth-1)
+	case 3:
+		return DrawHandleSubmit(t, depth-1)
+	case 4:
+		return DrawHandleAdmitting(t, depth-1)
+	case 5:
+		return DrawHandleClear(t, depth-1)
+	case 6:
+		return DrawHandleOutcome(t, depth-1)
+	case 7:
+		return DrawHandleOutput(t, depth-1)
+	case 8:
+		return DrawHandleSettle(t, depth-1)
+	case 9:
+		return DrawHandleSettled(t, depth-1)
+	case 10:
+		return DrawHandleClose(t, depth-1)
+	default:
+		return DrawHandleEnded(t, depth-1)
 	}
 }

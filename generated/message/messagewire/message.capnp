@@ -6,6 +6,7 @@
 using Go = import "/go.capnp";
 $Go.package("messagewire");
 $Go.import("nervix/generated/message/messagewire");
+using Datatype = import "/datatype/datatypewire/datatype.capnp";
 
 enum Ground {
   # Why an exchange has no answer. The first four come from a handler, the others from the
@@ -311,6 +312,20 @@ struct Fault {
   # How callers decide on it.
   message @2 :Text $Go.name("MessageField");
   # Text without values.
+  hint @3 :Text;
+  # Advice. Only a fault that goes to a client has this and what follows.
+  fields @4 :List(FaultField);
+  # Its subject.
+  causes @5 :List(Fault);
+  # What led to it.
+}
+
+struct FaultField {
+  # One subject field of a failure.
+  name @0 :Text;
+  # Its name.
+  value @1 :Text;
+  # Never a value of a row.
 }
 
 struct Verdict {
@@ -759,6 +774,186 @@ struct PipePiece {
   # The sender has taken a piece, and has room for another.
 }
 
+struct ClientOpening {
+  # Begins a link that carries producers or a consumer.
+  node @0 :Text;
+  # The node that serves their sessions.
+}
+
+struct ClientFrame {
+  # A word about one handle, more bytes of the last word, or with neither a heartbeat.
+  key @0 :UInt64;
+  # The handle. The serving process gives no key twice.
+  word @1 :ClientWord;
+  # What is said.
+  size @2 :UInt64;
+  # The bytes of the Arrow stream that belongs to the word.
+  bytes @3 :Data;
+  # The next of them, at most 1 MiB.
+}
+
+struct HandleOpen {
+  # Asks the owner for the terms of a step, or with a grant for a handle.
+  domain @0 :Text;
+  # The domain.
+  step @1 :Text;
+  # The ingestor or emitter.
+  user @2 :Text;
+  # The user of the session.
+  log @3 :Text;
+  # The log of a producer; empty for none.
+  epoch @4 :UInt64;
+  # Its epoch; 0 asks for a new one.
+  grant @5 :HandleGrant;
+  # What the session has agreed to.
+}
+
+struct HandleGrant {
+  # What a session has agreed to.
+  contract @0 :Data;
+  # That of the terms.
+  batches @1 :UInt64;
+  # The credit in batches.
+  bytes @2 :UInt64;
+  # The credit in bytes.
+}
+
+struct HandleField {
+  # One column of a client step.
+  name @0 :Text;
+  # Its name.
+  type @1 :Datatype.Type;
+  # Its type in the engine.
+  declared @2 :Text;
+  # Its type in NSPL.
+  nullable @3 :Bool;
+  # Values may be null.
+  sensitive @4 :Bool;
+  # It is declared SENSITIVE.
+  document @5 :Bool;
+  # Its texts are JSON.
+}
+
+struct HandleTerms {
+  # Answers an open without a grant. The owner keeps nothing of it.
+  fields @0 :List(HandleField);
+  # In order.
+  contract @1 :Data;
+  # Digest of the fields, the mode and the routes.
+  window @2 :UInt64;
+  # Batches under way.
+  ackTimeout @3 :Int64;
+  # Nanoseconds.
+  backoff @4 :Int64;
+  # Nanoseconds.
+  maxBackoff @5 :Int64;
+  # Nanoseconds.
+  rows @6 :UInt64;
+  # The rows of the largest batch.
+  bytes @7 :UInt64;
+  # The bytes of the largest batch of an emitter.
+  admitting @8 :Bool;
+  # A producer may submit.
+  epoch @9 :UInt64;
+  # That of a producer with a log.
+}
+
+struct HandleAdmission {
+  # Answers an open with a grant, and later tells a producer that its ingestor pauses or goes on.
+  admitting @0 :Bool;
+  # A producer may submit.
+}
+
+struct HandleSubmit {
+  # Gives the owner a batch.
+  batch @0 :UInt64;
+  # Its number within the handle.
+  resumes @1 :Bool;
+  # As in the session's Submit.
+  offset @2 :UInt64;
+  # Likewise.
+  lowest @3 :UInt64;
+  # Likewise.
+}
+
+struct HandleAdmitting {
+  # Tells that a batch has its place in the window, and waits for its clearance.
+  batch @0 :UInt64;
+  # Its number.
+}
+
+struct HandleClear {
+  # Lets a batch enter the graph.
+  batch @0 :UInt64;
+  # Its number.
+}
+
+struct HandleOutcome {
+  # What became of a batch.
+  batch @0 :UInt64;
+  # Its number.
+  outcome @1 :UInt8;
+  # A BatchOutcome of the session.
+  fault @2 :Fault;
+  # Why it is not completed.
+  failed @3 :Data;
+  # A bit for each row.
+}
+
+struct HandleOutput {
+  # Gives a consumer an attempt. The fields are those of the session's Output.
+  batch @0 :UInt64;
+  # The same for each attempt.
+  attempt @1 :UInt64;
+  # New each time.
+  tries @2 :UInt32;
+  # This one included.
+  relay @3 :Text;
+  # Where the rows came from.
+  branch @4 :Data;
+  # Digest of their branch.
+  rows @5 :UInt32;
+  # Their number.
+  time @6 :Int64;
+  # Domain time in Unix nanoseconds.
+}
+
+struct HandleSettle {
+  # Gives the verdict on an attempt.
+  request @0 :UInt64;
+  # Its number within the handle.
+  attempt @1 :UInt64;
+  # The attempt.
+  verdict @2 :UInt8;
+  # A Verdict of the session.
+  reason @3 :Text;
+  # For a rejection.
+}
+
+struct HandleSettled {
+  # Answers a verdict.
+  request @0 :UInt64;
+  # Its number.
+  settlement @1 :UInt8;
+  # A Settlement of the session.
+}
+
+struct HandleClose {
+  # Asks the owner to end a handle.
+  reason @0 :UInt8;
+  # A HandleEnd of the session.
+  detach @1 :Bool;
+  # The serving node has ended it already, and waits for no outcome.
+}
+
+struct HandleEnded {
+  # Is the owner's last word about a handle. It also refuses an open.
+  reason @0 :UInt8;
+  # A HandleEnd of the session.
+  fault @1 :Fault;
+  # Why an open is refused.
+}
+
 struct StatePlace {
   # Names one saved state.
   domain @0 :Text;
@@ -827,4 +1022,24 @@ struct Applied {
   # How far the leader has come.
   index @0 :UInt64;
   # The last entry that it has applied.
+}
+
+struct ClientWord {
+  # What the two ends of a link say about a handle.
+  union {
+    none @0 :Void;
+    # Refused where a value is required.
+    handleOpen @1 :HandleOpen;
+    handleTerms @2 :HandleTerms;
+    handleAdmission @3 :HandleAdmission;
+    handleSubmit @4 :HandleSubmit;
+    handleAdmitting @5 :HandleAdmitting;
+    handleClear @6 :HandleClear;
+    handleOutcome @7 :HandleOutcome;
+    handleOutput @8 :HandleOutput;
+    handleSettle @9 :HandleSettle;
+    handleSettled @10 :HandleSettled;
+    handleClose @11 :HandleClose;
+    handleEnded @12 :HandleEnded;
+  }
 }

@@ -4,6 +4,8 @@ package messagewire
 
 import (
 	capnp "capnproto.org/go/capnp/v3"
+	datatypewire "nervix/generated/datatype/datatypewire"
+	strconv "strconv"
 )
 
 type Ground uint16
@@ -2332,12 +2334,12 @@ type Fault capnp.Struct
 const Fault_TypeID = 0xdcd1fe2ecd344d82
 
 func NewFault(s *capnp.Segment) (Fault, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 6})
 	return Fault(st), err
 }
 
 func NewRootFault(s *capnp.Segment) (Fault, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 6})
 	return Fault(st), err
 }
 
@@ -2422,13 +2424,165 @@ func (s Fault) SetMessageField(v string) error {
 	return capnp.Struct(s).SetText(2, v)
 }
 
+func (s Fault) Hint() (string, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.Text(), err
+}
+
+func (s Fault) HasHint() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Fault) HintBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.TextBytes(), err
+}
+
+func (s Fault) SetHint(v string) error {
+	return capnp.Struct(s).SetText(3, v)
+}
+
+func (s Fault) Fields() (FaultField_List, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return FaultField_List(p.List()), err
+}
+
+func (s Fault) HasFields() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s Fault) SetFields(v FaultField_List) error {
+	return capnp.Struct(s).SetPtr(4, v.ToPtr())
+}
+
+// NewFields sets the fields field to a newly
+// allocated FaultField_List, preferring placement in s's segment.
+func (s Fault) NewFields(n int32) (FaultField_List, error) {
+	l, err := NewFaultField_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return FaultField_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
+	return l, err
+}
+func (s Fault) Causes() (Fault_List, error) {
+	p, err := capnp.Struct(s).Ptr(5)
+	return Fault_List(p.List()), err
+}
+
+func (s Fault) HasCauses() bool {
+	return capnp.Struct(s).HasPtr(5)
+}
+
+func (s Fault) SetCauses(v Fault_List) error {
+	return capnp.Struct(s).SetPtr(5, v.ToPtr())
+}
+
+// NewCauses sets the causes field to a newly
+// allocated Fault_List, preferring placement in s's segment.
+func (s Fault) NewCauses(n int32) (Fault_List, error) {
+	l, err := NewFault_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Fault_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(5, l.ToPtr())
+	return l, err
+}
+
 // Fault_List is a list of Fault.
 type Fault_List = capnp.StructList[Fault]
 
 // NewFault creates a new list of Fault.
 func NewFault_List(s *capnp.Segment, sz int32) (Fault_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 3}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 6}, sz)
 	return capnp.StructList[Fault](l), err
+}
+
+type FaultField capnp.Struct
+
+// FaultField_TypeID is the unique identifier for the type FaultField.
+const FaultField_TypeID = 0xf165fb8a813130a7
+
+func NewFaultField(s *capnp.Segment) (FaultField, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return FaultField(st), err
+}
+
+func NewRootFaultField(s *capnp.Segment) (FaultField, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return FaultField(st), err
+}
+
+func ReadRootFaultField(msg *capnp.Message) (FaultField, error) {
+	root, err := msg.Root()
+	return FaultField(root.Struct()), err
+}
+
+func (s FaultField) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (FaultField) DecodeFromPtr(p capnp.Ptr) FaultField {
+	return FaultField(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s FaultField) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s FaultField) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s FaultField) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s FaultField) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s FaultField) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s FaultField) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s FaultField) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s FaultField) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s FaultField) Value() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s FaultField) HasValue() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s FaultField) ValueBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s FaultField) SetValue(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// FaultField_List is a list of FaultField.
+type FaultField_List = capnp.StructList[FaultField]
+
+// NewFaultField creates a new list of FaultField.
+func NewFaultField_List(s *capnp.Segment, sz int32) (FaultField_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[FaultField](l), err
 }
 
 type Verdict capnp.Struct
@@ -6455,6 +6609,1496 @@ func NewPipePiece_List(s *capnp.Segment, sz int32) (PipePiece_List, error) {
 	return capnp.StructList[PipePiece](l), err
 }
 
+type ClientOpening capnp.Struct
+
+// ClientOpening_TypeID is the unique identifier for the type ClientOpening.
+const ClientOpening_TypeID = 0xe694c51543a38172
+
+func NewClientOpening(s *capnp.Segment) (ClientOpening, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ClientOpening(st), err
+}
+
+func NewRootClientOpening(s *capnp.Segment) (ClientOpening, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ClientOpening(st), err
+}
+
+func ReadRootClientOpening(msg *capnp.Message) (ClientOpening, error) {
+	root, err := msg.Root()
+	return ClientOpening(root.Struct()), err
+}
+
+func (s ClientOpening) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ClientOpening) DecodeFromPtr(p capnp.Ptr) ClientOpening {
+	return ClientOpening(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ClientOpening) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ClientOpening) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ClientOpening) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ClientOpening) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ClientOpening) Node() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s ClientOpening) HasNode() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientOpening) NodeBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s ClientOpening) SetNode(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// ClientOpening_List is a list of ClientOpening.
+type ClientOpening_List = capnp.StructList[ClientOpening]
+
+// NewClientOpening creates a new list of ClientOpening.
+func NewClientOpening_List(s *capnp.Segment, sz int32) (ClientOpening_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[ClientOpening](l), err
+}
+
+type ClientFrame capnp.Struct
+
+// ClientFrame_TypeID is the unique identifier for the type ClientFrame.
+const ClientFrame_TypeID = 0xf2f8150167d35286
+
+func NewClientFrame(s *capnp.Segment) (ClientFrame, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return ClientFrame(st), err
+}
+
+func NewRootClientFrame(s *capnp.Segment) (ClientFrame, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return ClientFrame(st), err
+}
+
+func ReadRootClientFrame(msg *capnp.Message) (ClientFrame, error) {
+	root, err := msg.Root()
+	return ClientFrame(root.Struct()), err
+}
+
+func (s ClientFrame) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ClientFrame) DecodeFromPtr(p capnp.Ptr) ClientFrame {
+	return ClientFrame(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ClientFrame) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ClientFrame) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ClientFrame) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ClientFrame) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ClientFrame) Key() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s ClientFrame) SetKey(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s ClientFrame) Word() (ClientWord, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return ClientWord(p.Struct()), err
+}
+
+func (s ClientFrame) HasWord() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientFrame) SetWord(v ClientWord) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewWord sets the word field to a newly
+// allocated ClientWord struct, preferring placement in s's segment.
+func (s ClientFrame) NewWord() (ClientWord, error) {
+	ss, err := NewClientWord(capnp.Struct(s).Segment())
+	if err != nil {
+		return ClientWord{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ClientFrame) Size() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s ClientFrame) SetSize(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s ClientFrame) Bytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return []byte(p.Data()), err
+}
+
+func (s ClientFrame) HasBytes() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s ClientFrame) SetBytes(v []byte) error {
+	return capnp.Struct(s).SetData(1, v)
+}
+
+// ClientFrame_List is a list of ClientFrame.
+type ClientFrame_List = capnp.StructList[ClientFrame]
+
+// NewClientFrame creates a new list of ClientFrame.
+func NewClientFrame_List(s *capnp.Segment, sz int32) (ClientFrame_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
+	return capnp.StructList[ClientFrame](l), err
+}
+
+type HandleOpen capnp.Struct
+
+// HandleOpen_TypeID is the unique identifier for the type HandleOpen.
+const HandleOpen_TypeID = 0x85195ef27eb779a2
+
+func NewHandleOpen(s *capnp.Segment) (HandleOpen, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	return HandleOpen(st), err
+}
+
+func NewRootHandleOpen(s *capnp.Segment) (HandleOpen, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	return HandleOpen(st), err
+}
+
+func ReadRootHandleOpen(msg *capnp.Message) (HandleOpen, error) {
+	root, err := msg.Root()
+	return HandleOpen(root.Struct()), err
+}
+
+func (s HandleOpen) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HandleOpen) DecodeFromPtr(p capnp.Ptr) HandleOpen {
+	return HandleOpen(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HandleOpen) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HandleOpen) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HandleOpen) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HandleOpen) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HandleOpen) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s HandleOpen) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s HandleOpen) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s HandleOpen) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s HandleOpen) Step() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s HandleOpen) HasStep() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s HandleOpen) StepBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s HandleOpen) SetStep(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s HandleOpen) User() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s HandleOpen) HasUser() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s HandleOpen) UserBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s HandleOpen) SetUser(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+func (s HandleOpen) Log() (string, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.Text(), err
+}
+
+func (s HandleOpen) HasLog() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s HandleOpen) LogBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.TextBytes(), err
+}
+
+func (s HandleOpen) SetLog(v string) error {
+	return capnp.Struct(s).SetText(3, v)
+}
+
+func (s HandleOpen) Epoch() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s HandleOpen) SetEpoch(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s HandleOpen) Grant() (HandleGrant, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return HandleGrant(p.Struct()), err
+}
+
+func (s HandleOpen) HasGrant() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s HandleOpen) SetGrant(v HandleGrant) error {
+	return capnp.Struct(s).SetPtr(4, capnp.Struct(v).ToPtr())
+}
+
+// NewGrant sets the grant field to a newly
+// allocated HandleGrant struct, preferring placement in s's segment.
+func (s HandleOpen) NewGrant() (HandleGrant, error) {
+	ss, err := NewHandleGrant(capnp.Struct(s).Segment())
+	if err != nil {
+		return HandleGrant{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// HandleOpen_List is a list of HandleOpen.
+type HandleOpen_List = capnp.StructList[HandleOpen]
+
+// NewHandleOpen creates a new list of HandleOpen.
+func NewHandleOpen_List(s *capnp.Segment, sz int32) (HandleOpen_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5}, sz)
+	return capnp.StructList[HandleOpen](l), err
+}
+
+type HandleGrant capnp.Struct
+
+// HandleGrant_TypeID is the unique identifier for the type HandleGrant.
+const HandleGrant_TypeID = 0x99130e0b86ebb05d
+
+func NewHandleGrant(s *capnp.Segment) (HandleGrant, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return HandleGrant(st), err
+}
+
+func NewRootHandleGrant(s *capnp.Segment) (HandleGrant, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return HandleGrant(st), err
+}
+
+func ReadRootHandleGrant(msg *capnp.Message) (HandleGrant, error) {
+	root, err := msg.Root()
+	return HandleGrant(root.Struct()), err
+}
+
+func (s HandleGrant) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HandleGrant) DecodeFromPtr(p capnp.Ptr) HandleGrant {
+	return HandleGrant(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HandleGrant) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HandleGrant) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HandleGrant) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HandleGrant) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HandleGrant) Contract() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return []byte(p.Data()), err
+}
+
+func (s HandleGrant) HasContract() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s HandleGrant) SetContract(v []byte) error {
+	return capnp.Struct(s).SetData(0, v)
+}
+
+func (s HandleGrant) Batches() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s HandleGrant) SetBatches(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s HandleGrant) Bytes() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s HandleGrant) SetBytes(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// HandleGrant_List is a list of HandleGrant.
+type HandleGrant_List = capnp.StructList[HandleGrant]
+
+// NewHandleGrant creates a new list of HandleGrant.
+func NewHandleGrant_List(s *capnp.Segment, sz int32) (HandleGrant_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[HandleGrant](l), err
+}
+
+type HandleField capnp.Struct
+
+// HandleField_TypeID is the unique identifier for the type HandleField.
+const HandleField_TypeID = 0x8add78ebbad39e91
+
+func NewHandleField(s *capnp.Segment) (HandleField, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return HandleField(st), err
+}
+
+func NewRootHandleField(s *capnp.Segment) (HandleField, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return HandleField(st), err
+}
+
+func ReadRootHandleField(msg *capnp.Message) (HandleField, error) {
+	root, err := msg.Root()
+	return HandleField(root.Struct()), err
+}
+
+func (s HandleField) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HandleField) DecodeFromPtr(p capnp.Ptr) HandleField {
+	return HandleField(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HandleField) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HandleField) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HandleField) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HandleField) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HandleField) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s HandleField) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s HandleField) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s HandleField) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s HandleField) Type() (datatypewire.Type, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return datatypewire.Type(p.Struct()), err
+}
+
+func (s HandleField) HasType() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s HandleField) SetType(v datatypewire.Type) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewType sets the type field to a newly
+// allocated datatypewire.Type struct, preferring placement in s's segment.
+func (s HandleField) NewType() (datatypewire.Type, error) {
+	ss, err := datatypewire.NewType(capnp.Struct(s).Segment())
+	if err != nil {
+		return datatypewire.Type{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s HandleField) Declared() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s HandleField) HasDeclared() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s HandleField) DeclaredBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s HandleField) SetDeclared(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+func (s HandleField) Nullable() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s HandleField) SetNullable(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s HandleField) Sensitive() bool {
+	return capnp.Struct(s).Bit(1)
+}
+
+func (s HandleField) SetSensitive(v bool) {
+	capnp.Struct(s).SetBit(1, v)
+}
+
+func (s HandleField) Document() bool {
+	return capnp.Struct(s).Bit(2)
+}
+
+func (s HandleField) SetDocument(v bool) {
+	capnp.Struct(s).SetBit(2, v)
+}
+
+// HandleField_List is a list of HandleField.
+type HandleField_List = capnp.StructList[HandleField]
+
+// NewHandleField creates a new list of HandleField.
+func NewHandleField_List(s *capnp.Segment, sz int32) (HandleField_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
+	return capnp.StructList[HandleField](l), err
+}
+
+type HandleTerms capnp.Struct
+
+// HandleTerms_TypeID is the unique identifier for the type HandleTerms.
+const HandleTerms_TypeID = 0xcfc9bab2fc021f72
+
+func NewHandleTerms(s *capnp.Segment) (HandleTerms, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 64, PointerCount: 2})
+	return HandleTerms(st), err
+}
+
+func NewRootHandleTerms(s *capnp.Segment) (HandleTerms, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 64, PointerCount: 2})
+	return HandleTerms(st), err
+}
+
+func ReadRootHandleTerms(msg *capnp.Message) (HandleTerms, error) {
+	root, err := msg.Root()
+	return HandleTerms(root.Struct()), err
+}
+
+func (s HandleTerms) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HandleTerms) DecodeFromPtr(p capnp.Ptr) HandleTerms {
+	return HandleTerms(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HandleTerms) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HandleTerms) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HandleTerms) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HandleTerms) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HandleTerms) Fields() (HandleField_List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return HandleField_List(p.List()), err
+}
+
+func (s HandleTerms) HasFields() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s HandleTerms) SetFields(v HandleField_List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewFields sets the fields field to a newly
+// allocated HandleField_List, preferring placement in s's segment.
+func (s HandleTerms) NewFields(n int32) (HandleField_List, error) {
+	l, err := NewHandleField_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return HandleField_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+func (s HandleTerms) Contract() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return []byte(p.Data()), err
+}
+
+func (s HandleTerms) HasContract() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s HandleTerms) SetContract(v []byte) error {
+	return capnp.Struct(s).SetData(1, v)
+}
+
+func (s HandleTerms) Window() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s HandleTerms) SetWindow(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s HandleTerms) AckTimeout() int64 {
+	return int64(capnp.Struct(s).Uint64(8))
+}
+
+func (s HandleTerms) SetAckTimeout(v int64) {
+	capnp.Struct(s).SetUint64(8, uint64(v))
+}
+
+func (s HandleTerms) Backoff() int64 {
+	return int64(capnp.Struct(s).Uint64(16))
+}
+
+func (s HandleTerms) SetBackoff(v int64) {
+	capnp.Struct(s).SetUint64(16, uint64(v))
+}
+
+func (s HandleTerms) MaxBackoff() int64 {
+	return int64(capnp.Struct(s).Uint64(24))
+}
+
+func (s HandleTerms) SetMaxBackoff(v int64) {
+	capnp.Struct(s).SetUint64(24, uint64(v))
+}
+
+func (s HandleTerms) Rows() uint64 {
+	return capnp.Struct(s).Uint64(32)
+}
+
+func (s HandleTerms) SetRows(v uint64) {
+	capnp.Struct(s).SetUint64(32, v)
+}
+
+func (s HandleTerms) Bytes() uint64 {
+	return capnp.Struct(s).Uint64(40)
+}
+
+func (s HandleTerms) SetBytes(v uint64) {
+	capnp.Struct(s).SetUint64(40, v)
+}
+
+func (s HandleTerms) Admitting() bool {
+	return capnp.Struct(s).Bit(384)
+}
+
+func (s HandleTerms) SetAdmitting(v bool) {
+	capnp.Struct(s).SetBit(384, v)
+}
+
+func (s HandleTerms) Epoch() uint64 {
+	return capnp.Struct(s).Uint64(56)
+}
+
+func (s HandleTerms) SetEpoch(v uint64) {
+	capnp.Struct(s).SetUint64(56, v)
+}
+
+// HandleTerms_List is a list of HandleTerms.
+type HandleTerms_List = capnp.StructList[HandleTerms]
+
+// NewHandleTerms creates a new list of HandleTerms.
+func NewHandleTerms_List(s *capnp.Segment, sz int32) (HandleTerms_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 64, PointerCount: 2}, sz)
+	return capnp.StructList[HandleTerms](l), err
+}
+
+type HandleAdmission capnp.Struct
+
+// HandleAdmission_TypeID is the unique identifier for the type HandleAdmission.
+const HandleAdmission_TypeID = 0xde5a8ecf48456932
+
+func NewHandleAdmission(s *capnp.Segment) (HandleAdmission, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return HandleAdmission(st), err
+}
+
+func NewRootHandleAdmission(s *capnp.Segment) (HandleAdmission, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return HandleAdmission(st), err
+}
+
+func ReadRootHandleAdmission(msg *capnp.Message) (HandleAdmission, error) {
+	root, err := msg.Root()
+	return HandleAdmission(root.Struct()), err
+}
+
+func (s HandleAdmission) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HandleAdmission) DecodeFromPtr(p capnp.Ptr) HandleAdmission {
+	return HandleAdmission(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HandleAdmission) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HandleAdmission) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HandleAdmission) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HandleAdmission) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HandleAdmission) Admitting() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s HandleAdmission) SetAdmitting(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+// HandleAdmission_List is a list of HandleAdmission.
+type HandleAdmission_List = capnp.StructList[HandleAdmission]
+
+// NewHandleAdmission creates a new list of HandleAdmission.
+func NewHandleAdmission_List(s *capnp.Segment, sz int32) (HandleAdmission_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[HandleAdmission](l), err
+}
+
+type HandleSubmit capnp.Struct
+
+// HandleSubmit_TypeID is the unique identifier for the type HandleSubmit.
+const HandleSubmit_TypeID = 0xb033e194a38aad77
+
+func NewHandleSubmit(s *capnp.Segment) (HandleSubmit, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 0})
+	return HandleSubmit(st), err
+}
+
+func NewRootHandleSubmit(s *capnp.Segment) (HandleSubmit, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 0})
+	return HandleSubmit(st), err
+}
+
+func ReadRootHandleSubmit(msg *capnp.Message) (HandleSubmit, error) {
+	root, err := msg.Root()
+	return HandleSubmit(root.Struct()), err
+}
+
+func (s HandleSubmit) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HandleSubmit) DecodeFromPtr(p capnp.Ptr) HandleSubmit {
+	return HandleSubmit(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HandleSubmit) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HandleSubmit) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HandleSubmit) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HandleSubmit) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HandleSubmit) Batch() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s HandleSubmit) SetBatch(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s HandleSubmit) Resumes() bool {
+	return capnp.Struct(s).Bit(64)
+}
+
+func (s HandleSubmit) SetResumes(v bool) {
+	capnp.Struct(s).SetBit(64, v)
+}
+
+func (s HandleSubmit) Offset() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s HandleSubmit) SetOffset(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
+
+func (s HandleSubmit) Lowest() uint64 {
+	return capnp.Struct(s).Uint64(24)
+}
+
+func (s HandleSubmit) SetLowest(v uint64) {
+	capnp.Struct(s).SetUint64(24, v)
+}
+
+// HandleSubmit_List is a list of HandleSubmit.
+type HandleSubmit_List = capnp.StructList[HandleSubmit]
+
+// NewHandleSubmit creates a new list of HandleSubmit.
+func NewHandleSubmit_List(s *capnp.Segment, sz int32) (HandleSubmit_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 0}, sz)
+	return capnp.StructList[HandleSubmit](l), err
+}
+
+type HandleAdmitting capnp.Struct
+
+// HandleAdmitting_TypeID is the unique identifier for the type HandleAdmitting.
+const HandleAdmitting_TypeID = 0xe91d7a7b39974e45
+
+func NewHandleAdmitting(s *capnp.Segment) (HandleAdmitting, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return HandleAdmitting(st), err
+}
+
+func NewRootHandleAdmitting(s *capnp.Segment) (HandleAdmitting, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return HandleAdmitting(st), err
+}
+
+func ReadRootHandleAdmitting(msg *capnp.Message) (HandleAdmitting, error) {
+	root, err := msg.Root()
+	return HandleAdmitting(root.Struct()), err
+}
+
+func (s HandleAdmitting) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HandleAdmitting) DecodeFromPtr(p capnp.Ptr) HandleAdmitting {
+	return HandleAdmitting(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HandleAdmitting) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HandleAdmitting) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HandleAdmitting) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HandleAdmitting) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HandleAdmitting) Batch() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s HandleAdmitting) SetBatch(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// HandleAdmitting_List is a list of HandleAdmitting.
+type HandleAdmitting_List = capnp.StructList[HandleAdmitting]
+
+// NewHandleAdmitting creates a new list of HandleAdmitting.
+func NewHandleAdmitting_List(s *capnp.Segment, sz int32) (HandleAdmitting_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[HandleAdmitting](l), err
+}
+
+type HandleClear capnp.Struct
+
+// HandleClear_TypeID is the unique identifier for the type HandleClear.
+const HandleClear_TypeID = 0x9e9a31f66d892705
+
+func NewHandleClear(s *capnp.Segment) (HandleClear, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return HandleClear(st), err
+}
+
+func NewRootHandleClear(s *capnp.Segment) (HandleClear, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return HandleClear(st), err
+}
+
+func ReadRootHandleClear(msg *capnp.Message) (HandleClear, error) {
+	root, err := msg.Root()
+	return HandleClear(root.Struct()), err
+}
+
+func (s HandleClear) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HandleClear) DecodeFromPtr(p capnp.Ptr) HandleClear {
+	return HandleClear(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HandleClear) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HandleClear) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HandleClear) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HandleClear) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HandleClear) Batch() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s HandleClear) SetBatch(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// HandleClear_List is a list of HandleClear.
+type HandleClear_List = capnp.StructList[HandleClear]
+
+// NewHandleClear creates a new list of HandleClear.
+func NewHandleClear_List(s *capnp.Segment, sz int32) (HandleClear_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[HandleClear](l), err
+}
+
+type HandleOutcome capnp.Struct
+
+// HandleOutcome_TypeID is the unique identifier for the type HandleOutcome.
+const HandleOutcome_TypeID = 0x95b19b376ff38a31
+
+func NewHandleOutcome(s *capnp.Segment) (HandleOutcome, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return HandleOutcome(st), err
+}
+
+func NewRootHandleOutcome(s *capnp.Segment) (HandleOutcome, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return HandleOutcome(st), err
+}
+
+func ReadRootHandleOutcome(msg *capnp.Message) (HandleOutcome, error) {
+	root, err := msg.Root()
+	return HandleOutcome(root.Struct()), err
+}
+
+func (s HandleOutcome) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HandleOutcome) DecodeFromPtr(p capnp.Ptr) HandleOutcome {
+	return HandleOutcome(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HandleOutcome) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HandleOutcome) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HandleOutcome) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HandleOutcome) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HandleOutcome) Batch() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s HandleOutcome) SetBatch(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s HandleOutcome) Outcome() uint8 {
+	return capnp.Struct(s).Uint8(8)
+}
+
+func (s HandleOutcome) SetOutcome(v uint8) {
+	capnp.Struct(s).SetUint8(8, v)
+}
+
+func (s HandleOutcome) Fault() (Fault, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Fault(p.Struct()), err
+}
+
+func (s HandleOutcome) HasFault() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s HandleOutcome) SetFault(v Fault) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewFault sets the fault field to a newly
+// allocated Fault struct, preferring placement in s's segment.
+func (s HandleOutcome) NewFault() (Fault, error) {
+	ss, err := NewFault(capnp.Struct(s).Segment())
+	if err != nil {
+		return Fault{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s HandleOutcome) Failed() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return []byte(p.Data()), err
+}
+
+func (s HandleOutcome) HasFailed() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s HandleOutcome) SetFailed(v []byte) error {
+	return capnp.Struct(s).SetData(1, v)
+}
+
+// HandleOutcome_List is a list of HandleOutcome.
+type HandleOutcome_List = capnp.StructList[HandleOutcome]
+
+// NewHandleOutcome creates a new list of HandleOutcome.
+func NewHandleOutcome_List(s *capnp.Segment, sz int32) (HandleOutcome_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
+	return capnp.StructList[HandleOutcome](l), err
+}
+
+type HandleOutput capnp.Struct
+
+// HandleOutput_TypeID is the unique identifier for the type HandleOutput.
+const HandleOutput_TypeID = 0xdf51eac3482c44ed
+
+func NewHandleOutput(s *capnp.Segment) (HandleOutput, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 2})
+	return HandleOutput(st), err
+}
+
+func NewRootHandleOutput(s *capnp.Segment) (HandleOutput, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 2})
+	return HandleOutput(st), err
+}
+
+func ReadRootHandleOutput(msg *capnp.Message) (HandleOutput, error) {
+	root, err := msg.Root()
+	return HandleOutput(root.Struct()), err
+}
+
+func (s HandleOutput) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HandleOutput) DecodeFromPtr(p capnp.Ptr) HandleOutput {
+	return HandleOutput(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HandleOutput) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HandleOutput) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HandleOutput) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HandleOutput) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HandleOutput) Batch() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s HandleOutput) SetBatch(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s HandleOutput) Attempt() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s HandleOutput) SetAttempt(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s HandleOutput) Tries() uint32 {
+	return capnp.Struct(s).Uint32(16)
+}
+
+func (s HandleOutput) SetTries(v uint32) {
+	capnp.Struct(s).SetUint32(16, v)
+}
+
+func (s HandleOutput) Relay() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s HandleOutput) HasRelay() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s HandleOutput) RelayBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s HandleOutput) SetRelay(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s HandleOutput) Branch() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return []byte(p.Data()), err
+}
+
+func (s HandleOutput) HasBranch() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s HandleOutput) SetBranch(v []byte) error {
+	return capnp.Struct(s).SetData(1, v)
+}
+
+func (s HandleOutput) Rows() uint32 {
+	return capnp.Struct(s).Uint32(20)
+}
+
+func (s HandleOutput) SetRows(v uint32) {
+	capnp.Struct(s).SetUint32(20, v)
+}
+
+func (s HandleOutput) Time() int64 {
+	return int64(capnp.Struct(s).Uint64(24))
+}
+
+func (s HandleOutput) SetTime(v int64) {
+	capnp.Struct(s).SetUint64(24, uint64(v))
+}
+
+// HandleOutput_List is a list of HandleOutput.
+type HandleOutput_List = capnp.StructList[HandleOutput]
+
+// NewHandleOutput creates a new list of HandleOutput.
+func NewHandleOutput_List(s *capnp.Segment, sz int32) (HandleOutput_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 2}, sz)
+	return capnp.StructList[HandleOutput](l), err
+}
+
+type HandleSettle capnp.Struct
+
+// HandleSettle_TypeID is the unique identifier for the type HandleSettle.
+const HandleSettle_TypeID = 0xe9ff13d5d6aa9120
+
+func NewHandleSettle(s *capnp.Segment) (HandleSettle, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1})
+	return HandleSettle(st), err
+}
+
+func NewRootHandleSettle(s *capnp.Segment) (HandleSettle, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1})
+	return HandleSettle(st), err
+}
+
+func ReadRootHandleSettle(msg *capnp.Message) (HandleSettle, error) {
+	root, err := msg.Root()
+	return HandleSettle(root.Struct()), err
+}
+
+func (s HandleSettle) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HandleSettle) DecodeFromPtr(p capnp.Ptr) HandleSettle {
+	return HandleSettle(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HandleSettle) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HandleSettle) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HandleSettle) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HandleSettle) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HandleSettle) Request() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s HandleSettle) SetRequest(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s HandleSettle) Attempt() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s HandleSettle) SetAttempt(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s HandleSettle) Verdict() uint8 {
+	return capnp.Struct(s).Uint8(16)
+}
+
+func (s HandleSettle) SetVerdict(v uint8) {
+	capnp.Struct(s).SetUint8(16, v)
+}
+
+func (s HandleSettle) Reason() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s HandleSettle) HasReason() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s HandleSettle) ReasonBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s HandleSettle) SetReason(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// HandleSettle_List is a list of HandleSettle.
+type HandleSettle_List = capnp.StructList[HandleSettle]
+
+// NewHandleSettle creates a new list of HandleSettle.
+func NewHandleSettle_List(s *capnp.Segment, sz int32) (HandleSettle_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1}, sz)
+	return capnp.StructList[HandleSettle](l), err
+}
+
+type HandleSettled capnp.Struct
+
+// HandleSettled_TypeID is the unique identifier for the type HandleSettled.
+const HandleSettled_TypeID = 0xc4adcc7a51b34831
+
+func NewHandleSettled(s *capnp.Segment) (HandleSettled, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return HandleSettled(st), err
+}
+
+func NewRootHandleSettled(s *capnp.Segment) (HandleSettled, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return HandleSettled(st), err
+}
+
+func ReadRootHandleSettled(msg *capnp.Message) (HandleSettled, error) {
+	root, err := msg.Root()
+	return HandleSettled(root.Struct()), err
+}
+
+func (s HandleSettled) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HandleSettled) DecodeFromPtr(p capnp.Ptr) HandleSettled {
+	return HandleSettled(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HandleSettled) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HandleSettled) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HandleSettled) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HandleSettled) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HandleSettled) Request() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s HandleSettled) SetRequest(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s HandleSettled) Settlement() uint8 {
+	return capnp.Struct(s).Uint8(8)
+}
+
+func (s HandleSettled) SetSettlement(v uint8) {
+	capnp.Struct(s).SetUint8(8, v)
+}
+
+// HandleSettled_List is a list of HandleSettled.
+type HandleSettled_List = capnp.StructList[HandleSettled]
+
+// NewHandleSettled creates a new list of HandleSettled.
+func NewHandleSettled_List(s *capnp.Segment, sz int32) (HandleSettled_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0}, sz)
+	return capnp.StructList[HandleSettled](l), err
+}
+
+type HandleClose capnp.Struct
+
+// HandleClose_TypeID is the unique identifier for the type HandleClose.
+const HandleClose_TypeID = 0xdda6256596b5c35c
+
+func NewHandleClose(s *capnp.Segment) (HandleClose, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return HandleClose(st), err
+}
+
+func NewRootHandleClose(s *capnp.Segment) (HandleClose, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return HandleClose(st), err
+}
+
+func ReadRootHandleClose(msg *capnp.Message) (HandleClose, error) {
+	root, err := msg.Root()
+	return HandleClose(root.Struct()), err
+}
+
+func (s HandleClose) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HandleClose) DecodeFromPtr(p capnp.Ptr) HandleClose {
+	return HandleClose(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HandleClose) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HandleClose) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HandleClose) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HandleClose) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HandleClose) Reason() uint8 {
+	return capnp.Struct(s).Uint8(0)
+}
+
+func (s HandleClose) SetReason(v uint8) {
+	capnp.Struct(s).SetUint8(0, v)
+}
+
+func (s HandleClose) Detach() bool {
+	return capnp.Struct(s).Bit(8)
+}
+
+func (s HandleClose) SetDetach(v bool) {
+	capnp.Struct(s).SetBit(8, v)
+}
+
+// HandleClose_List is a list of HandleClose.
+type HandleClose_List = capnp.StructList[HandleClose]
+
+// NewHandleClose creates a new list of HandleClose.
+func NewHandleClose_List(s *capnp.Segment, sz int32) (HandleClose_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[HandleClose](l), err
+}
+
+type HandleEnded capnp.Struct
+
+// HandleEnded_TypeID is the unique identifier for the type HandleEnded.
+const HandleEnded_TypeID = 0xfae96f5ca6b018f4
+
+func NewHandleEnded(s *capnp.Segment) (HandleEnded, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return HandleEnded(st), err
+}
+
+func NewRootHandleEnded(s *capnp.Segment) (HandleEnded, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return HandleEnded(st), err
+}
+
+func ReadRootHandleEnded(msg *capnp.Message) (HandleEnded, error) {
+	root, err := msg.Root()
+	return HandleEnded(root.Struct()), err
+}
+
+func (s HandleEnded) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HandleEnded) DecodeFromPtr(p capnp.Ptr) HandleEnded {
+	return HandleEnded(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HandleEnded) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HandleEnded) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HandleEnded) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HandleEnded) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HandleEnded) Reason() uint8 {
+	return capnp.Struct(s).Uint8(0)
+}
+
+func (s HandleEnded) SetReason(v uint8) {
+	capnp.Struct(s).SetUint8(0, v)
+}
+
+func (s HandleEnded) Fault() (Fault, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Fault(p.Struct()), err
+}
+
+func (s HandleEnded) HasFault() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s HandleEnded) SetFault(v Fault) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewFault sets the fault field to a newly
+// allocated Fault struct, preferring placement in s's segment.
+func (s HandleEnded) NewFault() (Fault, error) {
+	ss, err := NewFault(capnp.Struct(s).Segment())
+	if err != nil {
+		return Fault{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// HandleEnded_List is a list of HandleEnded.
+type HandleEnded_List = capnp.StructList[HandleEnded]
+
+// NewHandleEnded creates a new list of HandleEnded.
+func NewHandleEnded_List(s *capnp.Segment, sz int32) (HandleEnded_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[HandleEnded](l), err
+}
+
 type StatePlace capnp.Struct
 
 // StatePlace_TypeID is the unique identifier for the type StatePlace.
@@ -7124,4 +8768,499 @@ type Applied_List = capnp.StructList[Applied]
 func NewApplied_List(s *capnp.Segment, sz int32) (Applied_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
 	return capnp.StructList[Applied](l), err
+}
+
+type ClientWord capnp.Struct
+type ClientWord_Which uint16
+
+const (
+	ClientWord_Which_none            ClientWord_Which = 0
+	ClientWord_Which_handleOpen      ClientWord_Which = 1
+	ClientWord_Which_handleTerms     ClientWord_Which = 2
+	ClientWord_Which_handleAdmission ClientWord_Which = 3
+	ClientWord_Which_handleSubmit    ClientWord_Which = 4
+	ClientWord_Which_handleAdmitting ClientWord_Which = 5
+	ClientWord_Which_handleClear     ClientWord_Which = 6
+	ClientWord_Which_handleOutcome   ClientWord_Which = 7
+	ClientWord_Which_handleOutput    ClientWord_Which = 8
+	ClientWord_Which_handleSettle    ClientWord_Which = 9
+	ClientWord_Which_handleSettled   ClientWord_Which = 10
+	ClientWord_Which_handleClose     ClientWord_Which = 11
+	ClientWord_Which_handleEnded     ClientWord_Which = 12
+)
+
+func (w ClientWord_Which) String() string {
+	const s = "nonehandleOpenhandleTermshandleAdmissionhandleSubmithandleAdmittinghandleClearhandleOutcomehandleOutputhandleSettlehandleSettledhandleClosehandleEnded"
+	switch w {
+	case ClientWord_Which_none:
+		return s[0:4]
+	case ClientWord_Which_handleOpen:
+		return s[4:14]
+	case ClientWord_Which_handleTerms:
+		return s[14:25]
+	case ClientWord_Which_handleAdmission:
+		return s[25:40]
+	case ClientWord_Which_handleSubmit:
+		return s[40:52]
+	case ClientWord_Which_handleAdmitting:
+		return s[52:67]
+	case ClientWord_Which_handleClear:
+		return s[67:78]
+	case ClientWord_Which_handleOutcome:
+		return s[78:91]
+	case ClientWord_Which_handleOutput:
+		return s[91:103]
+	case ClientWord_Which_handleSettle:
+		return s[103:115]
+	case ClientWord_Which_handleSettled:
+		return s[115:128]
+	case ClientWord_Which_handleClose:
+		return s[128:139]
+	case ClientWord_Which_handleEnded:
+		return s[139:150]
+
+	}
+	return "ClientWord_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
+}
+
+// ClientWord_TypeID is the unique identifier for the type ClientWord.
+const ClientWord_TypeID = 0xaea27bb4a98af859
+
+func NewClientWord(s *capnp.Segment) (ClientWord, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return ClientWord(st), err
+}
+
+func NewRootClientWord(s *capnp.Segment) (ClientWord, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return ClientWord(st), err
+}
+
+func ReadRootClientWord(msg *capnp.Message) (ClientWord, error) {
+	root, err := msg.Root()
+	return ClientWord(root.Struct()), err
+}
+
+func (s ClientWord) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ClientWord) DecodeFromPtr(p capnp.Ptr) ClientWord {
+	return ClientWord(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ClientWord) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+
+func (s ClientWord) Which() ClientWord_Which {
+	return ClientWord_Which(capnp.Struct(s).Uint16(0))
+}
+func (s ClientWord) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ClientWord) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ClientWord) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ClientWord) SetNone() {
+	capnp.Struct(s).SetUint16(0, 0)
+
+}
+
+func (s ClientWord) HandleOpen() (HandleOpen, error) {
+	if capnp.Struct(s).Uint16(0) != 1 {
+		panic("Which() != handleOpen")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HandleOpen(p.Struct()), err
+}
+
+func (s ClientWord) HasHandleOpen() bool {
+	if capnp.Struct(s).Uint16(0) != 1 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientWord) SetHandleOpen(v HandleOpen) error {
+	capnp.Struct(s).SetUint16(0, 1)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHandleOpen sets the handleOpen field to a newly
+// allocated HandleOpen struct, preferring placement in s's segment.
+func (s ClientWord) NewHandleOpen() (HandleOpen, error) {
+	capnp.Struct(s).SetUint16(0, 1)
+	ss, err := NewHandleOpen(capnp.Struct(s).Segment())
+	if err != nil {
+		return HandleOpen{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ClientWord) HandleTerms() (HandleTerms, error) {
+	if capnp.Struct(s).Uint16(0) != 2 {
+		panic("Which() != handleTerms")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HandleTerms(p.Struct()), err
+}
+
+func (s ClientWord) HasHandleTerms() bool {
+	if capnp.Struct(s).Uint16(0) != 2 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientWord) SetHandleTerms(v HandleTerms) error {
+	capnp.Struct(s).SetUint16(0, 2)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHandleTerms sets the handleTerms field to a newly
+// allocated HandleTerms struct, preferring placement in s's segment.
+func (s ClientWord) NewHandleTerms() (HandleTerms, error) {
+	capnp.Struct(s).SetUint16(0, 2)
+	ss, err := NewHandleTerms(capnp.Struct(s).Segment())
+	if err != nil {
+		return HandleTerms{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ClientWord) HandleAdmission() (HandleAdmission, error) {
+	if capnp.Struct(s).Uint16(0) != 3 {
+		panic("Which() != handleAdmission")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HandleAdmission(p.Struct()), err
+}
+
+func (s ClientWord) HasHandleAdmission() bool {
+	if capnp.Struct(s).Uint16(0) != 3 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientWord) SetHandleAdmission(v HandleAdmission) error {
+	capnp.Struct(s).SetUint16(0, 3)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHandleAdmission sets the handleAdmission field to a newly
+// allocated HandleAdmission struct, preferring placement in s's segment.
+func (s ClientWord) NewHandleAdmission() (HandleAdmission, error) {
+	capnp.Struct(s).SetUint16(0, 3)
+	ss, err := NewHandleAdmission(capnp.Struct(s).Segment())
+	if err != nil {
+		return HandleAdmission{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ClientWord) HandleSubmit() (HandleSubmit, error) {
+	if capnp.Struct(s).Uint16(0) != 4 {
+		panic("Which() != handleSubmit")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HandleSubmit(p.Struct()), err
+}
+
+func (s ClientWord) HasHandleSubmit() bool {
+	if capnp.Struct(s).Uint16(0) != 4 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientWord) SetHandleSubmit(v HandleSubmit) error {
+	capnp.Struct(s).SetUint16(0, 4)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHandleSubmit sets the handleSubmit field to a newly
+// allocated HandleSubmit struct, preferring placement in s's segment.
+func (s ClientWord) NewHandleSubmit() (HandleSubmit, error) {
+	capnp.Struct(s).SetUint16(0, 4)
+	ss, err := NewHandleSubmit(capnp.Struct(s).Segment())
+	if err != nil {
+		return HandleSubmit{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ClientWord) HandleAdmitting() (HandleAdmitting, error) {
+	if capnp.Struct(s).Uint16(0) != 5 {
+		panic("Which() != handleAdmitting")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HandleAdmitting(p.Struct()), err
+}
+
+func (s ClientWord) HasHandleAdmitting() bool {
+	if capnp.Struct(s).Uint16(0) != 5 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientWord) SetHandleAdmitting(v HandleAdmitting) error {
+	capnp.Struct(s).SetUint16(0, 5)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHandleAdmitting sets the handleAdmitting field to a newly
+// allocated HandleAdmitting struct, preferring placement in s's segment.
+func (s ClientWord) NewHandleAdmitting() (HandleAdmitting, error) {
+	capnp.Struct(s).SetUint16(0, 5)
+	ss, err := NewHandleAdmitting(capnp.Struct(s).Segment())
+	if err != nil {
+		return HandleAdmitting{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ClientWord) HandleClear() (HandleClear, error) {
+	if capnp.Struct(s).Uint16(0) != 6 {
+		panic("Which() != handleClear")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HandleClear(p.Struct()), err
+}
+
+func (s ClientWord) HasHandleClear() bool {
+	if capnp.Struct(s).Uint16(0) != 6 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientWord) SetHandleClear(v HandleClear) error {
+	capnp.Struct(s).SetUint16(0, 6)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHandleClear sets the handleClear field to a newly
+// allocated HandleClear struct, preferring placement in s's segment.
+func (s ClientWord) NewHandleClear() (HandleClear, error) {
+	capnp.Struct(s).SetUint16(0, 6)
+	ss, err := NewHandleClear(capnp.Struct(s).Segment())
+	if err != nil {
+		return HandleClear{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ClientWord) HandleOutcome() (HandleOutcome, error) {
+	if capnp.Struct(s).Uint16(0) != 7 {
+		panic("Which() != handleOutcome")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HandleOutcome(p.Struct()), err
+}
+
+func (s ClientWord) HasHandleOutcome() bool {
+	if capnp.Struct(s).Uint16(0) != 7 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientWord) SetHandleOutcome(v HandleOutcome) error {
+	capnp.Struct(s).SetUint16(0, 7)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHandleOutcome sets the handleOutcome field to a newly
+// allocated HandleOutcome struct, preferring placement in s's segment.
+func (s ClientWord) NewHandleOutcome() (HandleOutcome, error) {
+	capnp.Struct(s).SetUint16(0, 7)
+	ss, err := NewHandleOutcome(capnp.Struct(s).Segment())
+	if err != nil {
+		return HandleOutcome{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ClientWord) HandleOutput() (HandleOutput, error) {
+	if capnp.Struct(s).Uint16(0) != 8 {
+		panic("Which() != handleOutput")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HandleOutput(p.Struct()), err
+}
+
+func (s ClientWord) HasHandleOutput() bool {
+	if capnp.Struct(s).Uint16(0) != 8 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientWord) SetHandleOutput(v HandleOutput) error {
+	capnp.Struct(s).SetUint16(0, 8)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHandleOutput sets the handleOutput field to a newly
+// allocated HandleOutput struct, preferring placement in s's segment.
+func (s ClientWord) NewHandleOutput() (HandleOutput, error) {
+	capnp.Struct(s).SetUint16(0, 8)
+	ss, err := NewHandleOutput(capnp.Struct(s).Segment())
+	if err != nil {
+		return HandleOutput{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ClientWord) HandleSettle() (HandleSettle, error) {
+	if capnp.Struct(s).Uint16(0) != 9 {
+		panic("Which() != handleSettle")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HandleSettle(p.Struct()), err
+}
+
+func (s ClientWord) HasHandleSettle() bool {
+	if capnp.Struct(s).Uint16(0) != 9 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientWord) SetHandleSettle(v HandleSettle) error {
+	capnp.Struct(s).SetUint16(0, 9)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHandleSettle sets the handleSettle field to a newly
+// allocated HandleSettle struct, preferring placement in s's segment.
+func (s ClientWord) NewHandleSettle() (HandleSettle, error) {
+	capnp.Struct(s).SetUint16(0, 9)
+	ss, err := NewHandleSettle(capnp.Struct(s).Segment())
+	if err != nil {
+		return HandleSettle{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ClientWord) HandleSettled() (HandleSettled, error) {
+	if capnp.Struct(s).Uint16(0) != 10 {
+		panic("Which() != handleSettled")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HandleSettled(p.Struct()), err
+}
+
+func (s ClientWord) HasHandleSettled() bool {
+	if capnp.Struct(s).Uint16(0) != 10 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientWord) SetHandleSettled(v HandleSettled) error {
+	capnp.Struct(s).SetUint16(0, 10)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHandleSettled sets the handleSettled field to a newly
+// allocated HandleSettled struct, preferring placement in s's segment.
+func (s ClientWord) NewHandleSettled() (HandleSettled, error) {
+	capnp.Struct(s).SetUint16(0, 10)
+	ss, err := NewHandleSettled(capnp.Struct(s).Segment())
+	if err != nil {
+		return HandleSettled{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ClientWord) HandleClose() (HandleClose, error) {
+	if capnp.Struct(s).Uint16(0) != 11 {
+		panic("Which() != handleClose")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HandleClose(p.Struct()), err
+}
+
+func (s ClientWord) HasHandleClose() bool {
+	if capnp.Struct(s).Uint16(0) != 11 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientWord) SetHandleClose(v HandleClose) error {
+	capnp.Struct(s).SetUint16(0, 11)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHandleClose sets the handleClose field to a newly
+// allocated HandleClose struct, preferring placement in s's segment.
+func (s ClientWord) NewHandleClose() (HandleClose, error) {
+	capnp.Struct(s).SetUint16(0, 11)
+	ss, err := NewHandleClose(capnp.Struct(s).Segment())
+	if err != nil {
+		return HandleClose{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ClientWord) HandleEnded() (HandleEnded, error) {
+	if capnp.Struct(s).Uint16(0) != 12 {
+		panic("Which() != handleEnded")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HandleEnded(p.Struct()), err
+}
+
+func (s ClientWord) HasHandleEnded() bool {
+	if capnp.Struct(s).Uint16(0) != 12 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClientWord) SetHandleEnded(v HandleEnded) error {
+	capnp.Struct(s).SetUint16(0, 12)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHandleEnded sets the handleEnded field to a newly
+// allocated HandleEnded struct, preferring placement in s's segment.
+func (s ClientWord) NewHandleEnded() (HandleEnded, error) {
+	capnp.Struct(s).SetUint16(0, 12)
+	ss, err := NewHandleEnded(capnp.Struct(s).Segment())
+	if err != nil {
+		return HandleEnded{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// ClientWord_List is a list of ClientWord.
+type ClientWord_List = capnp.StructList[ClientWord]
+
+// NewClientWord creates a new list of ClientWord.
+func NewClientWord_List(s *capnp.Segment, sz int32) (ClientWord_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[ClientWord](l), err
 }

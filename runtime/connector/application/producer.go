@@ -29,6 +29,8 @@ type producer struct {
 	client handle.Client
 	// queue waits for the source. It is empty while the entrance does not admit.
 	queue []*submission
+	// placed counts the first batches of queue that have their place in the window.
+	placed int
 	// taken are the batches that the source has, or the graph.
 	taken []*submission
 	// refusing is set from the first batch that a pause refuses, or that fails in a log, until that one comes again.
@@ -54,6 +56,8 @@ type submission struct {
 	stream []byte
 	offset int64
 	answer func(handle.Outcome)
+	// ask is that of handle.Batch, and nil once the batch may enter.
+	ask func(proceed func())
 }
 
 func (e *entrance) open(client handle.Client) (_ handle.Handle, err error) {
@@ -107,17 +111,37 @@ func (e *entrance) signal() {
 func (e *entrance) next() (*submission, handle.Terms) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if e.underWay >= window(e.terms.Delivery) {
-		return nil, e.terms
+	for {
+		if at := slices.IndexFunc(e.producers, func(p *producer) bool { return p.placed > 0 && p.queue[0].ask == nil }); at >= 0 {
+			p := e.producers[at]
+			s := p.queue[0]
+			p.queue, p.taken, p.placed = slices.Delete(p.queue, 0, 1), append(p.taken, s), p.placed-1
+			return s, e.terms
+		}
+		if e.underWay >= window(e.terms.Delivery) || !e.place() {
+			return nil, e.terms
+		}
 	}
-	p := takeTurn(e.producers, func(p *producer) bool { return len(p.queue) > 0 })
+}
+
+// place gives the batch whose turn it is a place in the window, and reports whether there is one.
+func (e *entrance) place() bool {
+	p := takeTurn(e.producers, func(p *producer) bool { return len(p.queue) > p.placed })
 	if p == nil {
-		return nil, e.terms
+		return false
 	}
-	s := p.queue[0]
-	p.queue, p.taken = slices.Delete(p.queue, 0, 1), append(p.taken, s)
+	s := p.queue[p.placed]
+	p.placed++
 	e.underWay++
-	return s, e.terms
+	if s.ask != nil {
+		s.ask(func() {
+			e.mu.Lock()
+			defer e.mu.Unlock()
+			s.ask = nil
+			e.signal()
+		})
+	}
+	return true
 }
 
 func window(delivery revision.Delivery) uint64 { return max(delivery.Window, 1) }
@@ -196,7 +220,7 @@ func (p *producer) Submit(batch handle.Batch, answer func(handle.Outcome)) {
 		answer(handle.NotAdmitted(&failure.AdmissionSuspended{Ingestor: e.name}))
 		return
 	}
-	p.queue = append(p.queue, &submission{of: p, stream: batch.Stream, offset: int64(batch.Offset), answer: answer})
+	p.queue = append(p.queue, &submission{of: p, stream: batch.Stream, offset: int64(batch.Offset), answer: answer, ask: batch.Ask})
 	e.signal()
 }
 
@@ -228,7 +252,9 @@ func (p *producer) refuseQueue(cause error) {
 	for _, s := range p.queue {
 		s.answer(handle.NotAdmitted(cause))
 	}
-	p.queue = nil
+	p.at.underWay -= uint64(p.placed)
+	p.queue, p.placed = nil, 0
+	p.at.signal()
 }
 
 func (p *producer) end(reason wire.HandleEnd, cause error) {

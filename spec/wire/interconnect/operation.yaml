@@ -243,6 +243,20 @@ operations:
     limit_kib: 1025
     live_target: true
     records: [PipeOpening, PipePiece, PipePiece]
+  - name: client_producer_link
+    doc: Carries all producers that one node serves for the ingestors of another.
+    form: duplex
+    quota: relay
+    deadline: 5s
+    limit_kib: 32768
+    records: [ClientOpening, ClientFrame, ClientFrame]
+  - name: client_consumer_stream
+    doc: Carries one consumer between the node that serves its session and the owner of its emitter.
+    form: duplex
+    quota: relay
+    deadline: 5s
+    limit_kib: 32768
+    records: [ClientOpening, ClientFrame, ClientFrame]
   - name: stopping_node_drain
     doc: Asks the leader to move the work of the authenticated node, and is answered at the end of that, or after a while.
     form: request

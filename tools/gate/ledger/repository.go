@@ -38,6 +38,7 @@ var simulators = map[string][]string{
 	"controlplane/rollout":               {"simulate", "simulateWith", "eachSeed", "withFollower", "newCallers"},
 	"controlplane/consensus":             {"newNetwork"},
 	"controlplane/pacing":                {"simulate"},
+	"runtime/clientlink":                 {"simulate"},
 	"runtime/replica":                    {"simulate", "calm"},
 	"tools/test/scenario":                {"scenarios"}, // under make scenarios-on-three
 	"runtime/forward":                    {"simulate", "calm"},

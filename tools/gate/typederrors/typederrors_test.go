@@ -18,7 +18,7 @@ import (
 var trees = []string{
 	"runtime/interconnect", "runtime/forward", "runtime/replica", "runtime/execution", "controlplane/agent", "controlplane/cluster",
 	"controlplane/command", "controlplane/consensus", "controlplane/frontend", "controlplane/pacing", "controlplane/resource/distribution",
-	"controlplane/rollout", "controlplane/server",
+	"controlplane/rollout", "controlplane/server", "runtime/clientlink",
 }
 
 // allowed has the files that compare such a text once, with the reason.
