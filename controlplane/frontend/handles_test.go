@@ -115,6 +115,14 @@ func TestABatchIsCompletedByItsConsumers(t *testing.T) {
 	requireOutcome(t, wire.BatchOutcomeNotAdmitted, failure.CodeFieldsDiffer, p.Send(t.Context(), letter.Record))
 }
 
+func TestANameThatIsNoTextGetsItsRefusal(t *testing.T) {
+	_, c := withPrograms(t)
+	p := producerOf(t, c, "entry")
+	column := recordOf(t, p, `[{"n":1}]`).Column(0)
+	record := array.NewRecordBatch(arrow.NewSchema([]arrow.Field{{Name: "\xff", Type: column.DataType()}}, nil), []arrow.Array{column}, 1)
+	requireOutcome(t, wire.BatchOutcomeNotAdmitted, failure.CodeFieldsDiffer, p.Send(t.Context(), record))
+}
+
 func TestChangesUnderLoadLoseAndReorderNothing(t *testing.T) {
 	_, c := withPrograms(t)
 	p, consumer := producerOf(t, c, "entry"), consumerOf(t, c, "taken")

@@ -116,6 +116,7 @@ func (m *member) resign(ctx context.Context) {
 }
 
 func (m *member) leave(ctx context.Context) {
+	m.links.Retire(ctx)
 	view := m.state.View()
 	// The time of the drain may be over, and the others must hear of that all the same.
 	switch telling := context.WithoutCancel(ctx); {

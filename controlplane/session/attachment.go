@@ -2,6 +2,7 @@ package session
 
 import (
 	"bytes"
+	"errors"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
@@ -33,7 +34,7 @@ type attachment struct {
 	// announced tells that Opened is being sent. Until then events wait in early.
 	announced bool
 	early     []outgoing
-	// used is the credit that a producer has taken.
+	// used is the credit that a producer has taken, or that of the outputs that wait.
 	used    handle.Credit
 	outputs []*wire.Output
 	waiting bool
@@ -66,12 +67,21 @@ func (a *attachment) Opened(terms handle.Terms) (handle.Credit, error) {
 		return handle.Credit{}, &failure.HandleLimit{Holder: "a session", Limit: protocol.SessionCreditBytes, Unit: "bytes of credit for " + kind}
 	}
 	if err := a.session.server.reserves.Take(a.step, opened.Bytes); err != nil {
-		return handle.Credit{}, err
+		return handle.Credit{}, a.refusal(err)
 	}
 	o.last++
 	opened.Handle, o.handles[o.last] = o.last, a
 	a.opened, a.credit = opened, handle.Credit{Batches: uint64(opened.Batches), Bytes: opened.Bytes}
 	return a.credit, nil
+}
+
+// refusal returns what a client is told when a node does not take its handle. One that opens it again is to wait for
+// credit: its former opening may hold that, until the owner finds the session or its node lost.
+func (a *attachment) refusal(err error) error {
+	if len(a.contract) > 0 && errors.Is(err, failure.CodeHandleLimit) {
+		return (&failure.StepUnavailable{Subject: a.step.String()}).WithCause(err)
+	}
+	return err
 }
 
 // agree compares the terms of a step with what the client wants and the session can carry.
@@ -141,6 +151,11 @@ func (a *attachment) announce() {
 func (a *attachment) tell(request uint64, report wire.Report, sending func()) {
 	o := a.session.out
 	frame, err := o.encode(request, report)
+	if outcome, is := report.(*wire.Outcome); is && err != nil {
+		// Its client would take a batch without an outcome for one that was not admitted.
+		outcome.Failure = firstFailure(o.unsendable(err))
+		frame, err = o.encode(request, outcome)
+	}
 	if err != nil {
 		a.session.leave(ending{bye: wire.Bye{Reason: wire.ByeReasonFailed, Failure: firstFailure(o.unsendable(err))}})
 		return
@@ -165,12 +180,20 @@ func (a *attachment) Output(output *wire.Output) {
 	o := a.session.out
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if uint64(len(a.outputs)) >= a.credit.Batches {
-		_, a.outputs = shift(a.outputs) // its credit has come back, so it was revoked before it could be sent
+	for len(a.outputs) > 0 && !a.credit.Covers(a.used, len(output.Arrow)) {
+		a.nextOutput() // its credit has come back, so it was revoked before it could be sent
 	}
+	a.used.Take(len(output.Arrow))
 	output.Handle = a.opened.Handle
 	a.outputs = append(a.outputs, output)
 	o.schedule(a)
+}
+
+// nextOutput takes the oldest one that waits. The lock is held.
+func (a *attachment) nextOutput() (output *wire.Output) {
+	output, a.outputs = shift(a.outputs)
+	a.used.Return(len(output.Arrow))
+	return output
 }
 
 // release gives up the number and the credit of the handle, and returns the request that closes it, if any.
@@ -204,7 +227,7 @@ func (a *attachment) sendable() bool { return a.announced && len(a.outputs) > 0 
 
 func (a *attachment) take() (report wire.Report, more bool) {
 	if a.sendable() {
-		report, a.outputs = shift(a.outputs)
+		report = a.nextOutput()
 	}
 	return report, a.sendable()
 }

@@ -40,6 +40,7 @@ func (d *dispatcher) open(a *attachment) {
 	j := d.inspection(func(ctx context.Context) (_ wire.Report, err error) {
 		if a.handle, err = a.session.conversation.OpenHandle(ctx, a.step, a); err != nil && a.opened != nil {
 			a.release() // the session had agreed, and the owner of the step has not
+			err = a.refusal(err)
 		}
 		return a.opened, err
 	})

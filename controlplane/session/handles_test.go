@@ -2,6 +2,7 @@ package session_test
 
 import (
 	"encoding/hex"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -9,6 +10,7 @@ import (
 	"nervix/controlplane/session"
 	"nervix/controlplane/session/sessiontest"
 	"nervix/generated/datatype"
+	"nervix/generated/failure"
 	"nervix/generated/protocol"
 	"nervix/generated/revision"
 	wire "nervix/generated/session"
@@ -39,6 +41,12 @@ func serveSteps(t *testing.T) (*sessiontest.Server, chan *scriptedStep) {
 		}
 		if _, err := client.Opened(terms); err != nil {
 			return nil, err
+		}
+		if step.Name == "crowded" { // as the owner on another node may answer
+			return nil, &failure.HandleLimit{Holder: "a node"}
+		}
+		for attempt := uint64(1); step.Name == "repeating" && attempt <= 8; attempt++ {
+			client.Output(&wire.Output{Attempt: attempt, Relay: "r", Arrow: make([]byte, terms.Bytes/2)})
 		}
 		if step.Name == "eager" {
 			client.Output(&wire.Output{Relay: "r", Arrow: []byte("rows")})
@@ -125,11 +133,44 @@ func TestOpensAreBounded(t *testing.T) {
 	}
 	last := openRaw(t, server)
 	require.Equal(t, "handle_limit", last.codeOf(greedy), "of the node")
+	again := *greedy
+	again.Contract = []byte("c")
+	require.Equal(t, "step_unavailable", last.codeOf(&again), "its former opening may hold that credit for some seconds")
 	r.request(0, &wire.Close{})
 	for bye := false; !bye; {
 		_, bye = r.next().Report.(*wire.Bye)
 	}
 	require.Empty(t, last.codeOf(greedy))
+}
+
+func TestARefusalOfTheOwnerReturnsTheCredit(t *testing.T) {
+	server, _ := serveSteps(t)
+	r := openRaw(t, server)
+	for range protocol.NodeCreditBytes / protocol.SessionCreditBytes {
+		require.Equal(t, "handle_limit", r.codeOf(&wire.OpenProducer{Domain: "d", Ingestor: "crowded", Bytes: 1 << 40}))
+	}
+	require.Equal(t, "step_unavailable", r.codeOf(&wire.OpenProducer{Domain: "d", Ingestor: "crowded", Contract: []byte("c")}))
+	require.Empty(t, r.codeOf(&wire.OpenProducer{Domain: "d", Ingestor: "in", Bytes: 1 << 40}))
+}
+
+// Each attempt that comes from another node has bytes of its own.
+func TestOutputsThatWaitKeepToTheBytesOfTheCredit(t *testing.T) {
+	server, _ := serveSteps(t)
+	r := openRaw(t, server)
+	require.Empty(t, r.codeOf(&wire.OpenConsumer{Domain: "d", Emitter: "repeating", Batches: 100}))
+	require.EqualValues(t, 7, r.next().Report.(*wire.Output).Attempt)
+	require.EqualValues(t, 8, r.next().Report.(*wire.Output).Attempt)
+}
+
+func TestAnOutcomeArrivesWithoutAFailureThatFitsNoFrame(t *testing.T) {
+	server, steps := serveSteps(t)
+	r := openRaw(t, server)
+	r.request(1, &wire.OpenProducer{Domain: "d", Ingestor: "in"})
+	r.request(2, &wire.Submit{Handle: r.next().Report.(*wire.Opened).Handle, Arrow: []byte("rows")})
+	receive(t, receive(t, steps).answers)(handle.Outcome{Kind: wire.BatchOutcomeFailed, Failed: []byte{2}, Err: &failure.SinkRejected{Reason: strings.Repeat("x", 2<<20)}})
+	outcome, is := r.next().Report.(*wire.Outcome)
+	require.True(t, is)
+	require.Equal(t, []any{wire.BatchOutcomeFailed, []byte{2}, "frame_too_large"}, []any{outcome.Outcome, outcome.Failed, outcome.Failure.Code})
 }
 
 func TestAClientOfAnEarlierReleaseOpensNoHandle(t *testing.T) {

@@ -3,6 +3,7 @@ package session
 import (
 	"context"
 	"errors"
+	"strings"
 	"time"
 
 	"nervix/generated/failure"
@@ -28,14 +29,16 @@ func firstFailure(err error) *wire.Failure {
 }
 
 func wireFailure(p failure.Projection) wire.Failure {
+	// A failure may quote any bytes, such as the name of a submitted column.
+	valid := func(text string) string { return strings.ToValidUTF8(text, "\uFFFD") }
 	w := wire.Failure{
-		Code: string(p.Code), Class: p.Class.Error(), Message: p.Message, Hint: p.Hint, Path: p.Place.Path,
+		Code: string(p.Code), Class: p.Class.Error(), Message: valid(p.Message), Hint: valid(p.Hint), Path: p.Place.Path,
 	}
 	if p.Place.HasSpan() {
 		w.SpanStart, w.SpanEnd = uint32(p.Place.Start), uint32(p.Place.End)
 	}
 	for _, field := range p.Fields {
-		w.Fields = append(w.Fields, wire.FailureField{Name: field.Name, Value: field.Value})
+		w.Fields = append(w.Fields, wire.FailureField{Name: field.Name, Value: valid(field.Value)})
 	}
 	for _, cause := range p.Causes {
 		w.Causes = append(w.Causes, wireFailure(cause))

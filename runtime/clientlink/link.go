@@ -22,8 +22,11 @@ type dialled interface {
 
 // link is the serving node's end. Its lock guards its remotes too, and is held for every call of their clients.
 type link struct {
-	line *line
-	log  *slog.Logger
+	owner string
+	// emitter tells that it carries a consumer.
+	emitter bool
+	line    *line
+	log     *slog.Logger
 
 	mu      sync.Mutex
 	handles map[uint64]*remote
@@ -82,15 +85,15 @@ func (l *link) take(frame *message.ClientFrame) error {
 	return nil
 }
 
-// retire ends the handles in order before their connection is replaced, so that no batch becomes Unknown by that.
-// Their clients open them again.
+// retire ends the handles in order before their connection ends, so that no batch becomes Unknown or is repeated by
+// that. Their clients open them again.
 func (l *link) retire() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.retired = true
 	for _, r := range l.handles {
 		if r.attached {
-			r.end(ending{reason: wire.HandleEndOwnerLost})
+			r.leave()
 		} else {
 			r.detach(ending{reason: wire.HandleEndOwnerLost})
 		}

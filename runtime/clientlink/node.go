@@ -5,6 +5,8 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"maps"
+	"slices"
 	"sync"
 	"time"
 
@@ -20,6 +22,8 @@ const (
 	openDeadline = 20 * time.Second
 	// consumersPerPeer leaves streams of the relay quota for the batches of relays.
 	consumersPerPeer = 16
+	// farewell bounds the wait of a node that stops for the batches of its sessions.
+	farewell = 5 * time.Second
 )
 
 // Steps attaches clients to the steps that run on this node.
@@ -45,13 +49,14 @@ type Node struct {
 	dial  func(ctx context.Context, owner string, op *linkOperation) (dialled, error)
 	life  context.Context
 	end   context.CancelCauseFunc
-	links sync.WaitGroup
+	tasks sync.WaitGroup
 
 	// mu is taken before the lock of a link.
-	mu        sync.Mutex
-	keys      uint64
-	producers map[string]*link // by their owner
-	consumers map[string]int
+	mu    sync.Mutex
+	keys  uint64
+	links map[*link]struct{}
+	// retired tells that the node forwards no further handle.
+	retired bool
 }
 
 type linkOperation = operation.Duplex[*message.ClientOpening, *message.ClientFrame, *message.ClientFrame]
@@ -59,20 +64,44 @@ type linkOperation = operation.Duplex[*message.ClientOpening, *message.ClientFra
 // New registers both operations with the hub. The node must be closed before the hub is.
 func New(config Config) (*Node, error) {
 	config.Logger = cmp.Or(config.Logger, slog.New(slog.DiscardHandler))
-	n := &Node{config: config, producers: map[string]*link{}, consumers: map[string]int{}}
+	n := &Node{config: config, links: map[*link]struct{}{}}
 	n.life, n.end = context.WithCancelCause(context.Background())
 	n.dial = func(ctx context.Context, owner string, op *linkOperation) (dialled, error) {
-		return interconnect.Open(ctx, config.Hub, owner, op, &message.ClientOpening{Node: config.Self})
+		return interconnect.Open(ctx, config.Hub, owner, op, &message.ClientOpening{Node: n.config.Self})
 	}
 	return n, errors.Join(n.serve(operation.ClientProducerLink), n.serve(operation.ClientConsumerStream))
+}
+
+// Retire ends the handles of this node's sessions in order, so that its stop makes no batch Unknown and repeats none.
+// Consumers come last, because the batches of producers may wait for them.
+func (n *Node) Retire(ctx context.Context) {
+	ctx, cancel := context.WithTimeout(ctx, farewell)
+	defer cancel()
+	n.mu.Lock()
+	n.retired = true
+	links := slices.Collect(maps.Keys(n.links))
+	n.mu.Unlock()
+	for _, emitter := range []bool{false, true} {
+		turn := slices.DeleteFunc(slices.Clone(links), func(l *link) bool { return l.emitter != emitter })
+		for _, l := range turn {
+			l.retire()
+		}
+		for _, l := range turn {
+			select {
+			case <-l.line.ctx.Done():
+			case <-ctx.Done():
+			}
+		}
+	}
 }
 
 // Close ends the links of this node's sessions. Those of other nodes end with the steps here, or with the hub.
 func (n *Node) Close() {
 	n.mu.Lock()
-	n.end(&failure.InterconnectClosed{})
+	n.retired = true
 	n.mu.Unlock()
-	n.links.Wait()
+	n.end(&failure.InterconnectClosed{})
+	n.tasks.Wait()
 }
 
 // Open attaches a client to a step of another node. It fails with what the owner or the client says, and with
@@ -101,37 +130,38 @@ func Unlinkable(err error) bool {
 func (n *Node) enlist(owner string, step handle.Step, client handle.Client) (*remote, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.life.Err() != nil {
+	if n.retired {
 		return nil, &failure.StepUnavailable{Subject: step.String()}
 	}
 	n.keys++
 	r := &remote{key: n.keys, step: step, client: client, opened: make(chan error, 1)}
-	if shared := n.producers[owner]; !step.Emitter && shared != nil && shared.carry(r) {
-		return r, nil
-	}
-	l, op := &link{line: newLine(n.life), handles: map[uint64]*remote{}}, operation.ClientProducerLink
-	switch {
-	case !step.Emitter:
-		n.producers[owner] = l
-	case n.consumers[owner] >= consumersPerPeer:
-		l.line.cancel(nil)
-		return nil, &failure.InterconnectFull{Node: owner, Resource: operation.ClientConsumerStream.Name}
-	default:
-		op = operation.ClientConsumerStream
-		n.consumers[owner]++
-	}
-	l.log = n.config.Logger.With("operation", op.Name, "owner", owner)
-	l.carry(r)
-	n.links.Go(func() {
-		err := l.run(func(ctx context.Context) (dialled, error) { return n.dial(ctx, owner, op) })
-		n.mu.Lock()
-		if step.Emitter {
-			n.consumers[owner]--
-		} else if n.producers[owner] == l {
-			delete(n.producers, owner)
+	consumers := 0
+	for l := range n.links {
+		switch {
+		case l.owner != owner || l.emitter != step.Emitter || l.line.ctx.Err() != nil:
+		case l.emitter:
+			consumers++
+		case l.carry(r):
+			return r, nil
 		}
-		n.mu.Unlock()
-		l.lose(err)
+	}
+	op := operation.ClientProducerLink
+	if step.Emitter {
+		op = operation.ClientConsumerStream
+	}
+	if consumers >= consumersPerPeer {
+		return nil, &failure.InterconnectFull{Node: owner, Resource: op.Name}
+	}
+	l := &link{
+		owner: owner, emitter: step.Emitter, line: newLine(n.life), log: n.config.Logger.With("operation", op.Name, "owner", owner), handles: map[uint64]*remote{},
+	}
+	n.links[l] = struct{}{}
+	l.carry(r)
+	n.tasks.Go(func() {
+		l.lose(l.run(func(ctx context.Context) (dialled, error) { return n.dial(ctx, owner, op) }))
+		n.mu.Lock()
+		defer n.mu.Unlock()
+		delete(n.links, l)
 	})
 	return r, nil
 }

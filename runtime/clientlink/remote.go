@@ -28,6 +28,9 @@ type remote struct {
 	numbers  uint64
 	batches  []batch
 	verdicts []verdict
+	// unsettled holds the attempts of a consumer without a verdict. It has room for the credit: older ones are revoked.
+	unsettled []uint64
+	credit    handle.Credit
 }
 
 type batch struct {
@@ -89,9 +92,7 @@ func (r *remote) take(frame *message.ClientFrame) error {
 			r.batches = slices.Delete(r.batches, at, at+1)
 		}
 	case *message.HandleOutput:
-		r.client.Output(&wire.Output{
-			Batch: word.Batch, Attempt: word.Attempt, Tries: word.Tries, Relay: word.Relay, Branch: word.Branch, Rows: word.Rows, UnixNanos: word.Time, Arrow: frame.Bytes,
-		})
+		r.pass(word, frame.Bytes)
 	case *message.HandleSettled:
 		if len(r.verdicts) == 0 || r.verdicts[0].number != word.Request {
 			return misplaced(word)
@@ -104,6 +105,26 @@ func (r *remote) take(frame *message.ClientFrame) error {
 		return misplaced(word)
 	}
 	return nil
+}
+
+// pass gives the client an attempt. One that is withheld goes to the next consumer after the end of this one.
+func (r *remote) pass(word *message.HandleOutput, arrow []byte) {
+	if r.link.retired {
+		return
+	}
+	if r.unsettled = append(r.unsettled, word.Attempt); uint64(len(r.unsettled)) > r.credit.Batches {
+		r.unsettled = r.unsettled[1:]
+	}
+	r.client.Output(&wire.Output{
+		Batch: word.Batch, Attempt: word.Attempt, Tries: word.Tries, Relay: word.Relay, Branch: word.Branch, Rows: word.Rows, UnixNanos: word.Time, Arrow: arrow,
+	})
+}
+
+// leave ends a handle of a retired link, but a consumer only after its last verdict.
+func (r *remote) leave() {
+	if r.link.retired && len(r.unsettled) == 0 {
+		r.end(ending{reason: wire.HandleEndOwnerLost})
+	}
 }
 
 func (r *remote) batchAt(number uint64) int {
@@ -141,7 +162,7 @@ func (r *remote) agree(terms handle.Terms) {
 		r.refuse(err)
 		return
 	}
-	if r.granted, r.admitting = true, terms.Admitting; r.step.Emitter {
+	if r.granted, r.admitting, r.credit = true, terms.Admitting, credit; r.step.Emitter {
 		r.link.line.largest.Store(credit.Bytes)
 	}
 	r.ask(terms.Epoch, &message.HandleGrant{Contract: terms.Contract, Batches: credit.Batches, Bytes: credit.Bytes})
@@ -176,6 +197,10 @@ func (r *remote) Settle(attempt uint64, given wire.Verdict, reason string, answe
 	r.numbers++
 	r.verdicts = append(r.verdicts, verdict{r.numbers, answer})
 	r.say(&message.HandleSettle{Request: r.numbers, Attempt: attempt, Verdict: uint8(given), Reason: reason})
+	if given != wire.VerdictWorking {
+		r.unsettled = slices.DeleteFunc(r.unsettled, func(other uint64) bool { return other == attempt })
+		r.leave()
+	}
 }
 
 // End implements handle.Handle.

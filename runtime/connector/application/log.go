@@ -46,7 +46,9 @@ func (e *entrance) logFor(claim handle.Claim) (*log, uint64, error) {
 	switch {
 	case claim.Epoch == 0:
 		// The time lets a node that knows neither of two producers tell which is the later one.
-		return l, max(uint64(time.Now().UnixNano()), l.epoch+1), nil
+		// Opens from another node overlap, so the last epoch that was offered counts too.
+		e.offered = max(uint64(time.Now().UnixNano()), l.epoch+1, e.offered+1)
+		return l, e.offered, nil
 	case claim.Epoch < l.epoch:
 		return nil, 0, &failure.HandleEnded{Reason: wire.HandleEndReplaced.String()}
 	}

@@ -21,6 +21,7 @@ type entrance struct {
 	admitting bool
 	underWay  uint64 // batches that count against the window
 	logs      map[uint64]*log
+	offered   uint64 // the latest epoch, of any log
 }
 
 // producer implements handle.Producer.
