@@ -21,6 +21,7 @@
 //
 // After a lost link the serving node therefore knows that a batch which it has not cleared is NotAdmitted, and calls
 // only the others Unknown (IC-494, IC-501). Nothing is sent twice: the client opens its handle again.
+// Before a planned end, of a connection or of the serving node, handles finish what is under way.
 //
 // The package knows no session and no right, and stores nothing. Main type: Node.
 package clientlink
