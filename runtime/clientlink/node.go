@@ -5,8 +5,6 @@ import (
 	"context"
 	"errors"
 	"log/slog"
-	"maps"
-	"slices"
 	"sync"
 	"time"
 
@@ -55,8 +53,8 @@ type Node struct {
 	mu    sync.Mutex
 	keys  uint64
 	links map[*link]struct{}
-	// retired tells that the node forwards no further handle.
-	retired bool
+	// retired tells by Step.Emitter that the node forwards no further handle.
+	retired map[bool]bool
 }
 
 type linkOperation = operation.Duplex[*message.ClientOpening, *message.ClientFrame, *message.ClientFrame]
@@ -64,7 +62,7 @@ type linkOperation = operation.Duplex[*message.ClientOpening, *message.ClientFra
 // New registers both operations with the hub. The node must be closed before the hub is.
 func New(config Config) (*Node, error) {
 	config.Logger = cmp.Or(config.Logger, slog.New(slog.DiscardHandler))
-	n := &Node{config: config, links: map[*link]struct{}{}}
+	n := &Node{config: config, links: map[*link]struct{}{}, retired: map[bool]bool{}}
 	n.life, n.end = context.WithCancelCause(context.Background())
 	n.dial = func(ctx context.Context, owner string, op *linkOperation) (dialled, error) {
 		return interconnect.Open(ctx, config.Hub, owner, op, &message.ClientOpening{Node: n.config.Self})
@@ -77,16 +75,8 @@ func New(config Config) (*Node, error) {
 func (n *Node) Retire(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, farewell)
 	defer cancel()
-	n.mu.Lock()
-	n.retired = true
-	links := slices.Collect(maps.Keys(n.links))
-	n.mu.Unlock()
 	for _, emitter := range []bool{false, true} {
-		turn := slices.DeleteFunc(slices.Clone(links), func(l *link) bool { return l.emitter != emitter })
-		for _, l := range turn {
-			l.retire()
-		}
-		for _, l := range turn {
+		for _, l := range n.retire(emitter) {
 			select {
 			case <-l.line.ctx.Done():
 			case <-ctx.Done():
@@ -95,12 +85,25 @@ func (n *Node) Retire(ctx context.Context) {
 	}
 }
 
+// retire takes no further handle of one direction, and returns the links that are to end.
+func (n *Node) retire(emitter bool) (links []*link) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	n.retired[emitter] = true
+	for l := range n.links {
+		if l.emitter == emitter {
+			l.retire()
+			links = append(links, l)
+		}
+	}
+	return links
+}
+
 // Close ends the links of this node's sessions. Those of other nodes end with the steps here, or with the hub.
 func (n *Node) Close() {
 	n.mu.Lock()
-	n.retired = true
-	n.mu.Unlock()
 	n.end(&failure.InterconnectClosed{})
+	n.mu.Unlock()
 	n.tasks.Wait()
 }
 
@@ -130,7 +133,7 @@ func Unlinkable(err error) bool {
 func (n *Node) enlist(owner string, step handle.Step, client handle.Client) (*remote, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	if n.retired {
+	if n.life.Err() != nil || n.retired[step.Emitter] {
 		return nil, &failure.StepUnavailable{Subject: step.String()}
 	}
 	n.keys++

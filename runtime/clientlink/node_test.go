@@ -128,7 +128,7 @@ func TestARotationEndsHandlesInOrder(t *testing.T) {
 
 func TestANodeThatStopsLetsItsHandlesFinish(t *testing.T) {
 	simulate(t, func(w *world) {
-		p, c, idle := w.attach(in), w.attach(out), w.attach(in)
+		p, idle := w.attach(in), w.attach(in)
 		p.submit(1)
 		var retired journal[bool]
 		go func() {
@@ -137,11 +137,13 @@ func TestANodeThatStopsLetsItsHandlesFinish(t *testing.T) {
 		}()
 		w.tells(idle, "OwnerLost")
 		require.ErrorIs(w, w.open(in, &peer{}), failure.CodeStepUnavailable)
-		w.offer("a1") // consumers go on, as the batches of producers may wait for them
+		c := w.attach(out) // its emitter may just have left this node, and the batches of producers wait for it
+		w.offer("a1")
 		sent := w.gets(c, "a1")
 		w.complete(1)
 		w.tells(p, "1 Completed", "OwnerLost")
 
+		require.ErrorIs(w, w.open(out, &peer{}), failure.CodeStepUnavailable)
 		w.offer("b1")
 		w.gets(c)
 		c.says(wire.VerdictWorking, sent[0])

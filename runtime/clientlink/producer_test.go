@@ -287,6 +287,25 @@ func TestALogTravels(t *testing.T) {
 	})
 }
 
+func TestALateOpenDoesNotEndItsOwnProducerForGood(t *testing.T) {
+	simulate(t, func(w *world) {
+		claim, arrives := handle.Claim{Log: "till", Epoch: 5}, make(chan struct{})
+		w.intercept(func(_ dialled, frame passage) bool {
+			if open, is := frame.Word.(*message.HandleOpen); is && open.Grant != nil {
+				<-arrives
+			}
+			return true
+		})
+		go func() { assert.NoError(w, w.open(in, &peer{claim: claim})) }()
+		<-time.After(moment)
+		again := &peer{claim: claim} // its client has given up, and has come by another way
+		_, err := w.table.Open(in, again)
+		require.NoError(w, err)
+		close(arrives)
+		w.tells(again, "OwnerLost")
+	})
+}
+
 // With equal epochs, the one that was replaced could take the log back.
 func TestRacingProducersOfALogGetDifferentEpochs(t *testing.T) {
 	simulate(t, func(w *world) {

@@ -68,6 +68,20 @@ func TestOperationsHaveTheirDeadlinesAndCountUnderTheirQuotas(t *testing.T) {
 	})
 }
 
+func TestDeclaredDeadlines(t *testing.T) {
+	for seconds, ops := range map[time.Duration][]operation.Operation{
+		1:  {operation.RelayCancellation.Operation, operation.RaftControl.Operation},
+		2:  {operation.RelayDelivery.Operation, operation.DomainOrder.Operation},
+		5:  {operation.ClientConsumerStream.Operation},
+		10: {operation.DomainQuestion.Operation},
+		30: {operation.RaftSnapshot.Operation, operation.ResourceArchiveFetch.Operation, operation.RelayStateFetch.Operation},
+	} {
+		for _, op := range ops {
+			require.Equal(t, seconds*time.Second, op.Deadline, op.Name)
+		}
+	}
+}
+
 func TestProgressIsBoundedOverAllPeersAndCrowdsNothingOut(t *testing.T) {
 	simulate(t, func(w *world) {
 		const streams, admitted = 4, 128

@@ -58,7 +58,12 @@ func (e *entrance) logFor(claim handle.Claim) (*log, uint64, error) {
 // hold gives a producer its log, and ends the one that had it.
 func (p *producer) hold(epoch uint64) {
 	l := p.log
-	if l.holder != nil {
+	switch {
+	case l.holder == nil:
+	case l.epoch == epoch:
+		// Both are openings of one producer. This may be the one that it has given up, and then it must open again.
+		l.holder.cut(wire.HandleEndOwnerLost, nil)
+	default:
 		l.holder.cut(wire.HandleEndReplaced, nil)
 	}
 	l.epoch, l.holder, p.at.logs[l.ID] = epoch, p, l
