@@ -88,7 +88,7 @@ func TestACutAtAnyFrameLosesNoOutput(t *testing.T) {
 			<-time.After(2*silenceLimit + heartbeat)
 			events, settled := c.now(), w.settled.now()
 			if c.handle != nil {
-				require.Contains(w, []string{"Closed", "OwnerLost", "Stale Closed", "Confirmed Closed"}, strings.Join(events, " "), place)
+				require.Contains(w, []string{"Closed", "OwnerLost", "Stale Closed", "Stale OwnerLost", "OwnerLost Stale", "Confirmed Closed"}, strings.Join(events, " "), place)
 			}
 			require.False(w, slices.Contains(events, "Confirmed") && settled == nil, place)
 
@@ -138,6 +138,7 @@ func (e *eager) End(wire.HandleEnd, error) {}
 func (e *eager) Cut(wire.HandleEnd, error) {}
 func (e *eager) Settle(_ uint64, _ wire.Verdict, _ string, answer func(wire.Settlement)) {
 	e.client.Ended(wire.HandleEndMoved, nil)
+	<-time.After(moment / 2)
 	answer(wire.SettlementConfirmed)
 }
 

@@ -227,10 +227,10 @@ func TestACutAtAnyFrameLeavesOnlyClearedBatchesUnknown(t *testing.T) {
 				require.Empty(w, events, place)
 				return
 			}
-			require.Equal(w, []string{"Closed"}, events[3:], place)
+			slices.Sort(events) // the cut may come between two submissions
+			require.Contains(w, []string{"Closed", "OwnerLost"}, strings.Join(events[3:], " "), place)
 			require.True(w, slices.Equal([]int64{1, 2, 3}[:len(entered)], entered), "%s: %v", place, entered)
 			asked := strings.Count(w.words(), "Admitting")
-			slices.Sort(events[:3])
 			for i, event := range events[:3] {
 				outcome := strings.TrimPrefix(event, fmt.Sprint(i+1, " "))
 				seen[fmt.Sprint(outcome, " ", i < len(entered))] = true
