@@ -157,7 +157,7 @@ func TestNothingIsUnused(t *testing.T) {
 			"Offer", "Verdict", "Report", "ReportAnswer", "Interests", "Probe", "ProbeAnswer", "Progresses", "BranchQuestion", "BranchAnswer",
 			"Subject", "Moves", "Roll", "Attendance", "Order", "Compliance", "Question", "Readings", "Notices",
 			"Departure", "DepartureStatus", "ClockProgress", "ClockReceipt", "Applied", "StateQuestion", "StateAnswer", "StateWrite", "StatePiece",
-			"PipeOpening", "PipePiece",
+			"PipeOpening", "PipePiece", "ClientOpening", "ClientFrame",
 		},
 	}
 	for _, p := range packages {
