@@ -2,7 +2,7 @@ package session
 
 import (
 	"bytes"
-	"sync"
+	"errors"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
@@ -34,32 +34,11 @@ type attachment struct {
 	// announced tells that Opened is being sent. Until then events wait in early.
 	announced bool
 	early     []outgoing
-	// used is the credit that a producer has taken.
+	// used is the credit that a producer has taken, or that of the outputs that wait.
 	used    handle.Credit
 	outputs []*wire.Output
 	waiting bool
 	closing *job // nil before CloseHandle
-}
-
-// credit counts the bytes that the handles of a node have reserved in each direction.
-type credit struct {
-	mu                   sync.Mutex
-	producers, consumers uint64
-}
-
-// reserve adds bytes, or takes them away, and reports whether they fit.
-func (c *credit) reserve(step handle.Step, change int64) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	total := &c.producers
-	if step.Emitter {
-		total = &c.consumers
-	}
-	after := uint64(int64(*total) + change)
-	if after <= protocol.NodeCreditBytes {
-		*total = after
-	}
-	return after <= protocol.NodeCreditBytes
 }
 
 // Claim implements handle.Client. The conversation adds the user.
@@ -71,10 +50,7 @@ func (a *attachment) Opened(terms handle.Terms) (handle.Credit, error) {
 	if err != nil {
 		return handle.Credit{}, err
 	}
-	kind := "producers"
-	if a.step.Emitter {
-		kind = "consumers"
-	}
+	kind := a.step.Handles()
 	o := a.session.out
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -89,13 +65,23 @@ func (a *attachment) Opened(terms handle.Terms) (handle.Credit, error) {
 		return handle.Credit{}, &failure.HandleLimit{Holder: "a session", Limit: protocol.SessionHandles, Unit: kind}
 	case reserved > protocol.SessionCreditBytes:
 		return handle.Credit{}, &failure.HandleLimit{Holder: "a session", Limit: protocol.SessionCreditBytes, Unit: "bytes of credit for " + kind}
-	case !a.session.server.credit.reserve(a.step, int64(opened.Bytes)):
-		return handle.Credit{}, &failure.HandleLimit{Holder: "a node", Limit: protocol.NodeCreditBytes, Unit: "bytes of credit for " + kind}
+	}
+	if err := a.session.server.reserves.Take(a.step, opened.Bytes); err != nil {
+		return handle.Credit{}, a.refusal(err)
 	}
 	o.last++
 	opened.Handle, o.handles[o.last] = o.last, a
 	a.opened, a.credit = opened, handle.Credit{Batches: uint64(opened.Batches), Bytes: opened.Bytes}
 	return a.credit, nil
+}
+
+// refusal returns what a client is told when a node does not take its handle. One that opens it again is to wait for
+// credit: its former opening may hold that, until the owner finds the session or its node lost.
+func (a *attachment) refusal(err error) error {
+	if len(a.contract) > 0 && errors.Is(err, failure.CodeHandleLimit) {
+		return (&failure.StepUnavailable{Subject: a.step.String()}).WithCause(err)
+	}
+	return err
 }
 
 // agree compares the terms of a step with what the client wants and the session can carry.
@@ -165,6 +151,11 @@ func (a *attachment) announce() {
 func (a *attachment) tell(request uint64, report wire.Report, sending func()) {
 	o := a.session.out
 	frame, err := o.encode(request, report)
+	if outcome, is := report.(*wire.Outcome); is && err != nil {
+		// Its client would take a batch without an outcome for one that was not admitted.
+		outcome.Failure = firstFailure(o.unsendable(err))
+		frame, err = o.encode(request, outcome)
+	}
 	if err != nil {
 		a.session.leave(ending{bye: wire.Bye{Reason: wire.ByeReasonFailed, Failure: firstFailure(o.unsendable(err))}})
 		return
@@ -189,23 +180,37 @@ func (a *attachment) Output(output *wire.Output) {
 	o := a.session.out
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	if uint64(len(a.outputs)) >= a.credit.Batches {
-		_, a.outputs = shift(a.outputs) // its credit has come back, so it was revoked before it could be sent
+	for len(a.outputs) > 0 && !a.credit.Covers(a.used, len(output.Arrow)) {
+		a.nextOutput() // its credit has come back, so it was revoked before it could be sent
 	}
+	a.used.Take(len(output.Arrow))
 	output.Handle = a.opened.Handle
 	a.outputs = append(a.outputs, output)
 	o.schedule(a)
 }
 
-// Ended implements handle.Client. Outputs that were not sent are revoked, and so are discarded.
-func (a *attachment) Ended(reason wire.HandleEnd, cause error) {
+// nextOutput takes the oldest one that waits. The lock is held.
+func (a *attachment) nextOutput() (output *wire.Output) {
+	output, a.outputs = shift(a.outputs)
+	a.used.Return(len(output.Arrow))
+	return output
+}
+
+// release gives up the number and the credit of the handle, and returns the request that closes it, if any.
+// Outputs that were not sent are revoked, and so are discarded.
+func (a *attachment) release() (closing *job) {
 	s := a.session
 	s.out.mu.Lock()
+	defer s.out.mu.Unlock()
 	delete(s.out.handles, a.opened.Handle)
 	a.outputs = nil
-	closing := a.closing
-	s.out.mu.Unlock()
-	s.server.credit.reserve(a.step, -int64(a.credit.Bytes))
+	s.server.reserves.Return(a.step, a.credit.Bytes)
+	return a.closing
+}
+
+// Ended implements handle.Client.
+func (a *attachment) Ended(reason wire.HandleEnd, cause error) {
+	s, closing := a.session, a.release()
 	report, request := &wire.HandleEnded{Handle: a.opened.Handle, Reason: reason}, uint64(0)
 	if cause != nil {
 		report.Failure = firstFailure(cause)
@@ -222,7 +227,7 @@ func (a *attachment) sendable() bool { return a.announced && len(a.outputs) > 0 
 
 func (a *attachment) take() (report wire.Report, more bool) {
 	if a.sendable() {
-		report, a.outputs = shift(a.outputs)
+		report = a.nextOutput()
 	}
 	return report, a.sendable()
 }
