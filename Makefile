@@ -1,4 +1,4 @@
-# Building, running and testing need only Go. Generation also needs node, npm and capnp;
+# Building, running and testing need only Go. Generation also needs node, npm, python3 and capnp;
 # `make toolchain` says how to get them.
 
 export CGO_ENABLED ?= 0
@@ -41,7 +41,7 @@ define stripped
 endef
 
 .PHONY: package install
-package: ## Write archives, .deb, .rpm and OCI images of PLATFORMS into dist/
+package: ## Write archives, .deb, .rpm and OCI images of PLATFORMS, and the libraries, into dist/; needs node and npm
 	$(call stripped,$(PLATFORMS))
 	rm -rf dist
 	$(PACK) -platforms '$(PLATFORMS)' -maintainer '$(MAINTAINER)' -dist dist
@@ -117,12 +117,13 @@ CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd
 race: ## Run the packages with goroutines of their own under the race detector
 	CGO_ENABLED=1 $(TEST) -race $(addprefix ./,$(CONCURRENT))
 
-generate: ## Write generated/ from spec/
+generate: ## Write generated/ and the frames of the libraries from spec/
 	go generate ./...
 
 toolchain: ## Install what generation needs below tools/toolchain, and check the rest
 	cd tools/toolchain && npm ci --ignore-scripts --no-audit --no-fund
 	@command -v capnp >/dev/null || { echo "capnp is missing: apt-get install capnproto"; exit 1; }
+	@command -v python3 >/dev/null || { echo "python3 is missing: apt-get install python3"; exit 1; }
 
 CHECKS ?= text tidy code vulnerabilities
 check: ## Wording, formatting, import rules and tidiness; vet and static analysis; known vulnerabilities

@@ -9,7 +9,7 @@ import enum
 import typing
 
 IDENTIFIER = b"NVXS"
-FINGERPRINT = bytes.fromhex("9890011a0204b5349e50b456a76cf2d679662ccee0ff8acef3de2904862162dc")
+FINGERPRINT = bytes.fromhex("a20ab4c29dc4be4f0fc54118e1e23957f9855313171526f9ee42f44a5231f191")
 
 
 class Slot(typing.NamedTuple):
@@ -225,6 +225,8 @@ class HandleEnd(enum.IntEnum):
     """Its user has lost the right."""
     VIOLATION = 7
     """It exceeded its credit."""
+    REPLACED = 8
+    """A later producer has its log."""
 
 
 @dataclasses.dataclass(kw_only=True, slots=True)
@@ -406,6 +408,10 @@ class OpenProducer:
     """Wanted credit: batches without an outcome."""
     bytes: int = dataclasses.field(default=0)
     """Wanted credit: the bytes of their Arrow streams."""
+    log: str = dataclasses.field(default="")
+    """If it is given, the batches have offsets in this log of the user, and state counts a repeated row once."""
+    epoch: int = dataclasses.field(default=0)
+    """That of Opened, when a producer with a log is opened again. 0 takes the log from any other producer."""
 
 
 @dataclasses.dataclass(kw_only=True, slots=True)
@@ -417,7 +423,11 @@ class Submit:
     arrow: builtins.bytes | memoryview = dataclasses.field(repr=False)
     """A complete Arrow IPC stream: schema and one record batch."""
     resumes: bool = dataclasses.field(default=False)
-    """This is the first batch that a pause has refused. Until it comes, all later ones are refused too."""
+    """This is the first batch that a pause has refused, or that has failed in a log. Until it comes, all later ones are refused too."""
+    offset: int = dataclasses.field(default=0)
+    """With a log: the offset of the first row; the others follow it. At most 2^62."""
+    lowest: int = dataclasses.field(default=0)
+    """With a log: every row before this offset is Completed. At most offset."""
 
 
 @dataclasses.dataclass(kw_only=True, slots=True)
@@ -834,6 +844,8 @@ class Opened:
     """Longest delay of the RETRY POLICY in nanoseconds."""
     admitting: bool = dataclasses.field(default=False)
     """Whether a producer may submit now."""
+    epoch: int = dataclasses.field(default=0)
+    """With a log: higher than that of the producers that had it before."""
 
 
 @dataclasses.dataclass(kw_only=True, slots=True)
@@ -1000,11 +1012,15 @@ LAYOUTS: dict[type, list[Slot]] = {
         Slot("contract", bytes, False, False, 64),
         Slot("batches", "I", False, False, None),
         Slot("bytes", "Q", False, False, None),
+        Slot("log", str, False, False, 256),
+        Slot("epoch", "Q", False, False, None),
     ],
     Submit: [
         Slot("handle", "Q", False, False, None),
         Slot("arrow", memoryview, False, True, 268435456),
         Slot("resumes", "?", False, False, None),
+        Slot("offset", "Q", False, False, None),
+        Slot("lowest", "Q", False, False, None),
     ],
     OpenConsumer: [
         Slot("domain", str, False, True, 1024),
@@ -1182,6 +1198,7 @@ LAYOUTS: dict[type, list[Slot]] = {
         Slot("backoff_nanos", "q", False, False, None),
         Slot("max_backoff_nanos", "q", False, False, None),
         Slot("admitting", "?", False, False, None),
+        Slot("epoch", "Q", False, False, None),
     ],
     Outcome: [
         Slot("outcome", BatchOutcome, False, False, None),

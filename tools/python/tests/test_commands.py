@@ -8,7 +8,7 @@ import nervix
 
 
 def test_the_generated_code_is_fresh():
-    assert generate.TARGET.read_text(encoding="utf-8") == generate.generate(), "run python3 tools/python/generate.py"
+    assert generate.TARGET.read_text(encoding="utf-8") == generate.generate(), "run make generate"
 
 
 def test_results_and_failures(client):
