@@ -2,7 +2,8 @@ package cluster
 
 import (
 	"crypto"
-	"crypto/ed25519"
+	"crypto/ecdsa"
+	"crypto/elliptic"
 	"crypto/rand"
 	"crypto/tls"
 	"crypto/x509"
@@ -109,7 +110,8 @@ func (a *authority) issue(identity interconnect.Identity, days int, addresses ..
 
 // sign gives a draft a new key. An authority without a root lets the draft sign itself.
 func (a *authority) sign(draft *x509.Certificate) (pair, error) {
-	public, private, err := ed25519.GenerateKey(nil)
+	// Sessions use these certificates too, and browsers take no Ed25519.
+	private, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	if err != nil {
 		return pair{}, failure.Safe(err)
 	}
@@ -118,7 +120,7 @@ func (a *authority) sign(draft *x509.Certificate) (pair, error) {
 		parent, signer = draft, private
 	}
 	draft.NotBefore = time.Now().Add(-skew)
-	certificate, err := x509.CreateCertificate(rand.Reader, draft, parent, public, signer)
+	certificate, err := x509.CreateCertificate(rand.Reader, draft, parent, private.Public(), signer)
 	if err != nil {
 		return pair{}, failure.Safe(err)
 	}

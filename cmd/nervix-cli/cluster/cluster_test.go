@@ -1,6 +1,8 @@
 package cluster
 
 import (
+	"crypto/tls"
+	"crypto/x509"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -101,6 +103,10 @@ func TestInitProtectsRealHosts(t *testing.T) {
 		require.Equal(t, loopback, hostOf(s.ObservabilityListen))
 		require.Equal(t, files["a/"+PasswordFile], files[nodes[i].Name+"/"+s.SuperuserPasswordFile])
 	}
+	served, err := tls.X509KeyPair([]byte(files["a/"+CertificateFile]), []byte(files["a/"+KeyFile]))
+	require.NoError(t, err)
+	require.Equal(t, x509.ECDSA, served.Leaf.PublicKeyAlgorithm, "browsers must take it")
+	require.Equal(t, x509.ECDSAWithSHA256, served.Leaf.SignatureAlgorithm)
 }
 
 func TestAShellReadsTheSameSettings(t *testing.T) {
