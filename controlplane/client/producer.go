@@ -149,7 +149,7 @@ func unknown(cause error) error {
 	return &BatchError{Outcome: wire.BatchOutcomeUnknown, Cause: (&failure.BatchUnknown{}).WithCause(cause)}
 }
 
-// firstUnsent returns where the batches begin that are to be sent. The server refuses every one behind it that it has.
+// firstUnsent returns where the batches begin that are to be sent, once the server has answered those of them that it has.
 func (p *Producer) firstUnsent() int {
 	if at := slices.IndexFunc(p.queue, func(b *Pending) bool { return b.request == 0 }); at >= 0 {
 		return at
@@ -225,14 +225,16 @@ func (p *Producer) take(b *Pending, outcome *wire.Outcome) {
 }
 
 func (p *Producer) detached(lost error) {
-	if lost != nil {
+	if lost != nil && p.log == nil {
 		for _, b := range slices.Clone(p.queue[:p.firstUnsent()]) {
-			if b.doubts++; p.log == nil {
-				p.conclude(b, unknown(lost))
-			}
+			p.conclude(b, unknown(lost))
 		}
 	}
 	for _, b := range p.queue {
+		// In a log, one behind a failed batch may have entered before that failed.
+		if lost != nil && p.log != nil && b.request != 0 {
+			b.doubts++
+		}
 		b.request = 0
 	}
 }
