@@ -1,11 +1,12 @@
 """A session for commands that survives its connections."""
 
 import contextlib
+import functools
 import os
 import threading
 import time
 import uuid
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Self, TypeVar
 
 from . import wire
@@ -13,6 +14,7 @@ from ._connection import TLS, Login
 from ._consumer import Consumer
 from ._errors import Error, OutcomeUnknown, closed, passing, refusal, unexpected, unserved
 from ._handle import Handle
+from ._log import Log
 from ._nodes import Deadline, Nodes, Tries
 from ._producer import Producer
 
@@ -135,11 +137,18 @@ class Client:
         fields: Sequence[wire.HandleField] = (),
         batches: int = 8,
         bytes: int = 8 << 20,
+        log: str = "",
+        offset: int = 0,
+        on_repeat: Callable[[Error], object] | None = None,
         timeout: float | None = None,
     ) -> Producer:
-        """Opens a producer of an ingestor FROM CLIENT. `batches` and `bytes` bound what is under way; `fields`, if any, must be those of the schema."""
-        opening = wire.OpenProducer(domain=domain, ingestor=ingestor, fields=list(fields), batches=batches, bytes=bytes)
-        return self._open(Producer, opening, timeout)
+        """Opens a producer of an ingestor FROM CLIENT. `batches` and `bytes` bound what is under way; `fields`, if any, must be those of the schema.
+
+        `log` makes it number its rows from `offset` on, so that state counts a repeated one once. An offset of a log must always mean the same
+        row. The producer ends any earlier one of that log. `on_repeat` is told, in a thread of the producer, why a failed batch is sent again.
+        """
+        opening = wire.OpenProducer(domain=domain, ingestor=ingestor, fields=list(fields), batches=batches, bytes=bytes, log=log)
+        return self._open(functools.partial(Producer, log=Log(offset, on_repeat) if log else None), opening, timeout)
 
     def consumer(
         self,
@@ -151,7 +160,7 @@ class Client:
         bytes: int = 8 << 20,
         timeout: float | None = None,
     ) -> Consumer:
-        """Opens a consumer of an emitter TO CLIENT, with the options of `producer`."""
+        """Opens a consumer of an emitter TO CLIENT, with the options of `producer` but those of a log."""
         opening = wire.OpenConsumer(domain=domain, emitter=emitter, fields=list(fields), batches=batches, bytes=bytes)
         return self._open(Consumer, opening, timeout)
 
@@ -170,7 +179,9 @@ class Client:
     def __exit__(self, *_: object) -> None:
         self.close()
 
-    def _open(self, kind: type[_H], opening: wire.OpenProducer | wire.OpenConsumer, timeout: float | None) -> _H:
+    def _open(
+        self, kind: Callable[[Nodes, wire.OpenProducer | wire.OpenConsumer], _H], opening: wire.OpenProducer | wire.OpenConsumer, timeout: float | None
+    ) -> _H:
         if opening.batches < 1 or opening.bytes < 1:
             raise ValueError("batches and bytes must be positive")
         opening.domain, opening.batches = opening.domain or self._domain, min(opening.batches, _MOST_BATCHES)

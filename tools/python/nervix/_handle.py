@@ -2,7 +2,6 @@
 
 import abc
 import contextlib
-import dataclasses
 import threading
 from collections.abc import Callable
 
@@ -22,6 +21,15 @@ class HandleEnded(Error):
     def __init__(self, reason: wire.HandleEnd, cause: Error | None = None) -> None:
         super().__init__("handle_ended", "State", "the producer or consumer has ended: " + reason.name.lower().replace("_", " "), cause)
         self.reason = reason
+
+
+def _as_end(error: Error) -> Error:
+    """Gives a handle that cannot open again the end that it would have heard of."""
+    if error.has("contract_changed"):
+        return HandleEnded(wire.HandleEnd.CONTRACT_CHANGED, error)
+    if error.code == "handle_ended" and error.fields.get("Reason") == "Replaced":
+        return HandleEnded(wire.HandleEnd.REPLACED)
+    return error
 
 
 class Handle(abc.ABC):
@@ -74,7 +82,9 @@ class Handle(abc.ABC):
         except BaseException:
             self._stop()
             raise
-        self._opening = dataclasses.replace(self._opening, contract=self._terms.contract)
+        self._opening.contract = self._terms.contract
+        if isinstance(self._opening, wire.OpenProducer):
+            self._opening.epoch = self._terms.epoch
         self._keeper.start()
 
     def _open(self, deadline: Deadline) -> Error | None:
@@ -104,7 +114,7 @@ class Handle(abc.ABC):
                 tries = Tries(None, self._ended)
                 while (error := self._open(Deadline(None))) is not None:
                     if not (passing(error) or error.has("domain_not_running")) or not tries.again():
-                        self._finish(HandleEnded(wire.HandleEnd.CONTRACT_CHANGED, error) if error.has("contract_changed") else error)
+                        self._finish(_as_end(error))
                         return
         finally:
             self._stop()

@@ -4,6 +4,7 @@ export { newReference } from './commands.js';
 export type { Batch, Consumer } from './consumer.js';
 export { BatchError, NervixError } from './errors.js';
 export type { HandleOptions } from './handle.js';
+export type { ProducerOptions } from './log.js';
 export type { Options } from './options.js';
 export type { Pending, Producer } from './producer.js';
 export type { Row, Rows } from './rows.js';

@@ -2,6 +2,7 @@ import { Commands, live, newReference, resultOf } from './commands.js';
 import { Consumer } from './consumer.js';
 import { failure, refusal } from './errors.js';
 import { type Handle, handleEnded, type HandleOptions } from './handle.js';
+import { Log, type ProducerOptions } from './log.js';
 import { Nodes } from './nodes.js';
 import type { Options } from './options.js';
 import { Producer } from './producer.js';
@@ -112,8 +113,9 @@ export class Client {
   }
 
   /** Opens a producer of an ingestor FROM CLIENT. It needs a running domain. */
-  async producer<T extends object = Row>(ingestor: string, options: HandleOptions = {}): Promise<Producer<T>> {
-    return this.start(new Producer<T>(this.nodes, { is: 'OpenProducer', ingestor, ...this.wishes(options) }, (ended) => this.handles.delete(ended)), options);
+  async producer<T extends object = Row>(ingestor: string, options: ProducerOptions = {}): Promise<Producer<T>> {
+    const opening = { is: 'OpenProducer', ingestor, log: options.log, ...this.wishes(options) } as const;
+    return this.start(new Producer<T>(options.log ? new Log(options) : undefined, this.nodes, opening, (ended) => this.handles.delete(ended)), options);
   }
 
   /** Opens a consumer of an emitter TO CLIENT. It needs a running domain. */

@@ -75,17 +75,17 @@ export abstract class Handle {
   }
 
   private async open(signal: AbortSignal, again: () => Promise<boolean>): Promise<void> {
-    const contract = this.terms?.contract;
+    const former = this.terms && { contract: this.terms.contract, epoch: this.terms.epoch };
     for (;;) {
       try {
         const session = await this.connect(signal);
-        const answer = await session.ask({ ...this.opening, contract }, signal);
+        const answer = await session.ask({ ...this.opening, ...former }, signal);
         if (answer.is === 'Opened') return;
         this.owner = answer.is === 'Result' ? this.nodes.target(answer, session) : '';
         if (this.owner) session.drop();
         throw refusal(answer);
       } catch (error) {
-        if (!(passing(error) || (contract && has(error, 'domain_not_running'))) || !(await again())) throw error;
+        if (!(passing(error) || (former && has(error, 'domain_not_running'))) || !(await again())) throw error;
       }
     }
   }
