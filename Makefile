@@ -101,11 +101,15 @@ models: $(BIN)/onnx ## Run ONNX's own node tests, and check the Python that make
 $(BIN)/python:
 	micromamba create -q -y -p $(abspath $@) -c conda-forge python=3.11 grpcio python-flatbuffers pyarrow-core pandas polars pytest pip ruff=0.14 mypy=1.19
 
-.PHONY: python
-python: export TEST_BINARIES := $(abspath $(BIN))
+.PHONY: python clientsuite
+python clientsuite: export TEST_BINARIES := $(abspath $(BIN))
 python: build $(BIN)/python ## Check and test the Python library, and run its example from the wheel; needs micromamba
 	cd tools/python && PATH=$(abspath $(BIN))/python/bin:$$PATH && ruff check -n && ruff format -n --check && mypy --cache-dir=/dev/null && python -B -m pytest -q
 	TEST_PYTHON=$(abspath $(BIN))/python/bin/python $(TEST) -count=1 -run=TestTheWheel ./tools/pack
+
+clientsuite: build $(BIN)/python ## Drive the libraries for Go, TypeScript and Python through the faults of three nodes; needs micromamba, node and npm
+	cd tools/typescript && { test -d node_modules || npm ci --ignore-scripts --no-audit --no-fund; } && npm run --silent build
+	TEST_PYTHON=$(abspath $(BIN))/python/bin/python $(TEST) -count=1 ./tools/clientsuite
 
 $(BIN)/duckdb:
 	micromamba create -q -y -p $(abspath $@) -c conda-forge duckdb-cli

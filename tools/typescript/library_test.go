@@ -3,8 +3,6 @@ package typescript
 import (
 	"context"
 	"encoding/json"
-	"net/http"
-	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -17,7 +15,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/tools/harness/launch"
-	"nervix/tools/harness/localcluster"
 )
 
 // missing tells what the machine lacks; empty if nothing.
@@ -51,8 +48,7 @@ func TestLibrary(t *testing.T) {
 	}
 	run(t, ".", "node", "generate.mjs", "--check")
 	run(t, ".", "node_modules/.bin/tsc")
-	programs := t.TempDir()
-	binary, err := launch.Program("nervix-server", programs)
+	binary, err := launch.Program("nervix-server", t.TempDir())
 	require.NoError(t, err)
 
 	t.Run("one server", func(t *testing.T) {
@@ -60,24 +56,6 @@ func TestLibrary(t *testing.T) {
 		const password = "typescript"
 		grpc, websocket := start(t, binary, "--superuser-password", password, "--session-row-window", "2", "--alteration-drain-timeout", "4s")
 		suite(t, "test/server.test.mjs", map[string]string{"grpc": grpc, "websocket": websocket, "password": password})
-	})
-
-	t.Run("cluster", func(t *testing.T) {
-		t.Parallel()
-		_, err := launch.Program("nervix-cli", programs)
-		require.NoError(t, err)
-		cluster := localcluster.Start(t, localcluster.Config{
-			Binaries: filepath.Dir(binary), Settings: map[string]string{"raft-tick": "250ms", "node-unavailability-interval": "5s"},
-		})
-		leader, err := cluster.Settle(t.Context())
-		require.NoError(t, err)
-		killer := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { assert.NoError(t, leader.Kill()) }))
-		defer killer.Close()
-		var nodes []map[string]string
-		for _, node := range append(cluster.Running(leader), leader) {
-			nodes = append(nodes, map[string]string{"name": node.Name, "grpc": node.Session, "websocket": node.Console})
-		}
-		suite(t, "test/cluster.test.mjs", map[string]any{"nodes": nodes, "killLeader": killer.URL})
 	})
 
 	t.Run("the tarball runs the README", func(t *testing.T) {

@@ -28,10 +28,10 @@ _domains = itertools.count()
 
 
 class Server:
-    def __init__(self, folder, *flags):
+    def __init__(self, folder):
         listeners = [f"--{name}-listen=" for name in ("console", "http", "https", "observability")]
         self.process = subprocess.Popen(
-            [BINARIES / "nervix-server", "--db-path=store", "--grpc-listen=127.0.0.1:0", "--log-format=json", *listeners, *flags],
+            [BINARIES / "nervix-server", "--db-path=store", "--grpc-listen=127.0.0.1:0", "--log-format=json", *listeners],
             cwd=folder,
             env={name: value for name, value in os.environ.items() if not name.startswith("NERVIX_")},
             stdout=subprocess.DEVNULL,

@@ -92,60 +92,6 @@ def test_a_pause_keeps_the_order(client, meanwhile):
         altering.result(30)
 
 
-def test_changes_under_load_lose_and_reorder_nothing(client, meanwhile):
-    stop, moving = threading.Event(), threading.Event()
-
-    def produce():
-        sent = 0
-        with client.producer("entry") as producer:
-            while not stop.is_set():
-                producer.submit(numbers(sent, sent + 1))
-                sent += 2
-        return sent
-
-    def consume():
-        seen = []
-        for batch in consumer:
-            seen += batch.record["n"].to_pylist()
-            moving.set()
-            try:
-                batch.ack()
-            except nervix.StaleAttempt:
-                continue  # a lost one shows as a repeat
-        return seen
-
-    with client.consumer("taken") as consumer:
-        producing, consuming = meanwhile(produce), meanwhile(consume)
-        for change in (
-            "ALTER INGESTOR entry SET FILTER WHERE n >= 0;",
-            "ALTER EMITTER taken SET FLUSH EACH 1ms MAX BATCH SIZE 1MiB;",
-            "ALTER SCHEMA note ADD FIELD more I64 OPTIONAL;",
-            "STOP;",
-        ):
-            moving.clear()
-            assert moving.wait(30)
-            client.execute(change)
-        client.execute("START;")
-        stop.set()
-        sent = producing.result(30)
-    assert consuming.result(30) == list(range(sent))
-
-
-def test_a_cut_leaves_outcomes_unknown_and_both_handles_go_on(client, proxy):
-    with nervix.connect(proxy.address, domain=client.domain) as far, far.producer("entry") as producer, far.consumer("taken") as consumer:
-        pending = producer.submit(numbers(1))
-        lost = takes(consumer, 1)
-        proxy.cut()
-        error = outcome(pending.wait, 30)
-        assert (error.outcome, error.code, error.unknown) == (BatchOutcome.UNKNOWN, "batch_unknown", [0])
-        with pytest.raises(nervix.StaleAttempt):
-            lost.ack()
-        takes(consumer, 1).ack()
-        pending = producer.submit(numbers(2))
-        takes(consumer, 2).ack()
-        pending.wait(30)
-
-
 def test_another_contract_ends_handles(client):
     with client.producer("entry") as producer, client.consumer("taken") as consumer:
         client.execute("ALTER EMITTER taken SET MODE ACK PARALLEL MAX 2;")
@@ -157,14 +103,17 @@ def test_another_contract_ends_handles(client):
         assert (error.outcome, error.not_admitted, error.__cause__.reason) == (BatchOutcome.NOT_ADMITTED, [0], HandleEnd.CONTRACT_CHANGED)
 
 
-def test_a_handle_is_not_opened_again_under_another_contract(client):
-    with client.producer("entry") as producer:
+def test_a_log_numbers_the_batches_of_one_send_and_ends_with_its_successor(client):
+    with pytest.raises(ValueError, match="offset"):
+        client.producer("entry", log="l", offset=-1)
+    with client.producer("entry", log="l", offset=5) as producer:
+        producer.send(numbers(*[-1] * 70_000), timeout=30)
+        assert producer.offset == 70_005
         client.execute("STOP;")
-        pending = producer.submit(numbers(-1))
-        client.execute("ALTER INGESTOR entry SET FROM CLIENT SCHEMA s MODE ACK PARALLEL MAX 2 ACK TIMEOUT 1m RETRY POLICY BACKOFF 1ms MAX 1ms;")
         client.execute("START;")
-        error = outcome(pending.wait, 30)
-        assert (error.outcome, error.has("contract_changed")) == (BatchOutcome.NOT_ADMITTED, True)
+        with client.producer("entry", log="l"):
+            error = outcome(producer.send, numbers(-1), timeout=30)
+        assert (error.outcome, error.__cause__.reason, producer.offset) == (BatchOutcome.NOT_ADMITTED, HandleEnd.REPLACED, 70_005)
 
 
 def test_a_lost_right_ends_a_handle(server, client):

@@ -1,7 +1,7 @@
 // Every case runs on both transports, against one server, in a domain of its own.
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
-import { graph, passes, setting, startProxy, takes, transports, underLoad } from './support.mjs';
+import { graph, passes, setting, startProxy, takes, transports } from './support.mjs';
 
 let domains = 0;
 
@@ -194,34 +194,24 @@ for (const [transport, { connect, newReference, BatchError }] of Object.entries(
       await assert.rejects(producer.send([{ n: 5 }]), { outcome: 'NotAdmitted', code: 'handle_ended' });
     });
 
-    scene('pauses and a stop lose, repeat and reorder nothing', {}, async ({ client }) => {
-      const changes = ['ALTER INGESTOR entry SET FILTER WHERE n >= 0;', 'ALTER EMITTER taken SET FLUSH EACH 1ms MAX BATCH SIZE 1MiB;',
-        'ALTER INGESTOR entry DROP FILTER WHERE;', 'BEGIN; STOP; START; COMMIT;'];
-      await underLoad(await client.producer('entry'), await client.consumer('taken'), changes.map((text) => () => client.execute(text)));
-    });
+    scene('a log gives offsets with credit, and none behind a batch that it has refused', {}, async ({ client }) => {
+      for (const wrong of [{ offset: -1 }, { offset: 0.5 }, { offset: 1n << 63n }, { log: 'é'.repeat(129) }]) {
+        await assert.rejects(client.producer('entry', { log: 'l', ...wrong }), RangeError);
+      }
+      const [producer, consumer] = [await client.producer('entry', { log: 'l', offset: 5, batches: 1 }), await client.consumer('taken')];
+      const sent = [producer.send([{ n: 1 }]), producer.send([{ n: 2 }], brief()), producer.send([{ n: 3 }, { n: 4 }])];
+      await assert.rejects(sent.splice(1, 1)[0], { outcome: 'NotAdmitted', code: 'aborted' });
+      for (const n of [null, 5]) await assert.rejects(producer.send([{ n }]), { outcome: 'NotAdmitted', code: 'invalid_row' });
+      for (const rows of [[1], [3, 4]]) await (await takes(consumer, ...rows)).ack();
+      await Promise.all(sent);
+      assert.equal(producer.offset, 8n);
 
-    scene('a cut leaves an outcome unknown and a verdict stale, and both handles go on', {}, async ({ client, proxy }) => {
-      const [producer, consumer] = [await client.producer('entry', { batches: 1 }), await client.consumer('taken')];
-      const pending = await producer.submit([{ n: 1 }]);
-      const batch = await takes(consumer, 1);
-      const waiting = producer.send([{ n: 2 }]);
-      proxy.cut();
-      await assert.rejects(pending.wait(), { outcome: 'Unknown', code: 'batch_unknown' });
-      await assert.rejects(batch.ack(), { code: 'stale_attempt' });
-      for (const n of [1, 2]) await (await takes(consumer, n)).ack();
-      await waiting;
-    });
-
-    scene('a changed contract ends handles, also one that was away', {}, async ({ client }) => {
-      const [producer, consumer] = [await client.producer('entry'), await client.consumer('taken')];
-      await client.execute('ALTER EMITTER taken SET MODE ACK PARALLEL MAX 2 ACK TIMEOUT 1m RETRY POLICY BACKOFF 1s MAX 1s;');
-      await assert.rejects(consumer.batches().next(), { code: 'handle_ended', fields: { Reason: 'ContractChanged' } });
-      await client.execute('STOP;');
-      const waiting = await producer.submit([{ n: 1 }]);
-      await client.execute('ALTER INGESTOR entry REPLACE ROUTE TO r INHERIT ALL WHERE n > 0 UNBRANCHED;');
-      await client.execute('START;');
-      await assert.rejects(waiting.wait(), { outcome: 'NotAdmitted', code: 'contract_changed' });
-      await passes(await client.producer('entry'), await client.consumer('taken'), 2);
+      // Only the server knows that this log is full.
+      const full = await client.producer('entry', { log: 'full', offset: 1n << 62n, batches: 1 });
+      const outcomes = Promise.allSettled([6, 7, 8].map((n) => full.send([{ n }])));
+      await (await takes(consumer, 6)).ack();
+      assert.deepEqual((await outcomes).map(({ reason }) => reason?.code), [undefined, 'invalid_offset', 'invalid_offset']);
+      assert.equal(full.offset, (1n << 62n) + 1n);
     });
 
     scene('closing the client ends what waits', {}, async ({ client, other }) => {

@@ -1,4 +1,4 @@
-// What the suites share. library_test.go starts their servers.
+// What the cases of server.test.mjs share. library_test.go starts their server.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createConnection, createServer } from 'node:net';
@@ -28,32 +28,6 @@ export async function passes(producer, consumer, n) {
   const pending = await producer.submit([{ n }]);
   await (await takes(consumer, n)).ack();
   await pending.wait();
-}
-
-/** Makes changes while rows flow, and requires that each row completes and arrives once and in order. */
-export async function underLoad(producer, consumer, changes) {
-  const [sent, arrived, flow, stop] = [[], [], new EventTarget(), new AbortController()];
-  const producing = (async () => {
-    while (!stop.signal.aborted) sent.push(await producer.submit([{ n: sent.length }]));
-    await Promise.all(sent.map((pending) => pending.wait()));
-  })();
-  const consuming = (async () => {
-    for await (const batch of consumer) {
-      arrived.push(...batch.rows().map(({ n }) => Number(n)));
-      await batch.ack().catch(() => {}); // A lost one shows as a repeat.
-      flow.dispatchEvent(new Event('rows'));
-    }
-  })();
-  for (const change of changes) {
-    await once(flow, 'rows');
-    await change();
-  }
-  await once(flow, 'rows');
-  stop.abort();
-  await producing;
-  await consumer.close();
-  await consuming;
-  assert.deepEqual(arrived, [...sent.keys()]);
 }
 
 /** Passes connections on to a server until the test ends, and breaks them on demand. */
