@@ -77,20 +77,24 @@ func (l *load) send(ctx context.Context, producer string) {
 	}()
 	defer close(l.ended)
 	for name := range pending {
-		a := l.of.ask(ctx, "wait", name)
-		l.mu.Lock()
-		batch, outcome := len(l.outcomes), "Completed"
-		if words, ok := a.result(); !ok {
-			outcome = words[1]
-		}
-		for row := range batchRows {
-			if outcome == "Completed" && !slices.Contains(l.arrived, batch*batchRows+row) {
-				l.early = append(l.early, batch)
-			}
-		}
-		l.outcomes = append(l.outcomes, outcome)
-		l.mu.Unlock()
+		l.conclude(l.of.ask(ctx, "wait", name))
 	}
+}
+
+// conclude notes the outcome of the next batch.
+func (l *load) conclude(a answer) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	batch, outcome := len(l.outcomes), "Completed"
+	if words, ok := a.result(); !ok {
+		outcome = words[1]
+	}
+	for row := range batchRows {
+		if outcome == "Completed" && !slices.Contains(l.arrived, batch*batchRows+row) {
+			l.early = append(l.early, batch)
+		}
+	}
+	l.outcomes = append(l.outcomes, outcome)
 }
 
 // flowing objects unless enough batches from one on are completed.
