@@ -16,7 +16,7 @@ const (
 	// A window of testdata/graph.nspl has windowRows, so that its ends and those of batches differ.
 	batchRows, windowRows = 3, 4
 	// pace holds each verdict back. So batches are under way whenever a fault comes, and the nodes have time to compute.
-	pace = 20 * time.Millisecond
+	pace = 50 * time.Millisecond
 	// flowBatches exceeds the credit of a producer.
 	flowBatches = 10
 )

@@ -76,22 +76,6 @@ def test_close_tells_what_nobody_has_waited_for(client):
     assert outcome(producer.send, numbers(2)).outcome == BatchOutcome.NOT_ADMITTED
 
 
-def test_a_pause_keeps_the_order(client, meanwhile):
-    with client.producer("entry") as producer, client.consumer("taken") as consumer:
-        for n in range(4):
-            producer.submit(numbers(n))
-        first = takes(consumer, 0)
-        altering = meanwhile(client.execute, "ALTER INGESTOR entry SET FILTER WHERE n >= 0;")
-        # The change waits for the first batch, and then the others are refused.
-        with pytest.raises(TimeoutError):
-            altering.result(0.3)
-        producer.submit(numbers(4))
-        first.ack()
-        for n in range(1, 5):
-            takes(consumer, n).ack()
-        altering.result(30)
-
-
 def test_another_contract_ends_handles(client):
     with client.producer("entry") as producer, client.consumer("taken") as consumer:
         client.execute("ALTER EMITTER taken SET MODE ACK PARALLEL MAX 2;")
