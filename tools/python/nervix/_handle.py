@@ -1,4 +1,4 @@
-"""What producers and consumers share: a session with the owner of their step, which they open again when they must."""
+"""What producers and consumers share: a session of their own, which they open again when they must."""
 
 import abc
 import contextlib

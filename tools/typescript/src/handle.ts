@@ -22,7 +22,7 @@ export function handleEnded(reason: wire.HandleEnd, cause?: wire.Failure): Nervi
   return failure('handle_ended', `the producer or consumer has ended: ${reason}`, cause && new NervixError(cause), { Reason: reason });
 }
 
-/** What producers and consumers share: a session with the owner of the step, which is opened again when it must be. */
+/** What producers and consumers share: a session of their own, which is opened again when it must be. */
 export abstract class Handle {
   /** What the server said at the latest opening: the fields, the credit and the largest batch. */
   terms!: wire.Opened;
