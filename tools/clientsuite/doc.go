@@ -27,7 +27,8 @@
 //
 //	start NODE           runs testdata/graph.nspl with all its steps on that node
 //	cut                  breaks every connection of the drivers
-//	kill NODE            ends a node until the next case
+//	kill NODE            ends a node without warning, until the next case
+//	stop NODE            does so as an operator would
 //	impostor             connects to a server with a foreign certificate
 //	take CONSUMER        goes on receiving and acknowledging
 //	load PRODUCER        goes on submitting the numbers from 0, as far as its credit allows

@@ -157,6 +157,8 @@ func (c *scene) step(line string) {
 		c.proxies.cut()
 	case "kill":
 		require.NoError(c.t, c.Node(words[1]).Kill())
+	case "stop":
+		require.NoError(c.t, c.Node(words[1]).Stop())
 	case "impostor":
 		c.impostor()
 	default:
