@@ -234,7 +234,9 @@ func (c *scene) impostor() {
 	server.Config.ErrorLog = log.New(io.Discard, "", 0)
 	server.StartTLS()
 	defer server.Close()
-	c.each("impostor", []string{"error"}, func(l *library) answer { return l.ask(c.ctx, "connect", server.Listener.Addr().String(), l.domain, "none") })
+	c.each("impostor", []string{"error"}, func(l *library) answer {
+		return l.ask(c.ctx, "connect", server.Listener.Addr().String(), l.domain, "none")
+	})
 }
 
 func textOf(t *testing.T, path string) string {
