@@ -1,4 +1,4 @@
-# Building, running and testing need only Go. Generation also needs node, npm and capnp;
+# Building, running and testing need only Go. Generation also needs node, npm, python3 and capnp;
 # `make toolchain` says how to get them.
 
 export CGO_ENABLED ?= 0
@@ -41,7 +41,7 @@ define stripped
 endef
 
 .PHONY: package install
-package: ## Write archives, .deb, .rpm and OCI images of PLATFORMS into dist/
+package: ## Write archives, .deb, .rpm and OCI images of PLATFORMS, and the libraries, into dist/; needs node and npm
 	$(call stripped,$(PLATFORMS))
 	rm -rf dist
 	$(PACK) -platforms '$(PLATFORMS)' -maintainer '$(MAINTAINER)' -dist dist
@@ -101,11 +101,15 @@ models: $(BIN)/onnx ## Run ONNX's own node tests, and check the Python that make
 $(BIN)/python:
 	micromamba create -q -y -p $(abspath $@) -c conda-forge python=3.11 grpcio python-flatbuffers pyarrow-core pandas polars pytest pip ruff=0.14 mypy=1.19
 
-.PHONY: python
-python: export TEST_BINARIES := $(abspath $(BIN))
+.PHONY: python clientsuite
+python clientsuite: export TEST_BINARIES := $(abspath $(BIN))
 python: build $(BIN)/python ## Check and test the Python library, and run its example from the wheel; needs micromamba
 	cd tools/python && PATH=$(abspath $(BIN))/python/bin:$$PATH && ruff check -n && ruff format -n --check && mypy --cache-dir=/dev/null && python -B -m pytest -q
 	TEST_PYTHON=$(abspath $(BIN))/python/bin/python $(TEST) -count=1 -run=TestTheWheel ./tools/pack
+
+clientsuite: build $(BIN)/python ## Drive the libraries for Go, TypeScript and Python through the faults of three nodes; needs micromamba, node and npm
+	cd tools/typescript && { test -d node_modules || npm ci --ignore-scripts --no-audit --no-fund; } && npm run --silent build
+	TEST_PYTHON=$(abspath $(BIN))/python/bin/python $(TEST) -count=1 ./tools/clientsuite
 
 $(BIN)/duckdb:
 	micromamba create -q -y -p $(abspath $@) -c conda-forge duckdb-cli
@@ -117,12 +121,13 @@ CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd
 race: ## Run the packages with goroutines of their own under the race detector
 	CGO_ENABLED=1 $(TEST) -race $(addprefix ./,$(CONCURRENT))
 
-generate: ## Write generated/ from spec/
+generate: ## Write generated/ and the frames of the libraries from spec/
 	go generate ./...
 
 toolchain: ## Install what generation needs below tools/toolchain, and check the rest
 	cd tools/toolchain && npm ci --ignore-scripts --no-audit --no-fund
 	@command -v capnp >/dev/null || { echo "capnp is missing: apt-get install capnproto"; exit 1; }
+	@command -v python3 >/dev/null || { echo "python3 is missing: apt-get install python3"; exit 1; }
 
 CHECKS ?= text tidy code vulnerabilities
 check: ## Wording, formatting, import rules and tidiness; vet and static analysis; known vulnerabilities

@@ -22,7 +22,7 @@ export function handleEnded(reason: wire.HandleEnd, cause?: wire.Failure): Nervi
   return failure('handle_ended', `the producer or consumer has ended: ${reason}`, cause && new NervixError(cause), { Reason: reason });
 }
 
-/** What producers and consumers share: a session with the owner of the step, which is opened again when it must be. */
+/** What producers and consumers share: a session of their own, which is opened again when it must be. */
 export abstract class Handle {
   /** What the server said at the latest opening: the fields, the credit and the largest batch. */
   terms!: wire.Opened;
@@ -75,17 +75,17 @@ export abstract class Handle {
   }
 
   private async open(signal: AbortSignal, again: () => Promise<boolean>): Promise<void> {
-    const contract = this.terms?.contract;
+    const former = this.terms && { contract: this.terms.contract, epoch: this.terms.epoch };
     for (;;) {
       try {
         const session = await this.connect(signal);
-        const answer = await session.ask({ ...this.opening, contract }, signal);
+        const answer = await session.ask({ ...this.opening, ...former }, signal);
         if (answer.is === 'Opened') return;
         this.owner = answer.is === 'Result' ? this.nodes.target(answer, session) : '';
         if (this.owner) session.drop();
         throw refusal(answer);
       } catch (error) {
-        if (!(passing(error) || (contract && has(error, 'domain_not_running'))) || !(await again())) throw error;
+        if (!(passing(error) || (former && has(error, 'domain_not_running'))) || !(await again())) throw error;
       }
     }
   }
