@@ -2,7 +2,9 @@ package frontend_test
 
 import (
 	"context"
+	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -43,4 +45,29 @@ func TestAHandleThatNoLinkCanCarryIsSentToItsOwner(t *testing.T) {
 	_, err := c.Producer(t.Context(), "entry", client.ProducerOptions{})
 	require.ErrorIs(t, err, failure.CodeTooManyLogs)
 	require.Empty(t, asked)
+}
+
+func TestAnOpenDoesNotWaitForALostOwner(t *testing.T) {
+	sessions, server := assemble(t, func(*command.Config) {})
+	c := connect(t, sessions)
+	for _, text := range []string{"CREATE DOMAIN d;", programs, "START;"} {
+		must(t, c, text)
+	}
+	var lost, givenUp atomic.Bool
+	server.Peers.Self = "n2"
+	server.Peers.Others = func() []forward.Node { return []forward.Node{{Name: "n1", Lost: lost.Load()}} }
+	server.Peers.Link = func(ctx context.Context, _ string, step handle.Step, client handle.Client) (handle.Handle, error) {
+		if givenUp.Load() {
+			return server.Handles.Open(step, client)
+		}
+		lost.Store(true)
+		<-ctx.Done()
+		givenUp.Store(true)
+		lost.Store(false)
+		return nil, &failure.StepUnavailable{Subject: step.String()}
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
+	defer cancel()
+	_, err := c.Producer(ctx, "entry", client.ProducerOptions{})
+	require.NoError(t, err)
 }

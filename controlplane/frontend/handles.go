@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"sync"
 
 	"nervix/controlplane/access"
 	"nervix/controlplane/planner"
@@ -15,6 +16,7 @@ import (
 	wire "nervix/generated/session"
 	"nervix/generated/statement"
 	"nervix/runtime/clientlink"
+	"nervix/runtime/clock"
 	"nervix/runtime/handle"
 )
 
@@ -67,7 +69,7 @@ func (s *Server) attach(ctx context.Context, step handle.Step, client handle.Cli
 	case s.Peers.lost(owner):
 		return nil, &failure.StepUnavailable{Subject: step.String()}
 	}
-	opened, err := s.Peers.Link(ctx, owner, step, client)
+	opened, err := s.link(ctx, owner, step, client)
 	if !clientlink.Unlinkable(err) {
 		return opened, err
 	}
@@ -75,6 +77,24 @@ func (s *Server) attach(ctx context.Context, step handle.Step, client handle.Cli
 		return nil, &failure.OwnerElsewhere{Node: owner, Address: address, Subject: step.String()}
 	}
 	return nil, &failure.StepUnavailable{Subject: step.String()}
+}
+
+// link gives an open up once its node is lost or has the step no more. The client would else wait out the deadline of
+// a dead node's link while the next owner runs.
+func (s *Server) link(ctx context.Context, owner string, step handle.Step, client handle.Client) (handle.Handle, error) {
+	var watching sync.WaitGroup
+	defer watching.Wait()
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	watching.Go(func() {
+		defer cancel()
+		for clock.Sleep(ctx, ownerPoll) {
+			if now, _ := s.ownerOf(step); now != owner || s.Peers.lost(owner) {
+				return
+			}
+		}
+	})
+	return s.Peers.Link(ctx, owner, step, client)
 }
 
 // ownerOf tells from the committed state which node runs a step, or why that takes no handle.
