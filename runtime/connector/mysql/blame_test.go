@@ -155,4 +155,11 @@ func (s subject) collapse(t *testing.T) {
 	sink = s.Open(t, tabletest.Target{Table: name, Columns: tabletest.Pair})
 	sink.Store("[4]", "[4]")
 	require.Contains(t, sink.Notices.List()[0].Text, "stores none")
+
+	name = s.Create(t, "k bigint, v bigint")
+	require.Empty(t, s.Durability(t, name))
+	s.Must(t, "SET GLOBAL innodb_flush_log_at_trx_commit = 0")
+	require.Contains(t, s.Durability(t, name), "innodb_flush_log_at_trx_commit is 0")
+	s.Must(t, "SET GLOBAL innodb_flush_log_at_trx_commit = 2; ALTER TABLE "+name+" ENGINE = MEMORY")
+	require.Contains(t, s.Durability(t, name), "the engine MEMORY")
 }

@@ -49,6 +49,8 @@ type database struct {
 	plan    *revision.MySQLSink
 	options table.Options
 	notices *connector.Notices
+	// acknowledged tells that sources rely on a commit, so notices hear of one that a crash undoes.
+	acknowledged bool
 
 	conn connection
 	// packet is the size of the largest statement that the server takes.
@@ -84,6 +86,7 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 		return nil, settings.Unusable("addr", "cannot be used", err)
 	}
 	d := &database{dialer: dialer, user: checked.User, plan: plan, options: options, notices: config.Notices, statement: newStatement(plan, config.Columns)}
+	d.acknowledged = config.Delivery.Mode != revision.AckModeNoAck
 	return table.NewSink(config, options, plan.Table, plan.MaxBatch, d), nil
 }
 
@@ -163,13 +166,22 @@ func (d *database) describe(ctx context.Context) (transactional bool, err error)
 	if space != "" {
 		within = string(appendLiteral(nil, []byte(space)))
 	}
-	engines, err := d.query(ctx, "SELECT DISTINCT e.transactions, e.engine FROM information_schema.tables t JOIN information_schema.engines e "+
+	engines, err := d.query(ctx, "SELECT DISTINCT e.transactions, e.engine, @@innodb_flush_log_at_trx_commit FROM information_schema.tables t JOIN information_schema.engines e "+
 		"ON e.engine = t.engine WHERE t.table_schema = "+within+" AND t.table_name = "+string(appendLiteral(nil, []byte(name))))
 	discards := ""
 	if len(engines) == 1 && engines[0][1] == "BLACKHOLE" {
 		discards = "table '" + d.plan.Table + "' has the engine BLACKHOLE, which confirms rows and stores none"
 	}
 	d.notices.Warn("engine", discards)
+	undone := ""
+	switch {
+	case !d.acknowledged || len(engines) != 1:
+	case engines[0][1] == "MEMORY":
+		undone = "table '" + d.plan.Table + "' has the engine MEMORY, so a restart of the server loses its acknowledged rows"
+	case engines[0][1] == "InnoDB" && engines[0][2] == "0":
+		undone = "innodb_flush_log_at_trx_commit is 0, so a crash of the server loses the last acknowledged rows"
+	}
+	d.notices.Warn("durability", undone)
 	d.defined, d.stale, d.transactional = defined, false, len(engines) == 1 && engines[0][0] == "YES"
 	return d.transactional, err
 }

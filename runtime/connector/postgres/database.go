@@ -30,7 +30,10 @@ type database struct {
 	config  *pgconn.Config
 	plan    *revision.PostgresSink
 	options table.Options
-	columns []column
+	// acknowledged tells that sources rely on a commit, so notices hear of one that a crash undoes.
+	acknowledged bool
+	notices      *connector.Notices
+	columns      []column
 	// keys are the columns that tell a repeated key; none unless conflicts update.
 	keys []int
 
@@ -72,7 +75,8 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 	if err != nil {
 		return nil, err
 	}
-	d := &database{config: settings, plan: plan, options: options, unwritten: map[string]bool{}}
+	d := &database{config: settings, plan: plan, options: options, notices: config.Notices, unwritten: map[string]bool{}}
+	d.acknowledged = config.Delivery.Mode != revision.AckModeNoAck
 	for i, field := range config.Columns {
 		d.columns = append(d.columns, column{name: field.Name, form: table.Form{Documents: field.Document}})
 		if plan.Conflict != nil && plan.Conflict.Update && slices.Contains(plan.Conflict.Columns, field.Name) {

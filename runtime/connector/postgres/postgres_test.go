@@ -40,8 +40,18 @@ func TestAgainstTheServer(t *testing.T) {
 	t.Run("a host that only reads is passed over", s.readOnlyHost)
 	t.Run("a refused login shows its message", s.refusedByAPooler)
 	t.Run("sslrootcert=system", s.systemAuthorities)
+	t.Run("a commit that a crash undoes is told", s.durability)
 	t.Run("large rows", s.large)
 	t.Run("sslmode", s.sslmode)
+}
+
+func (s subject) durability(t *testing.T) {
+	name := s.Create(t, "k bigint, v bigint")
+	require.Empty(t, s.Durability(t, name))
+	hasty := s.URL(s.Address) + map[bool]string{true: "&", false: "?"}[strings.Contains(s.URL(s.Address), "?")] + "options=-c%20synchronous_commit%3Doff"
+	require.Contains(t, s.Durability(t, name, revision.Setting{Key: "addr", Value: hasty}), "synchronous_commit is off")
+	s.Must(t, "ALTER TABLE "+name+" SET UNLOGGED")
+	require.Contains(t, s.Durability(t, name), "is UNLOGGED")
 }
 
 func (s subject) unknownName(t *testing.T) {

@@ -20,6 +20,7 @@ import (
 
 // Target is what an emitter says about its table.
 type Target struct {
+	Delivery revision.Delivery
 	Table    string
 	Conflict *revision.Conflict
 	// MaxBatch is 1000 if it is 0.
@@ -74,7 +75,9 @@ func (s *Subject) Config(target Target) connector.SinkConfig {
 		target.MaxBatch = 1000
 	}
 	settings := append([]revision.Setting{{Key: "addr", Value: s.URL(s.Address)}}, target.Settings...)
-	return connector.SinkConfig{Domain: "d", Emitter: "e", Sink: s.Plan(target), Columns: target.Columns, Client: &revision.Client{Name: "c", Settings: settings}}
+	return connector.SinkConfig{
+		Domain: "d", Emitter: "e", Sink: s.Plan(target), Columns: target.Columns, Delivery: target.Delivery, Client: &revision.Client{Name: "c", Settings: settings},
+	}
 }
 
 // Open opens a sink that lasts as long as the test.

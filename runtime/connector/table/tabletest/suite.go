@@ -128,6 +128,13 @@ func (s *Subject) skipped(t *testing.T) {
 	require.Equal(t, "4", sink.standing("skipped rows"))
 }
 
+// Durability stores a row of Pair under MODE ACK, and returns the warning that a crash would lose it; empty without one.
+func (s *Subject) Durability(t *testing.T, name string, settings ...revision.Setting) string {
+	sink := s.Open(t, Target{Table: name, Columns: Pair, Settings: settings, Delivery: revision.Delivery{Mode: revision.AckModeSequential}})
+	sink.Store("[1]", "[1]")
+	return sink.standing("durability")
+}
+
 // standing returns the text of the fact or warning about a subject; empty without one.
 func (s *Sink) standing(subject string) string {
 	for _, notice := range s.Notices.List() {
