@@ -170,3 +170,12 @@ func TestNumbersThatMayBeVersionsAreTold(t *testing.T) {
 		},
 	})
 }
+
+func TestTwoEntriesOfAnAccessLogInOneLineFail(t *testing.T) {
+	const entry = `10.0.0.1 - - [01/Mar/2026:10:00:00 +0000] "GET /a HTTP/1.1" 200 5 "-" "c"`
+	count := flags("--set", "n = count(*)")
+	try(t, map[string]trial{
+		"joined":  {"a.log", strings.Repeat(entry+" / ", 3) + entry + entry, count, 1, `{"n":3}`, []string{"line 4", "the line has two entries"}},
+		"a trace": {"a.log", entry + ` [id 7] "x"`, count, 0, `{"n":1}`, nil},
+	})
+}

@@ -3,6 +3,7 @@ package datafile
 import (
 	"bytes"
 	"net/netip"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -53,8 +54,10 @@ func (in *Input) accessTable() *textTable {
 }
 
 var (
-	space        = []byte(" ")
-	errNoRequest = &failure.MalformedPayload{Format: "access log", Reason: `expected: host ident user [time] "request" status bytes`}
+	space         = []byte(" ")
+	errNoRequest  = &failure.MalformedPayload{Format: "access log", Reason: `expected: host ident user [time] "request" status bytes`}
+	errTwoEntries = &failure.MalformedPayload{Format: "access log", Reason: "the line has two entries, as where files are joined without a line end"}
+	furtherEntry  = regexp.MustCompile(` \[\d\d/\w{3}/\d{4}:[^]]*\] "`)
 )
 
 func (a *accessLog) scan(text []byte, ended bool, to []cell) ([]cell, int, error) {
@@ -94,6 +97,9 @@ func (a *accessLog) scan(text []byte, ended bool, to []cell) ([]cell, int, error
 		if inner, is := bytes.CutPrefix(rest, []byte(` "`)); is {
 			agent, rest = a.quoted(inner)
 		}
+	}
+	if bytes.Contains(rest, []byte(`] "`)) && furtherEntry.Match(rest) {
+		return to, size, errTwoEntries
 	}
 	for _, value := range [...][]byte{host, client, user, front[bracket+2:], method, path, protocol, status, sent, referrer, agent, bytes.TrimSpace(rest), prefix} {
 		if string(value) == "-" {
