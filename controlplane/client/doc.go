@@ -4,7 +4,7 @@
 // while an outcome is uncertain, the selected domain, the re-attachment of a transaction, row
 // subscriptions with their flow control, and the text form of rows for people.
 //
-// A Producer or Consumer has a session of its own on the node that owns its step, so that an election does not
+// A Producer or Consumer has a session of its own that follows no leader, so that an election does not
 // disturb it. It opens itself again after a move, a stop or a lost session, while its contract is the same.
 //
 // It never decides the outcome of a command (CC-040), never mints a second reference for one
