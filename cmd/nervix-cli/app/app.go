@@ -73,6 +73,8 @@ type application struct {
 	printer  *output.Printer
 	// oneRun is the flag --one-run of subscribe.
 	oneRun bool
+	// handlesOnly leaves USE out, for which a user of REQUIRE USER has no right.
+	handlesOnly bool
 	// secrets is the flag --secrets-dir of the commands that run a graph themselves.
 	secrets string
 	// parameters are the values of --param.

@@ -50,7 +50,7 @@ func (a *application) dial(ctx context.Context) (*client.Client, error) {
 	if err != nil {
 		return nil, output.Because("", err)
 	}
-	if a.settings.Domain == "" {
+	if a.settings.Domain == "" || a.handlesOnly {
 		return c, nil
 	}
 	result, err := c.SelectDomain(ctx, strings.ToLower(a.settings.Domain))
@@ -68,6 +68,9 @@ func (a *application) authenticate(ctx context.Context, password string) (_ *cli
 	config := client.Config{
 		Address: a.settings.Address, User: a.settings.User, Password: password, Name: "nervix-cli " + a.Version,
 		ConnectTimeout: a.settings.ConnectTimeout, OnNotice: a.printer.Notice, OneRun: a.oneRun,
+	}
+	if a.handlesOnly {
+		config.Domain = strings.ToLower(a.settings.Domain)
 	}
 	files := client.TLSFiles{
 		CA: a.settings.TLSCaFile, Certificate: a.settings.TLSCertFile, Key: a.settings.TLSKeyFile, ServerName: a.settings.TLSServerName,

@@ -30,6 +30,7 @@ func (a *application) consumeCommand() *cobra.Command {
 			if wanted.count < 0 || wanted.timeout < 0 {
 				return misuse("--count and --timeout must not be negative")
 			}
+			a.handlesOnly = true
 			return a.receive(c.Context(), wanted, func(ctx context.Context, c *client.Client, _ *runner.Runner, received *int) error {
 				return a.consume(ctx, c, strings.ToLower(args[0]), wanted.count, received)
 			})

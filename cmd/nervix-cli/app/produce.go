@@ -25,7 +25,7 @@ With --log it numbers the rows from 0, and sends again what has failed or is not
 Windows and other state count such a row once, also when the whole command is repeated.
 So a name must always go with the same input. It ends at a record that cannot be sent.
 
-Exit codes: 0 all rows are completed; 1 some records failed, and the others are completed, or
+Exit codes: 0 all rows are completed; 1 some records failed, and without --log the others are completed, or
 the producer was refused; 5 the outcome of some rows is not known; 130 interrupted.`
 
 // producing is one run of produce.
@@ -37,8 +37,8 @@ type producing struct {
 	// sent are the batches whose outcomes were not looked at, oldest first.
 	sent []sentBatch
 	// shown is the most failures that are printed.
-	shown, printed    int
-	completed, failed int
+	shown, printed             int
+	completed, failed, unknown int
 }
 
 type sentBatch struct {
@@ -70,6 +70,7 @@ func (a *application) produceCommand() *cobra.Command {
 			} else if len(files) == 0 {
 				files = []string{datafile.Standard}
 			}
+			a.handlesOnly = true
 			ctx, stop := a.Interruptible(c.Context())
 			defer stop()
 			return a.connected(ctx, func(ctx context.Context, c *client.Client, _ *runner.Runner) error {
@@ -103,11 +104,17 @@ func (p *producing) run(ctx context.Context, c *client.Client, ingestor string, 
 		}
 	}
 	p.printer.Remark(fmt.Sprintf("%d row(s) completed", p.completed))
+	if p.unknown > 0 {
+		p.printer.Remark(fmt.Sprintf("%d row(s) have no known outcome, and may still arrive", p.unknown))
+	}
 	switch {
 	case err != nil && ctx.Err() != nil:
 		return ended(output.ExitInterrupted)
 	case err != nil:
 		return output.Because("", err)
+	case p.halted():
+		p.printer.Remark("a log has no holes, so the rest was not sent; mend the record, and run the command again")
+		return ended(1)
 	case p.failed > 0:
 		return &failure.RecordsFailed{Count: p.failed}
 	}
@@ -170,6 +177,9 @@ func (p *producing) await(ctx context.Context, left int) error {
 			p.fail(oldest.file, len(outcome.Rows), outcome.Cause)
 			oldest.rows -= len(outcome.Rows)
 		} else if err != nil {
+			if !is || outcome.Outcome != wire.BatchOutcomeNotAdmitted {
+				p.unknown += oldest.rows
+			}
 			return err
 		}
 		p.completed += oldest.rows
