@@ -6,6 +6,7 @@ No message holds a value, since a field may be sensitive. Those of pyarrow do, s
 import datetime
 import math
 import numbers
+import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, Protocol, TypeAlias
 
@@ -35,6 +36,8 @@ class _Unfit(Exception):
 
 def gather(data: Data) -> Any:
     """Returns all rows, as a table or as a list."""
+    if (pandas := sys.modules.get("pandas")) is not None and isinstance(data, pandas.DataFrame):
+        data = _of_pandas(pandas, data)
     if hasattr(data, "__arrow_c_stream__"):
         try:
             return pa.RecordBatchReader.from_stream(data).read_all()
@@ -44,6 +47,19 @@ def gather(data: Data) -> Any:
     if not all(isinstance(row, Mapping) for row in found):
         raise TypeError("rows must be a list of dicts, or have __arrow_c_stream__")
     return found
+
+
+def _of_pandas(pandas: Any, frame: Any) -> Any:
+    """Returns the frame or its rows, such that pyarrow changes nothing.
+
+    It would leave out a named index of evenly spaced numbers, and give one type to the objects of a column.
+    """
+    if named := [name for name in frame.index.names if name is not None and name not in frame.columns]:
+        frame = frame.reset_index(level=named)
+    kinds = {pandas.api.types.infer_dtype(column) for _, column in frame.items() if column.dtype == object}
+    if kinds <= {"empty", "string", "boolean", "integer", "floating"} or not frame.columns.is_unique:
+        return frame
+    return frame.astype(object).where(frame.notna(), None).to_dict("records")
 
 
 def conform(data: Any, schema: pa.Schema) -> pa.Table:

@@ -62,6 +62,16 @@ def test_extremes_numpy_and_nanoseconds(ends):
     assert batch.rows()[0]["at"] == datetime.datetime(1999, 12, 31, 23, 59, 59, 123456, tzinfo=datetime.UTC)
 
 
+def test_pandas_keeps_a_named_index_and_mixed_objects(ends):
+    assert [row["id"] for row in passed(ends, pd.DataFrame({"exact": [1.5] * 3}, index=pd.RangeIndex(7, 10, name="id")), 3)[0].rows()] == [7, 8, 9]
+    times = [pd.Timestamp("2026-01-01 12:00:00.123456789", tz=zone) for zone in ("UTC", "Europe/Berlin")]
+    [batch] = passed(ends, pd.DataFrame({"id": [1, 2, 3], "at": [*times, None]}), 3)
+    assert batch.record["at"].cast(pa.int64()).to_pylist() == [times[0].value, times[1].value, None]
+    for name, values in ("at", [times[0], datetime.datetime(2026, 1, 1)]), ("at", [times[0], 1767268800]), ("exact", [0.5, True]):
+        with pytest.raises(nervix.BatchError, match=f"field '{name}' of row 1"):
+            ends[0].submit(pd.DataFrame({"id": [1, 2], name: values}))
+
+
 def test_columns_of_nulls_and_no_rows(ends):
     assert passed(ends, pl.DataFrame({"id": [1], "name": [None]}), 1)[0].rows() == [dict.fromkeys(FULL) | {"id": 1}]
     for nothing in [], pa.table({"id": []}), pd.DataFrame():
