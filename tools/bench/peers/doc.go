@@ -41,6 +41,11 @@
 // and in ONNX Runtime on one thread. Neither side decodes records. The command fails when the results differ, or
 // when Nervix takes more CPU time.
 //
+// # Programs
+//
+// The rows whose names begin with arrow (arrow.go) send and take batches with the Go library. Each stands beside a row
+// of JSON lines over HTTP with as many records in a post.
+//
 // # Against a commit
 //
 // With -base no peer runs. The commit is built below the folder of the programs, and each row runs in
