@@ -2,6 +2,7 @@ package client
 
 import (
 	"context"
+	"errors"
 	"iter"
 	"slices"
 	"strings"
@@ -23,8 +24,16 @@ type ConsumerOptions = HandleOptions
 type Consumer struct {
 	handle
 	// arrived holds the attempts of the present opening that nobody has read.
-	arrived []*wire.Output
+	arrived []unread
 }
+
+type unread struct {
+	*wire.Output
+	at time.Time
+}
+
+// waitedParts tells how long a batch may lie unread without a renewal: the ACK TIMEOUT divided by it.
+const waitedParts = 8
 
 // Batch is one attempt to deliver rows of one relay and branch.
 type Batch struct {
@@ -61,23 +70,35 @@ func (c *Client) Consumer(ctx context.Context, emitter string, options ConsumerO
 }
 
 // Next waits for a batch. It fails with the error of the context, or with why the consumer has ended for good.
+//
+// The ACK TIMEOUT starts again for a batch that has lain unread. A slow consumer would else get only batches whose time
+// is nearly over, and none of its work would count.
 func (c *Consumer) Next(ctx context.Context) (*Batch, error) {
+	for {
+		batch, aged, err := c.oldest(ctx)
+		if !aged || !errors.Is(batch.Working(ctx), failure.CodeStaleAttempt) {
+			return batch, err
+		}
+	}
+}
+
+func (c *Consumer) oldest(ctx context.Context) (_ *Batch, aged bool, _ error) {
 	c.mu.Lock()
 	if err := c.await(ctx, func() bool { return len(c.arrived) > 0 }); err != nil {
 		c.mu.Unlock()
-		return nil, err
+		return nil, false, err
 	}
 	output, over := c.arrived[0], c.over
-	c.arrived = slices.Delete(c.arrived, 0, 1)
+	c.arrived, aged = slices.Delete(c.arrived, 0, 1), time.Since(output.at) > time.Duration(c.terms.AckTimeoutNanos/waitedParts)
 	c.mu.Unlock()
 	record, err := arrowipc.Decode(output.Arrow)
 	if err != nil {
-		return nil, (&failure.MalformedFrame{Reason: "the rows of an output"}).WithCause(err)
+		return nil, false, (&failure.MalformedFrame{Reason: "the rows of an output"}).WithCause(err)
 	}
 	return &Batch{
 		Record: record, ID: output.Batch, Tries: int(output.Tries), Relay: output.Relay, Branch: output.Branch, Time: time.Unix(0, output.UnixNanos).UTC(),
 		over: over, handle: output.Handle, attempt: output.Attempt,
-	}, nil
+	}, aged, nil
 }
 
 // Batches iterates until the consumer or the context ends; the last pair holds the error that Next gave.
@@ -101,7 +122,7 @@ func (c *Consumer) event(_ uint64, report wire.Report) {
 		return
 	}
 	// An earlier attempt of the same batch is revoked. So is the oldest one when more have come than the credit allows.
-	c.arrived = append(slices.DeleteFunc(c.arrived, func(other *wire.Output) bool { return other.Batch == output.Batch }), output)
+	c.arrived = append(slices.DeleteFunc(c.arrived, func(other unread) bool { return other.Batch == output.Batch }), unread{output, time.Now()})
 	bytes := uint64(0)
 	for _, waiting := range c.arrived {
 		bytes += uint64(len(waiting.Arrow))

@@ -29,6 +29,7 @@
 //	cut                  breaks every connection of the drivers
 //	kill NODE            ends a node without warning, until the next case
 //	stop NODE            does so as an operator would
+//	work DURATION        lets so much time pass, as a slow program does
 //	impostor             connects to a server with a foreign certificate
 //	take CONSUMER        goes on receiving and acknowledging
 //	load PRODUCER        goes on submitting the numbers from 0, as far as its credit allows

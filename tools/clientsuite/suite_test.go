@@ -159,6 +159,10 @@ func (c *scene) step(line string) {
 		require.NoError(c.t, c.Node(words[1]).Kill())
 	case "stop":
 		require.NoError(c.t, c.Node(words[1]).Stop())
+	case "work":
+		span, err := time.ParseDuration(words[1])
+		require.NoError(c.t, err)
+		<-time.After(span) // the timers of servers and libraries are what is tested
 	case "impostor":
 		c.impostor()
 	default:

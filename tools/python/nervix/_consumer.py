@@ -1,5 +1,6 @@
 """Takes batches of an emitter TO CLIENT, and settles them."""
 
+import time
 from typing import Any, Self
 
 import pyarrow as pa
@@ -11,6 +12,8 @@ from ._handle import Handle, HandleEnded
 from ._nodes import Deadline, Nodes
 
 _LONGEST_REASON = 1024
+# A batch may lie unread without a renewal for the ACK TIMEOUT divided by this.
+_WAITED_PARTS = 8
 
 
 class StaleAttempt(Error):
@@ -79,19 +82,36 @@ class Consumer(Handle):
 
     def __init__(self, nodes: Nodes, opening: wire.OpenProducer | wire.OpenConsumer) -> None:
         super().__init__(nodes, opening)
-        self._arrived: list[wire.Output] = []
-        """The attempts of the present opening that nobody has read."""
+        self._arrived: list[tuple[wire.Output, int]] = []
+        """The attempts of the present opening that nobody has read, with the times of their arrival."""
 
     def receive(self, timeout: float | None = None) -> Batch:
-        """Waits for a batch. It raises TimeoutError, or why the consumer has ended for good."""
+        """Waits for a batch. It raises TimeoutError, or why the consumer has ended for good.
+
+        The ACK TIMEOUT starts again for a batch that has lain unread, or no work of a slow consumer would count.
+        """
+        deadline = Deadline(timeout)
+        while True:
+            batch, aged = self._oldest(deadline)
+            try:
+                if aged:
+                    batch.working(timeout=deadline.left())
+            except StaleAttempt:
+                continue
+            except TimeoutError:
+                pass  # the verdict is on its way
+            return batch
+
+    def _oldest(self, deadline: Deadline) -> tuple[Batch, bool]:
         with self._changed:
-            self._await(lambda: self._arrived, Deadline(timeout))
+            self._await(lambda: self._arrived, deadline)
             if self._error is not None:
                 raise self._error.with_traceback(None)
             if self._over is None or not self._arrived:
                 raise TimeoutError("no batch has come in time")
-            over, output = self._over, self._arrived.pop(0)
-        return Batch(over, output)
+            over, (output, at) = self._over, self._arrived.pop(0)
+            aged = time.monotonic_ns() - at > self._terms.ack_timeout_nanos // _WAITED_PARTS
+        return Batch(over, output), aged
 
     def close(self, *, timeout: float | None = None) -> None:
         """Ends the consumer. What it has not settled goes to others."""
@@ -119,10 +139,10 @@ class Consumer(Handle):
         if not isinstance(output, wire.Output):
             return
         # An earlier attempt of the same batch is revoked. So is the oldest one when more have come than the credit allows.
-        self._arrived = [*(other for other in self._arrived if other.batch != output.batch), output]
-        size = sum(len(waiting.arrow) for waiting in self._arrived)
+        self._arrived = [*(other for other in self._arrived if other[0].batch != output.batch), (output, time.monotonic_ns())]
+        size = sum(len(waiting.arrow) for waiting, _ in self._arrived)
         while len(self._arrived) > 1 and (len(self._arrived) > self._terms.batches or size > self._terms.bytes):
-            size -= len(self._arrived.pop(0).arrow)
+            size -= len(self._arrived.pop(0)[0].arrow)
 
     def _detached(self, lost: Error | None) -> None:
         self._arrived = []

@@ -7,6 +7,8 @@ import type * as wire from './wire.js';
 
 /** The limit of Settle.reason in bytes. */
 const longestReason = 1024;
+/** A batch may lie unread without a renewal for the ACK TIMEOUT divided by this. */
+const waitedParts = 8;
 
 /**
  * One attempt to deliver rows of one relay and branch. A verdict throws stale_attempt if the batch was taken away
@@ -74,16 +76,25 @@ export class Batch<T = Row> extends Rows<T> {
 /** Takes batches of an emitter TO CLIENT. Receiving is not acknowledging: a batch that is not settled comes again, here or elsewhere. */
 export class Consumer<T = Row> extends Handle implements AsyncIterable<Batch<T>> {
   /** The attempts of the present opening that nobody has read. */
-  private arrived: wire.Output[] = [];
+  private arrived: (wire.Output & { at: number })[] = [];
 
-  /** Waits for a batch. It throws why the consumer has ended for good. */
+  /**
+   * Waits for a batch. It throws why the consumer has ended for good. The ACK TIMEOUT starts again for a batch that has
+   * lain unread, or no work of a slow consumer would count.
+   */
   async receive({ signal }: WaitOptions = {}): Promise<Batch<T>> {
     for (;;) {
       signal?.throwIfAborted();
       if (this.ended) throw this.ended;
       const output = this.arrived.shift();
-      if (output) return new Batch(this.over!, output);
-      await this.changes.until(() => this.arrived.length || this.ended, signal);
+      if (!output) {
+        await this.changes.until(() => this.arrived.length || this.ended, signal);
+        continue;
+      }
+      const batch = new Batch<T>(this.over!, output);
+      if (performance.now() - output.at <= Number(this.terms.ackTimeoutNanos) / 1e6 / waitedParts) return batch;
+      // After an abort the verdict is on its way, and the batch must not be dropped.
+      if (await batch.working({ signal }).then(() => true, () => signal?.aborted)) return batch;
     }
   }
 
@@ -106,7 +117,7 @@ export class Consumer<T = Row> extends Handle implements AsyncIterable<Batch<T>>
   protected event({ report }: wire.Event): void {
     if (report.is !== 'Output') return;
     // An earlier attempt of the same batch is revoked. So is the oldest one when more have come than the credit allows.
-    const arrived = (this.arrived = [...this.arrived.filter((other) => other.batch !== report.batch), report]);
+    const arrived = (this.arrived = [...this.arrived.filter((other) => other.batch !== report.batch), { ...report, at: performance.now() }]);
     let bytes = arrived.reduce((sum, output) => sum + output.arrow.length, 0);
     while (arrived.length > 1 && (arrived.length > this.terms.batches || bytes > this.terms.bytes)) bytes -= arrived.shift()!.arrow.length;
   }

@@ -41,7 +41,7 @@ export function streamOf(rows: readonly object[] | Table, schema: Schema): Uint8
   if ('numRows' in rows) return tableToIPC(rows, { format: 'stream' })!;
   const names = new Set(schema.fields.map((field) => field.name));
   for (const [index, row] of rows.entries()) {
-    if (typeof row !== 'object' || row === null) throw failure('invalid_row', `row ${index} is no object`, undefined, { Row: String(index) });
+    if (Object.prototype.toString.call(row) !== '[object Object]') throw failure('invalid_row', `row ${index} is no plain object`, undefined, { Row: String(index) });
     for (const name of Object.keys(row)) if (!names.has(name)) throw invalid(index, name, 'the schema has no such field');
   }
   return tableToIPC(new Table(schema, schema.fields.map((field) => columnOf(rows as Row[], field))), { format: 'stream' })!;
