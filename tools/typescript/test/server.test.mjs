@@ -201,8 +201,8 @@ for (const [transport, { connect, newReference, BatchError }] of Object.entries(
       const [producer, consumer] = [await client.producer('entry', { log: 'l', offset: 5, batches: 1 }), await client.consumer('taken')];
       const sent = [producer.send([{ n: 1 }]), producer.send([{ n: 2 }], brief()), producer.send([{ n: 3 }, { n: 4 }])];
       await assert.rejects(sent.splice(1, 1)[0], { outcome: 'NotAdmitted', code: 'aborted' });
-      for (const n of [null, 5]) await assert.rejects(producer.send([{ n }]), { outcome: 'NotAdmitted', code: 'invalid_row' });
       for (const row of [new Map(), Promise.resolve()]) await assert.rejects(producer.send([row]), /is no plain object/);
+      for (const n of [null, 5]) await assert.rejects(producer.send([{ n }]), { outcome: 'NotAdmitted', code: 'invalid_row' });
       for (const rows of [[1], [3, 4]]) await (await takes(consumer, ...rows)).ack();
       await Promise.all(sent);
       assert.equal(producer.offset, 8n);
