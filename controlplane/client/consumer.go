@@ -32,7 +32,7 @@ type unread struct {
 	at time.Time
 }
 
-// waitedParts tells how long a batch may lie unread without a renewal: the ACK TIMEOUT divided by it.
+// A batch that has lain unread for longer than ACK TIMEOUT / waitedParts gets the verdict Working before it is handed out.
 const waitedParts = 8
 
 // Batch is one attempt to deliver rows of one relay and branch.

@@ -12,7 +12,7 @@ type rowOfSums struct {
 	line, row, rows int
 	// labels are those of the last rows. One that comes again is a value like any other, unless it names a subtotal.
 	labels []string
-	// opening is such a label of the first row, until another row has it too. openingLine is its line.
+	// opening is the label of the first row if it names a sum, and no other row has it. openingLine is its line.
 	opening     string
 	openingLine int
 	// blanks counts the rows whose first cell is empty. bareLine is the line of the latest row, if it is one of them

@@ -12,7 +12,7 @@ from ._handle import Handle, HandleEnded
 from ._nodes import Deadline, Nodes
 
 _LONGEST_REASON = 1024
-# A batch may lie unread without a renewal for the ACK TIMEOUT divided by this.
+# A batch that has lain unread for longer than ACK TIMEOUT / _WAITED_PARTS gets the verdict Working before it is handed out.
 _WAITED_PARTS = 8
 
 

@@ -7,7 +7,7 @@ import type * as wire from './wire.js';
 
 /** The limit of Settle.reason in bytes. */
 const longestReason = 1024;
-/** A batch may lie unread without a renewal for the ACK TIMEOUT divided by this. */
+/** A batch that has lain unread for longer than ACK TIMEOUT / waitedParts gets the verdict Working before it is handed out. */
 const waitedParts = 8;
 
 /**
