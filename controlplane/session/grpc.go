@@ -111,7 +111,9 @@ type grpcStream struct {
 
 func (g grpcStream) Context() context.Context { return g.above.Context() }
 
-func (g grpcStream) Send(frame []byte) error { return g.above.SendMsg(&frames.Frame{Bytes: frame}) }
+func (g grpcStream) Send(head, tail []byte) error {
+	return g.above.SendMsg(&frames.Frame{Bytes: head, Tail: tail})
+}
 
 func (g grpcStream) Expect(limit int) (int, error) {
 	var header [5]byte

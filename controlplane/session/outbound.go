@@ -58,12 +58,16 @@ type outgoing struct {
 	sending func()
 }
 
-// bytes returns the frame of the event.
-func (e outgoing) bytes(o *outbound) ([]byte, error) {
+// bytes returns the frame of the event. The batch for a consumer is its tail, and is not copied.
+func (e outgoing) bytes(o *outbound) (head, tail []byte, err error) {
 	if e.frame != nil {
-		return e.frame, nil
+		return e.frame, nil, nil
 	}
-	return o.encode(0, e.report)
+	if output, is := e.report.(*wire.Output); is {
+		tail = output.Arrow
+	}
+	head, err = wire.EncodeHead(&wire.Frame{Body: &wire.Event{Report: e.report}}, tail, o.limits)
+	return head, tail, err
 }
 
 func newOutbound(config *Config, limits wire.Limits, rows *budget.Account) *outbound {

@@ -78,13 +78,13 @@ func (p *passage) run(opening *message.PipeOpening, login []byte) error {
 		return s.refuse(p.client, typedOr(context.Cause(ctx), err))
 	}
 	p.pipe = newPipe(ctx, line)
-	_ = p.pipe.Send(login) // The answer tells of a line that has ended.
+	_ = p.pipe.Send(login, nil) // The answer tells of a line that has ended.
 	answer, report, err := p.greeting()
 	if err != nil {
 		return s.refuse(p.client, p.fault(err))
 	}
 	deadline.Stop()
-	_ = p.client.Send(answer) // A client that is gone shows in the first read.
+	_ = p.client.Send(answer, nil) // A client that is gone shows in the first read.
 	welcome, welcomed := report.(*wire.Welcome)
 	if !welcomed {
 		return &failure.RemoteRejected{Subject: "the session"}
@@ -159,7 +159,7 @@ func (p *passage) move(from, to stream, limit int) error {
 		}
 		p.server.requests.Add(int64(most))
 		frame, err := from.Receive(most)
-		sent := err == nil && to.Send(frame) == nil
+		sent := err == nil && to.Send(frame, nil) == nil
 		p.server.requests.Add(-int64(most))
 		if !sent {
 			return err

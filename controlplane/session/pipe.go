@@ -5,6 +5,7 @@ import (
 	"io"
 	"net"
 	"net/netip"
+	"slices"
 
 	"nervix/generated/failure"
 	"nervix/generated/message"
@@ -98,7 +99,8 @@ func (p *pipe) read() error {
 
 func (p *pipe) Context() context.Context { return p.ctx }
 
-func (p *pipe) Send(frame []byte) error {
+func (p *pipe) Send(head, tail []byte) error {
+	frame := append(slices.Clip(head), tail...)
 	for rest := frame; ; {
 		select {
 		case p.sent <- struct{}{}:

@@ -179,6 +179,6 @@ func (s *Server) refuse(stream stream, err error) error {
 // sendLast sends the last event of a stream that has no session on this node.
 func (s *Server) sendLast(stream stream, report wire.Report) {
 	if frame, err := wire.Encode(&wire.Frame{Body: &wire.Event{Report: report}}, s.limits); err == nil {
-		_ = stream.Send(frame) // the client may be gone
+		_ = stream.Send(frame, nil) // the client may be gone
 	}
 }

@@ -98,7 +98,7 @@ func (s *session) run(welcome []byte) error {
 
 // send writes events to the stream until the last one, or until the stream breaks.
 func (s *session) send(welcome []byte) {
-	if s.stream.Send(welcome) != nil {
+	if s.stream.Send(welcome, nil) != nil {
 		s.leave(ending{})
 		return
 	}
@@ -120,13 +120,13 @@ func (s *session) send(welcome []byte) {
 		if event.sending != nil {
 			event.sending()
 		}
-		frame, err := event.bytes(s.out)
+		head, tail, err := event.bytes(s.out)
 		if err != nil {
 			// Every report is bounded before it is queued, so this is a defect of the server.
 			s.leave(ending{bye: wire.Bye{Reason: wire.ByeReasonFailed, Failure: firstFailure(err)}})
 			continue
 		}
-		if s.stream.Send(frame) != nil {
+		if s.stream.Send(head, tail) != nil {
 			s.leave(ending{})
 			return
 		}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"net/http"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -60,8 +61,8 @@ func acceptSocket(w http.ResponseWriter, r *http.Request, over *link) (*socket, 
 
 func (k *socket) Context() context.Context { return k.ctx }
 
-func (k *socket) Send(frame []byte) error {
-	return k.outcome(k.conn.Write(context.Background(), websocket.MessageBinary, frame))
+func (k *socket) Send(head, tail []byte) error {
+	return k.outcome(k.conn.Write(context.Background(), websocket.MessageBinary, append(slices.Clip(head), tail...)))
 }
 
 func (k *socket) Expect(limit int) (int, error) {

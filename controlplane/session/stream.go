@@ -15,8 +15,8 @@ import (
 type stream interface {
 	// Context ends with the stream.
 	Context() context.Context
-	// Send takes a frame, which must not change any more.
-	Send(frame []byte) error
+	// Send takes a frame in two parts, of which tail may be empty. They must not change any more.
+	Send(head, tail []byte) error
 	// Expect waits for the next frame and returns the most bytes that it can have, which is within the limit. The bytes of a
 	// large frame stay at the client until Receive, so that the server can make room first.
 	Expect(limit int) (most int, _ error)

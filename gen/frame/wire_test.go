@@ -115,6 +115,27 @@ func TestRandomFramesSurvive(t *testing.T) {
 	})
 }
 
+func TestAHeadAndItsTailAreTheFrame(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		output := &wire.Output{
+			Relay: rapid.StringN(0, 9, 40).Draw(t, "relay"), Branch: rapid.SliceOfN(rapid.Byte(), 1, 9).Draw(t, "branch"),
+			Arrow: rapid.SliceOfN(rapid.Byte(), 1, 99).Draw(t, "arrow"),
+		}
+		frame := &wire.Frame{Body: &wire.Event{Report: output}}
+		head, err := wire.EncodeHead(frame, output.Arrow, testLimits)
+		require.NoError(t, err)
+		whole := append(head, output.Arrow...)
+		decoded, err := wire.Decode(whole, testLimits)
+		require.NoError(t, err)
+		require.Equal(t, frame, decoded)
+
+		tight := testLimits
+		tight.Bytes = len(whole) - 1
+		_, err = wire.EncodeHead(frame, output.Arrow, tight)
+		require.Equal(t, &wire.MalformedError{Problem: wire.ProblemSize}, err)
+	})
+}
+
 func tooLong(failures []wire.Failure) bool {
 	for _, f := range failures {
 		if len(f.Code) > 256 || len(f.Path) > 4096 || tooLong(f.Causes) {

@@ -18,9 +18,14 @@ func Decode(frame []byte, limits Limits) (*Frame, error) {
 
 // Encode gives the bytes of a frame. What a receiver with the same limits would refuse is
 // refused here, with the same *MalformedError, and so is what its release has no form for.
-func Encode(value *Frame, limits Limits) ([]byte, error) {
+func Encode(value *Frame, limits Limits) ([]byte, error) { return EncodeHead(value, nil, limits) }
+
+// EncodeHead is Encode without a copy of tail, which is empty or a byte vector of the value: the frame is the result
+// followed by tail. Only the limit of the frame bounds tail, not that of its field.
+func EncodeHead(value *Frame, tail []byte, limits Limits) ([]byte, error) {
 	p := takePacker(limits)
 	defer p.release()
+	p.leaveOut(tail)
 	p.FinishWithFileIdentifier(p.packFrame(value), []byte(Identifier))
 	if p.left < 0 {
 		return nil, &MalformedError{Problem: ProblemSize}
@@ -32,7 +37,7 @@ func Encode(value *Frame, limits Limits) ([]byte, error) {
 	if err := Verify(frame, limits); err != nil {
 		return nil, err
 	}
-	return append([]byte(nil), frame...), nil
+	return p.head(frame)
 }
 
 // Unpack copies the table into a value.

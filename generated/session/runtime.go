@@ -397,6 +397,9 @@ type packer struct {
 	limits  Limits
 	left    int
 	refused error
+	// tail is the byte vector that follows the frame's head, and tailAt the place of its length.
+	tail   []byte
+	tailAt flatbuffers.UOffsetT
 }
 
 // packers keeps builders with the memory that they grew, so that a frame costs the one allocation
@@ -412,7 +415,27 @@ func takePacker(limits Limits) *packer {
 	return p
 }
 
+// leaveOut begins a frame that ends in a byte vector. A builder writes from the end, so the length of the vector comes
+// first. It is 0 until the head is verified.
+func (p *packer) leaveOut(tail []byte) {
+	if len(tail) > 0 {
+		p.tail, p.tailAt = tail, p.CreateByteVector(nil)
+	}
+}
+
+// head returns a copy of a verified frame, with the length of its tail.
+func (p *packer) head(frame []byte) ([]byte, error) {
+	if len(frame)+len(p.tail) > p.limits.Bytes {
+		return nil, &MalformedError{Problem: ProblemSize}
+	}
+	if p.tail != nil {
+		flatbuffers.WriteUint32(frame[len(frame)-4:], uint32(len(p.tail)))
+	}
+	return append([]byte(nil), frame...), nil
+}
+
 func (p *packer) release() {
+	p.tail = nil
 	if cap(p.Bytes) <= keptBytes {
 		p.Reset()
 		packers.Put(p)
@@ -435,6 +458,9 @@ func (p *packer) text(value string, required bool) flatbuffers.UOffsetT {
 func (p *packer) data(value []byte, required bool) flatbuffers.UOffsetT {
 	if (len(value) == 0 && !required) || !p.spend(len(value)+4) {
 		return 0
+	}
+	if len(value) > 0 && len(value) == len(p.tail) && &value[0] == &p.tail[0] {
+		return p.tailAt
 	}
 	return p.CreateByteVector(value)
 }

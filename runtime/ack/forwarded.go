@@ -16,7 +16,7 @@ func Forwarded(n int, tracker *Tracker, position func(row int) Position) *Root {
 }
 
 // Settled reports whether a record has an outcome. Err returns it.
-func (r *Root) Settled(record int) bool { return r.records[record].outcome.Load() != pending }
+func (r *Root) Settled(record int) bool { return !pending(r.records[record].Load()) }
 
 // Open returns the number of records without an outcome.
 func (r *Root) Open() int { return int(r.open.Load()) }

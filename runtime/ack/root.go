@@ -50,22 +50,20 @@ type Root struct {
 	done     chan struct{} // closed when finished; nil while nobody waits
 }
 
-// record packs the open shares and the outcome of one record.
+// record packs the open shares and the outcome of one record into one word, so that a success takes one atomic step.
+// The bits above failedBit are the number of open shares less one: a new record needs no store, and one without open
+// shares is negative.
 //
 // Invariant: every share is resolved once, so that the count never falls below none. Only the holder of an open
 // share forks it, so that the count never rises from none. Either breach would acknowledge a record too early.
-type record struct {
-	// extra is the number of open shares less one, so that a new record needs no store.
-	extra   atomic.Int64
-	outcome atomic.Uint32
-}
+type record struct{ atomic.Int64 }
 
-// Outcomes of a record.
-const (
-	pending uint32 = iota
-	succeeded
-	failed
-)
+const failedBit, oneShare = 1, 2
+
+func (r *record) failed() bool { return r.Load()&failedBit != 0 }
+
+// pending reports whether the word of a record has no outcome.
+func pending(word int64) bool { return word >= 0 && word&failedBit == 0 }
 
 // epoch anchors progress times to the monotonic clock.
 var epoch = time.Now()
@@ -112,7 +110,7 @@ func (r *Root) Done() <-chan struct{} {
 // Err returns the failure of a settled record; nil means success. Call it after Done or Abandon: a record
 // that is being failed at the same time by another goroutine is never taken for a success.
 func (r *Root) Err(i int) error {
-	if r.records[i].outcome.Load() != failed {
+	if !r.records[i].failed() {
 		return nil
 	}
 	r.mu.Lock()
@@ -181,8 +179,9 @@ func (r *Root) Abandon(err error) {
 
 // add opens n more shares of a record.
 func (r *Root) add(i, n int) {
-	open := r.records[i].extra.Add(int64(n)) + 1
-	invariant.Check(n == 0 || open > int64(n), "only an open share is forked")
+	opened := int64(n) * oneShare
+	word := r.records[i].Add(opened)
+	invariant.Check(n == 0 || word >= opened, "only an open share is forked")
 }
 
 // resolve closes n shares of a record.
@@ -193,21 +192,21 @@ func (r *Root) close(i, n int, err error) (settled int) {
 	if err != nil {
 		settled = r.settle(i, err)
 	}
-	open := r.records[i].extra.Add(-int64(n)) + 1
-	invariant.Check(open >= 0, "a share is resolved once")
-	if open <= 0 {
-		settled += r.settle(i, nil)
+	closed := int64(n) * oneShare
+	word := r.records[i].Add(-closed)
+	invariant.Check(word >= -oneShare, "a share is resolved once")
+	if word >= 0 || !pending(word+closed) {
+		return settled
 	}
-	return settled
+	if r.settled != nil {
+		r.settled(i, nil)
+	}
+	return 1
 }
 
-// settle ends a record and returns 1. Later calls for it have no effect, and return 0.
+// settle fails a record and returns 1. For one that has an outcome it has no effect, and returns 0.
 func (r *Root) settle(i int, err error) int {
-	if err != nil {
-		if !r.fail(i, err) {
-			return 0
-		}
-	} else if !r.records[i].outcome.CompareAndSwap(pending, succeeded) {
+	if !r.fail(i, err) {
 		return 0
 	}
 	if r.settled != nil {
@@ -227,8 +226,12 @@ func (r *Root) count(settled int) {
 func (r *Root) fail(i int, err error) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if !r.records[i].outcome.CompareAndSwap(pending, failed) {
-		return false
+	for marked := false; !marked; {
+		word := r.records[i].Load()
+		if !pending(word) {
+			return false
+		}
+		marked = r.records[i].CompareAndSwap(word, word|failedBit)
 	}
 	if r.errors == nil {
 		r.errors = map[int]error{}

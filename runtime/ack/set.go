@@ -123,6 +123,17 @@ func (s Set) Copy(selected []int32) Set {
 	return Set{shares: copied}
 }
 
+// Range is Copy for the rows [from, to). It shares its storage with the receiver.
+func (s Set) Range(from, to int) Set {
+	if s.shares != nil {
+		return Set{shares: s.shares[from:to:to]}
+	}
+	if s.uniform.root != nil {
+		s.rows = to - from
+	}
+	return s
+}
+
 // Clone returns a set of all rows that shares no storage with the receiver; see Copy.
 func (s Set) Clone() Set {
 	if s.shares == nil {
@@ -206,7 +217,7 @@ func (s Share) Abandoned() bool {
 		return false
 	}
 	if s.root.forwarded != nil {
-		return s.root.records[s.index].outcome.Load() == failed
+		return s.root.records[s.index].failed()
 	}
 	if s.root.above == nil {
 		return s.root.open.Load() == 0
@@ -238,8 +249,11 @@ func (s Share) Alive() {
 // Shares builds a set from single shares.
 func Shares(shares []Share) Set { return Set{shares: shares} }
 
-// Concat joins sets row by row; counts are the row counts of each set.
+// Concat joins sets row by row; counts are the row counts of each set. They must not be used afterwards.
 func Concat(sets []Set, counts []int) Set {
+	if len(sets) == 1 && len(sets[0].shares) == counts[0] && counts[0] > 0 {
+		return sets[0]
+	}
 	tracked, uniform, rows := false, true, 0
 	for i, set := range sets {
 		tracked = tracked || set.Tracked()

@@ -47,6 +47,25 @@ func (b *Batch) Cut(rows int) (first, rest *Batch) {
 	return parts[0], parts[1]
 }
 
+// Range returns the rows [from, to) of a batch of one branch without a copy. They keep the memory of all rows alive, so it is
+// for parts that end together. The receiver is divided as by Split.
+func (b *Batch) Range(from, to int) *Batch {
+	if to-from == b.Rows {
+		return b
+	}
+	part := &Batch{
+		Schema: b.Schema, Columns: make([]arrow.Array, len(b.Columns)), Rows: to - from, Keys: Keys{Table: b.Keys.Table},
+		Low: b.Low[from:to:to], High: b.High[from:to:to], Acks: b.Acks.Range(from, to),
+	}
+	for i, column := range b.Columns {
+		part.Columns[i] = columnar.Slice(column, from, to)
+	}
+	if b.Marks != nil {
+		part.Marks = b.Marks[from:to:to]
+	}
+	return part
+}
+
 // Divide lists the rows whose branch is chosen and those whose branch is not.
 func (b *Batch) Divide(chosen func(*branch.Key) bool) (out, stay []int32) {
 	out, stay = []int32{}, []int32{}

@@ -27,10 +27,11 @@ type offers struct {
 	schema *arrow.Schema
 
 	// These belong to the task. open holds each *offer that is not collected, oldest first.
-	open  list.List
-	made  uint64
-	rows  int
-	bytes int64
+	encoder arrowipc.Encoder
+	open    list.List
+	made    uint64
+	rows    int
+	bytes   int64
 
 	mu      sync.Mutex
 	settled []*offer
@@ -105,8 +106,10 @@ func (e *emitter) offerAll(ctx, sending context.Context, b *batch.Batch) {
 		}
 	}
 	most, inputs := int(e.offers.plan.MaxMessages), e.origin.numbers(b)
-	if b.Keys.Single() && inputs == nil && disowned == nil && b.Rows <= most {
-		e.offer(ctx, b)
+	if b.Keys.Single() && inputs == nil && disowned == nil {
+		for from := 0; from < b.Rows; from += most {
+			e.offer(ctx, b.Range(from, min(from+most, b.Rows)))
+		}
 		return
 	}
 	branches := max(len(b.Keys.Table), 1)
@@ -138,7 +141,7 @@ func (e *emitter) offer(ctx context.Context, b *batch.Batch) {
 		return
 	}
 	o := &e.offers
-	stream, err := arrowipc.Encode(array.NewRecordBatch(o.schema, b.Columns[:e.width], int64(b.Rows)))
+	stream, err := o.encoder.Encode(array.NewRecordBatch(o.schema, b.Columns[:e.width], int64(b.Rows)))
 	if err != nil {
 		e.refuse(ctx, b, "encode", (&failure.EncodeFailed{Format: "Arrow", Emitter: e.task.identity.Name}).WithCause(err))
 		return

@@ -81,9 +81,6 @@ func inherit(sources []wasm.Rows) ack.Set {
 		sets[i], counts[i] = run.Input.Acks.Copy(run.Rows), len(run.Rows)
 		sets[i].Fork(1)
 	}
-	if len(sources) == 1 {
-		return sets[0]
-	}
 	return ack.Concat(sets, counts)
 }
 

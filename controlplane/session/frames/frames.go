@@ -42,6 +42,8 @@ var StreamDesc = grpc.StreamDesc{StreamName: Method, ServerStreams: true, Client
 // Frame is one message of the stream. A sent frame must not change any more.
 type Frame struct {
 	Bytes []byte
+	// Tail follows Bytes in a frame that is sent.
+	Tail []byte
 }
 
 // Codec passes frames through gRPC unchanged.
@@ -56,7 +58,10 @@ func (codec) Marshal(value any) (mem.BufferSlice, error) {
 	if !ok {
 		return nil, fmt.Errorf("session stream carries frames, not %T", value)
 	}
-	return mem.BufferSlice{mem.SliceBuffer(frame.Bytes)}, nil
+	if len(frame.Tail) == 0 {
+		return mem.BufferSlice{mem.SliceBuffer(frame.Bytes)}, nil
+	}
+	return mem.BufferSlice{mem.SliceBuffer(frame.Bytes), mem.SliceBuffer(frame.Tail)}, nil
 }
 
 func (codec) Unmarshal(data mem.BufferSlice, value any) error {

@@ -94,6 +94,27 @@ func TestRecordsSurvive(t *testing.T) {
 	})
 }
 
+func TestAnEncoderWritesWhatTheLibraryWrites(t *testing.T) {
+	var encoder Encoder
+	rapid.Check(t, func(t *rapid.T) {
+		record := random(t)
+		for _, part := range []arrow.RecordBatch{record, record.NewSlice(record.NumRows()/2, record.NumRows())} {
+			got, err := encoder.Encode(part)
+			require.NoError(t, err)
+			require.Equal(t, write(t, part), got)
+		}
+	})
+}
+
+func TestAByteThatIsNoTextIsFoundAtEachPlace(t *testing.T) {
+	for at := range 70 {
+		text := bytes.Repeat([]byte("a"), 70)
+		require.True(t, validTexts(text, []int32{0, 70}))
+		text[at] = 0x80
+		require.False(t, validTexts(text, []int32{0, 70}), at)
+	}
+}
+
 func TestOnlyAnAdoptedRecordKeepsTheStream(t *testing.T) {
 	want := sample(t)
 	data := write(t, want)

@@ -3,6 +3,7 @@ package arrowipc
 import (
 	"encoding/binary"
 	"math"
+	"slices"
 	"unicode/utf8"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -160,10 +161,9 @@ func (b *batch) offsets(length int64) ([]byte, int64, error) {
 	if err != nil {
 		return nil, 0, err
 	}
-	last := uint32(0)
-	for i := int64(0); i <= length; i++ {
-		next := binary.LittleEndian.Uint32(data[4*i:])
-		if next < last || next > math.MaxInt32 {
+	last := int32(0)
+	for _, next := range arrow.GetData[int32](data[:4*length+4]) {
+		if next < last {
 			return nil, 0, malformed("offsets do not ascend")
 		}
 		last = next
@@ -189,12 +189,27 @@ func (b *batch) texts(kind arrow.DataType, validity *memory.Buffer, length int64
 
 // validTexts reports whether each text is UTF-8. That holds if all together are, and none begins inside a character.
 func validTexts(text []byte, offsets []int32) bool {
+	if ascii(text) {
+		return true
+	}
 	for _, at := range offsets {
 		if int(at) < len(text) && !utf8.RuneStart(text[at]) {
 			return false
 		}
 	}
 	return utf8.Valid(text[offsets[0]:])
+}
+
+// ascii reports whether no byte has its highest bit set.
+func ascii(text []byte) bool {
+	const highBits = 0x8080808080808080
+	order := binary.LittleEndian
+	for ; len(text) >= 32; text = text[32:] {
+		if (order.Uint64(text)|order.Uint64(text[8:])|order.Uint64(text[16:])|order.Uint64(text[24:]))&highBits != 0 {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(text, func(b byte) bool { return b >= utf8.RuneSelf })
 }
 
 func (b *batch) lists(kind *arrow.ListType, validity *memory.Buffer, length int64, nulls int) (*array.Data, error) {
