@@ -16,6 +16,8 @@ import (
 	"github.com/apache/arrow-go/v18/parquet/pqarrow"
 	"github.com/apache/arrow-go/v18/parquet/schema"
 	"github.com/stretchr/testify/require"
+
+	"nervix/runtime/columnar/arrowipc"
 )
 
 // typedColumn has its values as a list of JSON.
@@ -110,6 +112,34 @@ func TestAPageThatDoesNotMatchItsChecksumIsRefused(t *testing.T) {
 		out, errs := d.ends(2, "", "run", file)
 		require.Empty(t, out)
 		require.Contains(t, errs, "it is damaged: in row "+place+" does not match its checksum")
+	}
+}
+
+// The footer of the second file fits the first, whose rows alone would be read.
+func TestJoinedFilesOfColumnsAreRefused(t *testing.T) {
+	d := newDesk(t, nil)
+	writeTyped(t, "a", typedColumn{"v", arrow.PrimitiveTypes.Int64, "[1]"}, typedColumn{"k", arrow.BinaryTypes.String, `["PAR1PAR1 ARROW1ARROW1"]`})
+	writeTyped(t, "b", typedColumn{"v", arrow.PrimitiveTypes.Int64, "[2]"}, typedColumn{"k", arrow.BinaryTypes.String, `["PAR1PAR1 ARROW1ARROW1"]`})
+	for _, name := range []string{"a", "b"} {
+		stream, err := os.ReadFile(name + ".arrow")
+		require.NoError(t, err)
+		batch, err := arrowipc.Decode(stream)
+		require.NoError(t, err)
+		file, err := os.Create(name + ".feather")
+		require.NoError(t, err)
+		writer, err := ipc.NewFileWriter(file, ipc.WithSchema(batch.Schema()))
+		require.NoError(t, err)
+		require.NoError(t, errors.Join(writer.Write(batch), writer.Close(), file.Close()))
+	}
+	for _, ending := range []string{".parquet", ".feather"} {
+		d.gives(`{"s":1}`, "", "a"+ending, "--set", "s = sum(v)")
+		first, err := os.ReadFile("a" + ending)
+		require.NoError(t, err)
+		second, err := os.ReadFile("b" + ending)
+		require.NoError(t, err)
+		out, errs := d.ends(2, string(first)+string(second), "run", "-")
+		require.Empty(t, out)
+		require.Contains(t, errs, "it holds several files, one behind the other", ending)
 	}
 }
 

@@ -171,6 +171,9 @@ func (in *Input) openArrow() error {
 		if in.Format == Parquet {
 			return in.openParquet(seekable)
 		}
+		if err := in.refuseJoined(seekable.File, 0, arrowSeam); err != nil {
+			return err
+		}
 		reader, err := ipc.NewFileReader(seekable, ipc.WithAllocator(allocator))
 		if err == nil {
 			in.batches = &arrowTable{schema: reader.Schema(), next: reader.Read}
@@ -184,6 +187,9 @@ func (in *Input) openParquet(from positioned) error {
 	properties.BufferedStreamEnabled = true // or each column of a row group is read as a whole
 	opened, err := file.NewParquetReader(from, file.WithReadProps(properties))
 	if err != nil {
+		return err
+	}
+	if err := in.refuseJoined(from.File, endOfColumns(opened.MetaData()), parquetSeam); err != nil {
 		return err
 	}
 	int96, err := int96AsBytes(opened.MetaData())

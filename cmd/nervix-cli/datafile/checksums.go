@@ -34,11 +34,7 @@ func (in *Input) checked(next func() (arrow.RecordBatch, error), file io.ReaderA
 // damaged reports whether a page of a chunk has another checksum than its header. Writers give one to all pages or to
 // none. A header that cannot be read is left to the Arrow module.
 func damaged(file io.ReaderAt, chunk *metadata.ColumnChunkMetaData) bool {
-	start := chunk.DataPageOffset()
-	if chunk.HasDictionaryPage() && chunk.DictionaryPageOffset() > 0 {
-		start = min(start, chunk.DictionaryPageOffset())
-	}
-	pages := bufio.NewReader(io.NewSectionReader(file, start, chunk.TotalCompressedSize()))
+	pages := bufio.NewReader(io.NewSectionReader(file, startOf(chunk), chunk.TotalCompressedSize()))
 	headers := thrift.NewTCompactProtocolConf(&thrift.StreamTransport{Reader: pages}, nil)
 	for {
 		size, sum, has := pageHeader(headers)
@@ -53,6 +49,14 @@ func damaged(file io.ReaderAt, chunk *metadata.ColumnChunkMetaData) bool {
 			return true
 		}
 	}
+}
+
+// startOf returns the offset of the first page of a chunk.
+func startOf(chunk *metadata.ColumnChunkMetaData) int64 {
+	if chunk.HasDictionaryPage() && chunk.DictionaryPageOffset() > 0 {
+		return min(chunk.DataPageOffset(), chunk.DictionaryPageOffset())
+	}
+	return chunk.DataPageOffset()
 }
 
 // pageHeader reads a PageHeader of parquet.thrift, and reports whether it has a checksum.
