@@ -139,6 +139,26 @@ func TestIdleDomainSendsNothing(t *testing.T) {
 	})
 }
 
+func TestIdleAlignedWindowAsksSeldomAndClosesInTime(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		idle := func() int64 {
+			elapse(30 * time.Second)
+			before := w.written.Load()
+			elapse(10 * time.Second)
+			return w.written.Load() - before
+		}
+		without := idle()
+		startWindows(w, "json", "WIDTH 1m DURATION STEP 1m DURATION ALIGNED")
+		require.Less(w, idle(), 2*without) // four barriers a second make it eight times as much
+		elapse(time.Until(time.Now().Truncate(time.Minute).Add(time.Minute + 10*time.Second)))
+		w.post("b", "in", row("x", 1))
+		elapse(49 * time.Second)
+		require.Empty(w, w.take())
+		elapse(2 * time.Second)
+		require.Equal(w, []string{row("x", 1)}, w.take())
+	})
+}
+
 // The window has rested for a minute, and the silence begins before its first question.
 func TestWindowThatHasRestedNoticesASilentNode(t *testing.T) {
 	simulate(t, 1, func(w *world) {

@@ -55,7 +55,7 @@ func (m remoteWatermarks) take(present remoteWatermarks, host, ingestor string, 
 }
 
 // restAfter is the number of rounds without a reading after which the other nodes are not asked any more.
-const restAfter = 8
+const restAfter = 3
 
 // noteReading tells watchSources that a task has read a remote watermark.
 func (d *Domain) noteReading() {

@@ -34,6 +34,8 @@ type windowProcessor struct {
 	resumed   *upstream // whose sources were told how far they had come
 	// nextProbe is the domain time of the next barrier of ALIGNED windows. Rows may bring it forward to earliestProbe.
 	nextProbe, earliestProbe int64
+	// lastRows is the domain time at which rows came last, or the task started.
+	lastRows int64
 	// listeners joins the readings of endpoints, and expected is up to when windows may be over after the next barrier.
 	listeners watermark.Listeners
 	expected  int64
@@ -54,9 +56,7 @@ func (w *windowProcessor) process(ctx context.Context, r *rows) {
 	refused, beyond := w.windows.Add(window.Rows{
 		Arguments: result.Columns, Selection: r.frame.Selection, Count: r.count(), Branches: r.keys, Times: r.low, Marks: r.marks, Pin: w.task.taking,
 	}, r.frame.Now)
-	if beyond {
-		w.nextProbe = w.earliestProbe
-	}
+	w.noteRows(r.frame.Now, beyond)
 	if w.windows.Late > late {
 		w.lateRows.Add(float64(w.windows.Late - late))
 		w.task.late.Store(w.windows.Late)

@@ -60,10 +60,12 @@ type probe struct {
 	own int64
 }
 
-// Wall time between two barriers of ALIGNED windows, and between two looks at a stalled source.
+// Wall time between two barriers of ALIGNED windows, and between two looks at a stalled source. A window processor that gets
+// no rows waits for a quarter of that silence, up to longestProbe, so that an idle domain costs next to nothing.
 const (
 	shortestProbe = 10 * time.Millisecond
-	longestProbe  = 250 * time.Millisecond
+	usualProbe    = 250 * time.Millisecond
+	longestProbe  = 10 * time.Second
 )
 
 // unsetClock is the distance from the other sources at which the time of an idle one is no delay, but a clock
@@ -85,8 +87,8 @@ func (t *Task) domainTime(span time.Duration) int64 {
 const RemoteInterval = 250 * time.Millisecond
 
 func (w *windowProcessor) start() {
-	w.running.most = w.task.domainTime(4 * RemoteInterval)
-	w.readClock(w.task.clock.Now(), w.task.upstream.Load())
+	w.running.most, w.lastRows = w.task.domainTime(4*RemoteInterval), w.task.clock.Now()
+	w.readClock(w.lastRows, w.task.upstream.Load())
 }
 
 func (w *windowProcessor) deadline() (int64, bool) {
@@ -145,7 +147,7 @@ func (w *windowProcessor) tick(ctx context.Context, now int64) bool {
 	}
 	w.windows.CloseDue(now, mostEmissions)
 	w.emit(ctx, now, nil)
-	if answered {
+	if answered && w.plan.Alignment != nil {
 		w.planProbe(now, w.probe.cost)
 	}
 	w.probe = probe{}
@@ -207,11 +209,30 @@ func (w *windowProcessor) accept(p probe) {
 	}
 }
 
+// noteRows brings the next barrier forward. beyond tells that the rows may have ended a window.
+func (w *windowProcessor) noteRows(now int64, beyond bool) {
+	soon := w.earliestProbe
+	if !beyond {
+		soon = max(soon, clock.Add(now, w.task.domainTime(usualProbe)))
+	}
+	w.lastRows, w.nextProbe = now, min(w.nextProbe, soon)
+}
+
 // planProbe times the next barrier for when an idle source reaches the end of the next window.
 func (w *windowProcessor) planProbe(now int64, cost time.Duration) {
-	wait := w.task.domainTime(longestProbe)
+	quiet := min(clock.Sub(now, w.lastRows)/4, w.task.domainTime(longestProbe))
+	reached := max(w.windows.Closed, w.expected)
+	switch {
+	case w.plan.Gap > 0 || w.plan.UntilEnd:
+		quiet = min(quiet, w.plan.Gap/16) // each instant makes rows late for a session
+	case w.windows.Closed != watermark.None:
+		quiet = min(quiet, clock.Sub(w.windows.EndAfter(w.windows.Closed), reached)) // the end of an empty window makes rows late too
+	case reached != watermark.None:
+		quiet = 0
+	}
+	wait := max(quiet, w.task.domainTime(usualProbe))
 	if due, pending := w.windows.Deadline(); pending {
-		wait = min(wait, clock.Sub(due, max(w.windows.Closed, w.expected)))
+		wait = min(wait, clock.Sub(due, reached))
 	}
 	w.earliestProbe = clock.Add(now, w.task.domainTime(shortestProbe+10*cost))
 	w.nextProbe = max(w.earliestProbe, clock.Add(now, wait))

@@ -75,6 +75,9 @@ func (w *Set) arriveAligned(state *window, at, closed int64, values arguments, r
 	return true
 }
 
+// EndAfter returns the first end of an ALIGNED window behind a time, whether that window has rows or not.
+func (w *Set) EndAfter(at int64) int64 { return clock.Add(w.grid.first(at), w.grid.width) }
+
 // paneOf returns the pane of the rows that count in the windows with starts from first to last.
 func (w *Set) paneOf(state *window, first, last int64) *pane {
 	at, found := len(state.panes), false
