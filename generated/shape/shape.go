@@ -82,7 +82,8 @@ const (
 	SyslogRecordFacility = 0
 	// SyslogRecordSeverity: severity, 0 to 7.
 	SyslogRecordSeverity = 1
-	// SyslogRecordVersion: version of the protocol; 1 for RFC 5424.
+	// SyslogRecordVersion: version of the protocol; 1 for RFC 5424, and 0 for the older form, which
+	// is written as 1.
 	SyslogRecordVersion = 2
 	// SyslogRecordTimestamp: when the event happened, by the sender's clock.
 	SyslogRecordTimestamp = 3
@@ -100,8 +101,9 @@ const (
 	SyslogRecordMessage = 9
 )
 
-// SyslogRecord gives what a SYSLOG codec reads and writes: the parts of one RFC 5424 message. Its
-// schema may declare any of these fields with exactly these types.
+// SyslogRecord gives what a SYSLOG codec reads and writes: the parts of one message of RFC 5424.
+// It also reads the older form of RFC 3164. Its schema may declare any of these fields with
+// exactly these types.
 func SyslogRecord() *revision.Schema {
 	return &revision.Schema{Fields: []revision.Field{
 		{Name: "facility", Type: datatype.Type{Kind: datatype.KindU8}},

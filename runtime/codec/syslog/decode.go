@@ -2,6 +2,7 @@ package syslog
 
 import (
 	"bytes"
+	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -34,12 +35,12 @@ func NewDecoder(from *revision.Codec, schema *revision.Schema) (*Decoder, error)
 	if err != nil {
 		return nil, err
 	}
-	return &Decoder{schema: schema, parts: parts, columns: columns}, nil
+	return &Decoder{schema: schema, parts: parts, columns: columns, message: message{now: time.Now}}, nil
 }
 
 // Another implements codec.Decoder.
 func (d *Decoder) Another() codec.Decoder {
-	return &Decoder{schema: d.schema, parts: d.parts, columns: d.columns.Another()}
+	return &Decoder{schema: d.schema, parts: d.parts, columns: d.columns.Another(), message: message{now: d.message.now}}
 }
 
 // Rows implements codec.Decoder.

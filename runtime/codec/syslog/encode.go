@@ -87,12 +87,12 @@ func (e *Encoder) record(to []byte, row int) ([]byte, error) {
 	if err != nil {
 		return to, err
 	}
-	protocol, err := e.number(version, row, defaultVersion, 1, 999)
+	protocol, err := e.number(version, row, defaultVersion, 0, 999)
 	if err != nil {
 		return to, err
 	}
 	to = strconv.AppendUint(append(to, '<'), of<<3|level, 10)
-	to = strconv.AppendUint(append(to, '>'), protocol, 10)
+	to = strconv.AppendUint(append(to, '>'), max(protocol, defaultVersion), 10)
 	to = append(to, ' ')
 	if view := e.view(timestamp, row); view != nil {
 		to = instant.Append(to, int64(view.Bits64(row))/1000*1000)

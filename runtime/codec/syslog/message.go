@@ -2,6 +2,7 @@ package syslog
 
 import (
 	"bytes"
+	"time"
 	"unicode/utf8"
 
 	"nervix/generated/failure"
@@ -40,6 +41,9 @@ const (
 type message struct {
 	priority, version int
 	texts             [parts][]byte
+	// The older form needs the present year, and memory for its time and for a text in Latin-1.
+	now            func() time.Time
+	stamp, widened []byte
 }
 
 // columnsOf returns the part of every field. The failure is CodecMismatch for a field that is no part.
@@ -77,6 +81,10 @@ func (m *message) scan(payload []byte) error {
 	ok := s.skip('<')
 	if m.priority, ok = s.number(ok, 3); !ok || m.priority >= priorities || !s.skip('>') {
 		return s.malformed("the priority is not a number below 192 in angle brackets")
+	}
+	if !s.hasVersion() {
+		m.scanOlder(s)
+		return nil
 	}
 	if m.version, ok = s.number(true, 3); !ok || m.version == 0 {
 		return s.malformed("the version is missing")

@@ -3,6 +3,7 @@ package syslog
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
@@ -44,13 +45,42 @@ func TestDecode(t *testing.T) {
 	}
 }
 
+func TestTheOlderForm(t *testing.T) {
+	d := decoderOf(t, shape.SyslogRecord())
+	d.message.now = func() time.Time { return time.Date(2026, 1, 2, 0, 0, 0, 0, time.UTC) }
+	for payload, want := range map[string]string{
+		"<13>Jan  5 09:30:00 h app[7]: old":                "2026-01-05T09:30:00Z|h|app|7|old",
+		"<13>Jan 05 09:30:00.25 h postfix/smtpd[7]:old":    "2026-01-05T09:30:00.25Z|h|postfix/smtpd|7|old",
+		"<13>Dec 31 23:59:59 h su: last year":              "2025-12-31T23:59:59Z|h|su|(null)|last year",
+		"<13>Feb 29 00:00:00 h su: leap":                   "2024-02-29T00:00:00Z|h|su|(null)|leap",
+		"<13>Jan 5 09:30:00 cron[1]: no host":              "2026-01-05T09:30:00Z|(null)|cron|1|no host",
+		"<13>Jan  5 09:30:00 fe80::1 http://a is no tag":   "2026-01-05T09:30:00Z|fe80::1|(null)|(null)|http://a is no tag",
+		"<13>2026-03-01T10:00:00+01:00 h app: with a zone": "2026-03-01T09:00:00Z|h|app|(null)|with a zone",
+		"<13>app: M\xfcller":                               "(null)|(null)|app|(null)|Müller",
+		"<13>Jan 32 09:30:00 is no time":                   "(null)|(null)|(null)|(null)|Jan 32 09:30:00 is no time",
+		"<13>Jan  5 09:30:00 word":                         "2026-01-05T09:30:00Z|(null)|(null)|(null)|word",
+	} {
+		require.NoError(t, d.Append([]byte(payload)), payload)
+		columns, _ := d.Finish()
+		var got []string
+		for _, part := range []int{facility, severity, version, timestamp, hostname, appName, procID, text} {
+			got = append(got, columns[part].ValueStr(0))
+		}
+		require.Equal(t, "1|5|0|"+want, strings.Join(got, "|"), payload)
+		e, err := NewEncoder(plan, shape.SyslogRecord())
+		require.NoError(t, err)
+		written, _, failed := e.Encode(columns, 1, nil)
+		require.Empty(t, failed)
+		require.True(t, strings.HasPrefix(string(written), "<13>1 "))
+	}
+}
+
 func TestDecodeRefusals(t *testing.T) {
 	d := decoderOf(t, shape.SyslogRecord())
 	for _, payload := range []string{
 		"", "<", "<1", "<1>", "1>1 - - - - - -", "<192>1 - - - - - -", "<01>1 - - - - - -", "<1>0 - - - - - -", "<1>01 - - - - - -", "<1>1", "<1>1 - - - -", "<1>1 - - - - -",
 		"<1>1  - - - - -", "<1>1 - h\x7f - - - -", "<1>1 - h\xc3\xa9 - - - -", "<1>1 - - - - - x", "<1>1 - - - - - -x", "<1>1 - - - - - []", "<1>1 - - - - - [a", "<1>1 - - - - - [a b]",
 		`<1>1 - - - - - [a b="]"]`, `<1>1 - - - - - [a b="c]`, "<1>1 - - - - - [a b=\"\xff\"]", "<1>1 - - - - - - \xff", "<1>1 - - - - - [a]x",
-		"<34>Oct 11 22:14:15 mymachine su: 'su root' failed",
 	} {
 		require.ErrorIs(t, d.Append([]byte(payload)), failure.CodeMalformedPayload, "%q", payload)
 	}
@@ -135,8 +165,8 @@ func TestEncodeRefusals(t *testing.T) {
 	require.NoError(t, err)
 	arrays, rows := columns.Finish()
 	buffer, _, errors := e.Encode(arrays, rows, nil)
-	require.Len(t, errors, 4)
-	require.Equal(t, "<191>999 - - - - - -", string(buffer))
+	require.Len(t, errors, 3)
+	require.Equal(t, "<0>1 - - - - - -<191>999 - - - - - -", string(buffer))
 }
 
 // What is written is read back, whatever the parts are.
