@@ -53,7 +53,7 @@ install: ## Install the programs, completions, manual pages and the systemd unit
 	umask 022 && $(PACK) -destdir '$(DESTDIR)' -prefix '$(patsubst ~/%,$(HOME)/%,$(or $(PREFIX),/))'
 
 # Tests start the programs of `make build`, which are the shipped ones. Their own code checks its invariants.
-test scenarios-on-three mysql duckdb compat crowd: export TEST_BINARIES := $(abspath $(BIN))
+test scenarios-on-three mysql rabbitmq duckdb compat crowd: export TEST_BINARIES := $(abspath $(BIN))
 SUITE := go run ./tools/gate/suite
 TEST := $(SUITE) -vet=off -tags=invariants,$(TAGS) -timeout=40m
 # The packages that mostly wait start first, and have places beside those that compute.
@@ -116,6 +116,14 @@ $(BIN)/duckdb:
 
 duckdb: build $(BIN)/duckdb ## Compare expressions and windows with DuckDB on random tables; needs micromamba
 	DUCKDB=$(abspath $(BIN))/duckdb/bin/duckdb $(TEST) -count=1 ./tools/test/duckdb
+
+$(BIN)/rabbitmq:
+	micromamba create -q -y -p $(abspath $@) -c conda-forge rabbitmq-server=4.2
+
+.PHONY: rabbitmq
+rabbitmq: build $(BIN)/rabbitmq ## Test the connector against RabbitMQ; KILLS=30 kills each side so often; needs micromamba
+	RABBITMQ=$(abspath $(BIN))/rabbitmq $(TEST) -count=1 '-run=^Test(WhatIsParticularToTheBroker|RabbitMQ|EveryRunningConnectorConforms)$$' \
+	  -skip='Conforms/^([^R]|RE)' ./runtime/connector/rabbitmq ./runtime/connector/connectortest ./tools/test/scenario
 
 CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd/*.go' 'controlplane/*.go' 'runtime/*.go' ':!*_test.go')))
 race: ## Run the packages with goroutines of their own under the race detector

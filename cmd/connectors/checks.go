@@ -1,13 +1,16 @@
 package connectors
 
 import (
+	"nervix/generated/driver"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/kafka"
 	"nervix/runtime/connector/mqtt"
 	"nervix/runtime/connector/mysql"
 	"nervix/runtime/connector/nats"
 	"nervix/runtime/connector/postgres"
+	"nervix/runtime/connector/rabbitmq"
 	"nervix/runtime/connector/redis"
+	"nervix/runtime/connector/syslog"
 	"nervix/runtime/connector/web"
 )
 
@@ -16,6 +19,7 @@ func Checks() connector.Checks {
 	c := connector.NewChecks(checks{})
 	c.SourceRules = map[string]connector.Rules{kafka.Name: kafka.Rules(), mqtt.Name: mqtt.SourceRules(), nats.Name: nats.SourceRules()}
 	c.SinkRules = map[string]connector.Rules{kafka.Name: kafka.Rules(), mqtt.Name: mqtt.SinkRules(), nats.Name: nats.SinkRules()}
+	c.SourceRules[driver.RabbitMQ], c.SinkRules[driver.RabbitMQ] = rabbitmq.Rules(), rabbitmq.Rules()
 	return c
 }
 
@@ -35,5 +39,11 @@ func (checks) RedisSource() connector.Check      { return redis.Check }
 func (checks) RedisSink() connector.Check        { return redis.Check }
 func (checks) PostgresSink() connector.Check     { return postgres.Check }
 func (checks) MySQLSink() connector.Check        { return mysql.Check }
+func (checks) PrometheusSource() connector.Check { return web.CheckQuery }
+func (checks) SentrySink() connector.Check       { return web.CheckSentry }
+func (checks) RabbitMQSource() connector.Check   { return rabbitmq.Check }
+func (checks) RabbitMQSink() connector.Check     { return rabbitmq.Check }
+func (checks) SyslogSource() connector.Check     { return syslog.CheckSource }
+func (checks) SyslogSink() connector.Check       { return syslog.CheckSink }
 func (checks) ClientSource() connector.Check     { return nil }
 func (checks) ClientSink() connector.Check       { return nil }

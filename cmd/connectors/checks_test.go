@@ -35,6 +35,9 @@ func emitter(sink string) string {
 // use is a step with the type of its client, the setting that holds the address, and a good address.
 type use struct{ step, client, setting, address string }
 
+// required holds what a client needs beside its address.
+var required = map[string][]string{"SYSLOG": {"protocol", "tls", "tls_cert_file", "/c", "tls_key_file", "/k"}}
+
 var (
 	rows    = " c INSERT TO TABLE t VALUES {'id' = input.id} WITH MAX BATCH 9 MODE ACK" + retry
 	sources = map[string]use{
@@ -44,6 +47,9 @@ var (
 		"MQTT":         {ingestor("MQTT c TOPIC t MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "MQTT", "addr", "mqtt://{{ secret a }}@h"},
 		"NATS":         {ingestor("NATS c SUBJECT t QUEUE GROUP g INSTANCES 1 MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "NATS", "addr", "nats://h"},
 		"REDIS PUBSUB": {ingestor("REDIS PUBSUB c CHANNEL t MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "REDIS", "addr", "redis://h"},
+		"PROMETHEUS":   {ingestor("PROMETHEUS c QUERY 'up' EVERY 1s ON QUIESCE SUSPEND"), "PROMETHEUS", "addr", "https://u:{{ secret a }}@h/prefix"},
+		"RABBITMQ":     {ingestor("RABBITMQ c QUEUE t MODE ACK SEQUENTIAL ACK TIMEOUT 1s" + retry + " ON QUIESCE SUSPEND"), "RABBITMQ", "addr", "amqp://u:{{ secret a }}@h/%2f"},
+		"SYSLOG":       {ingestor("SYSLOG c MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "SYSLOG", "addr", ":6514"},
 	}
 	sinks = map[string]use{
 		"HTTP":         {emitter("HTTP c METHOD 'POST' PATH '/' MODE ACK" + retry), "HTTP", "endpoint", "https://h"},
@@ -51,13 +57,20 @@ var (
 		"MQTT":         {emitter("MQTT c TOPIC t MODE QOS 0" + retry), "MQTT", "addr", "mqtt://h"},
 		"NATS":         {emitter("NATS c SUBJECT t MODE NO_ACK" + retry), "NATS", "addr", "nats://h"},
 		"REDIS PUBSUB": {emitter("REDIS PUBSUB c CHANNEL t MODE NO_ACK" + retry), "REDIS", "addr", "redis://h"},
-		"POSTGRES":     {emitter("POSTGRES" + rows), "POSTGRES", "addr", "postgres://u:{{ secret a }}@h/db"},
-		"MYSQL":        {emitter("MYSQL" + rows), "MYSQL", "addr", "mysql://u@h/db"},
+		"RABBITMQ":     {emitter("RABBITMQ c QUEUE t MODE NO_ACK" + retry), "RABBITMQ", "addr", "amqps://h"},
+		"SENTRY":       {emitter("SENTRY c MODE ACK" + retry), "SENTRY", "dsn", "https://{{ secret a }}@h/1"},
+		"SYSLOG": {
+			"CREATE SCHEMA m (message STRING); CREATE CODEC m FROM SYSLOG TO SCHEMA m;" +
+				"CREATE EMITTER x FROM r TO SYSLOG c ENCODE USING m SET message = 'a';", "SYSLOG", "addr", "h:6514",
+		},
+		"POSTGRES": {emitter("POSTGRES" + rows), "POSTGRES", "addr", "postgres://u:{{ secret a }}@h/db"},
+		"MYSQL":    {emitter("MYSQL" + rows), "MYSQL", "addr", "mysql://u@h/db"},
 	}
 )
 
 func (u use) script(settings ...string) string {
 	var entries []string
+	settings = append(settings, required[u.client]...)
 	for i := 0; i < len(settings); i += 2 {
 		entries = append(entries, fmt.Sprintf("'%s' = '%s'", settings[i], settings[i+1]))
 	}
@@ -90,7 +103,7 @@ func TestEveryRunningConnectorJudgesItsClientBeforehand(t *testing.T) {
 		require.Len(t, refusal, 1, name)
 		require.Contains(t, refusal[0], "setting '"+u.setting+"' of client 'c' ")
 		require.NotContains(t, refusal[0], "private")
-		misspelt := u.setting[:1] + u.setting[2:]
+		misspelt := u.setting[:1] + u.setting
 		require.Equal(t, []string{fmt.Sprintf("warning at '%[1]s' = 'a': setting '%[1]s' of client 'c' has no effect: Nervix has no such setting for %s did you mean '%s'?",
 			misspelt, u.client, u.setting)}, said(u.with(misspelt, "a")))
 		if u.client != "KAFKA" {

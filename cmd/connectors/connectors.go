@@ -9,7 +9,9 @@ import (
 	"nervix/runtime/connector/mysql"
 	"nervix/runtime/connector/nats"
 	"nervix/runtime/connector/postgres"
+	"nervix/runtime/connector/rabbitmq"
 	"nervix/runtime/connector/redis"
+	"nervix/runtime/connector/syslog"
 	"nervix/runtime/connector/web"
 )
 
@@ -26,6 +28,13 @@ func Registry(table *intake.Table, clients *application.Table) connector.Registr
 func (connectors) HTTPSource() connector.SourceOpener       { return web.OpenPoll }
 func (connectors) HTTPSink() connector.SinkOpener           { return web.OpenSink }
 func (connectors) WebsocketsSource() connector.SourceOpener { return web.OpenSocket }
+func (connectors) PrometheusSource() connector.SourceOpener { return web.OpenQuery }
+func (connectors) SentrySink() connector.SinkOpener         { return web.OpenSentry }
+
+func (connectors) RabbitMQSource() connector.SourceOpener { return rabbitmq.OpenSource }
+func (connectors) RabbitMQSink() connector.SinkOpener     { return rabbitmq.OpenSink }
+func (connectors) SyslogSource() connector.SourceOpener   { return syslog.OpenSource }
+func (connectors) SyslogSink() connector.SinkOpener       { return syslog.OpenSink }
 
 func (c connectors) EndpointSource() connector.SourceOpener { return intake.System(c.table).OpenSource }
 func (connectors) KafkaSource() connector.SourceOpener      { return kafka.System().OpenSource }

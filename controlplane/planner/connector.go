@@ -56,3 +56,27 @@ func (l connectorLowering) NatsSource(m *model.NatsSource) *revision.NatsSource 
 func (l connectorLowering) NatsSink(m *model.NatsSink) *revision.NatsSink {
 	return &revision.NatsSink{Client: l.client(m.Client), Subject: m.Subject}
 }
+
+func (l connectorLowering) PrometheusSource(m *model.PrometheusSource) *revision.PrometheusSource {
+	return &revision.PrometheusSource{Client: l.client(m.Client), Query: m.Query, Every: m.Every.Nanoseconds}
+}
+
+func (l connectorLowering) RabbitMQSource(m *model.RabbitMQSource) *revision.RabbitMQSource {
+	return &revision.RabbitMQSource{Client: l.client(m.Client), Queue: m.Queue, Instances: m.Instances}
+}
+
+func (l connectorLowering) RabbitMQSink(m *model.RabbitMQSink) *revision.RabbitMQSink {
+	return &revision.RabbitMQSink{Client: l.client(m.Client), Queue: m.Queue}
+}
+
+func (l connectorLowering) SentrySink(m *model.SentrySink) *revision.SentrySink {
+	return &revision.SentrySink{Client: l.client(m.Client)}
+}
+
+func (l connectorLowering) SyslogSource(m *model.SyslogSource) *revision.SyslogSource {
+	return &revision.SyslogSource{Client: l.client(m.Client)}
+}
+
+func (l connectorLowering) SyslogSink(m *model.SyslogSink) *revision.SyslogSink {
+	return &revision.SyslogSink{Client: l.client(m.Client)}
+}

@@ -37,6 +37,23 @@ func Unheard(graph *registry.Graph) []error {
 	return list
 }
 
+// NewConnector returns the source or sink of a model if release 2 does not run it; otherwise it is empty.
+func NewConnector(m model.Model) string {
+	switch m := m.(type) {
+	case *model.Ingestor:
+		if use := connector.UseSource(m.Source); use.Runs && !slices.Contains(releasedSystems, use.Name) {
+			return "the " + use.Name + " source"
+		}
+	case *model.Emitter:
+		if use := connector.UseSink(m.Sink); use.Runs && !slices.Contains(releasedSystems, use.Name) {
+			return "the " + use.Name + " sink"
+		}
+	}
+	return ""
+}
+
+var releasedSystems = []string{"ENDPOINT", "HTTP", "WEBSOCKETS", "KAFKA", "NATS", "MQTT", "REDIS PUBSUB", "POSTGRES", "MYSQL"}
+
 // secure reports whether a source is an endpoint of a virtual host with TLS.
 func secure(graph *registry.Graph, source model.Source) bool {
 	bound, is := source.(*model.EndpointSource)

@@ -150,7 +150,7 @@ func (r *openRun) assess(key model.Key) {
 		r.pausingDomain.put(key, level == model.LevelDomainPause)
 		r.pausingEntities.put(key, level == model.LevelEntityPause || r.moving[key])
 	}
-	pending := exists && !r.base.in.View.Raised() && (callsFunction(m) || planner.ServesClients(m))
+	pending := exists && !r.base.in.View.Raised() && (callsFunction(m) || planner.NewConnector(m) != "")
 	r.unexecutable.put(key, exists && (running && (pending || !planner.Executable(graph, m, r.base.in.PlainOnly)) || r.base.released(m) != nil))
 }
 

@@ -220,8 +220,11 @@ func (s *simulation) executable(graph *registry.Graph) error {
 	if !s.in.View.Raised() && slices.ContainsFunc(graph.Keys(), func(key model.Key) bool { return key.Kind == model.KindInferencer }) {
 		missing = append(missing, &failure.ReleasePending{Feature: "an inferencer that runs"})
 	}
-	if !s.in.View.Raised() && slices.ContainsFunc(graph.Models(), planner.ServesClients) {
-		missing = append(missing, &failure.ReleasePending{Feature: "a client ingestor or client emitter that runs"})
+	if !s.in.View.Raised() {
+		models := graph.Models()
+		if at := slices.IndexFunc(models, func(m model.Model) bool { return planner.NewConnector(m) != "" }); at >= 0 {
+			missing = append(missing, &failure.ReleasePending{Feature: "a step that runs with " + planner.NewConnector(models[at])})
+		}
 	}
 	if s.in.PlainOnly {
 		missing = append(missing, planner.Unheard(graph)...)

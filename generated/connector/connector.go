@@ -161,7 +161,7 @@ var (
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow},
 	}
 	prometheusSource = Source{
-		Name: "PROMETHEUS", Runs: false, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "PROMETHEUS", Runs: true, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityPrometheusQuery},
 		Modes:    []string{},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow},
@@ -188,7 +188,7 @@ var (
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	rabbitMQSource = Source{
-		Name: "RABBITMQ", Runs: false, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "RABBITMQ", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityRabbitmqQueue},
 		Modes:    []string{"ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
@@ -242,7 +242,7 @@ var (
 		Quiesce:  []Quiesce{QuiesceOverflow, QuiesceDrop},
 	}
 	syslogSource = Source{
-		Name: "SYSLOG", Runs: false, Headers: false, Codec: true, Placed: false, Instanced: false, Ungrouped: false,
+		Name: "SYSLOG", Runs: true, Headers: false, Codec: true, Placed: false, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntitySyslogListener},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow, QuiesceDrop},
@@ -265,7 +265,7 @@ var (
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	rabbitMQSink = Sink{
-		Name: "RABBITMQ", Runs: false, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "RABBITMQ", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	redisSink = Sink{
@@ -289,11 +289,11 @@ var (
 		Modes: []string{"SINGLE", "BATCH"},
 	}
 	sentrySink = Sink{
-		Name: "SENTRY", Runs: false, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "SENTRY", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"ACK"},
 	}
 	syslogSink = Sink{
-		Name: "SYSLOG", Runs: false, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "SYSLOG", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"NO_ACK"},
 	}
 	clickhouseSink = Sink{
@@ -359,12 +359,15 @@ func UseSink(m model.Sink) *SinkUse {
 // SourceLowering turns the model of each running source into its plan.
 type SourceLowering interface {
 	HTTPSource(*model.HTTPSource) *revision.HTTPSource
+	PrometheusSource(*model.PrometheusSource) *revision.PrometheusSource
 	KafkaSource(*model.KafkaSource) *revision.KafkaSource
+	RabbitMQSource(*model.RabbitMQSource) *revision.RabbitMQSource
 	RedisSource(*model.RedisSource) *revision.RedisSource
 	NatsSource(*model.NatsSource) *revision.NatsSource
 	MQTTSource(*model.MQTTSource) *revision.MQTTSource
 	EndpointSource(*model.EndpointSource) *revision.EndpointSource
 	WebsocketsSource(*model.WebsocketsSource) *revision.WebsocketsSource
+	SyslogSource(*model.SyslogSource) *revision.SyslogSource
 	ClientSource(*model.ClientSource) *revision.ClientSource
 }
 
@@ -373,8 +376,12 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 	switch m := m.(type) {
 	case *model.HTTPSource:
 		return lowering.HTTPSource(m)
+	case *model.PrometheusSource:
+		return lowering.PrometheusSource(m)
 	case *model.KafkaSource:
 		return lowering.KafkaSource(m)
+	case *model.RabbitMQSource:
+		return lowering.RabbitMQSource(m)
 	case *model.RedisSource:
 		return lowering.RedisSource(m)
 	case *model.NatsSource:
@@ -385,6 +392,8 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 		return lowering.EndpointSource(m)
 	case *model.WebsocketsSource:
 		return lowering.WebsocketsSource(m)
+	case *model.SyslogSource:
+		return lowering.SyslogSource(m)
 	case *model.ClientSource:
 		return lowering.ClientSource(m)
 	}
@@ -394,9 +403,12 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 // SinkLowering turns the model of each running sink into its plan.
 type SinkLowering interface {
 	KafkaSink(*model.KafkaSink) *revision.KafkaSink
+	RabbitMQSink(*model.RabbitMQSink) *revision.RabbitMQSink
 	RedisSink(*model.RedisSink) *revision.RedisSink
 	MQTTSink(*model.MQTTSink) *revision.MQTTSink
 	NatsSink(*model.NatsSink) *revision.NatsSink
+	SentrySink(*model.SentrySink) *revision.SentrySink
+	SyslogSink(*model.SyslogSink) *revision.SyslogSink
 	PostgresSink(*model.PostgresSink) *revision.PostgresSink
 	MySQLSink(*model.MySQLSink) *revision.MySQLSink
 	HTTPSink(*model.HTTPSink) *revision.HTTPSink
@@ -408,12 +420,18 @@ func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
 	switch m := m.(type) {
 	case *model.KafkaSink:
 		return lowering.KafkaSink(m)
+	case *model.RabbitMQSink:
+		return lowering.RabbitMQSink(m)
 	case *model.RedisSink:
 		return lowering.RedisSink(m)
 	case *model.MQTTSink:
 		return lowering.MQTTSink(m)
 	case *model.NatsSink:
 		return lowering.NatsSink(m)
+	case *model.SentrySink:
+		return lowering.SentrySink(m)
+	case *model.SyslogSink:
+		return lowering.SyslogSink(m)
 	case *model.PostgresSink:
 		return lowering.PostgresSink(m)
 	case *model.MySQLSink:
@@ -773,6 +791,8 @@ var Files = map[Setting]bool{
 	{model.ClientTypePrometheus, "tls_cert_file"}:                       true,
 	{model.ClientTypePrometheus, "tls_key_file"}:                        true,
 	{model.ClientTypeRabbitmq, "tls_ca_file"}:                           true,
+	{model.ClientTypeRabbitmq, "tls_cert_file"}:                         true,
+	{model.ClientTypeRabbitmq, "tls_key_file"}:                          true,
 	{model.ClientTypeRedis, "tls_ca_file"}:                              true,
 	{model.ClientTypeRedis, "tls_cert_file"}:                            true,
 	{model.ClientTypeRedis, "tls_key_file"}:                             true,
@@ -817,6 +837,8 @@ var Credentials = map[Setting]bool{
 	{model.ClientTypeHTTP, "authorization"}:                         true,
 	{model.ClientTypeHTTP, "headers"}:                               true,
 	{model.ClientTypeSentry, "dsn"}:                                 true,
+	{model.ClientTypePrometheus, "authorization"}:                   true,
+	{model.ClientTypePrometheus, "headers"}:                         true,
 	{model.ClientTypeNats, "credentials"}:                           true,
 	{model.ClientTypeNats, "nkey"}:                                  true,
 	{model.ClientTypeSqs, "access_key_id"}:                          true,
@@ -867,8 +889,8 @@ var Names = map[model.ClientType][]string{
 	model.ClientTypePulsar:     {"addr", "namespace", "tls_allow_insecure_connection", "tls_hostname_verification_enabled", "tls_ca_file"},
 	model.ClientTypeHTTP:       {"endpoint", "method", "batch_format", "fail_on_status", "retry_on_status", "authorization", "headers", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeSentry:     {"dsn", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
-	model.ClientTypePrometheus: {"addr", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
-	model.ClientTypeRabbitmq:   {"addr", "tls_ca_file"},
+	model.ClientTypePrometheus: {"addr", "authorization", "headers", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeRabbitmq:   {"addr", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeRedis:      {"addr", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeMqtt:       {"addr", "client_id", "emitter_client_id", "read_retained", "protocol_version", "keep_alive_seconds", "max_packet_bytes", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeNats:       {"addr", "credentials_file", "credentials", "nkey_file", "nkey", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
@@ -949,4 +971,5 @@ var Needs = map[Setting]Need{
 	{model.ClientTypeKafka, "sasl.mechanism"}:           {"security.protocol", []string{"sasl_plaintext", "sasl_ssl"}},
 	{model.ClientTypeKafka, "sasl.username"}:            {"security.protocol", []string{"sasl_plaintext", "sasl_ssl"}},
 	{model.ClientTypeKafka, "sasl.password"}:            {"security.protocol", []string{"sasl_plaintext", "sasl_ssl"}},
+	{model.ClientTypeSyslog, "framing"}:                 {"protocol", []string{"tcp", "tls"}},
 }

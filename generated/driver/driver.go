@@ -18,7 +18,11 @@ const (
 	MySQL      = "MYSQL"
 	Nats       = "NATS"
 	Postgres   = "POSTGRES"
+	Prometheus = "PROMETHEUS"
+	RabbitMQ   = "RABBITMQ"
 	Redis      = "REDIS PUBSUB"
+	Sentry     = "SENTRY"
+	Syslog     = "SYSLOG"
 	Websockets = "WEBSOCKETS"
 )
 
@@ -29,7 +33,7 @@ var Files = map[string][]string{
 	"HTTP":         {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"SENTRY":       {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"PROMETHEUS":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
-	"RABBITMQ":     {"tls_ca_file"},
+	"RABBITMQ":     {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"REDIS":        {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"MQTT":         {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"NATS":         {"credentials_file", "nkey_file", "tls_ca_file", "tls_cert_file", "tls_key_file"},
@@ -92,17 +96,23 @@ type SinkUse struct {
 // Set has a value for every source and sink that runs. An implementation that lacks one does not compile.
 type Set[ForSource, ForSink any] interface {
 	HTTPSource() ForSource
+	PrometheusSource() ForSource
 	KafkaSource() ForSource
+	RabbitMQSource() ForSource
 	RedisSource() ForSource
 	NatsSource() ForSource
 	MQTTSource() ForSource
 	EndpointSource() ForSource
 	WebsocketsSource() ForSource
+	SyslogSource() ForSource
 	ClientSource() ForSource
 	KafkaSink() ForSink
+	RabbitMQSink() ForSink
 	RedisSink() ForSink
 	MQTTSink() ForSink
 	NatsSink() ForSink
+	SentrySink() ForSink
+	SyslogSink() ForSink
 	PostgresSink() ForSink
 	MySQLSink() ForSink
 	HTTPSink() ForSink
@@ -112,17 +122,23 @@ type Set[ForSource, ForSink any] interface {
 // Each passes every value of a set on with its description, which is shared and must not be changed.
 func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Source, ForSource), sink func(*Sink, ForSink)) {
 	source(&hTTPSource, set.HTTPSource())
+	source(&prometheusSource, set.PrometheusSource())
 	source(&kafkaSource, set.KafkaSource())
+	source(&rabbitMQSource, set.RabbitMQSource())
 	source(&redisSource, set.RedisSource())
 	source(&natsSource, set.NatsSource())
 	source(&mQTTSource, set.MQTTSource())
 	source(&endpointSource, set.EndpointSource())
 	source(&websocketsSource, set.WebsocketsSource())
+	source(&syslogSource, set.SyslogSource())
 	source(&clientSource, set.ClientSource())
 	sink(&kafkaSink, set.KafkaSink())
+	sink(&rabbitMQSink, set.RabbitMQSink())
 	sink(&redisSink, set.RedisSink())
 	sink(&mQTTSink, set.MQTTSink())
 	sink(&natsSink, set.NatsSink())
+	sink(&sentrySink, set.SentrySink())
+	sink(&syslogSink, set.SyslogSink())
 	sink(&postgresSink, set.PostgresSink())
 	sink(&mySQLSink, set.MySQLSink())
 	sink(&hTTPSink, set.HTTPSink())
@@ -149,6 +165,17 @@ func (uses) VisitHTTPSource(p *revision.HTTPSource) SourceUse {
 	return SourceUse{Source: &hTTPSource, Client: &p.Client}
 }
 
+var prometheusSource = Source{
+	Name: "PROMETHEUS", Headers: false, Caseless: false, Instanced: false, Backlog: true,
+	Modes:   []string{},
+	Quiesce: []string{"SUSPEND", "OVERFLOW"},
+}
+
+// VisitPrometheusSource describes a source.
+func (uses) VisitPrometheusSource(p *revision.PrometheusSource) SourceUse {
+	return SourceUse{Source: &prometheusSource, Client: &p.Client}
+}
+
 var kafkaSource = Source{
 	Name: "KAFKA", Headers: true, Caseless: false, Instanced: true, Backlog: false,
 	Modes:   []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
@@ -158,6 +185,17 @@ var kafkaSource = Source{
 // VisitKafkaSource describes a source.
 func (uses) VisitKafkaSource(p *revision.KafkaSource) SourceUse {
 	return SourceUse{Source: &kafkaSource, Client: &p.Client, OwnsOffsets: p.ConsumerGroup == nil}
+}
+
+var rabbitMQSource = Source{
+	Name: "RABBITMQ", Headers: true, Caseless: false, Instanced: true, Backlog: false,
+	Modes:   []string{"ACK SEQUENTIAL"},
+	Quiesce: []string{"SUSPEND"},
+}
+
+// VisitRabbitMQSource describes a source.
+func (uses) VisitRabbitMQSource(p *revision.RabbitMQSource) SourceUse {
+	return SourceUse{Source: &rabbitMQSource, Client: &p.Client}
 }
 
 var redisSource = Source{
@@ -215,6 +253,17 @@ func (uses) VisitWebsocketsSource(p *revision.WebsocketsSource) SourceUse {
 	return SourceUse{Source: &websocketsSource, Client: &p.Client}
 }
 
+var syslogSource = Source{
+	Name: "SYSLOG", Headers: false, Caseless: false, Instanced: false, Backlog: true,
+	Modes:   []string{"NO_ACK SEQUENTIAL"},
+	Quiesce: []string{"SUSPEND", "OVERFLOW", "DROP"},
+}
+
+// VisitSyslogSource describes a source.
+func (uses) VisitSyslogSource(p *revision.SyslogSource) SourceUse {
+	return SourceUse{Source: &syslogSource, Client: &p.Client}
+}
+
 var clientSource = Source{
 	Name: "CLIENT", Headers: false, Caseless: false, Instanced: false, Backlog: false,
 	Modes:   []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
@@ -231,6 +280,13 @@ var kafkaSink = Sink{Name: "KAFKA", Headers: true, Rows: false, Modes: []string{
 // VisitKafkaSink describes a sink.
 func (uses) VisitKafkaSink(p *revision.KafkaSink) SinkUse {
 	return SinkUse{Sink: &kafkaSink, Client: &p.Client}
+}
+
+var rabbitMQSink = Sink{Name: "RABBITMQ", Headers: true, Rows: false, Modes: []string{"NO_ACK", "ACK"}}
+
+// VisitRabbitMQSink describes a sink.
+func (uses) VisitRabbitMQSink(p *revision.RabbitMQSink) SinkUse {
+	return SinkUse{Sink: &rabbitMQSink, Client: &p.Client}
 }
 
 var redisSink = Sink{Name: "REDIS PUBSUB", Headers: false, Rows: false, Modes: []string{"NO_ACK"}}
@@ -252,6 +308,20 @@ var natsSink = Sink{Name: "NATS", Headers: true, Rows: false, Modes: []string{"N
 // VisitNatsSink describes a sink.
 func (uses) VisitNatsSink(p *revision.NatsSink) SinkUse {
 	return SinkUse{Sink: &natsSink, Client: &p.Client}
+}
+
+var sentrySink = Sink{Name: "SENTRY", Headers: false, Rows: false, Modes: []string{"ACK"}}
+
+// VisitSentrySink describes a sink.
+func (uses) VisitSentrySink(p *revision.SentrySink) SinkUse {
+	return SinkUse{Sink: &sentrySink, Client: &p.Client}
+}
+
+var syslogSink = Sink{Name: "SYSLOG", Headers: false, Rows: false, Modes: []string{"NO_ACK"}}
+
+// VisitSyslogSink describes a sink.
+func (uses) VisitSyslogSink(p *revision.SyslogSink) SinkUse {
+	return SinkUse{Sink: &syslogSink, Client: &p.Client}
 }
 
 var postgresSink = Sink{Name: "POSTGRES", Headers: false, Rows: true, Modes: []string{"ACK"}}

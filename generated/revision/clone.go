@@ -987,6 +987,33 @@ func (v *KafkaSource) Clone() *KafkaSource {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *PrometheusSource) Clone() *PrometheusSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *RabbitMQSource) Clone() *RabbitMQSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *SyslogSource) Clone() *SyslogSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Exchange) Clone() *Exchange {
 	if v == nil {
 		return nil
@@ -1334,6 +1361,33 @@ func (v *NatsSink) Clone() *NatsSink {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *RabbitMQSink) Clone() *RabbitMQSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *SentrySink) Clone() *SentrySink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *SyslogSink) Clone() *SyslogSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Emitter) Clone() *Emitter {
 	if v == nil {
 		return nil
@@ -1538,6 +1592,12 @@ func CloneSource(value Source) Source {
 		return v.Clone()
 	case *ClientSource:
 		return v.Clone()
+	case *PrometheusSource:
+		return v.Clone()
+	case *RabbitMQSource:
+		return v.Clone()
+	case *SyslogSource:
+		return v.Clone()
 	}
 	return nil
 }
@@ -1585,6 +1645,12 @@ func CloneSink(value Sink) Sink {
 	case *HTTPSink:
 		return v.Clone()
 	case *ClientSink:
+		return v.Clone()
+	case *RabbitMQSink:
+		return v.Clone()
+	case *SentrySink:
+		return v.Clone()
+	case *SyslogSink:
 		return v.Clone()
 	}
 	return nil

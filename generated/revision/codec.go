@@ -1876,6 +1876,63 @@ func (v *KafkaSource) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *PrometheusSource) Encode() ([]byte, error) {
+	return canonical.Encode("PrometheusSource", revisionwire.NewRootPrometheusSource, v.ToWire)
+}
+
+// DecodePrometheusSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodePrometheusSource(data []byte) (*PrometheusSource, error) {
+	v := new(PrometheusSource)
+	if err := canonical.Decode("PrometheusSource", data, revisionwire.ReadRootPrometheusSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *PrometheusSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *RabbitMQSource) Encode() ([]byte, error) {
+	return canonical.Encode("RabbitMQSource", revisionwire.NewRootRabbitMQSource, v.ToWire)
+}
+
+// DecodeRabbitMQSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRabbitMQSource(data []byte) (*RabbitMQSource, error) {
+	v := new(RabbitMQSource)
+	if err := canonical.Decode("RabbitMQSource", data, revisionwire.ReadRootRabbitMQSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *RabbitMQSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *SyslogSource) Encode() ([]byte, error) {
+	return canonical.Encode("SyslogSource", revisionwire.NewRootSyslogSource, v.ToWire)
+}
+
+// DecodeSyslogSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSyslogSource(data []byte) (*SyslogSource, error) {
+	v := new(SyslogSource)
+	if err := canonical.Decode("SyslogSource", data, revisionwire.ReadRootSyslogSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *SyslogSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Exchange) Encode() ([]byte, error) {
 	return canonical.Encode("Exchange", revisionwire.NewRootExchange, v.ToWire)
 }
@@ -2456,6 +2513,63 @@ func DecodeNatsSink(data []byte) (*NatsSink, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *NatsSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *RabbitMQSink) Encode() ([]byte, error) {
+	return canonical.Encode("RabbitMQSink", revisionwire.NewRootRabbitMQSink, v.ToWire)
+}
+
+// DecodeRabbitMQSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRabbitMQSink(data []byte) (*RabbitMQSink, error) {
+	v := new(RabbitMQSink)
+	if err := canonical.Decode("RabbitMQSink", data, revisionwire.ReadRootRabbitMQSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *RabbitMQSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *SentrySink) Encode() ([]byte, error) {
+	return canonical.Encode("SentrySink", revisionwire.NewRootSentrySink, v.ToWire)
+}
+
+// DecodeSentrySink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSentrySink(data []byte) (*SentrySink, error) {
+	v := new(SentrySink)
+	if err := canonical.Decode("SentrySink", data, revisionwire.ReadRootSentrySink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *SentrySink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *SyslogSink) Encode() ([]byte, error) {
+	return canonical.Encode("SyslogSink", revisionwire.NewRootSyslogSink, v.ToWire)
+}
+
+// DecodeSyslogSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSyslogSink(data []byte) (*SyslogSink, error) {
+	v := new(SyslogSink)
+	if err := canonical.Decode("SyslogSink", data, revisionwire.ReadRootSyslogSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *SyslogSink) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

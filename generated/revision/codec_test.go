@@ -793,6 +793,33 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.KafkaSource).Equal,
 		})
 	})
+	t.Run("PrometheusSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.PrometheusSource]{
+			Clone:  (*revision.PrometheusSource).Clone,
+			Decode: revision.DecodePrometheusSource,
+			Draw:   revisiontest.PrometheusSource(),
+			Encode: (*revision.PrometheusSource).Encode,
+			Equal:  (*revision.PrometheusSource).Equal,
+		})
+	})
+	t.Run("RabbitMQSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.RabbitMQSource]{
+			Clone:  (*revision.RabbitMQSource).Clone,
+			Decode: revision.DecodeRabbitMQSource,
+			Draw:   revisiontest.RabbitMQSource(),
+			Encode: (*revision.RabbitMQSource).Encode,
+			Equal:  (*revision.RabbitMQSource).Equal,
+		})
+	})
+	t.Run("SyslogSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.SyslogSource]{
+			Clone:  (*revision.SyslogSource).Clone,
+			Decode: revision.DecodeSyslogSource,
+			Draw:   revisiontest.SyslogSource(),
+			Encode: (*revision.SyslogSource).Encode,
+			Equal:  (*revision.SyslogSource).Equal,
+		})
+	})
 	t.Run("Exchange", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Exchange]{
 			Clone:  (*revision.Exchange).Clone,
@@ -1043,6 +1070,33 @@ func TestRoundTrip(t *testing.T) {
 			Draw:   revisiontest.NatsSink(),
 			Encode: (*revision.NatsSink).Encode,
 			Equal:  (*revision.NatsSink).Equal,
+		})
+	})
+	t.Run("RabbitMQSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.RabbitMQSink]{
+			Clone:  (*revision.RabbitMQSink).Clone,
+			Decode: revision.DecodeRabbitMQSink,
+			Draw:   revisiontest.RabbitMQSink(),
+			Encode: (*revision.RabbitMQSink).Encode,
+			Equal:  (*revision.RabbitMQSink).Equal,
+		})
+	})
+	t.Run("SentrySink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.SentrySink]{
+			Clone:  (*revision.SentrySink).Clone,
+			Decode: revision.DecodeSentrySink,
+			Draw:   revisiontest.SentrySink(),
+			Encode: (*revision.SentrySink).Encode,
+			Equal:  (*revision.SentrySink).Equal,
+		})
+	})
+	t.Run("SyslogSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.SyslogSink]{
+			Clone:  (*revision.SyslogSink).Clone,
+			Decode: revision.DecodeSyslogSink,
+			Draw:   revisiontest.SyslogSink(),
+			Encode: (*revision.SyslogSink).Encode,
+			Equal:  (*revision.SyslogSink).Equal,
 		})
 	})
 	t.Run("Emitter", func(t *testing.T) {

@@ -940,6 +940,34 @@ func (a *KafkaSource) Equal(b *KafkaSource) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *PrometheusSource) Equal(b *PrometheusSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Query == b.Query &&
+		a.Every == b.Every
+}
+
+// Equal compares all fields deeply.
+func (a *RabbitMQSource) Equal(b *RabbitMQSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Queue == b.Queue &&
+		a.Instances == b.Instances
+}
+
+// Equal compares all fields deeply.
+func (a *SyslogSource) Equal(b *SyslogSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client
+}
+
+// Equal compares all fields deeply.
 func (a *Exchange) Equal(b *Exchange) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1266,6 +1294,31 @@ func (a *NatsSink) Equal(b *NatsSink) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *RabbitMQSink) Equal(b *RabbitMQSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Queue == b.Queue
+}
+
+// Equal compares all fields deeply.
+func (a *SentrySink) Equal(b *SentrySink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client
+}
+
+// Equal compares all fields deeply.
+func (a *SyslogSink) Equal(b *SyslogSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client
+}
+
+// Equal compares all fields deeply.
 func (a *Emitter) Equal(b *Emitter) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1498,6 +1551,15 @@ func EqualSource(a, b Source) bool {
 	case *ClientSource:
 		y, same := b.(*ClientSource)
 		return same && x.Equal(y)
+	case *PrometheusSource:
+		y, same := b.(*PrometheusSource)
+		return same && x.Equal(y)
+	case *RabbitMQSource:
+		y, same := b.(*RabbitMQSource)
+		return same && x.Equal(y)
+	case *SyslogSource:
+		y, same := b.(*SyslogSource)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -1562,6 +1624,15 @@ func EqualSink(a, b Sink) bool {
 		return same && x.Equal(y)
 	case *ClientSink:
 		y, same := b.(*ClientSink)
+		return same && x.Equal(y)
+	case *RabbitMQSink:
+		y, same := b.(*RabbitMQSink)
+		return same && x.Equal(y)
+	case *SentrySink:
+		y, same := b.(*SentrySink)
+		return same && x.Equal(y)
+	case *SyslogSink:
+		y, same := b.(*SyslogSink)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "889632ddac181e618e40eaae2b73f6a81a9a3eb0ecde256e9bf3997fa7adf970"
+const Fingerprint = "71bc5314de010dfe46996d23dcf7e9dd40e61afe3a8f9334791701eb51f5dc9e"

@@ -910,6 +910,32 @@ type KafkaSource struct {
 	Tombstones Tombstones
 }
 
+// PrometheusSource: Instant queries of a Prometheus server.
+type PrometheusSource struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Query: PromQL.
+	Query string
+	// Every: Nanoseconds of domain time from one query to the next.
+	Every int64
+}
+
+// RabbitMQSource: RabbitMQ queue.
+type RabbitMQSource struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Queue: Queue.
+	Queue string
+	// Instances: Consumers.
+	Instances uint64
+}
+
+// SyslogSource: Syslog listener.
+type SyslogSource struct {
+	// Client: Index in Clients.
+	Client uint32
+}
+
 // Exchange: What a step and its producers or consumers agree on.
 type Exchange struct {
 	// Schema: Index in Schemas.
@@ -1240,6 +1266,26 @@ type NatsSink struct {
 	Client uint32
 	// Subject: Subject.
 	Subject string
+}
+
+// RabbitMQSink: RabbitMQ queue.
+type RabbitMQSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Queue: Queue.
+	Queue string
+}
+
+// SentrySink: Sentry project.
+type SentrySink struct {
+	// Client: Index in Clients.
+	Client uint32
+}
+
+// SyslogSink: Syslog receiver.
+type SyslogSink struct {
+	// Client: Index in Clients.
+	Client uint32
 }
 
 // Emitter: Emitter plan.

@@ -217,6 +217,9 @@ func (*RedisSource) isSource()      {}
 func (*HTTPSource) isSource()       {}
 func (*WebsocketsSource) isSource() {}
 func (*ClientSource) isSource()     {}
+func (*PrometheusSource) isSource() {}
+func (*RabbitMQSource) isSource()   {}
+func (*SyslogSource) isSource()     {}
 
 // SourceVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -229,6 +232,9 @@ type SourceVisitor[R any] interface {
 	VisitHTTPSource(*HTTPSource) R
 	VisitWebsocketsSource(*WebsocketsSource) R
 	VisitClientSource(*ClientSource) R
+	VisitPrometheusSource(*PrometheusSource) R
+	VisitRabbitMQSource(*RabbitMQSource) R
+	VisitSyslogSource(*SyslogSource) R
 }
 
 // VisitSource calls the method of the value's variant; value must not be nil.
@@ -250,6 +256,12 @@ func VisitSource[R any](value Source, visitor SourceVisitor[R]) R {
 		return visitor.VisitWebsocketsSource(v)
 	case *ClientSource:
 		return visitor.VisitClientSource(v)
+	case *PrometheusSource:
+		return visitor.VisitPrometheusSource(v)
+	case *RabbitMQSource:
+		return visitor.VisitRabbitMQSource(v)
+	case *SyslogSource:
+		return visitor.VisitSyslogSource(v)
 	}
 	panic("revision: nil Source")
 }
@@ -325,6 +337,9 @@ func (*MQTTSink) isSink()     {}
 func (*RedisSink) isSink()    {}
 func (*HTTPSink) isSink()     {}
 func (*ClientSink) isSink()   {}
+func (*RabbitMQSink) isSink() {}
+func (*SentrySink) isSink()   {}
+func (*SyslogSink) isSink()   {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -337,6 +352,9 @@ type SinkVisitor[R any] interface {
 	VisitRedisSink(*RedisSink) R
 	VisitHTTPSink(*HTTPSink) R
 	VisitClientSink(*ClientSink) R
+	VisitRabbitMQSink(*RabbitMQSink) R
+	VisitSentrySink(*SentrySink) R
+	VisitSyslogSink(*SyslogSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -358,6 +376,12 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitHTTPSink(v)
 	case *ClientSink:
 		return visitor.VisitClientSink(v)
+	case *RabbitMQSink:
+		return visitor.VisitRabbitMQSink(v)
+	case *SentrySink:
+		return visitor.VisitSentrySink(v)
+	case *SyslogSink:
+		return visitor.VisitSyslogSink(v)
 	}
 	panic("revision: nil Sink")
 }

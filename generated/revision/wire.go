@@ -1404,6 +1404,44 @@ func (v *KafkaSource) FromWire(w revisionwire.KafkaSource, d *canonical.Decoder)
 }
 
 // ToWire fills the wire form of the record.
+func (v *PrometheusSource) ToWire(w revisionwire.PrometheusSource, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("query", v.Query, w.SetQuery)
+	w.SetEvery(v.Every)
+}
+
+// FromWire reads the wire form of the record.
+func (v *PrometheusSource) FromWire(w revisionwire.PrometheusSource, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Query = d.Text("query", w.Query)
+	v.Every = w.Every()
+}
+
+// ToWire fills the wire form of the record.
+func (v *RabbitMQSource) ToWire(w revisionwire.RabbitMQSource, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("queue", v.Queue, w.SetQueue)
+	w.SetInstances(v.Instances)
+}
+
+// FromWire reads the wire form of the record.
+func (v *RabbitMQSource) FromWire(w revisionwire.RabbitMQSource, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Queue = d.Text("queue", w.Queue)
+	v.Instances = w.Instances()
+}
+
+// ToWire fills the wire form of the record.
+func (v *SyslogSource) ToWire(w revisionwire.SyslogSource, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+}
+
+// FromWire reads the wire form of the record.
+func (v *SyslogSource) FromWire(w revisionwire.SyslogSource, d *canonical.Decoder) {
+	v.Client = w.Client()
+}
+
+// ToWire fills the wire form of the record.
 func (v *Exchange) ToWire(w revisionwire.Exchange, e *canonical.Encoder) {
 	w.SetSchema(v.Schema)
 	canonical.PutTexts(e, "types", v.Types, w.NewTypes)
@@ -1903,6 +1941,38 @@ func (v *NatsSink) FromWire(w revisionwire.NatsSink, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *RabbitMQSink) ToWire(w revisionwire.RabbitMQSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("queue", v.Queue, w.SetQueue)
+}
+
+// FromWire reads the wire form of the record.
+func (v *RabbitMQSink) FromWire(w revisionwire.RabbitMQSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Queue = d.Text("queue", w.Queue)
+}
+
+// ToWire fills the wire form of the record.
+func (v *SentrySink) ToWire(w revisionwire.SentrySink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+}
+
+// FromWire reads the wire form of the record.
+func (v *SentrySink) FromWire(w revisionwire.SentrySink, d *canonical.Decoder) {
+	v.Client = w.Client()
+}
+
+// ToWire fills the wire form of the record.
+func (v *SyslogSink) ToWire(w revisionwire.SyslogSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+}
+
+// FromWire reads the wire form of the record.
+func (v *SyslogSink) FromWire(w revisionwire.SyslogSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+}
+
+// ToWire fills the wire form of the record.
 func (v *Emitter) ToWire(w revisionwire.Emitter, e *canonical.Encoder) {
 	w.SetDetached(v.Detached)
 	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*Input).ToWire)
@@ -2288,6 +2358,12 @@ func SourceToWire(value Source, w revisionwire.Source, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewWebsocketsSource, v.ToWire)
 	case *ClientSource:
 		canonical.PutVariant(e, w.NewClientSource, v.ToWire)
+	case *PrometheusSource:
+		canonical.PutVariant(e, w.NewPrometheusSource, v.ToWire)
+	case *RabbitMQSource:
+		canonical.PutVariant(e, w.NewRabbitMqSource, v.ToWire)
+	case *SyslogSource:
+		canonical.PutVariant(e, w.NewSyslogSource, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2327,6 +2403,18 @@ func SourceFromWire(w revisionwire.Source, d *canonical.Decoder) Source {
 	case revisionwire.Source_Which_clientSource:
 		v := new(ClientSource)
 		canonical.Variant(d, w.ClientSource, v.FromWire)
+		return v
+	case revisionwire.Source_Which_prometheusSource:
+		v := new(PrometheusSource)
+		canonical.Variant(d, w.PrometheusSource, v.FromWire)
+		return v
+	case revisionwire.Source_Which_rabbitMqSource:
+		v := new(RabbitMQSource)
+		canonical.Variant(d, w.RabbitMqSource, v.FromWire)
+		return v
+	case revisionwire.Source_Which_syslogSource:
+		v := new(SyslogSource)
+		canonical.Variant(d, w.SyslogSource, v.FromWire)
 		return v
 	}
 	d.Missing()
@@ -2422,6 +2510,12 @@ func SinkToWire(value Sink, w revisionwire.Sink, e *canonical.Encoder) {
 		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetHttpSink), v.ToWire)
 	case *ClientSink:
 		canonical.PutVariant(e, w.NewClientSink, v.ToWire)
+	case *RabbitMQSink:
+		canonical.PutVariant(e, w.NewRabbitMqSink, v.ToWire)
+	case *SentrySink:
+		canonical.PutVariant(e, w.NewSentrySink, v.ToWire)
+	case *SyslogSink:
+		canonical.PutVariant(e, w.NewSyslogSink, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2461,6 +2555,18 @@ func SinkFromWire(w revisionwire.Sink, d *canonical.Decoder) Sink {
 	case revisionwire.Sink_Which_clientSink:
 		v := new(ClientSink)
 		canonical.Variant(d, w.ClientSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_rabbitMqSink:
+		v := new(RabbitMQSink)
+		canonical.Variant(d, w.RabbitMqSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_sentrySink:
+		v := new(SentrySink)
+		canonical.Variant(d, w.SentrySink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_syslogSink:
+		v := new(SyslogSink)
+		canonical.Variant(d, w.SyslogSink, v.FromWire)
 		return v
 	}
 	d.Missing()

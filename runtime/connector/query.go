@@ -20,8 +20,9 @@ var Parameters = map[string]map[string]string{
 		"keepalive": "keep_alive_seconds", "protocol_version": "protocol_version", "protocolversion": "protocol_version",
 		"max_packet_bytes": "max_packet_bytes",
 	},
-	driver.Nats: nil,
-	"REDIS":     nil,
+	driver.Nats:     nil,
+	"REDIS":         nil,
+	driver.RabbitMQ: nil,
 }
 
 var (

@@ -39,7 +39,7 @@ func (b *builder) refusalRoute(plan *revision.Ingestor) *refusalRoute {
 	out, row := b.route(policy.Relay, nil, b.env.Clock)
 	out.construct = b.construction(policy.Construction, program.Schemas{Error: refusedSchema}, program.Output(row))
 	b.task.errors = append(b.task.errors, out)
-	return &refusalRoute{out, driver.UseSource(plan.Source).Name + " " + revision.VisitSource[string](plan.Source, sourcePlace{b.env.Revision})}
+	return &refusalRoute{out, strings.TrimSpace(driver.UseSource(plan.Source).Name + " " + revision.VisitSource[string](plan.Source, sourcePlace{b.env.Revision}))}
 }
 
 // sourcePlace visits a source and returns what it reads in its system.
@@ -48,10 +48,18 @@ type sourcePlace struct{ *revision.ExecutionRevision }
 func (p sourcePlace) VisitEndpointSource(s *revision.EndpointSource) string {
 	return p.Endpoints[s.Endpoint].Path
 }
-func (sourcePlace) VisitKafkaSource(s *revision.KafkaSource) string { return s.Topic }
-func (sourcePlace) VisitMQTTSource(s *revision.MQTTSource) string   { return s.Topic }
-func (sourcePlace) VisitNatsSource(s *revision.NatsSource) string   { return s.Subject }
-func (sourcePlace) VisitRedisSource(s *revision.RedisSource) string { return s.Channel }
+func (sourcePlace) VisitKafkaSource(s *revision.KafkaSource) string       { return s.Topic }
+func (sourcePlace) VisitMQTTSource(s *revision.MQTTSource) string         { return s.Topic }
+func (sourcePlace) VisitNatsSource(s *revision.NatsSource) string         { return s.Subject }
+func (sourcePlace) VisitRedisSource(s *revision.RedisSource) string       { return s.Channel }
+func (sourcePlace) VisitRabbitMQSource(s *revision.RabbitMQSource) string { return s.Queue }
+
+// A listener reads no place, so a record from a file has no peer_addr.
+func (sourcePlace) VisitSyslogSource(*revision.SyslogSource) string { return "" }
+
+func (p sourcePlace) VisitPrometheusSource(s *revision.PrometheusSource) string {
+	return p.Clients[s.Client].Name
+}
 
 func (p sourcePlace) VisitClientSource(s *revision.ClientSource) string {
 	return p.Schemas[s.Exchange.Schema].Name

@@ -44,8 +44,15 @@ func positionColumns(fields []revision.Field, positions []connector.Position) []
 
 // metadataFields append one value each. A key that is no text is null, and so is a time beyond DATETIME.
 var metadataFields = map[string]func(array.Builder, *connector.Position){
-	"topic":     appendTopic,
-	"subject":   appendTopic,
+	"topic":   appendTopic,
+	"subject": appendTopic,
+	"peer_addr": func(b array.Builder, p *connector.Position) {
+		if p.Topic == "" {
+			b.AppendNull()
+		} else {
+			appendTopic(b, p)
+		}
+	},
 	"partition": func(b array.Builder, p *connector.Position) { b.(*array.Int32Builder).UnsafeAppend(p.Partition) },
 	"offset":    func(b array.Builder, p *connector.Position) { b.(*array.Int64Builder).UnsafeAppend(p.Offset) },
 	"tombstone": func(b array.Builder, p *connector.Position) { b.(*array.BooleanBuilder).UnsafeAppend(p.Tombstone) },

@@ -81,9 +81,9 @@ clients:
       - {name: batch_format, only: emitter, default: lines, doc: "Body of a BATCH: lines of JSON, or a JSON array."}
       - {name: fail_on_status, only: emitter, doc: "Statuses that fail the record of an emitter instead of being repeated, with commas between."}
       - {name: retry_on_status, only: emitter, doc: "Statuses that an emitter repeats instead of failing the record, with commas between."}
-  - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, credential: true, required: true, doc: Address and key of the project.}]}
-  - {type: PROMETHEUS, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: URL of the server.}]}
-  - {type: RABBITMQ, groups: [authority], settings: [{name: addr, url: true, required: true, doc: "Address, amqp:// or amqps://."}]}
+  - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, credential: true, required: true, doc: "Address and key of the project, https://key@host/number."}]}
+  - {type: PROMETHEUS, groups: [request, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "URL of the server, without /api/v1/query."}]}
+  - {type: RABBITMQ, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "amqp://user:password@host:5672/vhost, or amqps://; TLS files make TLS obligatory too."}]}
   - {type: REDIS, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "Address, redis:// or rediss://, with user:password@ for a login; TLS files make TLS obligatory too."}]}
   - type: MQTT
     groups: [tls]
@@ -113,5 +113,5 @@ clients:
   - {type: POSTGRES, groups: [table, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "postgres://user:password@host:5432/database, or host=… user=… dbname=…; sslmode as in libpq."}]}
   - {type: MYSQL, groups: [table, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "mysql://user:password@host:3306/database; ?ssl-mode=REQUIRED, ?require_ssl=true or TLS files make TLS obligatory."}]}
   - {type: MONGODB, groups: [authority], settings: [{name: addr, url: true, required: true, doc: Connection URL.}, {name: database, required: true, doc: Database.}]}
-  - {type: SYSLOG, groups: [tls], settings: [{name: protocol, required: true, doc: "udp, tcp or tls."}, {name: addr, url: true, required: true, doc: Address.}, {name: max_message_size, most: 2147483647, default: "131072", doc: Most bytes of a message.}, {name: framing, doc: "octet-counting or non-transparent."}]}
+  - {type: SYSLOG, groups: [tls], settings: [{name: protocol, required: true, doc: "udp, tcp or tls."}, {name: addr, url: true, required: true, doc: "host:port, at which an ingestor listens or to which an emitter sends."}, {name: max_message_size, most: 2147483647, default: "131072", doc: "Most bytes of a message; values above 16 MiB count as that."}, {name: framing, needs: [protocol, tcp, tls], doc: "octet-counting or non-transparent. Without it an ingestor takes both, and an emitter counts."}]}
   - {type: WEBSOCKETS, groups: [request, timeout, tls], settings: [{name: endpoint, url: true, query: true, required: true, doc: "URL, ws:// or wss://."}]}

@@ -25,6 +25,7 @@ sinks:
     headers: true
   - variant: RabbitMQSink
     name: RABBITMQ
+    runs: true
     doc: A RabbitMQ queue.
     clients: [{field: Client, type: RABBITMQ}]
     names: [{field: Queue, clause: QUEUE}]
@@ -80,6 +81,7 @@ sinks:
     headers: true
   - variant: SentrySink
     name: SENTRY
+    runs: true
     doc: A Sentry project.
     clients: [{field: Client, type: SENTRY}]
     mode: {offered: [ACK]}
@@ -88,6 +90,7 @@ sinks:
     construction: FULL
   - variant: SyslogSink
     name: SYSLOG
+    runs: true
     doc: A syslog receiver; the codec is a SYSLOG one.
     clients: [{field: Client, type: SYSLOG}]
     mode: {field: Mode, offered: [NO_ACK]}

@@ -25,6 +25,8 @@ sources:
     placed: true
   - variant: PrometheusSource
     name: PROMETHEUS
+    runs: true
+    backlog: true
     doc: A query of a Prometheus server.
     clients: [{field: Client, type: PROMETHEUS}]
     entities: [PROMETHEUS_QUERY]
@@ -60,6 +62,7 @@ sources:
     placed: true
   - variant: RabbitMQSource
     name: RABBITMQ
+    runs: true
     doc: A RabbitMQ queue.
     clients: [{field: Client, type: RABBITMQ}]
     names: [{field: Queue, clause: QUEUE}]
@@ -157,6 +160,8 @@ sources:
     placed: true
   - variant: SyslogSource
     name: SYSLOG
+    runs: true
+    backlog: true
     doc: A syslog listener on every node.
     clients: [{field: Client, type: SYSLOG}]
     entities: [SYSLOG_LISTENER]

@@ -307,6 +307,15 @@ structs:
   - name: KafkaSource
     doc: Kafka topic.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}, {name: ConsumerGroup, type: "?string", doc: Group that keeps the offsets; absent when the domain owns them.}, {name: Instances, type: u64, doc: Consumers.}, {name: Tombstones, type: Tombstones, doc: The rule for records without a value.}]
+  - name: PrometheusSource
+    doc: Instant queries of a Prometheus server.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Query, type: string, doc: PromQL.}, {name: Every, type: i64, doc: Nanoseconds of domain time from one query to the next.}]
+  - name: RabbitMQSource
+    doc: RabbitMQ queue.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Queue, type: string, doc: Queue.}, {name: Instances, type: u64, doc: Consumers.}]
+  - name: SyslogSource
+    doc: Syslog listener.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}]
   - name: Exchange
     doc: What a step and its producers or consumers agree on.
     fields:
@@ -454,6 +463,15 @@ structs:
   - name: NatsSink
     doc: NATS subject; confirming modes publish through JetStream.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Subject, type: string, doc: Subject.}]
+  - name: RabbitMQSink
+    doc: RabbitMQ queue.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Queue, type: string, doc: Queue.}]
+  - name: SentrySink
+    doc: Sentry project.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}]
+  - name: SyslogSink
+    doc: Syslog receiver.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}]
   - name: Emitter
     doc: Emitter plan.
     fields:
@@ -505,7 +523,7 @@ structs:
       - {name: Nodes, type: "[]Node", doc: "Every node, also those placed elsewhere."}
 unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire, TextWire]}
-  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource]}
+  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource, PrometheusSource, RabbitMQSource, SyslogSource]}
   - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest, Inference]}
-  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink, ClientSink]}
+  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink, ClientSink, RabbitMQSink, SentrySink, SyslogSink]}
   - {name: Plan, doc: The typed plan of a node., variants: [RelayNode, Ingestor, Processor, Emitter]}

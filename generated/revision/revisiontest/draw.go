@@ -1550,6 +1550,52 @@ func DrawKafkaSource(t *rapid.T, depth int) *revision.KafkaSource {
 	}
 }
 
+// PrometheusSource draws values of any shape.
+func PrometheusSource() *rapid.Generator[*revision.PrometheusSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.PrometheusSource {
+		return DrawPrometheusSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPrometheusSource draws a value that nests freely for depth levels.
+func DrawPrometheusSource(t *rapid.T, _ int) *revision.PrometheusSource {
+	return &revision.PrometheusSource{
+		Client: rapid.Uint32().Draw(t, "Client"),
+		Query:  canonicaltest.Text().Draw(t, "Query"),
+		Every:  rapid.Int64().Draw(t, "Every"),
+	}
+}
+
+// RabbitMQSource draws values of any shape.
+func RabbitMQSource() *rapid.Generator[*revision.RabbitMQSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.RabbitMQSource {
+		return DrawRabbitMQSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRabbitMQSource draws a value that nests freely for depth levels.
+func DrawRabbitMQSource(t *rapid.T, _ int) *revision.RabbitMQSource {
+	return &revision.RabbitMQSource{
+		Client:    rapid.Uint32().Draw(t, "Client"),
+		Queue:     canonicaltest.Text().Draw(t, "Queue"),
+		Instances: rapid.Uint64().Draw(t, "Instances"),
+	}
+}
+
+// SyslogSource draws values of any shape.
+func SyslogSource() *rapid.Generator[*revision.SyslogSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.SyslogSource {
+		return DrawSyslogSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSyslogSource draws a value that nests freely for depth levels.
+func DrawSyslogSource(t *rapid.T, _ int) *revision.SyslogSource {
+	return &revision.SyslogSource{
+		Client: rapid.Uint32().Draw(t, "Client"),
+	}
+}
+
 // Exchange draws values of any shape.
 func Exchange() *rapid.Generator[*revision.Exchange] {
 	return rapid.Custom(func(t *rapid.T) *revision.Exchange {
@@ -2072,6 +2118,49 @@ func DrawNatsSink(t *rapid.T, _ int) *revision.NatsSink {
 	}
 }
 
+// RabbitMQSink draws values of any shape.
+func RabbitMQSink() *rapid.Generator[*revision.RabbitMQSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.RabbitMQSink {
+		return DrawRabbitMQSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRabbitMQSink draws a value that nests freely for depth levels.
+func DrawRabbitMQSink(t *rapid.T, _ int) *revision.RabbitMQSink {
+	return &revision.RabbitMQSink{
+		Client: rapid.Uint32().Draw(t, "Client"),
+		Queue:  canonicaltest.Text().Draw(t, "Queue"),
+	}
+}
+
+// SentrySink draws values of any shape.
+func SentrySink() *rapid.Generator[*revision.SentrySink] {
+	return rapid.Custom(func(t *rapid.T) *revision.SentrySink {
+		return DrawSentrySink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSentrySink draws a value that nests freely for depth levels.
+func DrawSentrySink(t *rapid.T, _ int) *revision.SentrySink {
+	return &revision.SentrySink{
+		Client: rapid.Uint32().Draw(t, "Client"),
+	}
+}
+
+// SyslogSink draws values of any shape.
+func SyslogSink() *rapid.Generator[*revision.SyslogSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.SyslogSink {
+		return DrawSyslogSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSyslogSink draws a value that nests freely for depth levels.
+func DrawSyslogSink(t *rapid.T, _ int) *revision.SyslogSink {
+	return &revision.SyslogSink{
+		Client: rapid.Uint32().Draw(t, "Client"),
+	}
+}
+
 // Emitter draws values of any shape.
 func Emitter() *rapid.Generator[*revision.Emitter] {
 	return rapid.Custom(func(t *rapid.T) *revision.Emitter {
@@ -2326,9 +2415,9 @@ func Source() *rapid.Generator[revision.Source] {
 
 // DrawSource draws a value that nests freely for depth levels.
 func DrawSource(t *rapid.T, depth int) revision.Source {
-	variants := 8
+	variants := 11
 	if depth <= 0 {
-		variants = 7
+		variants = 10
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Source") {
 	case 0:
@@ -2345,6 +2434,12 @@ func DrawSource(t *rapid.T, depth int) revision.Source {
 		return DrawHTTPSource(t, depth-1)
 	case 6:
 		return DrawWebsocketsSource(t, depth-1)
+	case 7:
+		return DrawPrometheusSource(t, depth-1)
+	case 8:
+		return DrawRabbitMQSource(t, depth-1)
+	case 9:
+		return DrawSyslogSource(t, depth-1)
 	default:
 		return DrawClientSource(t, depth-1)
 	}
@@ -2394,9 +2489,9 @@ func Sink() *rapid.Generator[revision.Sink] {
 
 // DrawSink draws a value that nests freely for depth levels.
 func DrawSink(t *rapid.T, depth int) revision.Sink {
-	variants := 8
+	variants := 11
 	if depth <= 0 {
-		variants = 7
+		variants = 10
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Sink") {
 	case 0:
@@ -2413,6 +2508,12 @@ func DrawSink(t *rapid.T, depth int) revision.Sink {
 		return DrawRedisSink(t, depth-1)
 	case 6:
 		return DrawHTTPSink(t, depth-1)
+	case 7:
+		return DrawRabbitMQSink(t, depth-1)
+	case 8:
+		return DrawSentrySink(t, depth-1)
+	case 9:
+		return DrawSyslogSink(t, depth-1)
 	default:
 		return DrawClientSink(t, depth-1)
 	}

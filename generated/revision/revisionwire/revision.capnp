@@ -1281,6 +1281,32 @@ struct KafkaSource {
   # The rule for records without a value.
 }
 
+struct PrometheusSource {
+  # Instant queries of a Prometheus server.
+  client @0 :UInt32;
+  # Index in Clients.
+  query @1 :Text;
+  # PromQL.
+  every @2 :Int64;
+  # Nanoseconds of domain time from one query to the next.
+}
+
+struct RabbitMQSource {
+  # RabbitMQ queue.
+  client @0 :UInt32;
+  # Index in Clients.
+  queue @1 :Text;
+  # Queue.
+  instances @2 :UInt64;
+  # Consumers.
+}
+
+struct SyslogSource {
+  # Syslog listener.
+  client @0 :UInt32;
+  # Index in Clients.
+}
+
 struct Exchange {
   # What a step and its producers or consumers agree on.
   schema @0 :UInt32;
@@ -1616,6 +1642,26 @@ struct NatsSink {
   # Subject.
 }
 
+struct RabbitMQSink {
+  # RabbitMQ queue.
+  client @0 :UInt32;
+  # Index in Clients.
+  queue @1 :Text;
+  # Queue.
+}
+
+struct SentrySink {
+  # Sentry project.
+  client @0 :UInt32;
+  # Index in Clients.
+}
+
+struct SyslogSink {
+  # Syslog receiver.
+  client @0 :UInt32;
+  # Index in Clients.
+}
+
 struct Emitter {
   # Emitter plan.
   detached @0 :Bool;
@@ -1783,6 +1829,9 @@ struct Source {
     httpSource @6 :HTTPSource;
     websocketsSource @7 :WebsocketsSource;
     clientSource @8 :ClientSource;
+    prometheusSource @9 :PrometheusSource;
+    rabbitMqSource @10 :RabbitMQSource;
+    syslogSource @11 :SyslogSource;
   }
 }
 
@@ -1816,6 +1865,9 @@ struct Sink {
     redisSink @6 :RedisSink;
     httpSink @7 :HTTPSink;
     clientSink @8 :ClientSink;
+    rabbitMqSink @9 :RabbitMQSink;
+    sentrySink @10 :SentrySink;
+    syslogSink @11 :SyslogSink;
   }
 }
 

@@ -9911,6 +9911,235 @@ func NewKafkaSource_List(s *capnp.Segment, sz int32) (KafkaSource_List, error) {
 	return capnp.StructList[KafkaSource](l), err
 }
 
+type PrometheusSource capnp.Struct
+
+// PrometheusSource_TypeID is the unique identifier for the type PrometheusSource.
+const PrometheusSource_TypeID = 0x8aa1dac9111f08e5
+
+func NewPrometheusSource(s *capnp.Segment) (PrometheusSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return PrometheusSource(st), err
+}
+
+func NewRootPrometheusSource(s *capnp.Segment) (PrometheusSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return PrometheusSource(st), err
+}
+
+func ReadRootPrometheusSource(msg *capnp.Message) (PrometheusSource, error) {
+	root, err := msg.Root()
+	return PrometheusSource(root.Struct()), err
+}
+
+func (s PrometheusSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (PrometheusSource) DecodeFromPtr(p capnp.Ptr) PrometheusSource {
+	return PrometheusSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s PrometheusSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s PrometheusSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s PrometheusSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s PrometheusSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s PrometheusSource) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s PrometheusSource) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s PrometheusSource) Query() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s PrometheusSource) HasQuery() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s PrometheusSource) QueryBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s PrometheusSource) SetQuery(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s PrometheusSource) Every() int64 {
+	return int64(capnp.Struct(s).Uint64(8))
+}
+
+func (s PrometheusSource) SetEvery(v int64) {
+	capnp.Struct(s).SetUint64(8, uint64(v))
+}
+
+// PrometheusSource_List is a list of PrometheusSource.
+type PrometheusSource_List = capnp.StructList[PrometheusSource]
+
+// NewPrometheusSource creates a new list of PrometheusSource.
+func NewPrometheusSource_List(s *capnp.Segment, sz int32) (PrometheusSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[PrometheusSource](l), err
+}
+
+type RabbitMQSource capnp.Struct
+
+// RabbitMQSource_TypeID is the unique identifier for the type RabbitMQSource.
+const RabbitMQSource_TypeID = 0xfcf80269b07b8ba9
+
+func NewRabbitMQSource(s *capnp.Segment) (RabbitMQSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return RabbitMQSource(st), err
+}
+
+func NewRootRabbitMQSource(s *capnp.Segment) (RabbitMQSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return RabbitMQSource(st), err
+}
+
+func ReadRootRabbitMQSource(msg *capnp.Message) (RabbitMQSource, error) {
+	root, err := msg.Root()
+	return RabbitMQSource(root.Struct()), err
+}
+
+func (s RabbitMQSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (RabbitMQSource) DecodeFromPtr(p capnp.Ptr) RabbitMQSource {
+	return RabbitMQSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s RabbitMQSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s RabbitMQSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s RabbitMQSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s RabbitMQSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s RabbitMQSource) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s RabbitMQSource) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s RabbitMQSource) Queue() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s RabbitMQSource) HasQueue() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RabbitMQSource) QueueBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s RabbitMQSource) SetQueue(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s RabbitMQSource) Instances() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s RabbitMQSource) SetInstances(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// RabbitMQSource_List is a list of RabbitMQSource.
+type RabbitMQSource_List = capnp.StructList[RabbitMQSource]
+
+// NewRabbitMQSource creates a new list of RabbitMQSource.
+func NewRabbitMQSource_List(s *capnp.Segment, sz int32) (RabbitMQSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[RabbitMQSource](l), err
+}
+
+type SyslogSource capnp.Struct
+
+// SyslogSource_TypeID is the unique identifier for the type SyslogSource.
+const SyslogSource_TypeID = 0xd77cf9a5e391e60c
+
+func NewSyslogSource(s *capnp.Segment) (SyslogSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return SyslogSource(st), err
+}
+
+func NewRootSyslogSource(s *capnp.Segment) (SyslogSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return SyslogSource(st), err
+}
+
+func ReadRootSyslogSource(msg *capnp.Message) (SyslogSource, error) {
+	root, err := msg.Root()
+	return SyslogSource(root.Struct()), err
+}
+
+func (s SyslogSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (SyslogSource) DecodeFromPtr(p capnp.Ptr) SyslogSource {
+	return SyslogSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s SyslogSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s SyslogSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s SyslogSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s SyslogSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s SyslogSource) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s SyslogSource) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+// SyslogSource_List is a list of SyslogSource.
+type SyslogSource_List = capnp.StructList[SyslogSource]
+
+// NewSyslogSource creates a new list of SyslogSource.
+func NewSyslogSource_List(s *capnp.Segment, sz int32) (SyslogSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[SyslogSource](l), err
+}
+
 type Exchange capnp.Struct
 
 // Exchange_TypeID is the unique identifier for the type Exchange.
@@ -12944,6 +13173,201 @@ func NewNatsSink_List(s *capnp.Segment, sz int32) (NatsSink_List, error) {
 	return capnp.StructList[NatsSink](l), err
 }
 
+type RabbitMQSink capnp.Struct
+
+// RabbitMQSink_TypeID is the unique identifier for the type RabbitMQSink.
+const RabbitMQSink_TypeID = 0xd016f3d1d35195d5
+
+func NewRabbitMQSink(s *capnp.Segment) (RabbitMQSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return RabbitMQSink(st), err
+}
+
+func NewRootRabbitMQSink(s *capnp.Segment) (RabbitMQSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return RabbitMQSink(st), err
+}
+
+func ReadRootRabbitMQSink(msg *capnp.Message) (RabbitMQSink, error) {
+	root, err := msg.Root()
+	return RabbitMQSink(root.Struct()), err
+}
+
+func (s RabbitMQSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (RabbitMQSink) DecodeFromPtr(p capnp.Ptr) RabbitMQSink {
+	return RabbitMQSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s RabbitMQSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s RabbitMQSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s RabbitMQSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s RabbitMQSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s RabbitMQSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s RabbitMQSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s RabbitMQSink) Queue() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s RabbitMQSink) HasQueue() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RabbitMQSink) QueueBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s RabbitMQSink) SetQueue(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// RabbitMQSink_List is a list of RabbitMQSink.
+type RabbitMQSink_List = capnp.StructList[RabbitMQSink]
+
+// NewRabbitMQSink creates a new list of RabbitMQSink.
+func NewRabbitMQSink_List(s *capnp.Segment, sz int32) (RabbitMQSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[RabbitMQSink](l), err
+}
+
+type SentrySink capnp.Struct
+
+// SentrySink_TypeID is the unique identifier for the type SentrySink.
+const SentrySink_TypeID = 0xa191c472b61f2956
+
+func NewSentrySink(s *capnp.Segment) (SentrySink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return SentrySink(st), err
+}
+
+func NewRootSentrySink(s *capnp.Segment) (SentrySink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return SentrySink(st), err
+}
+
+func ReadRootSentrySink(msg *capnp.Message) (SentrySink, error) {
+	root, err := msg.Root()
+	return SentrySink(root.Struct()), err
+}
+
+func (s SentrySink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (SentrySink) DecodeFromPtr(p capnp.Ptr) SentrySink {
+	return SentrySink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s SentrySink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s SentrySink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s SentrySink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s SentrySink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s SentrySink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s SentrySink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+// SentrySink_List is a list of SentrySink.
+type SentrySink_List = capnp.StructList[SentrySink]
+
+// NewSentrySink creates a new list of SentrySink.
+func NewSentrySink_List(s *capnp.Segment, sz int32) (SentrySink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[SentrySink](l), err
+}
+
+type SyslogSink capnp.Struct
+
+// SyslogSink_TypeID is the unique identifier for the type SyslogSink.
+const SyslogSink_TypeID = 0xa236e10cf3af44fd
+
+func NewSyslogSink(s *capnp.Segment) (SyslogSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return SyslogSink(st), err
+}
+
+func NewRootSyslogSink(s *capnp.Segment) (SyslogSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return SyslogSink(st), err
+}
+
+func ReadRootSyslogSink(msg *capnp.Message) (SyslogSink, error) {
+	root, err := msg.Root()
+	return SyslogSink(root.Struct()), err
+}
+
+func (s SyslogSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (SyslogSink) DecodeFromPtr(p capnp.Ptr) SyslogSink {
+	return SyslogSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s SyslogSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s SyslogSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s SyslogSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s SyslogSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s SyslogSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s SyslogSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+// SyslogSink_List is a list of SyslogSink.
+type SyslogSink_List = capnp.StructList[SyslogSink]
+
+// NewSyslogSink creates a new list of SyslogSink.
+func NewSyslogSink_List(s *capnp.Segment, sz int32) (SyslogSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[SyslogSink](l), err
+}
+
 type Emitter capnp.Struct
 
 // Emitter_TypeID is the unique identifier for the type Emitter.
@@ -15223,10 +15647,13 @@ const (
 	Source_Which_httpSource       Source_Which = 6
 	Source_Which_websocketsSource Source_Which = 7
 	Source_Which_clientSource     Source_Which = 8
+	Source_Which_prometheusSource Source_Which = 9
+	Source_Which_rabbitMqSource   Source_Which = 10
+	Source_Which_syslogSource     Source_Which = 11
 )
 
 func (w Source_Which) String() string {
-	const s = "noneendpointSourcenatsSourcekafkaSourcemqttSourceredisSourcehttpSourcewebsocketsSourceclientSource"
+	const s = "noneendpointSourcenatsSourcekafkaSourcemqttSourceredisSourcehttpSourcewebsocketsSourceclientSourceprometheusSourcerabbitMqSourcesyslogSource"
 	switch w {
 	case Source_Which_none:
 		return s[0:4]
@@ -15246,6 +15673,12 @@ func (w Source_Which) String() string {
 		return s[70:86]
 	case Source_Which_clientSource:
 		return s[86:98]
+	case Source_Which_prometheusSource:
+		return s[98:114]
+	case Source_Which_rabbitMqSource:
+		return s[114:128]
+	case Source_Which_syslogSource:
+		return s[128:140]
 
 	}
 	return "Source_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -15551,6 +15984,102 @@ func (s Source) NewClientSource() (ClientSource, error) {
 	ss, err := NewClientSource(capnp.Struct(s).Segment())
 	if err != nil {
 		return ClientSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Source) PrometheusSource() (PrometheusSource, error) {
+	if capnp.Struct(s).Uint16(0) != 9 {
+		panic("Which() != prometheusSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return PrometheusSource(p.Struct()), err
+}
+
+func (s Source) HasPrometheusSource() bool {
+	if capnp.Struct(s).Uint16(0) != 9 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetPrometheusSource(v PrometheusSource) error {
+	capnp.Struct(s).SetUint16(0, 9)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewPrometheusSource sets the prometheusSource field to a newly
+// allocated PrometheusSource struct, preferring placement in s's segment.
+func (s Source) NewPrometheusSource() (PrometheusSource, error) {
+	capnp.Struct(s).SetUint16(0, 9)
+	ss, err := NewPrometheusSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return PrometheusSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Source) RabbitMqSource() (RabbitMQSource, error) {
+	if capnp.Struct(s).Uint16(0) != 10 {
+		panic("Which() != rabbitMqSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return RabbitMQSource(p.Struct()), err
+}
+
+func (s Source) HasRabbitMqSource() bool {
+	if capnp.Struct(s).Uint16(0) != 10 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetRabbitMqSource(v RabbitMQSource) error {
+	capnp.Struct(s).SetUint16(0, 10)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewRabbitMqSource sets the rabbitMqSource field to a newly
+// allocated RabbitMQSource struct, preferring placement in s's segment.
+func (s Source) NewRabbitMqSource() (RabbitMQSource, error) {
+	capnp.Struct(s).SetUint16(0, 10)
+	ss, err := NewRabbitMQSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return RabbitMQSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Source) SyslogSource() (SyslogSource, error) {
+	if capnp.Struct(s).Uint16(0) != 11 {
+		panic("Which() != syslogSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return SyslogSource(p.Struct()), err
+}
+
+func (s Source) HasSyslogSource() bool {
+	if capnp.Struct(s).Uint16(0) != 11 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetSyslogSource(v SyslogSource) error {
+	capnp.Struct(s).SetUint16(0, 11)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewSyslogSource sets the syslogSource field to a newly
+// allocated SyslogSource struct, preferring placement in s's segment.
+func (s Source) NewSyslogSource() (SyslogSource, error) {
+	capnp.Struct(s).SetUint16(0, 11)
+	ss, err := NewSyslogSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return SyslogSource{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err
@@ -15968,10 +16497,13 @@ const (
 	Sink_Which_redisSink    Sink_Which = 6
 	Sink_Which_httpSink     Sink_Which = 7
 	Sink_Which_clientSink   Sink_Which = 8
+	Sink_Which_rabbitMqSink Sink_Which = 9
+	Sink_Which_sentrySink   Sink_Which = 10
+	Sink_Which_syslogSink   Sink_Which = 11
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSink"
+	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -15991,6 +16523,12 @@ func (w Sink_Which) String() string {
 		return s[59:67]
 	case Sink_Which_clientSink:
 		return s[67:77]
+	case Sink_Which_rabbitMqSink:
+		return s[77:89]
+	case Sink_Which_sentrySink:
+		return s[89:99]
+	case Sink_Which_syslogSink:
+		return s[99:109]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -16296,6 +16834,102 @@ func (s Sink) NewClientSink() (ClientSink, error) {
 	ss, err := NewClientSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return ClientSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) RabbitMqSink() (RabbitMQSink, error) {
+	if capnp.Struct(s).Uint16(0) != 9 {
+		panic("Which() != rabbitMqSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return RabbitMQSink(p.Struct()), err
+}
+
+func (s Sink) HasRabbitMqSink() bool {
+	if capnp.Struct(s).Uint16(0) != 9 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetRabbitMqSink(v RabbitMQSink) error {
+	capnp.Struct(s).SetUint16(0, 9)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewRabbitMqSink sets the rabbitMqSink field to a newly
+// allocated RabbitMQSink struct, preferring placement in s's segment.
+func (s Sink) NewRabbitMqSink() (RabbitMQSink, error) {
+	capnp.Struct(s).SetUint16(0, 9)
+	ss, err := NewRabbitMQSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return RabbitMQSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) SentrySink() (SentrySink, error) {
+	if capnp.Struct(s).Uint16(0) != 10 {
+		panic("Which() != sentrySink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return SentrySink(p.Struct()), err
+}
+
+func (s Sink) HasSentrySink() bool {
+	if capnp.Struct(s).Uint16(0) != 10 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetSentrySink(v SentrySink) error {
+	capnp.Struct(s).SetUint16(0, 10)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewSentrySink sets the sentrySink field to a newly
+// allocated SentrySink struct, preferring placement in s's segment.
+func (s Sink) NewSentrySink() (SentrySink, error) {
+	capnp.Struct(s).SetUint16(0, 10)
+	ss, err := NewSentrySink(capnp.Struct(s).Segment())
+	if err != nil {
+		return SentrySink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) SyslogSink() (SyslogSink, error) {
+	if capnp.Struct(s).Uint16(0) != 11 {
+		panic("Which() != syslogSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return SyslogSink(p.Struct()), err
+}
+
+func (s Sink) HasSyslogSink() bool {
+	if capnp.Struct(s).Uint16(0) != 11 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetSyslogSink(v SyslogSink) error {
+	capnp.Struct(s).SetUint16(0, 11)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewSyslogSink sets the syslogSink field to a newly
+// allocated SyslogSink struct, preferring placement in s's segment.
+func (s Sink) NewSyslogSink() (SyslogSink, error) {
+	capnp.Struct(s).SetUint16(0, 11)
+	ss, err := NewSyslogSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return SyslogSink{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

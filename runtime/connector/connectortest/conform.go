@@ -116,7 +116,7 @@ func headed() []connector.Message {
 }
 
 // requireHeaded checks the headers of the messages of headed. A system may add headers and reorder names.
-func requireHeaded(t *testing.T, with, without []connector.Header) {
+func requireHeaded(t *testing.T, with, without []connector.Header, lastOnly bool) {
 	t.Helper()
 	values := func(headers []connector.Header, name string) (list []string) {
 		for _, header := range headers {
@@ -126,7 +126,11 @@ func requireHeaded(t *testing.T, with, without []connector.Header) {
 		}
 		return list
 	}
-	require.Equal(t, []string{"b", "a"}, values(with, "route"))
+	routes := []string{"b", "a"}
+	if lastOnly {
+		routes = routes[1:]
+	}
+	require.Equal(t, routes, values(with, "route"))
 	require.Equal(t, []string{"x"}, values(with, "tenant"))
 	require.Empty(t, values(without, "route"))
 }

@@ -13,6 +13,11 @@ import (
 
 // gap lets the system lose records. The source tells of that once, and goes on behind them.
 func (s *sourceTest) gap() {
+	if s.peer.Keeps {
+		s.restarted()
+		require.Empty(s.t, s.heard.Gaps(), "the system has kept the records")
+		return
+	}
 	if s.peer.Forget == nil {
 		s.restarted()
 		eventually(s.t, "a report of the gap", func() bool { return len(s.heard.Gaps()) > 0 })
@@ -94,7 +99,7 @@ func (s *sourceTest) changes(instances ...uint64) {
 		eventually(s.t, "the records", arrived)
 		stop()
 		require.ElementsMatch(s.t, sent, s.graph.Records(), "with %d instances", s.instances)
-		if s.peer.Forget != nil {
+		if s.peer.Forget != nil || s.peer.Keeps {
 			send()
 		}
 		if s.peer.Redefine != nil {

@@ -31,6 +31,8 @@ type SinkPeer struct {
 	// Obstruct lets the running system refuse every record, as a full queue or a missing right does. It is called after
 	// one record has arrived. A sink without an ACK mode needs none.
 	Obstruct func() (mend func())
+	// LastHeader is that of SourcePeer.
+	LastHeader bool
 }
 
 func conformSink(t *testing.T, declared *driver.Sink, fixture SinkFixture) {
@@ -137,7 +139,7 @@ func (s *sinkTest) headers() {
 	s.succeed(headed())
 	s.expect("with", "without")
 	got := s.peer.Received()
-	requireHeaded(s.t, got[0].Headers, got[1].Headers)
+	requireHeaded(s.t, got[0].Headers, got[1].Headers, s.peer.LastHeader)
 }
 
 func (s *sinkTest) refusal() {

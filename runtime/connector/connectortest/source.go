@@ -34,6 +34,14 @@ type SourcePeer struct {
 	// Redefine gives the later sources another definition that covers the same messages, such as another filter. It is
 	// nil where there is none.
 	Redefine func()
+	// Keeps stands for Forget where the system keeps records, but never tells a source that was away of deleted ones.
+	Keeps bool
+	// Unanswered tells of a listener whose protocol gives senders no answer.
+	Unanswered bool
+	// LastHeader tells that the system has one value for each name.
+	LastHeader bool
+	// Envelope is the bytes that the system adds to each record.
+	Envelope int
 }
 
 var sourceModes = map[string]revision.AckMode{
@@ -70,7 +78,8 @@ func sourceCases(t *testing.T, declared *driver.Source, mode revision.AckMode) m
 		"starts while its system is away":         (*sourceTest).awayAtStart,
 		"survives a restart of its system":        (*sourceTest).restarted,
 	}
-	if declared.Name != driver.Endpoint && declared.Name != driver.HTTP { // a sender repeats, and a poll has no stream
+	polls := declared.Name == driver.HTTP || declared.Name == driver.Prometheus
+	if declared.Name != driver.Endpoint && !polls { // a sender repeats, and a poll has no stream
 		cases["reports a gap"] = (*sourceTest).gap
 		cases["a change strands and doubles nothing"] = func(s *sourceTest) { s.changes(1, 1, 1) }
 	}
@@ -83,7 +92,7 @@ func sourceCases(t *testing.T, declared *driver.Source, mode revision.AckMode) m
 	}
 	if declared.Backlog {
 		cases["passes its backlog on"] = (*sourceTest).backlog
-		if declared.Name != driver.HTTP {
+		if !polls {
 			cases["reports the gap of a predecessor"] = (*sourceTest).inheritedGap
 			cases["reports the gap between two subscriptions"] = (*sourceTest).resubscribed
 		}
@@ -99,6 +108,7 @@ func sourceCases(t *testing.T, declared *driver.Source, mode revision.AckMode) m
 		for title, check := range form.cases {
 			cases["ON QUIESCE "+name+" "+title] = func(s *sourceTest) {
 				s.config.Quiesce = form.plan
+				s.config.Quiesce.MaxBytes *= uint64(1 + s.peer.Envelope)
 				check(s)
 			}
 		}
@@ -206,7 +216,7 @@ func (s *sourceTest) stopsBlocked() {
 	sent := s.sending("a")
 	eventually(s.t, "backpressure", func() bool { return s.graph.Attempts() > 0 })
 	stop()
-	if err := sent(); s.peer.Server == nil {
+	if err := sent(); s.peer.Server == nil && !s.peer.Unanswered {
 		require.Error(s.t, err, "a listener must not accept what it did not admit")
 	}
 }
@@ -218,7 +228,7 @@ func (s *sourceTest) headers() {
 	s.expect("with", "without")
 	got := s.graph.Headers()
 	require.Len(s.t, got, 2)
-	requireHeaded(s.t, got[0], got[1])
+	requireHeaded(s.t, got[0], got[1], s.peer.LastHeader)
 }
 
 // shared allows fewer repetitions than a second consumer of everything would make: a rebalance may cause some.

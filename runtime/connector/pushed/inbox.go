@@ -22,8 +22,10 @@ const (
 // Message is one message of the system.
 type Message struct {
 	Payload []byte
-	// Topic is nil in a system without topics.
+	// Topic is nil in a system without topics. A listener gives the address of the sender.
 	Topic []byte
+	// Headers is nil unless the source reads them.
+	Headers []connector.Header
 	// From is nil unless the system waits for an acknowledgement. Number counts such messages of a connection.
 	From   Acknowledger
 	Number uint64
@@ -92,6 +94,9 @@ func (b *Inbox) Put(ctx context.Context, message Message) {
 
 // Oversize counts a message that was skipped for its size.
 func (b *Inbox) Oversize() { b.backlog.Drop(1, connector.DropOversize) }
+
+// Missed counts messages that the system has dropped because they were not read in time.
+func (b *Inbox) Missed(count int) { b.backlog.Drop(count, connector.DropOverrun) }
 
 func (b *Inbox) copy(payload []byte) []byte {
 	if len(payload) > slabBytes/4 {

@@ -209,6 +209,12 @@ func payloads(earlier connector.Payloads, messages []Message, arrived int64) con
 	group, size := connector.Payloads{Records: earlier.Records[:0], Arrived: arrived}, 0
 	for i := range messages {
 		group.Records, size = append(group.Records, messages[i].Payload), size+len(messages[i].Topic)
+		if messages[i].Headers != nil {
+			if group.Headers == nil {
+				group.Headers = make([][]connector.Header, len(messages))
+			}
+			group.Headers[i] = messages[i].Headers
+		}
 	}
 	if size == 0 {
 		return group

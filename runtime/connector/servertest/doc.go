@@ -4,5 +4,5 @@
 // skips when the program is not installed, and fails instead under REQUIRE_SERVERS=1. The package
 // knows no protocol: the caller gives the arguments and may say when the server is ready.
 //
-// Main type: Server. Main functions: Find, Address.
+// Main types: Server, Proxy. Main functions: Find, Address.
 package servertest

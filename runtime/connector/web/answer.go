@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"time"
 
 	"nervix/generated/failure"
 	"nervix/runtime/columnar/header"
@@ -43,27 +44,40 @@ func (a *polled) next() (record, bool) {
 	return r, len(r.payload) > 0
 }
 
-// fetch makes one request. An error is a *connector.Postponed if the server has refused.
-func (p *poller) fetch() (polled, error) {
-	ctx, cancel := context.WithTimeout(p.running, p.timeout)
+// get makes one request. A refusal is a *connector.Postponed, and comes with its answer.
+func (c *client) get(ctx context.Context, request *http.Request) (*http.Response, []byte, error) {
+	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
-	answer, err := p.transport.RoundTrip((&http.Request{Method: p.method, URL: p.endpoint, Header: p.header}).WithContext(ctx))
+	answer, err := c.transport.RoundTrip(request.WithContext(ctx))
 	if err != nil {
-		return polled{}, p.overdue(ctx, err)
+		return nil, nil, c.overdue(ctx, err)
 	}
 	defer answer.Body.Close()
 	if answer.StatusCode/100 != 2 {
+		defer time.AfterFunc(bodyTimeout, cancel).Stop()
+		body, _ := io.ReadAll(io.LimitReader(answer.Body, skippedBody)) // the status says enough
 		delay, err := unwanted(answer)
-		return polled{}, &connector.Postponed{Cause: err, For: delay}
+		return answer, body, &connector.Postponed{Cause: err, For: delay}
 	}
-	var got polled
-	switch got.body, err = io.ReadAll(io.LimitReader(answer.Body, mostPayload+1)); {
+	switch body, err := io.ReadAll(io.LimitReader(answer.Body, mostPayload+1)); {
 	case err != nil:
-		return polled{}, p.overdue(ctx, err)
-	case len(got.body) > mostPayload:
-		return polled{}, &failure.PayloadTooLarge{Limit: mostPayload}
-	case p.config.Framing >= connector.FramingValues:
-		got.body, got.split = charset.UTF8(got.body), &connector.Splitter{Elements: p.config.Framing == connector.FramingObjects}
+		return nil, nil, c.overdue(ctx, err)
+	case len(body) > mostPayload:
+		return nil, nil, &failure.PayloadTooLarge{Limit: mostPayload}
+	default:
+		return answer, body, nil
+	}
+}
+
+// fetch makes the poll of FROM HTTP.
+func (p *poller) fetch(ctx context.Context, method string) (polled, error) {
+	answer, body, err := p.get(ctx, &http.Request{Method: method, URL: p.endpoint, Header: p.header})
+	if err != nil {
+		return polled{}, err
+	}
+	got := polled{body: body}
+	if p.config.Framing >= connector.FramingValues {
+		got.body, got.split = charset.UTF8(body), &connector.Splitter{Elements: p.config.Framing == connector.FramingObjects}
 	}
 	if p.config.Headers {
 		got.headers = fieldsOf(answer.Header)

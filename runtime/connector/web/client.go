@@ -47,19 +47,19 @@ type client struct {
 	transport *http.Transport
 }
 
-// newClient reads the settings of a client whose endpoint has one of two schemes.
-func newClient(declared *revision.Client, plain, secure string) (*client, error) {
+// newClient reads the settings of a client whose endpoint stands in a setting, with one of two schemes.
+func newClient(declared *revision.Client, setting, plain, secure string) (*client, error) {
 	c := &client{settings: connector.SettingsOf(declared), header: http.Header{"User-Agent": {"nervix"}}, timeout: defaultTimeout}
-	address, err := c.settings.Require("endpoint")
+	address, err := c.settings.Require(setting)
 	if err != nil {
 		return nil, err
 	}
 	if c.endpoint, err = url.Parse(address); err != nil || c.endpoint.Hostname() == "" || c.endpoint.Scheme != plain && c.endpoint.Scheme != secure {
-		return nil, c.settings.Invalid("endpoint", "must be a URL that starts with "+plain+":// or "+secure+"://")
+		return nil, c.settings.Invalid(setting, "must be a URL that starts with "+plain+":// or "+secure+"://")
 	}
 	c.endpoint.RawQuery = escape(c.endpoint.RawQuery)
 	if c.endpoint.Scheme == plain && clienttls.Given(c.settings, clienttls.Standard) {
-		return nil, c.settings.Invalid("endpoint", "must start with "+secure+":// when TLS files are given")
+		return nil, c.settings.Invalid(setting, "must start with "+secure+":// when TLS files are given")
 	}
 	if text := c.text("timeout_ms"); text != "" {
 		count, err := strconv.ParseInt(text, 10, 32)

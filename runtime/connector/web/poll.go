@@ -25,9 +25,9 @@ var afterFailure = revision.Retry{Backoff: connector.DefaultRetry.Backoff, Max: 
 type poller struct {
 	*connector.Status
 	*client
-	config  connector.SourceConfig
-	method  string
-	every   time.Duration
+	config connector.SourceConfig
+	// ask makes one poll, and returns when the next is due. An error is a *connector.Postponed if the server has refused.
+	ask     func(context.Context) (polled, time.Time, error)
 	backoff connector.Backoff
 	due     time.Time
 
@@ -51,13 +51,20 @@ func OpenPoll(_ context.Context, config connector.SourceConfig) (connector.Sourc
 	if err != nil {
 		return nil, err
 	}
-	config.Backlog = cmp.Or(config.Backlog, &connector.Backlog{})
-	p := &poller{
-		Status: connector.NewStatus(config.Ingestor), client: c, config: config, method: method,
-		every: time.Duration(plan.Every), backoff: connector.NewBackoff(afterFailure),
+	p := newPoller(c, config)
+	p.ask = func(ctx context.Context) (polled, time.Time, error) {
+		due := time.Now().Add(time.Duration(plan.Every))
+		got, err := p.fetch(ctx, method)
+		return got, due, err
 	}
-	p.queue = connector.NewHoldback[record](p, config.Quiesce, 1, config.Backlog)
 	return p, nil
+}
+
+func newPoller(c *client, config connector.SourceConfig) *poller {
+	config.Backlog = cmp.Or(config.Backlog, &connector.Backlog{})
+	p := &poller{Status: connector.NewStatus(config.Ingestor), client: c, config: config, backoff: connector.NewBackoff(afterFailure)}
+	p.queue = connector.NewHoldback[record](p, config.Quiesce, 1, config.Backlog)
+	return p
 }
 
 // CheckPoll implements connector.Check.
@@ -67,7 +74,7 @@ func CheckPoll(declared *revision.Client, _ bool) error {
 }
 
 func pollingClient(declared *revision.Client) (c *client, method string, err error) {
-	if c, err = newClient(declared, "http", "https"); err != nil {
+	if c, err = newClient(declared, "endpoint", "http", "https"); err != nil {
 		return nil, "", err
 	}
 	method = strings.ToUpper(cmp.Or(c.text("method"), http.MethodGet))
@@ -135,9 +142,8 @@ func (p *poller) Next(ctx context.Context) (record, int, error) {
 
 // poll asks once, and sets the time of the next poll.
 func (p *poller) poll() {
-	p.due = time.Now().Add(p.every)
 	var err error
-	if p.answer, err = p.fetch(); err == nil {
+	if p.answer, p.due, err = p.ask(p.running); err == nil {
 		p.size.Store(int64(len(p.answer.body)))
 		if p.backoff.Reset(); !p.up {
 			p.up = true

@@ -49,7 +49,7 @@ func CheckSink(declared *revision.Client, _ bool) error {
 }
 
 func newSink(declared *revision.Client, plan *revision.HTTPSink) (*sink, error) {
-	c, err := newClient(declared, "http", "https")
+	c, err := newClient(declared, "endpoint", "http", "https")
 	if err != nil {
 		return nil, err
 	}

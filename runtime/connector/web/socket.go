@@ -20,7 +20,7 @@ type subscriber struct {
 
 // OpenSocket opens the source of FROM WEBSOCKETS.
 func OpenSocket(_ context.Context, config connector.SourceConfig) (connector.Source, error) {
-	c, err := newClient(config.Client, "ws", "wss")
+	c, err := newClient(config.Client, "endpoint", "ws", "wss")
 	if err != nil {
 		return nil, err
 	}
@@ -32,7 +32,7 @@ func OpenSocket(_ context.Context, config connector.SourceConfig) (connector.Sou
 
 // CheckSocket implements connector.Check.
 func CheckSocket(declared *revision.Client, _ bool) error {
-	_, err := newClient(declared, "ws", "wss")
+	_, err := newClient(declared, "endpoint", "ws", "wss")
 	return err
 }
 

@@ -35,6 +35,7 @@ func TestEveryNodeTakesPart(t *testing.T) {
 	c.part("alive", stalledSinkKeepsItsSourceWaiting)
 	c.part("waiting", statusNamesWhoWaits)
 	c.part("secured", certificatesAreOnEveryListener)
+	c.part("syslog", syslogListensOnEveryNode)
 }
 
 // usableEverywhereAtOnce tries each effect of a command once on every node, right after its result.

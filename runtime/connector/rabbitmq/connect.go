@@ -1,0 +1,184 @@
+package rabbitmq
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"errors"
+	"net"
+	"net/url"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	amqp "github.com/rabbitmq/amqp091-go"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/clienttls"
+)
+
+const (
+	// silence is how long a broker may take for a connection with its channel, or for a confirmation without ACK TIMEOUT.
+	silence = 30 * time.Second
+	// heartbeat is asked of the broker. The library gives a connection up after one and a half of it.
+	heartbeat = 10 * time.Second
+	// farewell bounds the orderly end of a connection.
+	farewell = 2 * time.Second
+	// longestName is that of a queue or a header.
+	longestName = 255
+)
+
+// protecting are the parameters of an address that it would be unsafe to go on without. Those of files would pass by the
+// guard of client files.
+var protecting = regexp.MustCompile(`(?i)file$|^(verify|auth_mechanism|server_name|ssl|tls)`)
+
+// dialer holds the checked settings of one client.
+type dialer struct {
+	address, vhost string
+	tls            *tls.Config // nil without TLS
+	login          *url.Userinfo
+}
+
+// Check implements connector.Check.
+func Check(client *revision.Client, _ bool) error {
+	_, err := newDialer(client, nil)
+	return err
+}
+
+// Rules returns those of sources and sinks.
+func Rules() connector.Rules {
+	return connector.Rules{Topic: func(queue string) string {
+		if len(queue) > longestName {
+			return "has more than 255 bytes"
+		}
+		return ""
+	}}
+}
+
+// newDialer checks the settings of a client. What url.Parse says of a wrong address would show its password.
+func newDialer(client *revision.Client, notices *connector.Notices) (*dialer, error) {
+	settings := connector.SettingsOf(client)
+	address, err := settings.Require("addr")
+	if err != nil {
+		return nil, err
+	}
+	parsed, err := url.Parse(address)
+	var query url.Values
+	sound := err == nil
+	if sound {
+		query, sound = connector.QueryOf(parsed)
+	}
+	if !sound || parsed.Hostname() == "" || parsed.Scheme != "amqp" && parsed.Scheme != "amqps" {
+		return nil, settings.Invalid("addr", "is no address such as amqp://user:password@host:5672/vhost")
+	}
+	for name := range query {
+		if protecting.MatchString(name) {
+			return nil, settings.Invalid("addr", "has a parameter for a login or for TLS; write amqps://user:password@host and the settings of TLS instead")
+		}
+	}
+	settings = settings.WithQuery(query, nil, notices)
+	d, port := &dialer{vhost: cmp.Or(strings.TrimPrefix(parsed.Path, "/"), "/"), login: parsed.User}, "5672"
+	if parsed.Scheme == "amqps" || clienttls.Given(settings, clienttls.Standard) {
+		port = "5671"
+		d.tls, err = clienttls.Config(settings, clienttls.Standard)
+	}
+	d.address = net.JoinHostPort(parsed.Hostname(), cmp.Or(parsed.Port(), port))
+	return d, err
+}
+
+// logins returns the mechanisms in the order of preference. The library wipes them after their use.
+func (d *dialer) logins() []amqp.Authentication {
+	if d.login != nil {
+		password, _ := d.login.Password()
+		return []amqp.Authentication{&amqp.PlainAuth{Username: d.login.Username(), Password: password}}
+	}
+	guest := &amqp.PlainAuth{Username: "guest", Password: "guest"}
+	if d.tls != nil && len(d.tls.Certificates) > 0 {
+		return []amqp.Authentication{&amqp.ExternalAuth{}, guest}
+	}
+	return []amqp.Authentication{guest}
+}
+
+// line is a connection with its one channel. No source shares one with a sink, because an alarm blocks a whole connection.
+type line struct {
+	*amqp.Channel
+	conn *amqp.Connection
+	// cut closes the socket, which ends every call. Any goroutine may call it, also twice.
+	cut    func()
+	closed chan *amqp.Error
+}
+
+// dial connects, opens a channel and prepares it. name shows in the broker's list of connections. The context ends the
+// attempt, not the connection.
+func (d *dialer) dial(ctx context.Context, name string, prepare func(*line) error) (*line, error) {
+	ctx, cancel := context.WithTimeout(ctx, silence)
+	defer cancel()
+	dial := new(net.Dialer).DialContext
+	if d.tls != nil {
+		dial = (&tls.Dialer{Config: d.tls}).DialContext
+	}
+	stream, err := dial(ctx, "tcp", d.address)
+	if err != nil {
+		return nil, err
+	}
+	socket := stream
+	if secure, is := stream.(*tls.Conn); is {
+		socket = secure.NetConn() // the farewell of TLS could wait
+	}
+	l := &line{cut: func() { _ = socket.Close() }}
+	defer context.AfterFunc(ctx, l.cut)()
+	l.conn, err = amqp.Open(stream, amqp.Config{
+		SASL: d.logins(), Vhost: d.vhost, Heartbeat: heartbeat, Locale: "en_US", Properties: amqp.Table{"product": "nervix", "connection_name": name},
+	})
+	if err == nil {
+		l.Channel, err = l.conn.Channel()
+	}
+	if err != nil {
+		l.cut()
+		if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+			return nil, errors.New("the broker did not answer within " + silence.String())
+		}
+		return nil, explain("the login", err)
+	}
+	l.closed = l.NotifyClose(make(chan *amqp.Error, 1))
+	if err := prepare(l); err != nil {
+		l.close()
+		return nil, err
+	}
+	return l, nil
+}
+
+// close ends the connection in order, so that the broker has read all acknowledgements.
+func (l *line) close() {
+	defer l.cut()
+	defer time.AfterFunc(farewell, l.cut).Stop()
+	_ = l.conn.Close() // it may have ended
+}
+
+// reason returns why the channel has closed; nil while it is open. It is called once behind the end.
+func (l *line) reason() *amqp.Error {
+	if !l.IsClosed() {
+		return nil
+	}
+	select {
+	case reason := <-l.closed:
+		return cmp.Or(reason, amqp.ErrClosed)
+	case <-time.After(farewell):
+		return amqp.ErrClosed
+	}
+}
+
+// explain turns an error of the library into one for users. The broker's texts name queues, users and sizes, but no content.
+func explain(request string, err error) error {
+	answer, is := errors.AsType[*amqp.Error](err)
+	switch {
+	case !is:
+		return err
+	case answer.Server || answer.Code == amqp.AccessRefused:
+		return &failure.BrokerRefusal{Request: request, Reason: strconv.Itoa(answer.Code) + " " + answer.Reason}
+	}
+	return errors.New("the connection has ended: " + answer.Reason)
+}

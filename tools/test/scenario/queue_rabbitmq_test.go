@@ -1,0 +1,74 @@
+package scenario
+
+import (
+	"cmp"
+	"os"
+	"slices"
+	"strconv"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/runtime/connector/rabbitmq/rabbitmqtest"
+	"nervix/runtime/connector/servertest"
+)
+
+// rabbitQueues are those of the page, behind a proxy that plays the outages.
+type rabbitQueues struct {
+	*servertest.Proxy
+	in, out *rabbitmqtest.Queue
+}
+
+func (r rabbitQueues) Send(_ string, payloads ...string) error { return r.in.Send(payloads...) }
+func (r rabbitQueues) Recorded() []string                      { return r.out.Payloads() }
+
+// names returns the replacements that lead the page to them.
+func (r rabbitQueues) names(scheme string) []string {
+	return []string{"amqp://localhost:5672", scheme + r.Address, "'readings'", "'" + r.in.Name + "'", "'alarms'", "'" + r.out.Name + "'"}
+}
+
+func TestRabbitMQ(t *testing.T) {
+	rabbitmqtest.Need(t)
+	certs, mount := secured(t)
+	secure, _ := servertest.Address(t)
+	b := rabbitmqtest.New(t, "listeners.ssl.default = "+secure, "ssl_options.cacertfile = "+certs+"/ca.crt",
+		"ssl_options.certfile = "+certs+"/tls.crt", "ssl_options.keyfile = "+certs+"/tls.key")
+	queues := func(t *testing.T, address string) rabbitQueues {
+		return rabbitQueues{servertest.NewProxy(t, address), b.Queue(t, nil), b.Queue(t, nil)}
+	}
+	t.Run("while it runs", func(t *testing.T) {
+		t.Run("the graph of its page", func(t *testing.T) {
+			p, q := begun(t), queues(t, secure)
+			startPlant(t, p, "rabbitmq.md", slices.Concat(mount, q.names("amqps://"))...).passesAndSurvives(q, "")
+		})
+		t.Run("programs and instances", func(t *testing.T) {
+			p, q := begun(t), queues(t, b.Address)
+			reshapes(t, p, q, "", "rabbitmq.nspl", q.names("amqp://")...)
+			require.Equal(t, 2, q.in.Declare().Consumers)
+		})
+	})
+	t.Run("kills lose nothing", func(t *testing.T) {
+		p, q := begun(t), queues(t, b.Address)
+		running := startPlant(t, p, "rabbitmq.md", q.names("amqp://")...)
+		kills, err := strconv.Atoi(cmp.Or(os.Getenv("KILLS"), "1"))
+		require.NoError(t, err)
+		const each = 200
+		for round := range 2 * kills {
+			before := q.out.Declare().Messages
+			require.NoError(t, q.Send("", alarms(round*each, each)...))
+			running.until(func() (any, bool) { n := q.out.Declare().Messages; return n, n > before })
+			if round%2 == 0 {
+				require.NoError(t, p.kill())
+				require.NoError(t, p.start())
+			} else {
+				b.Kill()
+				b.Start()
+			}
+		}
+		running.until(func() (any, bool) {
+			got := q.Recorded()
+			missing := slices.DeleteFunc(alarms(0, 2*kills*each), func(alarm string) bool { return slices.Contains(got, alarm) })
+			return missing, len(missing) == 0
+		})
+	})
+}
