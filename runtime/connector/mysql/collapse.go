@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"nervix/runtime/connector/table"
 )
 
 // collapsing is the subject of the warning that all rows replace each other.
@@ -38,6 +40,23 @@ func (d *database) warnOfCollapse(ctx context.Context, defined [][]string) error
 		}
 	}
 	d.notices.Warn(collapsing, warning)
+	return nil
+}
+
+// warnOfNoKey looks for a unique key with a column that VALUES writes, or that may be computed from one.
+func (d *database) warnOfNoKey(ctx context.Context, defined [][]string) error {
+	if d.plan.Conflict == nil {
+		return nil
+	}
+	parts, err := d.uniqueParts(ctx)
+	if err != nil {
+		return err
+	}
+	table.WarnOfNoKey(d.notices, d.plan.Table, !slices.ContainsFunc(parts, func(part []string) bool {
+		return !slices.ContainsFunc(defined, func(column []string) bool {
+			return strings.EqualFold(column[0], part[4]) && !d.statement.has(column[0]) && !strings.Contains(column[5], " GENERATED")
+		})
+	}))
 	return nil
 }
 

@@ -168,6 +168,9 @@ func (d *database) describe(ctx context.Context) (transactional bool, err error)
 	}
 	engines, err := d.query(ctx, "SELECT DISTINCT e.transactions, e.engine, @@innodb_flush_log_at_trx_commit FROM information_schema.tables t JOIN information_schema.engines e "+
 		"ON e.engine = t.engine WHERE t.table_schema = "+within+" AND t.table_name = "+string(appendLiteral(nil, []byte(name))))
+	if err == nil && len(engines) == 1 {
+		err = d.warnOfNoKey(ctx, defined)
+	}
 	discards := ""
 	if len(engines) == 1 && engines[0][1] == "BLACKHOLE" {
 		discards = "table '" + d.plan.Table + "' has the engine BLACKHOLE, which confirms rows and stores none"

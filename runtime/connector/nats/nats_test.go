@@ -226,7 +226,7 @@ func TestDuplicatesOfJetStreamAreCounted(t *testing.T) {
 	s := broker(t, -1, t.TempDir())
 	js, err := jetstream.New(connect(t, s))
 	require.NoError(t, err)
-	_, err = js.CreateStream(t.Context(), jetstream.StreamConfig{Name: "S", Subjects: []string{"out"}, Storage: jetstream.MemoryStorage})
+	_, err = js.CreateStream(t.Context(), jetstream.StreamConfig{Name: "S", Subjects: []string{"out"}})
 	require.NoError(t, err)
 	opened := openSinkTo(t, s.ClientURL(), revision.Delivery{Mode: revision.AckModeSequential, AckTimeout: int64(patience)}).(*sink)
 	opened.notices = connector.NewNotices(func(connector.Notice) {})
@@ -237,6 +237,25 @@ func TestDuplicatesOfJetStreamAreCounted(t *testing.T) {
 	require.Equal(t, make([]error, 3), send(opened, batch))
 	fact := opened.notices.List()[0]
 	require.Equal(t, []string{"skipped rows", "2"}, []string{fact.Subject, fact.Text})
+}
+
+func TestAStreamThatConfirmsWhatItDoesNotKeepIsTold(t *testing.T) {
+	s := broker(t, -1, t.TempDir())
+	js, err := jetstream.New(connect(t, s))
+	require.NoError(t, err)
+	for want, config := range map[string]jetstream.StreamConfig{
+		"in memory": {Storage: jetstream.MemoryStorage}, "has no consumer": {Retention: jetstream.InterestPolicy},
+	} {
+		config.Name, config.Subjects = "S", []string{"out"}
+		_, err = js.CreateStream(t.Context(), config)
+		require.NoError(t, err)
+		opened := openSinkTo(t, s.ClientURL(), revision.Delivery{Mode: revision.AckModeSequential, AckTimeout: int64(patience)}).(*sink)
+		opened.notices = connector.NewNotices(func(connector.Notice) {})
+		require.Equal(t, make([]error, 1), send(opened, messages("1")))
+		require.Len(t, opened.notices.List(), 1)
+		require.Contains(t, opened.notices.List()[0].Text, want)
+		require.NoError(t, js.DeleteStream(t.Context(), "S"))
+	}
 }
 
 func TestASilentServerIsLeftWithinFifteenSeconds(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
@@ -60,9 +61,9 @@ func storedSize(message *nats.Msg, storage jetstream.StorageType) int64 {
 	return size + 30
 }
 
-// stream asks for the configuration of the stream of the subject; nil without an answer, or the right to ask.
-func (s *sink) stream(ctx context.Context) *jetstream.StreamConfig {
-	limit, cancel := context.WithTimeout(ctx, min(s.window.Timeout, dialTimeout))
+// stream asks for the stream of the subject; nil without an answer, or the right to ask.
+func (s *sink) stream(ctx context.Context, timeout time.Duration) *jetstream.StreamInfo {
+	limit, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
 	name, err := s.js.StreamNameBySubject(limit, s.subject)
 	if err != nil {
@@ -72,5 +73,5 @@ func (s *sink) stream(ctx context.Context) *jetstream.StreamConfig {
 	if err != nil {
 		return nil
 	}
-	return &stream.CachedInfo().Config
+	return stream.CachedInfo()
 }

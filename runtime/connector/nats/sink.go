@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
@@ -34,6 +35,9 @@ type sink struct {
 	mu   sync.Mutex // Publish and Close exclude each other
 	conn *connection
 	js   jetstream.JetStream
+	// looked is when the stream was asked how it keeps messages. secretive tells that it has not answered.
+	looked    time.Time
+	secretive bool
 }
 
 func openSink(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
@@ -149,8 +153,30 @@ func (s *sink) publishConfirmed(ctx context.Context, messages []connector.Messag
 		}
 		return err
 	}
-	stream := sync.OnceValue(func() *jetstream.StreamConfig { return s.stream(ctx) })
+	stream := sync.OnceValue(func() *jetstream.StreamConfig {
+		if info := s.stream(ctx, min(s.window.Timeout, dialTimeout)); info != nil {
+			return &info.Config
+		}
+		return nil
+	})
 	s.window.Futures(outcomes, send, func(record int) error { return s.await(ctx, futures[record], stream) })
+	if slices.Contains(outcomes, nil) && !s.secretive && time.Since(s.looked) >= time.Minute {
+		s.warnOfLosses(ctx)
+	}
+}
+
+// warnOfLosses tells of a stream that confirms what it does not keep. A user without the right to ask gets no answer, and waits once.
+func (s *sink) warnOfLosses(ctx context.Context) {
+	info, warning := s.stream(ctx, time.Second), ""
+	switch s.looked, s.secretive = time.Now(), info == nil && s.looked.IsZero(); {
+	case info == nil:
+		return
+	case info.Config.Retention == jetstream.InterestPolicy && info.State.Consumers == 0:
+		warning = "stream '" + info.Config.Name + "' keeps messages only for its consumers and has no consumer, so it confirms records and stores none"
+	case info.Config.Storage == jetstream.MemoryStorage && info.Config.Replicas <= 1:
+		warning = "stream '" + info.Config.Name + "' is in memory, so a restart of the server loses its acknowledged records"
+	}
+	s.notices.Warn("durability", warning)
 }
 
 // await returns the outcome of one message.

@@ -52,6 +52,11 @@ func (s subject) durability(t *testing.T) {
 	require.Contains(t, s.Durability(t, name, revision.Setting{Key: "addr", Value: hasty}), "synchronous_commit is off")
 	s.Must(t, "ALTER TABLE "+name+" SET UNLOGGED")
 	require.Contains(t, s.Durability(t, name), "is UNLOGGED")
+	s.Must(t, "CREATE VIEW "+name+"_seen AS SELECT * FROM "+name)
+	require.Contains(t, s.Durability(t, name+"_seen"), "'"+name+"' is UNLOGGED")
+	s.Must(t, "CREATE TABLE "+name+"_all (k bigint, v bigint) PARTITION BY LIST (k); ALTER TABLE "+name+"_all ATTACH PARTITION "+name+" DEFAULT")
+	require.Contains(t, s.Durability(t, name+"_all"), "'"+name+"' is UNLOGGED")
+	s.Keyless(t, "k bigint, v bigint", "id serial PRIMARY KEY, k bigint, v bigint")
 }
 
 func (s subject) unknownName(t *testing.T) {

@@ -61,32 +61,11 @@ func (d *database) describe(ctx context.Context) error {
 			TimeOfDay: strings.HasPrefix(element, "time with"), Hex: element == "bytea", Documents: c.form.Documents,
 		}
 	}
-	if err := d.warnOfCrashes(ctx); err != nil {
+	if err := errors.Join(d.warnOfCrashes(ctx), d.warnOfNoKey(ctx)); err != nil {
 		return err
 	}
 	d.types, d.statement = list, insertion(d.plan, d.columns)
 	return nil
-}
-
-// durabilityQuery returns how the session commits, and how a table is kept.
-const durabilityQuery = `SELECT pg_catalog.current_setting('synchronous_commit'), relpersistence FROM pg_catalog.pg_class WHERE oid = $1::pg_catalog.regclass`
-
-// warnOfCrashes tells of a commit that a crash of the server undoes.
-func (d *database) warnOfCrashes(ctx context.Context) error {
-	if !d.acknowledged {
-		return nil
-	}
-	found := d.conn.ExecParams(ctx, durabilityQuery, [][]byte{[]byte(tableName(d.plan.Table))}, nil, nil, nil).Read()
-	warning := ""
-	switch {
-	case len(found.Rows) == 0:
-	case string(found.Rows[0][1]) == "u":
-		warning = "table '" + d.plan.Table + "' is UNLOGGED, so a crash of the server loses its acknowledged rows"
-	case string(found.Rows[0][0]) == "off":
-		warning = "synchronous_commit is off, so a crash of the server loses the last acknowledged rows"
-	}
-	d.notices.Warn("durability", warning)
-	return found.Err
 }
 
 // value is the expression that makes the values of a column from a parameter.

@@ -53,3 +53,12 @@ func (s *skips) end() {
 	}
 	s.inARow, s.warning = 0, nil
 }
+
+// WarnOfNoKey sets or ends the warning that ON CONFLICT has no effect.
+func WarnOfNoKey(notices *connector.Notices, table string, keyless bool) {
+	warning := ""
+	if keyless {
+		warning = "table '" + table + "' has no unique key with a column of VALUES, so in spite of ON CONFLICT a row that comes twice is stored again"
+	}
+	notices.Warn("keys", warning)
+}

@@ -135,6 +135,15 @@ func (s *Subject) Durability(t *testing.T, name string, settings ...revision.Set
 	return sink.standing("durability")
 }
 
+// Keyless requires a warning under ON CONFLICT DO NOTHING for tables in which no row of Pair can meet another.
+func (s *Subject) Keyless(t *testing.T, tables ...string) {
+	for _, columns := range append(tables, "k bigint UNIQUE, v bigint") {
+		sink := s.Open(t, Target{Table: s.Create(t, columns), Columns: Pair, Conflict: &revision.Conflict{}})
+		sink.Store("[1]", "[1]")
+		require.Equal(t, slices.Contains(tables, columns), strings.Contains(sink.standing("keys"), "stored again"), columns)
+	}
+}
+
 // standing returns the text of the fact or warning about a subject; empty without one.
 func (s *Sink) standing(subject string) string {
 	for _, notice := range s.Notices.List() {
