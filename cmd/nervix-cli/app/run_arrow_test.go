@@ -36,7 +36,10 @@ func writeTyped(t *testing.T, name string, columns ...typedColumn) {
 		require.NoError(t, err)
 		fields, arrays = append(fields, arrow.Field{Name: c.name, Type: c.of, Nullable: true}), append(arrays, values)
 	}
-	batch := array.NewRecordBatch(arrow.NewSchema(fields, nil), arrays, int64(arrays[0].Len()))
+	writeBatch(t, name, array.NewRecordBatch(arrow.NewSchema(fields, nil), arrays, int64(arrays[0].Len())))
+}
+
+func writeBatch(t *testing.T, name string, batch arrow.RecordBatch) {
 	file, err := os.Create(name + ".parquet")
 	require.NoError(t, err)
 	writer, err := pqarrow.NewFileWriter(batch.Schema(), file, nil, pqarrow.DefaultWriterProps())
@@ -140,6 +143,22 @@ func TestJoinedFilesOfColumnsAreRefused(t *testing.T) {
 		out, errs := d.ends(2, string(first)+string(second), "run", "-")
 		require.Empty(t, out)
 		require.Contains(t, errs, "it holds several files, one behind the other", ending)
+	}
+}
+
+func TestWhatOnlyPandasKnowsIsTold(t *testing.T) {
+	d := newDesk(t, nil)
+	const described = `{"index_columns":[{"kind":"range","name":"id","start":101,"stop":102,"step":1}],
+		"columns":[{"name":"month","field_name":"month","numpy_type":"period[M]"}]}`
+	values, _, err := array.FromJSON(memory.DefaultAllocator, arrow.PrimitiveTypes.Int64, strings.NewReader("[674]"))
+	require.NoError(t, err)
+	schema := arrow.NewSchema([]arrow.Field{{Name: "month", Type: values.DataType()}}, new(arrow.MetadataFrom(map[string]string{"pandas": described})))
+	writeBatch(t, "a", array.NewRecordBatch(schema, []arrow.Array{values}, 1))
+	for _, file := range []string{"a.parquet", "a.arrow"} {
+		out, errs := d.ends(0, "", "run", file)
+		require.JSONEq(t, `{"month":674}`, out)
+		require.Contains(t, errs, "pandas has left its index 'id' out")
+		require.Contains(t, errs, "'month' has the type period[M] of pandas")
 	}
 }
 

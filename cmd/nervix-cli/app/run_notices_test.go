@@ -171,11 +171,29 @@ func TestNumbersThatMayBeVersionsAreTold(t *testing.T) {
 	})
 }
 
+func TestTablesOfOtherProgramsAreReadOrTold(t *testing.T) {
+	const at = "at,v / 2026-03-01T10:00:00+00:00,1"
+	try(t, map[string]trial{
+		"a series":        {"a.csv", ",v / 0,5 / 1,6 / 2,7", flags("--set", "s = sum(v)"), 0, `{"s":18}`, nil},
+		"swapped columns": {"a.csv", "user,city / ann,oslo / City,User / oslo,cy", flags("--set", "n = count(*)", "--header"), 0, `{"n":3}`, []string{"line 3 has the names of the header in another order"}},
+		"equal instants":  {"a.csv", at, flags("--where", "at != '2026-03-01T10:00:00Z'", "--fields", "v"), 0, `{"v":1}`, []string{"--type at=DATETIME compares their values"}},
+		"equal days":      {"a.csv", "at,v / 2026-03-01,1", flags("--where", "at = '2026-03-01'", "--fields", "v"), 0, `{"v":1}`, nil},
+	})
+}
+
 func TestTwoEntriesOfAnAccessLogInOneLineFail(t *testing.T) {
 	const entry = `10.0.0.1 - - [01/Mar/2026:10:00:00 +0000] "GET /a HTTP/1.1" 200 5 "-" "c"`
 	count := flags("--set", "n = count(*)")
 	try(t, map[string]trial{
-		"joined":  {"a.log", strings.Repeat(entry+" / ", 3) + entry + entry, count, 1, `{"n":3}`, []string{"line 4", "the line has two entries"}},
+		"joined":             {"a.log", strings.Repeat(entry+" / ", 3) + entry + entry, count, 1, `{"n":3}`, []string{"line 4", "the line has two entries"}},
+		"torn in the client": {"a.log", strings.Repeat(entry+" / ", 3) + entry[:6] + entry, count, 1, `{"n":3}`, []string{"line 4", "the line has two entries"}},
+		"torn in the user":   {"a.log", strings.Repeat(entry+" / ", 3) + entry[:11] + entry, count, 1, `{"n":3}`, []string{"line 4", "the line has two entries"}},
+		"torn in the time":   {"a.log", strings.Repeat(entry+" / ", 3) + entry[:30] + entry, count, 1, `{"n":3}`, []string{"line 4", "the line has two entries"}},
+		"torn in the agent":  {"a.log", strings.Repeat(entry+" / ", 3) + entry[:len(entry)-1] + entry, count, 1, `{"n":3}`, []string{"line 4", "the line has two entries"}},
+		"a hole": {
+			"a.log", strings.Repeat(entry+" / ", 99) + strings.Repeat("\x00", 512) + entry, append(count, "--where", "client = '10.0.0.1'"), 0, `{"n":100}`,
+			[]string{"line 100 begins with NUL bytes"},
+		},
 		"a trace": {"a.log", entry + ` [id 7] "x"`, count, 0, `{"n":1}`, nil},
 	})
 }

@@ -56,7 +56,7 @@ func (in *Input) accessTable() *textTable {
 var (
 	space         = []byte(" ")
 	errNoRequest  = &failure.MalformedPayload{Format: "access log", Reason: `expected: host ident user [time] "request" status bytes`}
-	errTwoEntries = &failure.MalformedPayload{Format: "access log", Reason: "the line has two entries, as where files are joined without a line end"}
+	errTwoEntries = &failure.MalformedPayload{Format: "access log", Reason: "the line has two entries, as where one was cut off, or files are joined without a line end"}
 	furtherEntry  = regexp.MustCompile(` \[\d\d/\w{3}/\d{4}:[^]]*\] "`)
 )
 
@@ -74,6 +74,9 @@ func (a *accessLog) scan(text []byte, ended bool, to []cell) ([]cell, int, error
 	prefix, host, client, user := parties(front[:bracket])
 	if client == nil {
 		return to, size, errNoRequest
+	}
+	if isTorn(client, user, rest) {
+		return to, size, errTwoEntries
 	}
 	request, rest := a.quoted(rest)
 	method, target, _ := bytes.Cut(request, space)
@@ -98,9 +101,6 @@ func (a *accessLog) scan(text []byte, ended bool, to []cell) ([]cell, int, error
 			agent, rest = a.quoted(inner)
 		}
 	}
-	if bytes.Contains(rest, []byte(`] "`)) && furtherEntry.Match(rest) {
-		return to, size, errTwoEntries
-	}
 	for _, value := range [...][]byte{host, client, user, front[bracket+2:], method, path, protocol, status, sent, referrer, agent, bytes.TrimSpace(rest), prefix} {
 		if string(value) == "-" {
 			value = nil
@@ -108,6 +108,13 @@ func (a *accessLog) scan(text []byte, ended bool, to []cell) ([]cell, int, error
 		to = append(to, cell{Text: value})
 	}
 	return to, size, nil
+}
+
+// isTorn reports whether another entry begins within one: in the address of its client, before its request, or behind that.
+func isTorn(client, user, rest []byte) bool {
+	numeric := len(bytes.Trim(client, "0123456789.-")) == 0 && bytes.Count(client, []byte(".")) >= 3
+	return numeric && (client[0] == '-' || len(client) > len("255.255.255.255") || bytes.Count(client, []byte(".")) > 3) ||
+		bytes.Contains(user, noIdent) || bytes.Contains(rest, []byte(`] "`)) && furtherEntry.Match(rest)
 }
 
 // parties reads "client ident user", with or without a virtual host and its port in front. What else stands before them,

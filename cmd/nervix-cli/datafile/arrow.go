@@ -37,6 +37,8 @@ type arrowTable struct {
 	int96 map[int]bool
 	// opaque are the values of Parquet that have a type, and are still read as bytes.
 	opaque []*schema.Column
+	// pandas is the entry pandasKey of a Parquet file. Arrow has it in the schema.
+	pandas string
 	// declared holds the types of the columns that the Arrow module reads as others with the same layout.
 	declared map[int]arrow.DataType
 }
@@ -220,6 +222,9 @@ func (in *Input) openParquet(from positioned) error {
 	if err == nil {
 		next := in.checked(batches.Read, from.File, opened.MetaData())
 		in.batches = &arrowTable{schema: batches.Schema(), next: next, int96: int96, declared: declared, opaque: opaque}
+		if found := opened.MetaData().KeyValueMetadata().FindValue(pandasKey); found != nil {
+			in.batches.pandas = *found
+		}
 	}
 	return err
 }
@@ -349,6 +354,8 @@ func (in *Input) arrowObjects(fields []revision.WireField) (Cutter, error) {
 	if err != nil {
 		return nil, err
 	}
+	described, _ := in.batches.schema.Metadata().GetValue(pandasKey)
+	in.tellOfPandas(cmp.Or(in.batches.pandas, described))
 	for _, column := range in.batches.opaque {
 		if slices.ContainsFunc(members, func(m member) bool { return in.batches.schema.Field(m.column).Name == column.ColumnPath()[0] }) {
 			in.notice("'%s' has the type %s of Parquet, which is read as the base64 of its bytes", column.Path(), column.LogicalType())

@@ -168,7 +168,10 @@ func (h head) bestLayout(start int, separators string, wanted []revision.WireFie
 			if i > 0 && fixed || fit[0] == 0 && !mayBeHeader(own.rows, i) {
 				continue
 			}
-			if fit[2] = r.filled(); fit[2] > 1 {
+			if fit[2] = r.filled(); len(r.cells) == 2 && r.cells[0] == "" && fit[2] == 1 {
+				fit[2]++ // pandas and R give the column of their index no name
+			}
+			if fit[2] > 1 {
 				fit[1] = r.alike(own.rows[i:])
 			}
 			if slices.Compare(fit[:], own.fit[:]) > 0 {

@@ -31,6 +31,8 @@ type textTable struct {
 	names []string
 	// header holds the cells of the header. It comes again where files were joined.
 	header []string
+	// lengths has a bit for that of each of them.
+	lengths uint64
 	// repeated tells that the last row was the header.
 	repeated bool
 	// surplus counts the empty cells that the last row had beyond the columns.
@@ -155,6 +157,23 @@ func (t *textTable) row(text []byte, ended bool, to []cell) ([]cell, int, error)
 	return cells, size, err
 }
 
+// shufflesHeader reports whether a row has the cells of the header in another order. Their lengths spare most rows the comparison.
+func (t *textTable) shufflesHeader(cells []cell) bool {
+	if t.lengths == 0 {
+		for _, name := range t.header {
+			t.lengths |= 1 << (len(name) % 64)
+		}
+	}
+	for _, c := range cells {
+		if t.lengths&(1<<(len(c.Text)%64)) == 0 {
+			return false
+		}
+	}
+	return len(cells) > 1 && !slices.ContainsFunc(t.header, func(name string) bool {
+		return !slices.ContainsFunc(cells, func(c cell) bool { return strings.EqualFold(string(c.Text), name) })
+	})
+}
+
 // isEmptyRow reports whether a line has a cell for each column, and nothing in them.
 func (t *textTable) isEmptyRow(line []byte) bool {
 	d, is := t.scanner.(*delimited)
@@ -204,6 +223,10 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 			var size int
 			var err error
 			if !full {
+				if len(in.text) > 0 && in.text[0] == 0 {
+					in.notice("line %d begins with NUL bytes, which a crash or a rotation leaves where lines were; they are passed over", in.lines+1)
+					in.text = bytes.TrimLeft(in.text, "\x00")
+				}
 				cells, size, err = table.row(in.text, in.ended, cells)
 			}
 			lines := countLines(in.text[:size])
@@ -240,6 +263,10 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 			case len(cells) > 0:
 				sums.note(table, cells, in.lines+1, len(in.text)-size)
 				widths.note(in, table.surplus)
+				if table.shufflesHeader(cells) {
+					in.notice("line %d has the names of the header in another order; if tables were joined, the rows behind it are in the wrong columns, "+
+						"so give each file by its name", in.lines+1)
+				}
 				from := len(group.made)
 				group.made = in.appendObject(group.made, members, cells)
 				full = group.add(group.made[from:], connector.Start{Lines: in.lines})

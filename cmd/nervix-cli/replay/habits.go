@@ -105,9 +105,31 @@ func (s *route) noteOrder(e model.Expression) {
 				operands = part.Arguments[1:]
 			}
 		}
-		s.noteTexts(operands)
+		if s.noteTexts(operands); operands == nil {
+			s.noteEquality(part)
+		}
 		return true
 	})
+}
+
+// noteEquality tells of instants that are compared as texts, with each other or with a constant that has a time of day.
+func (s *route) noteEquality(e model.Expression) {
+	if _, isCall := e.(*model.Call); isCall {
+		return
+	}
+	operands := grammar.Compared(e)
+	instants := slices.DeleteFunc(s.columnsOf(operands), func(at int) bool {
+		kind, has := s.drawn.short.columns[at].OrderedAs()
+		return !has || kind != datatype.KindDatetime || s.input[at].Type.Kind != datatype.KindString
+	})
+	timed := slices.ContainsFunc(operands, func(operand model.Expression) bool {
+		literal, is := operand.(*model.StringLiteral)
+		return is && strings.Contains(literal.Value, ":")
+	})
+	if len(instants) > 1 || len(instants) == 1 && timed {
+		s.drawn.remark("the texts of '%s' are compared letter by letter, so two spellings of one instant differ; --type %[1]s=DATETIME compares their values",
+			s.drawn.short.columns[instants[0]].field)
+	}
 }
 
 // noteTexts tells of the dates and numbers among the operands of an ordering.

@@ -1,0 +1,31 @@
+package datafile
+
+import (
+	"encoding/json"
+	"strings"
+)
+
+// pandasKey is the entry of a file's metadata in which pandas keeps what its columns do not say.
+const pandasKey = "pandas"
+
+// tellOfPandas names what pandas itself would read otherwise.
+func (in *Input) tellOfPandas(description string) {
+	var frame struct {
+		Indexes []struct{ Kind, Name string } `json:"index_columns"`
+		Columns []struct {
+			Name string `json:"field_name"`
+			Type string `json:"numpy_type"`
+		}
+	}
+	_ = json.Unmarshal([]byte(description), &frame) // An index that is stored as a column is a text here, and is passed over.
+	for _, index := range frame.Indexes {
+		if index.Kind == "range" && index.Name != "" {
+			in.notice("pandas has left its index '%s' out of the columns, because it counts evenly; reset_index() before saving keeps it", index.Name)
+		}
+	}
+	for _, column := range frame.Columns {
+		if strings.HasPrefix(column.Type, "period[") {
+			in.notice("'%s' has the type %s of pandas, which is read as the number of such periods since 1970", column.Name, column.Type)
+		}
+	}
+}
