@@ -11,6 +11,7 @@ import (
 	"nervix/gen/cast"
 	"nervix/gen/client"
 	"nervix/gen/connector"
+	"nervix/gen/document"
 	"nervix/gen/failure"
 	"nervix/gen/frame"
 	"nervix/gen/function"
@@ -49,6 +50,7 @@ var families = []family{
 	{"cast", cast.Generate},
 	{"frame", frame.Generate},
 	{"client", client.Generate},
+	{"document", document.Generate},
 	{"parser", parser.Generate},
 	{"reference", reference.Generate},
 	{"manual", manual.Generate},

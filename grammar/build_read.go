@@ -28,8 +28,20 @@ func (shows) VisitModels(nspl.IShowStatementContext) statement.Statement {
 	return &statement.ShowModels{}
 }
 
-func (shows) VisitClusterStatus(nspl.IShowStatementContext) statement.Statement {
-	return &statement.ShowClusterStatus{}
+func (b shows) VisitGraph(tree nspl.IShowStatementContext) statement.Statement {
+	return &statement.ShowGraph{Format: b.format(tree.FormatSelector())}
+}
+
+func (b shows) VisitTraffic(tree nspl.IShowStatementContext) statement.Statement {
+	return &statement.ShowTraffic{Format: b.format(tree.FormatSelector())}
+}
+
+func (b shows) VisitErrors(tree nspl.IShowStatementContext) statement.Statement {
+	return &statement.ShowErrors{Format: b.format(tree.FormatSelector())}
+}
+
+func (b shows) VisitClusterStatus(tree nspl.IShowStatementContext) statement.Statement {
+	return &statement.ShowClusterStatus{Format: b.format(tree.FormatSelector())}
 }
 
 func (shows) VisitTransactions(nspl.IShowStatementContext) statement.Statement {

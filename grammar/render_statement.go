@@ -164,8 +164,23 @@ func (renderer) VisitShowState(s *statement.ShowState) string {
 }
 
 // VisitShowClusterStatus renders SHOW CLUSTER STATUS.
-func (renderer) VisitShowClusterStatus(*statement.ShowClusterStatus) string {
-	return "SHOW CLUSTER STATUS"
+func (renderer) VisitShowClusterStatus(s *statement.ShowClusterStatus) string {
+	return s.Form() + formatted(s.Format)
+}
+
+// VisitShowGraph renders SHOW GRAPH.
+func (renderer) VisitShowGraph(s *statement.ShowGraph) string {
+	return s.Form() + formatted(s.Format)
+}
+
+// VisitShowTraffic renders SHOW TRAFFIC.
+func (renderer) VisitShowTraffic(s *statement.ShowTraffic) string {
+	return s.Form() + formatted(s.Format)
+}
+
+// VisitShowErrors renders SHOW ERRORS.
+func (renderer) VisitShowErrors(s *statement.ShowErrors) string {
+	return s.Form() + formatted(s.Format)
 }
 
 // VisitShowPlacements renders SHOW PLACEMENTS.

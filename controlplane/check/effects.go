@@ -198,6 +198,9 @@ func (effects) VisitShowClusterStatus(*statement.ShowClusterStatus) error { retu
 func (effects) VisitShowPlacements(*statement.ShowPlacements) error       { return nil }
 func (effects) VisitShowModels(*statement.ShowModels) error               { return nil }
 func (effects) VisitShowCreateDomain(*statement.ShowCreateDomain) error   { return nil }
+func (effects) VisitShowGraph(*statement.ShowGraph) error                 { return nil }
+func (effects) VisitShowTraffic(*statement.ShowTraffic) error             { return nil }
+func (effects) VisitShowErrors(*statement.ShowErrors) error               { return nil }
 func (effects) VisitShowUDFs(*statement.ShowUDFs) error                   { return nil }
 func (effects) VisitShowTransactions(*statement.ShowTransactions) error   { return nil }
 func (effects) VisitDescribeDomain(*statement.DescribeDomain) error       { return nil }

@@ -54,6 +54,31 @@ func (c *Client) Complete(ctx context.Context, text string, cursor int) (*wire.C
 	return nil, refusal(report, "answer of Complete")
 }
 
+// Edit gives the language server of the session one message, and returns those that answer it. A new connection has
+// a new server, which must be initialized. A failed request is a *RemoteError.
+func (c *Client) Edit(ctx context.Context, message string) ([]string, error) {
+	report, err := c.inspect(ctx, &wire.Edit{Message: message, Domain: c.Domain()})
+	if err != nil {
+		return nil, c.report(err)
+	}
+	if edited, ok := report.(*wire.Edited); ok {
+		return edited.Messages, nil
+	}
+	return nil, c.report(refusal(report, "answer of Edit"))
+}
+
+// Plan asks what applying the text of a domain would do. The Document of a completed result is a document.Plan.
+func (c *Client) Plan(ctx context.Context, text string) (*Result, error) {
+	report, err := c.inspect(ctx, &wire.Plan{Text: text, Domain: c.Domain()})
+	if err != nil {
+		return nil, c.report(err)
+	}
+	if result, ok := report.(*wire.Result); ok {
+		return &Result{Result: *result}, nil
+	}
+	return nil, &failure.UnexpectedFrame{Frame: "answer of Plan"}
+}
+
 // refusal explains an answer that does not hold what was asked for.
 func refusal(report wire.Report, frame string) error {
 	if result, ok := report.(*wire.Result); ok {

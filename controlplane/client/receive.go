@@ -66,6 +66,9 @@ func (a *arrival) Result(r *wire.Result) { a.answer(r) }
 // Completions answers a request.
 func (a *arrival) Completions(r *wire.Completions) { a.answer(r) }
 
+// Edited answers a request.
+func (a *arrival) Edited(r *wire.Edited) { a.answer(r) }
+
 // Domains answers a request.
 func (a *arrival) Domains(r *wire.Domains) { a.answer(r) }
 

@@ -94,6 +94,22 @@ func (d *dispatcher) Complete(action *wire.Complete) {
 	})
 }
 
+// Edit queues a message for the language server.
+func (d *dispatcher) Edit(action *wire.Edit) {
+	d.inspect(func(ctx context.Context) (wire.Report, error) {
+		edited, err := d.session.conversation.Edit(ctx, action.Message, action.Domain)
+		return &edited, err
+	})
+}
+
+// Plan queues the planning of a text.
+func (d *dispatcher) Plan(action *wire.Plan) {
+	d.inspect(func(ctx context.Context) (wire.Report, error) {
+		result, err := d.session.conversation.Plan(ctx, action.Text, action.Domain)
+		return &result, err
+	})
+}
+
 // SelectDomain queues the check of a domain.
 func (d *dispatcher) SelectDomain(action *wire.SelectDomain) {
 	d.inspect(func(ctx context.Context) (wire.Report, error) {

@@ -46,7 +46,7 @@ type Peer struct {
 }
 
 // Conversation serves one session. The commands (Execute and the three steps of an upload) are
-// called for one request at a time, in the order of arrival; the inspections (Complete, SelectDomain, ListDomains) one at a time beside it. The
+// called for one request at a time, in the order of arrival; the inspections (Complete, Edit, Plan, SelectDomain, ListDomains) one at a time beside it. The
 // context of a call ends when the request is cancelled, its wait bound passes or the session
 // ends; the call must then return soon, while admitted work goes on without it.
 type Conversation interface {
@@ -64,6 +64,10 @@ type Conversation interface {
 	EndUpload(ctx context.Context) (wire.Result, error)
 	// Complete offers what may follow at a byte offset of NSPL text.
 	Complete(ctx context.Context, text string, cursor int, domain string) (wire.Completions, error)
+	// Edit gives the language server of the session one message.
+	Edit(ctx context.Context, message, domain string) (wire.Edited, error)
+	// Plan tells what applying the text of a domain would do.
+	Plan(ctx context.Context, text, domain string) (wire.Result, error)
 	// SelectDomain checks that a domain may be selected.
 	SelectDomain(ctx context.Context, domain string) (wire.Result, error)
 	// ListDomains lists the domains in name order.

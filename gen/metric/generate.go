@@ -107,7 +107,7 @@ func labelSet(file *jen.File, content *content, set LabelSet) {
 func handle(file *jen.File, set LabelSet, kind string) {
 	name, labels := set.Name+emit.Camel(kind), jen.Id("labels").Id(set.Name+"Labels")
 	if kind == "watched" {
-		file.Add(emit.Doc(name + " is a gauge over " + set.Name + "Labels that is read when it is scraped."))
+		file.Add(emit.Doc(name + " is a family over " + set.Name + "Labels that is read when it is scraped."))
 		file.Type().Id(name).Struct(jen.Id("collector").Op("*").Id("watcher"))
 		file.Add(emit.Doc("Watch reads the series from a function until the result is called. The function must be quick and safe for concurrent use; a second watch of the same labels replaces the first."))
 		file.Func().Params(jen.Id("f").Id(name)).Id("Watch").Params(labels, jen.Id("read").Func().Params().Float64()).Params(jen.Id("stop").Func().Params()).
@@ -217,7 +217,9 @@ func page(content *content) []byte {
 			kind := family.Type
 			switch kind {
 			case "watched":
-				kind = "gauge"
+				if kind = "gauge"; strings.HasSuffix(family.Name, "_total") {
+					kind = "counter"
+				}
 			case "tally":
 				kind = "histogram"
 			}

@@ -47,7 +47,7 @@ type Family struct {
 func (f Family) bucketed() bool { return f.Type == "histogram" || f.Type == "tally" }
 
 // types are the kinds of families. A tally is a histogram that takes many values at once; a watched
-// gauge is read when it is scraped.
+// one is read when it is scraped, and is a gauge unless its name ends in _total.
 var types = []string{"counter", "gauge", "histogram", "tally", "watched"}
 
 // content is the checked content of spec/metric.

@@ -22,7 +22,7 @@ var groups = []struct {
 }{
 	{"The language", []string{"language.md", "functions.md", "roto.md", "casts.md", "onnx.md", "connectors.md", "bounds.md", "shapes.md", "failures.md"}},
 	{"Operating", []string{"settings-nervix-server.md", "settings-nervix-cli.md", "metrics.md"}},
-	{"Client libraries", []string{"clients.md"}},
+	{"Client libraries", []string{"clients.md", "documents.md"}},
 	{"For developers of Nervix", []string{"models.md", "machines.md"}},
 }
 

@@ -2,7 +2,9 @@
 
 package failure
 
-// Area apply: refusals of nervix-cli apply.
+import "strconv"
+
+// Area apply: refusals of nervix-cli apply, and of the editing and planning of a domain in a session.
 
 // NotApplicable reports: the file does not describe one domain, or one that the present domain
 // can become.
@@ -312,4 +314,62 @@ func (f *UnfitParameter) Where() Place {
 // Locate sets the place of the fault.
 func (f *UnfitParameter) Locate(place Place) {
 	f.Place = place
+}
+
+// DraftTooLarge reports: the document of an Edit or the text of a Plan is above its bound.
+//
+// Code draft_too_large, class Limit.
+type DraftTooLarge struct {
+	Size  uint64
+	Limit uint64
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *DraftTooLarge) Message() string {
+	return "the text has " + strconv.FormatUint(f.Size, 10) + " bytes, and a session edits or plans at most " + strconv.FormatUint(f.Limit, 10)
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *DraftTooLarge) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives draft_too_large.
+func (f *DraftTooLarge) Code() Code {
+	return CodeDraftTooLarge
+}
+
+// Class gives Limit.
+func (f *DraftTooLarge) Class() Class {
+	return ClassLimit
+}
+
+// Hint advises what to do.
+func (f *DraftTooLarge) Hint() string {
+	return "nervix-cli apply takes a larger file"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *DraftTooLarge) Fields() []Field {
+	return []Field{
+		{"Size", strconv.FormatUint(f.Size, 10)},
+		{"Limit", strconv.FormatUint(f.Limit, 10)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *DraftTooLarge) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *DraftTooLarge) Is(target error) bool {
+	return target == CodeDraftTooLarge || target == ClassLimit
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *DraftTooLarge) WithCause(cause error) *DraftTooLarge {
+	f.cause = cause
+	return f
 }

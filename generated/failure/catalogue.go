@@ -32,6 +32,7 @@ const (
 	CodeNotConfirmed   Code = "not_confirmed"
 	CodeDomainChanged  Code = "domain_changed"
 	CodeUnfitParameter Code = "unfit_parameter"
+	CodeDraftTooLarge  Code = "draft_too_large"
 
 	// Area client.
 	CodeUsageError             Code = "usage_error"
@@ -764,6 +765,18 @@ func All() []Description {
 			Name:    "UnfitParameter",
 			New: func() Failure {
 				return &UnfitParameter{}
+			},
+		},
+		{
+			Area:    "apply",
+			Class:   ClassLimit,
+			Code:    CodeDraftTooLarge,
+			Hint:    "nervix-cli apply takes a larger file",
+			Meaning: "The document of an Edit or the text of a Plan is above its bound.",
+			Message: "the text has {Size} bytes, and a session edits or plans at most {Limit}",
+			Name:    "DraftTooLarge",
+			New: func() Failure {
+				return &DraftTooLarge{}
 			},
 		},
 		{

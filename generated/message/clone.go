@@ -623,6 +623,7 @@ func (v *NodeReading) Clone() *NodeReading {
 	for i := range c.Edges {
 		c.Edges[i] = *v.Edges[i].Clone()
 	}
+	c.Activity = v.Activity.Clone()
 	return &c
 }
 
@@ -676,6 +677,15 @@ func (v *Readings) Clone() *Readings {
 	for i := range c.Troubles {
 		c.Troubles[i] = *v.Troubles[i].Clone()
 	}
+	c.Branches = slices.Clone(v.Branches)
+	for i := range c.Branches {
+		c.Branches[i] = *v.Branches[i].Clone()
+	}
+	c.Errors = slices.Clone(v.Errors)
+	for i := range c.Errors {
+		c.Errors[i] = *v.Errors[i].Clone()
+	}
+	c.Vitals = v.Vitals.Clone()
 	return &c
 }
 
@@ -946,6 +956,86 @@ func (v *StateAnswer) Clone() *StateAnswer {
 
 // Clone copies the record deeply; nil gives nil.
 func (v *Applied) Clone() *Applied {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Activity) Clone() *Activity {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Times = slices.Clone(v.Times)
+	for i := range c.Times {
+		c.Times[i] = *v.Times[i].Clone()
+	}
+	c.Queues = slices.Clone(v.Queues)
+	for i := range c.Queues {
+		c.Queues[i] = *v.Queues[i].Clone()
+	}
+	c.Holds = slices.Clone(v.Holds)
+	c.Lacks = slices.Clone(v.Lacks)
+	c.Connection = v.Connection.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *TimeReading) Clone() *TimeReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *QueueReading) Clone() *QueueReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ConnectionReading) Clone() *ConnectionReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Fault = v.Fault.Clone()
+	if v.NextTry != nil {
+		copied := *v.NextTry
+		c.NextTry = &copied
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *BranchReading) Clone() *BranchReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ErrorReading) Clone() *ErrorReading {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Fault = *v.Fault.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Vitals) Clone() *Vitals {
 	if v == nil {
 		return nil
 	}

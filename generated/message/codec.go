@@ -812,9 +812,19 @@ func (v *BranchAnswer) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Subject) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 1)
+	if v.Topic != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Subject) Encode() ([]byte, error) {
-	return canonical.Encode("Subject", messagewire.NewRootSubject, v.ToWire)
+	return canonical.Encode("Subject", canonical.Root[messagewire.Subject](v.WireSize()), v.ToWire)
 }
 
 // DecodeSubject reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1118,9 +1128,22 @@ func (v *Question) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *EdgeReading) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 2)
+	if v.Rows != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(2, 0))
+	}
+	if v.Bytes != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(3, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *EdgeReading) Encode() ([]byte, error) {
-	return canonical.Encode("EdgeReading", messagewire.NewRootEdgeReading, v.ToWire)
+	return canonical.Encode("EdgeReading", canonical.Root[messagewire.EdgeReading](v.WireSize()), v.ToWire)
 }
 
 // DecodeEdgeReading reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1143,6 +1166,9 @@ func (v *NodeReading) WireSize() canonical.Size {
 	size := canonical.SizeOf(4, 2)
 	if v.Waiting != 0 {
 		size = canonical.Reach(size, canonical.SizeOf(5, 0))
+	}
+	if v.Activity != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
 	}
 	return size
 }
@@ -1223,9 +1249,28 @@ func (v *Trouble) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Readings) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 5)
+	if v.Topic != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	if len(v.Branches) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 6))
+	}
+	if len(v.Errors) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 7))
+	}
+	if v.Vitals != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 8))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Readings) Encode() ([]byte, error) {
-	return canonical.Encode("Readings", messagewire.NewRootReadings, v.ToWire)
+	return canonical.Encode("Readings", canonical.Root[messagewire.Readings](v.WireSize()), v.ToWire)
 }
 
 // DecodeReadings reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1752,6 +1797,139 @@ func DecodeApplied(data []byte) (*Applied, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Applied) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Activity) Encode() ([]byte, error) {
+	return canonical.Encode("Activity", messagewire.NewRootActivity, v.ToWire)
+}
+
+// DecodeActivity reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeActivity(data []byte) (*Activity, error) {
+	v := new(Activity)
+	if err := canonical.Decode("Activity", data, messagewire.ReadRootActivity, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Activity) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *TimeReading) Encode() ([]byte, error) {
+	return canonical.Encode("TimeReading", messagewire.NewRootTimeReading, v.ToWire)
+}
+
+// DecodeTimeReading reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeTimeReading(data []byte) (*TimeReading, error) {
+	v := new(TimeReading)
+	if err := canonical.Decode("TimeReading", data, messagewire.ReadRootTimeReading, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *TimeReading) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *QueueReading) Encode() ([]byte, error) {
+	return canonical.Encode("QueueReading", messagewire.NewRootQueueReading, v.ToWire)
+}
+
+// DecodeQueueReading reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeQueueReading(data []byte) (*QueueReading, error) {
+	v := new(QueueReading)
+	if err := canonical.Decode("QueueReading", data, messagewire.ReadRootQueueReading, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *QueueReading) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ConnectionReading) Encode() ([]byte, error) {
+	return canonical.Encode("ConnectionReading", messagewire.NewRootConnectionReading, v.ToWire)
+}
+
+// DecodeConnectionReading reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeConnectionReading(data []byte) (*ConnectionReading, error) {
+	v := new(ConnectionReading)
+	if err := canonical.Decode("ConnectionReading", data, messagewire.ReadRootConnectionReading, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ConnectionReading) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *BranchReading) Encode() ([]byte, error) {
+	return canonical.Encode("BranchReading", messagewire.NewRootBranchReading, v.ToWire)
+}
+
+// DecodeBranchReading reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeBranchReading(data []byte) (*BranchReading, error) {
+	v := new(BranchReading)
+	if err := canonical.Decode("BranchReading", data, messagewire.ReadRootBranchReading, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *BranchReading) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ErrorReading) Encode() ([]byte, error) {
+	return canonical.Encode("ErrorReading", messagewire.NewRootErrorReading, v.ToWire)
+}
+
+// DecodeErrorReading reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeErrorReading(data []byte) (*ErrorReading, error) {
+	v := new(ErrorReading)
+	if err := canonical.Decode("ErrorReading", data, messagewire.ReadRootErrorReading, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ErrorReading) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Vitals) Encode() ([]byte, error) {
+	return canonical.Encode("Vitals", messagewire.NewRootVitals, v.ToWire)
+}
+
+// DecodeVitals reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeVitals(data []byte) (*Vitals, error) {
+	v := new(Vitals)
+	if err := canonical.Decode("Vitals", data, messagewire.ReadRootVitals, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Vitals) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -802,6 +802,69 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*message.Applied).Equal,
 		})
 	})
+	t.Run("Activity", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Activity]{
+			Clone:  (*message.Activity).Clone,
+			Decode: message.DecodeActivity,
+			Draw:   messagetest.Activity(),
+			Encode: (*message.Activity).Encode,
+			Equal:  (*message.Activity).Equal,
+		})
+	})
+	t.Run("TimeReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.TimeReading]{
+			Clone:  (*message.TimeReading).Clone,
+			Decode: message.DecodeTimeReading,
+			Draw:   messagetest.TimeReading(),
+			Encode: (*message.TimeReading).Encode,
+			Equal:  (*message.TimeReading).Equal,
+		})
+	})
+	t.Run("QueueReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.QueueReading]{
+			Clone:  (*message.QueueReading).Clone,
+			Decode: message.DecodeQueueReading,
+			Draw:   messagetest.QueueReading(),
+			Encode: (*message.QueueReading).Encode,
+			Equal:  (*message.QueueReading).Equal,
+		})
+	})
+	t.Run("ConnectionReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ConnectionReading]{
+			Clone:  (*message.ConnectionReading).Clone,
+			Decode: message.DecodeConnectionReading,
+			Draw:   messagetest.ConnectionReading(),
+			Encode: (*message.ConnectionReading).Encode,
+			Equal:  (*message.ConnectionReading).Equal,
+		})
+	})
+	t.Run("BranchReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.BranchReading]{
+			Clone:  (*message.BranchReading).Clone,
+			Decode: message.DecodeBranchReading,
+			Draw:   messagetest.BranchReading(),
+			Encode: (*message.BranchReading).Encode,
+			Equal:  (*message.BranchReading).Equal,
+		})
+	})
+	t.Run("ErrorReading", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ErrorReading]{
+			Clone:  (*message.ErrorReading).Clone,
+			Decode: message.DecodeErrorReading,
+			Draw:   messagetest.ErrorReading(),
+			Encode: (*message.ErrorReading).Encode,
+			Equal:  (*message.ErrorReading).Equal,
+		})
+	})
+	t.Run("Vitals", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Vitals]{
+			Clone:  (*message.Vitals).Clone,
+			Decode: message.DecodeVitals,
+			Draw:   messagetest.Vitals(),
+			Encode: (*message.Vitals).Encode,
+			Equal:  (*message.Vitals).Equal,
+		})
+	})
 	t.Run("ClientWord", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[message.ClientWord]{
 			Clone:  message.CloneClientWord,

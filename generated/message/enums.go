@@ -454,3 +454,135 @@ func ParseStage(name string) (Stage, bool) {
 	}
 	return 0, false
 }
+
+// Topic: What a reading is asked for. A node of release 2 knows only the first.
+type Topic uint8
+
+// Values of Topic.
+const (
+	// What DESCRIBE and SHOW CLUSTER STATUS print.
+	TopicDescription Topic = iota
+	// Totals in place of flows, with activities and branches.
+	TopicTraffic
+	// The latest errors.
+	TopicErrors
+	// Without a domain, the vitals beside the troubles.
+	TopicVitals
+)
+
+// topicTotal is the number of values of Topic.
+const topicTotal = 4
+
+var topicNames = [topicTotal]string{
+	"DESCRIPTION",
+	"TRAFFIC",
+	"ERRORS",
+	"VITALS",
+}
+var topicTexts = [topicTotal]string{
+	"DESCRIPTION",
+	"TRAFFIC",
+	"ERRORS",
+	"VITALS",
+}
+
+// Valid tells whether v is a declared value.
+func (v Topic) Valid() bool {
+	return int(v) < topicTotal
+}
+
+// String gives the name in the spec.
+func (v Topic) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Topic(%d)", uint8(v))
+	}
+	return topicNames[v]
+}
+
+// Text gives the form that people read.
+func (v Topic) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Topic(%d)", uint8(v))
+	}
+	return topicTexts[v]
+}
+
+// ParseTopic finds a value by the name in the spec.
+func ParseTopic(name string) (Topic, bool) {
+	for i, candidate := range topicNames {
+		if candidate == name {
+			return Topic(i), true
+		}
+	}
+	return 0, false
+}
+
+// Occupation: What a task spends time on.
+type Occupation uint8
+
+// Values of Occupation.
+const (
+	// Nothing.
+	OccupationIdle Occupation = iota
+	// Its rows and its state.
+	OccupationWorking
+	// Waiting for room in a relay.
+	OccupationRelay
+	// Waiting for its sink.
+	OccupationSink
+	// Waiting at a closed gate.
+	OccupationGate
+	// Waiting for its state.
+	OccupationState
+)
+
+// occupationTotal is the number of values of Occupation.
+const occupationTotal = 6
+
+var occupationNames = [occupationTotal]string{
+	"IDLE",
+	"WORKING",
+	"RELAY",
+	"SINK",
+	"GATE",
+	"STATE",
+}
+var occupationTexts = [occupationTotal]string{
+	"IDLE",
+	"WORKING",
+	"RELAY",
+	"SINK",
+	"GATE",
+	"STATE",
+}
+
+// Valid tells whether v is a declared value.
+func (v Occupation) Valid() bool {
+	return int(v) < occupationTotal
+}
+
+// String gives the name in the spec.
+func (v Occupation) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Occupation(%d)", uint8(v))
+	}
+	return occupationNames[v]
+}
+
+// Text gives the form that people read.
+func (v Occupation) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Occupation(%d)", uint8(v))
+	}
+	return occupationTexts[v]
+}
+
+// ParseOccupation finds a value by the name in the spec.
+func ParseOccupation(name string) (Occupation, bool) {
+	for i, candidate := range occupationNames {
+		if candidate == name {
+			return Occupation(i), true
+		}
+	}
+	return 0, false
+}

@@ -443,7 +443,8 @@ func (a *Subject) Equal(b *Subject) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return a.Domain == b.Domain
+	return a.Domain == b.Domain &&
+		a.Topic == b.Topic
 }
 
 // Equal compares all fields deeply.
@@ -599,7 +600,9 @@ func (a *EdgeReading) Equal(b *EdgeReading) bool {
 	}
 	return a.Relay == b.Relay &&
 		a.Sent == b.Sent &&
-		bytes.Equal(a.Flow, b.Flow)
+		bytes.Equal(a.Flow, b.Flow) &&
+		a.Rows == b.Rows &&
+		a.Bytes == b.Bytes
 }
 
 // Equal compares all fields deeply.
@@ -616,7 +619,8 @@ func (a *NodeReading) Equal(b *NodeReading) bool {
 		slices.EqualFunc(a.Edges, b.Edges, func(x, y EdgeReading) bool {
 			return x.Equal(&y)
 		}) &&
-		a.Waiting == b.Waiting
+		a.Waiting == b.Waiting &&
+		a.Activity.Equal(b.Activity)
 }
 
 // Equal compares all fields deeply.
@@ -670,7 +674,15 @@ func (a *Readings) Equal(b *Readings) bool {
 		a.Absent == b.Absent &&
 		slices.EqualFunc(a.Troubles, b.Troubles, func(x, y Trouble) bool {
 			return x.Equal(&y)
-		})
+		}) &&
+		a.Topic == b.Topic &&
+		slices.EqualFunc(a.Branches, b.Branches, func(x, y BranchReading) bool {
+			return x.Equal(&y)
+		}) &&
+		slices.EqualFunc(a.Errors, b.Errors, func(x, y ErrorReading) bool {
+			return x.Equal(&y)
+		}) &&
+		a.Vitals.Equal(b.Vitals)
 }
 
 // Equal compares all fields deeply.
@@ -958,6 +970,91 @@ func (a *Applied) Equal(b *Applied) bool {
 		return a == b
 	}
 	return a.Index == b.Index
+}
+
+// Equal compares all fields deeply.
+func (a *Activity) Equal(b *Activity) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return slices.EqualFunc(a.Times, b.Times, func(x, y TimeReading) bool {
+		return x.Equal(&y)
+	}) &&
+		slices.EqualFunc(a.Queues, b.Queues, func(x, y QueueReading) bool {
+			return x.Equal(&y)
+		}) &&
+		slices.Equal(a.Holds, b.Holds) &&
+		slices.Equal(a.Lacks, b.Lacks) &&
+		a.Connection.Equal(b.Connection) &&
+		a.Unattended == b.Unattended &&
+		a.Stalled == b.Stalled &&
+		a.Subscribed == b.Subscribed
+}
+
+// Equal compares all fields deeply.
+func (a *TimeReading) Equal(b *TimeReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Occupation == b.Occupation &&
+		a.Relay == b.Relay &&
+		a.Total == b.Total &&
+		a.Recent == b.Recent
+}
+
+// Equal compares all fields deeply.
+func (a *QueueReading) Equal(b *QueueReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Relay == b.Relay &&
+		a.Batches == b.Batches
+}
+
+// Equal compares all fields deeply.
+func (a *ConnectionReading) Equal(b *ConnectionReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Fault.Equal(b.Fault) &&
+		(a.NextTry == nil) == (b.NextTry == nil) && (a.NextTry == nil || *a.NextTry == *b.NextTry)
+}
+
+// Equal compares all fields deeply.
+func (a *BranchReading) Equal(b *BranchReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Name == b.Name &&
+		a.Live == b.Live
+}
+
+// Equal compares all fields deeply.
+func (a *ErrorReading) Equal(b *ErrorReading) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Kind == b.Kind &&
+		a.Name == b.Name &&
+		a.Event == b.Event &&
+		a.Severity == b.Severity &&
+		a.Fault.Equal(&b.Fault) &&
+		a.Relay == b.Relay &&
+		a.Count == b.Count &&
+		a.Rows == b.Rows &&
+		a.First == b.First &&
+		a.Last == b.Last
+}
+
+// Equal compares all fields deeply.
+func (a *Vitals) Equal(b *Vitals) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Version == b.Version &&
+		a.Applied == b.Applied &&
+		a.Memory == b.Memory &&
+		a.MemoryLimit == b.MemoryLimit
 }
 
 // EqualClientWord compares two values of the union deeply; nil equals nil alone.

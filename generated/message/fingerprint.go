@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "24cad0ba570429b915f201ce01dd9f0f5a9e2293fbbe21b4d82d8b869d74169c"
+const Fingerprint = "3536e4ed1aa006d2de8d85b97dcc65de85d91917b27a7904680be7c886bb1b53"

@@ -395,6 +395,8 @@ type BranchAnswer struct {
 type Subject struct {
 	// Domain: The domain.
 	Domain string
+	// Topic: Only for a reading.
+	Topic Topic
 }
 
 // Moves: Tells how much a domain has moved on a node.
@@ -563,8 +565,12 @@ type EdgeReading struct {
 	Relay string
 	// Sent: The direction.
 	Sent bool
-	// Flow: A checkpoint.Flow.
+	// Flow: A checkpoint.Flow; empty for the topic TRAFFIC.
 	Flow []byte
+	// Rows: Only for that topic.
+	Rows uint64
+	// Bytes: Likewise.
+	Bytes uint64
 }
 
 // NodeReading: What one node of a graph has done on a cluster node.
@@ -586,6 +592,8 @@ type NodeReading struct {
 	// Waiting: The rows that it has not passed on yet, those in its state aside. 0 from and for a
 	// node of release 2.
 	Waiting uint64
+	// Activity: For the topic TRAFFIC, of a step that runs on the node, and of a relay.
+	Activity *Activity
 }
 
 // Wait: A batch that waits for its admission on another node, or for room on this one.
@@ -639,6 +647,14 @@ type Readings struct {
 	// Troubles: Failing connections, long pauses, and rows that wait or are stranded. Release 2 tells
 	// them only when no domain was named.
 	Troubles []Trouble
+	// Topic: The one that is answered.
+	Topic Topic
+	// Branches: For TRAFFIC.
+	Branches []BranchReading
+	// Errors: For ERRORS.
+	Errors []ErrorReading
+	// Vitals: For VITALS.
+	Vitals *Vitals
 }
 
 // Notice: A runtime event for sessions.
@@ -932,4 +948,96 @@ type StateAnswer struct {
 type Applied struct {
 	// Index: The last entry that it has applied.
 	Index uint64
+}
+
+// Activity: What a step or relay is doing on a cluster node.
+type Activity struct {
+	// Times: Empty for a relay.
+	Times []TimeReading
+	// Queues: The inputs of a step.
+	Queues []QueueReading
+	// Holds: What holds an ingestor, as the label hold names it.
+	Holds []string
+	// Lacks: The relays whose state rows wait for.
+	Lacks []string
+	// Connection: Absent until a source or sink has tried.
+	Connection *ConnectionReading
+	// Unattended: A client emitter has rows and no consumer.
+	Unattended bool
+	// Stalled: Why its state takes no rows; empty when it does.
+	Stalled string
+	// Subscribed: Of a relay: the batches in the fullest queue of a BLOCKING subscription.
+	Subscribed uint64
+}
+
+// TimeReading: The time of a task in one occupation.
+type TimeReading struct {
+	// Occupation: What it did.
+	Occupation Occupation
+	// Relay: The full relay; empty for other occupations.
+	Relay string
+	// Total: Nanoseconds since its start.
+	Total int64
+	// Recent: Those of the last one to two seconds.
+	Recent int64
+}
+
+// QueueReading: One input of a step.
+type QueueReading struct {
+	// Relay: The relay.
+	Relay string
+	// Batches: Those that wait.
+	Batches uint64
+}
+
+// ConnectionReading: The link of a step to its external system.
+type ConnectionReading struct {
+	// Fault: Absent while it works.
+	Fault *Fault
+	// NextTry: Nanoseconds until then; absent when that is not known.
+	NextTry *int64
+}
+
+// BranchReading: A declared branch on a cluster node.
+type BranchReading struct {
+	// Name: Its name.
+	Name string
+	// Live: Its concrete branches.
+	Live uint64
+}
+
+// ErrorReading: Equal events of one step.
+type ErrorReading struct {
+	// Kind: The revision.NodeKind of the step.
+	Kind uint8
+	// Name: The step; empty for an event of the domain.
+	Name string
+	// Event: A report.Kind.
+	Event string
+	// Severity: As in package report.
+	Severity uint8
+	// Fault: Code, text and hint.
+	Fault Fault
+	// Relay: The target of the failing route.
+	Relay string
+	// Count: The events.
+	Count uint64
+	// Rows: Their rows.
+	Rows uint64
+	// First: Unix nanoseconds.
+	First int64
+	// Last: Likewise.
+	Last int64
+}
+
+// Vitals: How a cluster node is.
+type Vitals struct {
+	// Version: That of its program.
+	Version string
+	// Applied: The last entry of the log that it has applied.
+	Applied uint64
+	// Memory: The bytes that it uses.
+	Memory uint64
+	// MemoryLimit: Those that it may use.
+	MemoryLimit uint64
 }

@@ -81,6 +81,15 @@ func (v *Report) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *Subject) Unreleased() string {
+	if v.Topic != 0 {
+		return "Subject.Topic"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Attendance) Unreleased() string {
 	if len(v.Stuck) > 0 {
 		return "Attendance.Stuck"
@@ -120,9 +129,29 @@ func (v *Compliance) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *EdgeReading) Unreleased() string {
+	if v.Rows != 0 {
+		return "EdgeReading.Rows"
+	}
+	if v.Bytes != 0 {
+		return "EdgeReading.Bytes"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *NodeReading) Unreleased() string {
+	for i := range v.Edges {
+		if name := v.Edges[i].Unreleased(); name != "" {
+			return name
+		}
+	}
 	if v.Waiting != 0 {
 		return "NodeReading.Waiting"
+	}
+	if v.Activity != nil {
+		return "NodeReading.Activity"
 	}
 	return ""
 }
@@ -134,6 +163,18 @@ func (v *Readings) Unreleased() string {
 		if name := v.Nodes[i].Unreleased(); name != "" {
 			return name
 		}
+	}
+	if v.Topic != 0 {
+		return "Readings.Topic"
+	}
+	if len(v.Branches) > 0 {
+		return "Readings.Branches"
+	}
+	if len(v.Errors) > 0 {
+		return "Readings.Errors"
+	}
+	if v.Vitals != nil {
+		return "Readings.Vitals"
 	}
 	return ""
 }

@@ -572,11 +572,15 @@ func (v *BranchAnswer) FromWire(w messagewire.BranchAnswer, d *canonical.Decoder
 // ToWire fills the wire form of the record.
 func (v *Subject) ToWire(w messagewire.Subject, e *canonical.Encoder) {
 	e.Text("domain", v.Domain, w.SetDomain)
+	if v.Topic != 0 {
+		canonical.PutEnum(e, "topic", v.Topic, w.SetTopic)
+	}
 }
 
 // FromWire reads the wire form of the record.
 func (v *Subject) FromWire(w messagewire.Subject, d *canonical.Decoder) {
 	v.Domain = d.Text("domain", w.Domain)
+	v.Topic = canonical.Enum[Topic](d, "topic", w.Topic())
 }
 
 // ToWire fills the wire form of the record.
@@ -796,6 +800,12 @@ func (v *EdgeReading) ToWire(w messagewire.EdgeReading, e *canonical.Encoder) {
 	e.Text("relay", v.Relay, w.SetRelay)
 	w.SetSent(v.Sent)
 	e.Bytes("flow", v.Flow, w.SetFlow)
+	if v.Rows != 0 {
+		w.SetRows(v.Rows)
+	}
+	if v.Bytes != 0 {
+		w.SetBytes(v.Bytes)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -803,6 +813,8 @@ func (v *EdgeReading) FromWire(w messagewire.EdgeReading, d *canonical.Decoder) 
 	v.Relay = d.Text("relay", w.Relay)
 	v.Sent = w.Sent()
 	v.Flow = d.Bytes("flow", w.Flow)
+	v.Rows = w.Rows()
+	v.Bytes = w.Bytes()
 }
 
 // ToWire fills the wire form of the record.
@@ -813,9 +825,12 @@ func (v *NodeReading) ToWire(w messagewire.NodeReading, e *canonical.Encoder) {
 	w.SetGeneralErrors(v.GeneralErrors)
 	w.SetRetained(v.Retained)
 	w.SetPressed(v.Pressed)
-	canonical.PutStructs(e, "edges", v.Edges, w.NewEdges, (*EdgeReading).ToWire)
+	canonical.PutStructs(e, "edges", v.Edges, canonical.SizedList(w.Segment(), v.Edges, (*EdgeReading).WireSize, w.SetEdges), (*EdgeReading).ToWire)
 	if v.Waiting != 0 {
 		w.SetWaiting(v.Waiting)
+	}
+	if v.Activity != nil {
+		canonical.PutStruct(e, "activity", w.NewActivity, v.Activity.ToWire)
 	}
 }
 
@@ -829,6 +844,10 @@ func (v *NodeReading) FromWire(w messagewire.NodeReading, d *canonical.Decoder) 
 	v.Pressed = w.Pressed()
 	v.Edges = canonical.Structs(d, "edges", w.Edges, (*EdgeReading).FromWire)
 	v.Waiting = w.Waiting()
+	if w.HasActivity() {
+		v.Activity = new(Activity)
+		canonical.Struct(d, "activity", w.Activity, v.Activity.FromWire)
+	}
 }
 
 // ToWire fills the wire form of the record.
@@ -888,6 +907,14 @@ func (v *Readings) ToWire(w messagewire.Readings, e *canonical.Encoder) {
 	canonical.PutStructs(e, "viewers", v.Viewers, w.NewViewers, (*Viewer).ToWire)
 	e.Text("absent", v.Absent, w.SetAbsent)
 	canonical.PutStructs(e, "troubles", v.Troubles, w.NewTroubles, (*Trouble).ToWire)
+	if v.Topic != 0 {
+		canonical.PutEnum(e, "topic", v.Topic, w.SetTopic)
+	}
+	canonical.PutStructs(e, "branches", v.Branches, w.NewBranches, (*BranchReading).ToWire)
+	canonical.PutStructs(e, "errors", v.Errors, w.NewErrors, (*ErrorReading).ToWire)
+	if v.Vitals != nil {
+		canonical.PutStruct(e, "vitals", w.NewVitals, v.Vitals.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -897,6 +924,13 @@ func (v *Readings) FromWire(w messagewire.Readings, d *canonical.Decoder) {
 	v.Viewers = canonical.Structs(d, "viewers", w.Viewers, (*Viewer).FromWire)
 	v.Absent = d.Text("absent", w.Absent)
 	v.Troubles = canonical.Structs(d, "troubles", w.Troubles, (*Trouble).FromWire)
+	v.Topic = canonical.Enum[Topic](d, "topic", w.Topic())
+	v.Branches = canonical.Structs(d, "branches", w.Branches, (*BranchReading).FromWire)
+	v.Errors = canonical.Structs(d, "errors", w.Errors, (*ErrorReading).FromWire)
+	if w.HasVitals() {
+		v.Vitals = new(Vitals)
+		canonical.Struct(d, "vitals", w.Vitals, v.Vitals.FromWire)
+	}
 }
 
 // ToWire fills the wire form of the record.
@@ -1326,6 +1360,142 @@ func (v *Applied) ToWire(w messagewire.Applied, e *canonical.Encoder) {
 // FromWire reads the wire form of the record.
 func (v *Applied) FromWire(w messagewire.Applied, d *canonical.Decoder) {
 	v.Index = w.Index()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Activity) ToWire(w messagewire.Activity, e *canonical.Encoder) {
+	canonical.PutStructs(e, "times", v.Times, w.NewTimes, (*TimeReading).ToWire)
+	canonical.PutStructs(e, "queues", v.Queues, w.NewQueues, (*QueueReading).ToWire)
+	canonical.PutTexts(e, "holds", v.Holds, w.NewHolds)
+	canonical.PutTexts(e, "lacks", v.Lacks, w.NewLacks)
+	if v.Connection != nil {
+		canonical.PutStruct(e, "connection", w.NewConnection, v.Connection.ToWire)
+	}
+	w.SetUnattended(v.Unattended)
+	e.Text("stalled", v.Stalled, w.SetStalled)
+	w.SetSubscribed(v.Subscribed)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Activity) FromWire(w messagewire.Activity, d *canonical.Decoder) {
+	v.Times = canonical.Structs(d, "times", w.Times, (*TimeReading).FromWire)
+	v.Queues = canonical.Structs(d, "queues", w.Queues, (*QueueReading).FromWire)
+	v.Holds = canonical.Texts(d, "holds", w.Holds)
+	v.Lacks = canonical.Texts(d, "lacks", w.Lacks)
+	if w.HasConnection() {
+		v.Connection = new(ConnectionReading)
+		canonical.Struct(d, "connection", w.Connection, v.Connection.FromWire)
+	}
+	v.Unattended = w.Unattended()
+	v.Stalled = d.Text("stalled", w.Stalled)
+	v.Subscribed = w.Subscribed()
+}
+
+// ToWire fills the wire form of the record.
+func (v *TimeReading) ToWire(w messagewire.TimeReading, e *canonical.Encoder) {
+	canonical.PutEnum(e, "occupation", v.Occupation, w.SetOccupation)
+	e.Text("relay", v.Relay, w.SetRelay)
+	w.SetTotal(v.Total)
+	w.SetRecent(v.Recent)
+}
+
+// FromWire reads the wire form of the record.
+func (v *TimeReading) FromWire(w messagewire.TimeReading, d *canonical.Decoder) {
+	v.Occupation = canonical.Enum[Occupation](d, "occupation", w.Occupation())
+	v.Relay = d.Text("relay", w.Relay)
+	v.Total = w.Total()
+	v.Recent = w.Recent()
+}
+
+// ToWire fills the wire form of the record.
+func (v *QueueReading) ToWire(w messagewire.QueueReading, e *canonical.Encoder) {
+	e.Text("relay", v.Relay, w.SetRelay)
+	w.SetBatches(v.Batches)
+}
+
+// FromWire reads the wire form of the record.
+func (v *QueueReading) FromWire(w messagewire.QueueReading, d *canonical.Decoder) {
+	v.Relay = d.Text("relay", w.Relay)
+	v.Batches = w.Batches()
+}
+
+// ToWire fills the wire form of the record.
+func (v *ConnectionReading) ToWire(w messagewire.ConnectionReading, e *canonical.Encoder) {
+	if v.Fault != nil {
+		canonical.PutStruct(e, "fault", canonical.Sized(w.Segment(), v.Fault.WireSize(), w.SetFault), v.Fault.ToWire)
+	}
+	if v.NextTry != nil {
+		w.SetNextTryPresent(true)
+		w.SetNextTry(*v.NextTry)
+	}
+}
+
+// FromWire reads the wire form of the record.
+func (v *ConnectionReading) FromWire(w messagewire.ConnectionReading, d *canonical.Decoder) {
+	if w.HasFault() {
+		v.Fault = new(Fault)
+		canonical.Struct(d, "fault", w.Fault, v.Fault.FromWire)
+	}
+	if w.NextTryPresent() {
+		value := w.NextTry()
+		v.NextTry = &value
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *BranchReading) ToWire(w messagewire.BranchReading, e *canonical.Encoder) {
+	e.Text("name", v.Name, w.SetName)
+	w.SetLive(v.Live)
+}
+
+// FromWire reads the wire form of the record.
+func (v *BranchReading) FromWire(w messagewire.BranchReading, d *canonical.Decoder) {
+	v.Name = d.Text("name", w.Name)
+	v.Live = w.Live()
+}
+
+// ToWire fills the wire form of the record.
+func (v *ErrorReading) ToWire(w messagewire.ErrorReading, e *canonical.Encoder) {
+	w.SetKind(v.Kind)
+	e.Text("name", v.Name, w.SetName)
+	e.Text("event", v.Event, w.SetEvent)
+	w.SetSeverity(v.Severity)
+	canonical.PutStruct(e, "fault", canonical.Sized(w.Segment(), v.Fault.WireSize(), w.SetFault), v.Fault.ToWire)
+	e.Text("relay", v.Relay, w.SetRelay)
+	w.SetCount(v.Count)
+	w.SetRows(v.Rows)
+	w.SetFirst(v.First)
+	w.SetLast(v.Last)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ErrorReading) FromWire(w messagewire.ErrorReading, d *canonical.Decoder) {
+	v.Kind = w.Kind()
+	v.Name = d.Text("name", w.Name)
+	v.Event = d.Text("event", w.Event)
+	v.Severity = w.Severity()
+	canonical.Struct(d, "fault", w.Fault, v.Fault.FromWire)
+	v.Relay = d.Text("relay", w.Relay)
+	v.Count = w.Count()
+	v.Rows = w.Rows()
+	v.First = w.First()
+	v.Last = w.Last()
+}
+
+// ToWire fills the wire form of the record.
+func (v *Vitals) ToWire(w messagewire.Vitals, e *canonical.Encoder) {
+	e.Text("version", v.Version, w.SetVersion)
+	w.SetApplied(v.Applied)
+	w.SetMemory(v.Memory)
+	w.SetMemoryLimit(v.MemoryLimit)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Vitals) FromWire(w messagewire.Vitals, d *canonical.Decoder) {
+	v.Version = d.Text("version", w.Version)
+	v.Applied = w.Applied()
+	v.Memory = w.Memory()
+	v.MemoryLimit = w.MemoryLimit()
 }
 
 // ClientWordToWire fills the wire form of the union.

@@ -179,6 +179,8 @@ type Families struct {
 	StateSavedBytesTotal DomainCounter
 	// StateSaveSeconds: time from the capture of node state until it is durable.
 	StateSaveSeconds DomainHistogram
+	// TaskSecondsTotal: time that a step has spent in each state, a wait under way included.
+	TaskSecondsTotal TimeWatched
 	// QueueLength: what a bounded queue holds now, in the unit of the queue.
 	QueueLength QueueWatched
 	// QueueCapacity: what the queue may hold.
@@ -306,6 +308,7 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		StateSavesTotal:                      DomainOutcomeCounter{r.counters("nervix_state_saves_total", "Writes of node state to the store of the node, summaries aside.", "domain", "outcome")},
 		StateSavedBytesTotal:                 DomainCounter{r.counters("nervix_state_saved_bytes_total", "Bytes of node state that were written, summaries aside.", "domain")},
 		StateSaveSeconds:                     DomainHistogram{r.histograms("nervix_state_save_seconds", "Time from the capture of node state until it is durable.", []float64{0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 30.0}, "domain")},
+		TaskSecondsTotal:                     TimeWatched{r.watched("nervix_task_seconds_total", "Time that a step has spent in each state, a wait under way included.", "domain", "target_kind", "target", "state")},
 		QueueLength:                          QueueWatched{r.watched("nervix_queue_length", "What a bounded queue holds now, in the unit of the queue.", "queue", "domain", "owner")},
 		QueueCapacity:                        QueueWatched{r.watched("nervix_queue_capacity", "What the queue may hold.", "queue", "domain", "owner")},
 		IntakeRequestsTotal:                  CodeCounter{r.counters("nervix_intake_requests_total", "Answered requests of the HTTP endpoint listener by status code.", "code")},

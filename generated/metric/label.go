@@ -148,6 +148,16 @@ const (
 	WayOutbound = "outbound"
 )
 
+// The values of the label state: what a step does: nothing, its work, or wait for a full relay, for its sink, at a gate that a change has closed, or for its state to come from another node.
+const (
+	StateIdle    = "idle"
+	StateWorking = "working"
+	StateRelay   = "relay"
+	StateSink    = "sink"
+	StateGate    = "gate"
+	StateState   = "state"
+)
+
 // ChannelLabels: the batches of one relay on their way to another cluster node.
 type ChannelLabels struct {
 	// Domain: name of the domain.
@@ -173,7 +183,7 @@ func (f ChannelCounter) With(labels ChannelLabels) prometheus.Counter {
 	return f.vector.WithLabelValues(labels.values()...)
 }
 
-// ChannelWatched is a gauge over ChannelLabels that is read when it is scraped.
+// ChannelWatched is a family over ChannelLabels that is read when it is scraped.
 type ChannelWatched struct {
 	collector *watcher
 }
@@ -219,7 +229,7 @@ func (l PoolLabels) values() []string {
 	return []string{l.Pool, l.Way}
 }
 
-// PoolWatched is a gauge over PoolLabels that is read when it is scraped.
+// PoolWatched is a family over PoolLabels that is read when it is scraped.
 type PoolWatched struct {
 	collector *watcher
 }
@@ -241,7 +251,7 @@ func (l BudgetLabels) values() []string {
 	return []string{l.Budget}
 }
 
-// BudgetWatched is a gauge over BudgetLabels that is read when it is scraped.
+// BudgetWatched is a family over BudgetLabels that is read when it is scraped.
 type BudgetWatched struct {
 	collector *watcher
 }
@@ -263,7 +273,7 @@ func (l CrewLabels) values() []string {
 	return []string{l.Crew}
 }
 
-// CrewWatched is a gauge over CrewLabels that is read when it is scraped.
+// CrewWatched is a family over CrewLabels that is read when it is scraped.
 type CrewWatched struct {
 	collector *watcher
 }
@@ -297,7 +307,7 @@ func (f QuotaCounter) With(labels QuotaLabels) prometheus.Counter {
 	return f.vector.WithLabelValues(labels.values()...)
 }
 
-// QuotaWatched is a gauge over QuotaLabels that is read when it is scraped.
+// QuotaWatched is a family over QuotaLabels that is read when it is scraped.
 type QuotaWatched struct {
 	collector *watcher
 }
@@ -403,7 +413,7 @@ func (l BranchLabels) values() []string {
 	return []string{l.Domain, l.Branch, l.PhysicalNodeID}
 }
 
-// BranchWatched is a gauge over BranchLabels that is read when it is scraped.
+// BranchWatched is a family over BranchLabels that is read when it is scraped.
 type BranchWatched struct {
 	collector *watcher
 }
@@ -517,7 +527,7 @@ func (l StateLabels) values() []string {
 	return []string{l.Domain, l.TargetKind, l.Target, l.Relay}
 }
 
-// StateWatched is a gauge over StateLabels that is read when it is scraped.
+// StateWatched is a family over StateLabels that is read when it is scraped.
 type StateWatched struct {
 	collector *watcher
 }
@@ -748,7 +758,7 @@ func (f DomainHistogram) With(labels DomainLabels) prometheus.Observer {
 	return f.vector.WithLabelValues(labels.values()...)
 }
 
-// DomainWatched is a gauge over DomainLabels that is read when it is scraped.
+// DomainWatched is a family over DomainLabels that is read when it is scraped.
 type DomainWatched struct {
 	collector *watcher
 }
@@ -869,7 +879,7 @@ func (l QueueLabels) values() []string {
 	return []string{l.Queue, l.Domain, l.Owner}
 }
 
-// QueueWatched is a gauge over QueueLabels that is read when it is scraped.
+// QueueWatched is a family over QueueLabels that is read when it is scraped.
 type QueueWatched struct {
 	collector *watcher
 }
@@ -894,7 +904,7 @@ func (l HoldingLabels) values() []string {
 	return []string{l.Holding}
 }
 
-// HoldingWatched is a gauge over HoldingLabels that is read when it is scraped.
+// HoldingWatched is a family over HoldingLabels that is read when it is scraped.
 type HoldingWatched struct {
 	collector *watcher
 }
@@ -902,5 +912,34 @@ type HoldingWatched struct {
 // Watch reads the series from a function until the result is called. The function must be quick
 // and safe for concurrent use; a second watch of the same labels replaces the first.
 func (f HoldingWatched) Watch(labels HoldingLabels, read func() float64) (stop func()) {
+	return f.collector.watch(labels.values(), read)
+}
+
+// TimeLabels: one step and one way to spend its time.
+type TimeLabels struct {
+	// Domain: name of the domain.
+	Domain string
+	// TargetKind: kind of the measured node.
+	TargetKind string
+	// Target: name of the measured node.
+	Target string
+	// State: what a step does: nothing, its work, or wait for a full relay, for its sink, at a gate
+	// that a change has closed, or for its state to come from another node.
+	State string
+}
+
+// values gives the label values in the order of the family.
+func (l TimeLabels) values() []string {
+	return []string{l.Domain, l.TargetKind, l.Target, l.State}
+}
+
+// TimeWatched is a family over TimeLabels that is read when it is scraped.
+type TimeWatched struct {
+	collector *watcher
+}
+
+// Watch reads the series from a function until the result is called. The function must be quick
+// and safe for concurrent use; a second watch of the same labels replaces the first.
+func (f TimeWatched) Watch(labels TimeLabels, read func() float64) (stop func()) {
 	return f.collector.watch(labels.values(), read)
 }

@@ -112,7 +112,10 @@ func (r *registry) histograms(name, help string, buckets []float64, labels ...st
 }
 
 func (r *registry) watched(name, help string, labels ...string) *watcher {
-	watcher := &watcher{description: prometheus.NewDesc(name, help, labels, nil), names: labels, series: map[string]*watch{}}
+	watcher := &watcher{description: prometheus.NewDesc(name, help, labels, nil), kind: prometheus.GaugeValue, names: labels, series: map[string]*watch{}}
+	if strings.HasSuffix(name, "_total") {
+		watcher.kind = prometheus.CounterValue
+	}
 	r.register(watcher)
 	r.track(name, watcher)
 	return watcher
@@ -217,6 +220,7 @@ func (w Watched) Watch(read func() float64) (stop func()) { return w.collector.w
 // watcher is a family whose series are read when they are scraped.
 type watcher struct {
 	description *prometheus.Desc
+	kind        prometheus.ValueType
 	names       []string // of the labels
 	mutex       sync.Mutex
 	series      map[string]*watch
@@ -279,6 +283,6 @@ func (w *watcher) Collect(metrics chan<- prometheus.Metric) {
 	}
 	w.mutex.Unlock()
 	for _, each := range series {
-		metrics <- prometheus.MustNewConstMetric(w.description, prometheus.GaugeValue, each.read(), each.labels...)
+		metrics <- prometheus.MustNewConstMetric(w.description, w.kind, each.read(), each.labels...)
 	}
 }

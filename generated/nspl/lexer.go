@@ -65,9 +65,10 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "", "", "", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'",
-		"','", "';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'",
-		"'>='", "'<='", "'+'", "'*'", "'/'", "'%'", "'=='", "'<>'", "'||'",
+		"", "", "", "", "", "", "", "", "", "", "", "'{'", "'}'", "'['", "']'",
+		"'('", "')'", "','", "';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='",
+		"'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'", "'%'", "'=='", "'<>'",
+		"'||'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -121,15 +122,15 @@ func nspllexerLexerInit() {
 		"DISTINCT", "ILIKE", "IS", "LIKE", "ASC", "DESC", "GAP", "LIMIT", "ORDER",
 		"ADMIN", "CERTIFICATE", "CHANGE", "EXPIRES", "GRANT", "GRANTS", "READ",
 		"REVOKE", "TOKEN", "TOKENS", "USERS", "MODELS", "REBALANCE", "ROTO_0_13",
-		"CASE", "WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT",
-		"RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32",
-		"UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL",
-		"QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE",
-		"LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS", "RIGHT_PARENTHESIS",
-		"COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT", "MINUS", "EQUAL",
-		"NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL", "LESS_OR_EQUAL",
-		"PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL", "LESS_OR_GREATER",
-		"DOUBLE_BAR", "UNKNOWN",
+		"GRAPH", "TRAFFIC", "ERRORS", "CASE", "WHEN", "THEN", "ELSE", "END",
+		"INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8",
+		"UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64", "FLOAT32",
+		"FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE",
+		"COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
+		"LEFT_PARENTHESIS", "RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK",
+		"COLON", "DOT", "MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
+		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL",
+		"LESS_OR_GREATER", "DOUBLE_BAR", "UNKNOWN",
 	}
 	staticData.RuleNames = []string{
 		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
@@ -141,7 +142,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 424, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 427, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -160,11 +161,11 @@ func nspllexerLexerInit() {
 		18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20, 1, 20, 1, 21, 1, 21, 1, 22, 1, 22,
 		1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1, 24, 1, 25, 1, 25, 1, 26, 1, 26, 1,
 		27, 1, 27, 1, 28, 1, 28, 1, 28, 1, 29, 1, 29, 1, 29, 1, 30, 1, 30, 1, 30,
-		1, 31, 1, 31, 0, 0, 32, 1, 393, 3, 394, 5, 395, 7, 396, 9, 397, 11, 398,
-		13, 399, 15, 400, 17, 401, 19, 402, 21, 403, 23, 404, 25, 405, 27, 406,
-		29, 407, 31, 408, 33, 409, 35, 410, 37, 411, 39, 412, 41, 413, 43, 414,
-		45, 415, 47, 416, 49, 417, 51, 418, 53, 419, 55, 420, 57, 421, 59, 422,
-		61, 423, 63, 424, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
+		1, 31, 1, 31, 0, 0, 32, 1, 396, 3, 397, 5, 398, 7, 399, 9, 400, 11, 401,
+		13, 402, 15, 403, 17, 404, 19, 405, 21, 406, 23, 407, 25, 408, 27, 409,
+		29, 410, 31, 411, 33, 412, 35, 413, 37, 414, 39, 415, 41, 416, 43, 417,
+		45, 418, 47, 419, 49, 420, 51, 421, 53, 422, 55, 423, 57, 424, 59, 425,
+		61, 426, 63, 427, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
 		65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57, 2, 0, 10, 10, 39,
 		39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133, 133, 160, 160, 5760,
 		5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287, 12288, 12288, 2,
@@ -641,58 +642,61 @@ const (
 	NsplLexerMODELS            = 370
 	NsplLexerREBALANCE         = 371
 	NsplLexerROTO_0_13         = 372
-	NsplLexerCASE              = 373
-	NsplLexerWHEN              = 374
-	NsplLexerTHEN              = 375
-	NsplLexerELSE              = 376
-	NsplLexerEND               = 377
-	NsplLexerINPUT             = 378
-	NsplLexerMETADATA          = 379
-	NsplLexerPARTIAL_OUTPUT    = 380
-	NsplLexerRELAY_STATE       = 381
-	NsplLexerUINT8             = 382
-	NsplLexerINT8              = 383
-	NsplLexerUINT16            = 384
-	NsplLexerINT16             = 385
-	NsplLexerUINT32            = 386
-	NsplLexerINT32             = 387
-	NsplLexerUINT64            = 388
-	NsplLexerINT64             = 389
-	NsplLexerFLOAT32           = 390
-	NsplLexerFLOAT64           = 391
-	NsplLexerUTF8              = 392
-	NsplLexerWORD              = 393
-	NsplLexerNUMERAL           = 394
-	NsplLexerQUOTED            = 395
-	NsplLexerDOLLAR_QUOTED     = 396
-	NsplLexerSPACE             = 397
-	NsplLexerCOMMENT           = 398
-	NsplLexerLEFT_BRACE        = 399
-	NsplLexerRIGHT_BRACE       = 400
-	NsplLexerLEFT_BRACKET      = 401
-	NsplLexerRIGHT_BRACKET     = 402
-	NsplLexerLEFT_PARENTHESIS  = 403
-	NsplLexerRIGHT_PARENTHESIS = 404
-	NsplLexerCOMMA             = 405
-	NsplLexerSEMICOLON         = 406
-	NsplLexerSCOPE_MARK        = 407
-	NsplLexerCOLON             = 408
-	NsplLexerDOT               = 409
-	NsplLexerMINUS             = 410
-	NsplLexerEQUAL             = 411
-	NsplLexerNOT_EQUAL         = 412
-	NsplLexerGREATER           = 413
-	NsplLexerLESS              = 414
-	NsplLexerGREATER_OR_EQUAL  = 415
-	NsplLexerLESS_OR_EQUAL     = 416
-	NsplLexerPLUS              = 417
-	NsplLexerSTAR              = 418
-	NsplLexerSLASH             = 419
-	NsplLexerPERCENT           = 420
-	NsplLexerDOUBLE_EQUAL      = 421
-	NsplLexerLESS_OR_GREATER   = 422
-	NsplLexerDOUBLE_BAR        = 423
-	NsplLexerUNKNOWN           = 424
+	NsplLexerGRAPH             = 373
+	NsplLexerTRAFFIC           = 374
+	NsplLexerERRORS            = 375
+	NsplLexerCASE              = 376
+	NsplLexerWHEN              = 377
+	NsplLexerTHEN              = 378
+	NsplLexerELSE              = 379
+	NsplLexerEND               = 380
+	NsplLexerINPUT             = 381
+	NsplLexerMETADATA          = 382
+	NsplLexerPARTIAL_OUTPUT    = 383
+	NsplLexerRELAY_STATE       = 384
+	NsplLexerUINT8             = 385
+	NsplLexerINT8              = 386
+	NsplLexerUINT16            = 387
+	NsplLexerINT16             = 388
+	NsplLexerUINT32            = 389
+	NsplLexerINT32             = 390
+	NsplLexerUINT64            = 391
+	NsplLexerINT64             = 392
+	NsplLexerFLOAT32           = 393
+	NsplLexerFLOAT64           = 394
+	NsplLexerUTF8              = 395
+	NsplLexerWORD              = 396
+	NsplLexerNUMERAL           = 397
+	NsplLexerQUOTED            = 398
+	NsplLexerDOLLAR_QUOTED     = 399
+	NsplLexerSPACE             = 400
+	NsplLexerCOMMENT           = 401
+	NsplLexerLEFT_BRACE        = 402
+	NsplLexerRIGHT_BRACE       = 403
+	NsplLexerLEFT_BRACKET      = 404
+	NsplLexerRIGHT_BRACKET     = 405
+	NsplLexerLEFT_PARENTHESIS  = 406
+	NsplLexerRIGHT_PARENTHESIS = 407
+	NsplLexerCOMMA             = 408
+	NsplLexerSEMICOLON         = 409
+	NsplLexerSCOPE_MARK        = 410
+	NsplLexerCOLON             = 411
+	NsplLexerDOT               = 412
+	NsplLexerMINUS             = 413
+	NsplLexerEQUAL             = 414
+	NsplLexerNOT_EQUAL         = 415
+	NsplLexerGREATER           = 416
+	NsplLexerLESS              = 417
+	NsplLexerGREATER_OR_EQUAL  = 418
+	NsplLexerLESS_OR_EQUAL     = 419
+	NsplLexerPLUS              = 420
+	NsplLexerSTAR              = 421
+	NsplLexerSLASH             = 422
+	NsplLexerPERCENT           = 423
+	NsplLexerDOUBLE_EQUAL      = 424
+	NsplLexerLESS_OR_GREATER   = 425
+	NsplLexerDOUBLE_BAR        = 426
+	NsplLexerUNKNOWN           = 427
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

@@ -410,10 +410,10 @@ var sets = [...][][2]int{
 	{{237, 237}},                         // 17
 	{{11, 11}},                           // 18
 	{{164, 164}},                         // 19
-	{{395, 395}},                         // 20
+	{{398, 398}},                         // 20
 	{{249, 249}},                         // 21
 	{{199, 199}},                         // 22
-	{{394, 394}},                         // 23
+	{{397, 397}},                         // 23
 	{{241, 241}},                         // 24
 	{{272, 272}},                         // 25
 	{{178, 178}},                         // 26
@@ -430,14 +430,14 @@ var sets = [...][][2]int{
 	{{301, 301}},                         // 37
 	{{94, 94}},                           // 38
 	{{221, 221}},                         // 39
-	{{403, 403}},                         // 40
-	{{405, 405}},                         // 41
-	{{404, 404}},                         // 42
+	{{406, 406}},                         // 40
+	{{408, 408}},                         // 41
+	{{407, 407}},                         // 42
 	{{172, 172}},                         // 43
 	{{223, 223}},                         // 44
 	{{9, 9}},                             // 45
-	{{414, 414}},                         // 46
-	{{413, 413}},                         // 47
+	{{417, 417}},                         // 46
+	{{416, 416}},                         // 47
 	{{275, 275}},                         // 48
 	{{19, 19}, {51, 51}, {82, 83}, {105, 108}, {130, 130}, {243, 243}, {260, 263}}, // 49
 	{{3, 3}},                 // 50
@@ -574,198 +574,201 @@ var sets = [...][][2]int{
 	{{100, 100}},                         // 181
 	{{229, 229}},                         // 182
 	{{370, 370}},                         // 183
-	{{239, 239}},                         // 184
-	{{331, 331}},                         // 185
-	{{183, 183}},                         // 186
-	{{265, 265}},                         // 187
-	{{369, 369}},                         // 188
-	{{368, 368}},                         // 189
-	{{58, 58}},                           // 190
-	{{319, 319}},                         // 191
-	{{292, 292}},                         // 192
-	{{282, 282}},                         // 193
-	{{411, 411}},                         // 194
-	{{330, 330}},                         // 195
-	{{309, 309}},                         // 196
-	{{130, 130}, {329, 329}},             // 197
-	{{45, 45}},                           // 198
-	{{161, 161}},                         // 199
-	{{267, 267}},                         // 200
-	{{64, 64}},                           // 201
-	{{371, 371}},                         // 202
-	{{318, 318}},                         // 203
-	{{308, 308}},                         // 204
-	{{112, 112}, {299, 299}},             // 205
-	{{313, 313}},                         // 206
-	{{271, 271}},                         // 207
-	{{139, 139}},                         // 208
-	{{62, 62}},                           // 209
-	{{17, 17}},                           // 210
-	{{40, 40}},                           // 211
-	{{213, 213}},                         // 212
-	{{291, 291}},                         // 213
-	{{321, 321}},                         // 214
-	{{311, 311}},                         // 215
-	{{322, 322}},                         // 216
-	{{323, 323}},                         // 217
-	{{298, 298}},                         // 218
-	{{84, 84}, {207, 207}, {234, 234}},   // 219
-	{{297, 297}},                         // 220
-	{{324, 324}},                         // 221
-	{{326, 326}},                         // 222
-	{{306, 306}},                         // 223
-	{{7, 7}},                             // 224
-	{{173, 173}},                         // 225
-	{{162, 162}, {410, 410}},             // 226
-	{{418, 420}},                         // 227
-	{{410, 410}, {417, 417}, {423, 423}}, // 228
-	{{411, 416}, {421, 422}},             // 229
-	{{352, 352}},                         // 230
-	{{162, 162}},                         // 231
-	{{350, 350}},                         // 232
-	{{351, 351}, {353, 353}},             // 233
-	{{349, 349}},                         // 234
-	{{166, 166}},                         // 235
-	{{85, 85}, {166, 166}, {257, 257}, {394, 395}}, // 236
-	{{407, 407}}, // 237
-	{{418, 418}}, // 238
-	{{401, 401}}, // 239
-	{{402, 402}}, // 240
-	{{111, 111}}, // 241
-	{{375, 375}}, // 242
-	{{376, 376}}, // 243
-	{{377, 377}}, // 244
-	{{373, 373}}, // 245
-	{{374, 374}}, // 246
-	{{409, 409}}, // 247
-	{{381, 381}}, // 248
-	{{21, 21}, {77, 77}, {138, 138}, {151, 151}, {174, 174}, {215, 215}, {378, 380}}, // 249
-	{{19, 20}, {51, 51}, {82, 83}, {105, 108}, {243, 243}, {260, 263}, {382, 392}},   // 250
-	{{81, 81}},                           // 251
-	{{207, 207}},                         // 252
-	{{12, 12}, {59, 59}},                 // 253
-	{{153, 153}, {393, 393}},             // 254
-	{{393, 393}},                         // 255
-	{{85, 85}, {257, 257}, {394, 395}},   // 256
-	{{136, 136}},                         // 257
-	{{410, 410}},                         // 258
-	{{41, 41}},                           // 259
-	{{399, 399}},                         // 260
-	{{400, 400}},                         // 261
-	{{37, 37}},                           // 262
-	{{232, 232}},                         // 263
-	{{89, 89}},                           // 264
-	{{22, 22}},                           // 265
-	{{266, 266}},                         // 266
-	{{209, 209}},                         // 267
-	{{234, 234}, {279, 279}},             // 268
-	{{55, 55}},                           // 269
-	{{117, 117}},                         // 270
-	{{5, 5}},                             // 271
-	{{80, 80}},                           // 272
-	{{137, 137}},                         // 273
-	{{21, 21}, {151, 151}, {174, 174}},   // 274
-	{{127, 127}},                         // 275
-	{{93, 93}},                           // 276
-	{{69, 69}},                           // 277
-	{{113, 113}},                         // 278
-	{{211, 211}},                         // 279
-	{{15, 15}},                           // 280
-	{{2, 2}},                             // 281
-	{{226, 226}},                         // 282
-	{{176, 176}},                         // 283
-	{{77, 77}},                           // 284
-	{{112, 112}},                         // 285
-	{{141, 141}},                         // 286
-	{{99, 99}},                           // 287
-	{{112, 112}, {141, 141}},             // 288
-	{{126, 126}},                         // 289
-	{{3, 3}, {207, 207}},                 // 290
-	{{217, 217}},                         // 291
-	{{346, 346}},                         // 292
-	{{53, 53}},                           // 293
-	{{283, 283}},                         // 294
-	{{240, 240}},                         // 295
-	{{342, 342}},                         // 296
-	{{343, 343}},                         // 297
-	{{169, 169}},                         // 298
-	{{356, 356}},                         // 299
-	{{102, 102}},                         // 300
-	{{358, 358}},                         // 301
-	{{357, 357}},                         // 302
-	{{354, 355}},                         // 303
-	{{152, 152}},                         // 304
-	{{67, 67}},                           // 305
-	{{138, 138}},                         // 306
-	{{215, 215}},                         // 307
-	{{46, 46}},                           // 308
-	{{147, 147}},                         // 309
-	{{70, 70}, {136, 136}},               // 310
-	{{47, 47}},                           // 311
-	{{88, 88}},                           // 312
-	{{120, 120}},                         // 313
-	{{174, 174}},                         // 314
-	{{57, 57}},                           // 315
-	{{248, 248}},                         // 316
-	{{82, 82}, {107, 107}, {243, 243}},   // 317
-	{{68, 68}},                           // 318
-	{{150, 150}},                         // 319
-	{{317, 317}},                         // 320
-	{{320, 320}},                         // 321
-	{{101, 101}},                         // 322
-	{{294, 294}},                         // 323
-	{{274, 274}},                         // 324
-	{{410, 410}, {417, 417}},             // 325
-	{{52, 52}},                           // 326
-	{{242, 242}},                         // 327
-	{{255, 255}},                         // 328
-	{{345, 345}},                         // 329
-	{{84, 84}, {234, 234}, {344, 344}},   // 330
-	{{44, 44}},                           // 331
-	{{244, 244}},                         // 332
-	{{196, 196}},                         // 333
-	{{78, 78}},                           // 334
-	{{195, 195}},                         // 335
-	{{192, 192}},                         // 336
-	{{30, 30}},                           // 337
-	{{227, 227}},                         // 338
-	{{181, 181}},                         // 339
-	{{194, 194}},                         // 340
-	{{31, 31}},                           // 341
-	{{165, 165}},                         // 342
-	{{314, 314}},                         // 343
-	{{327, 327}},                         // 344
-	{{295, 295}},                         // 345
-	{{310, 310}},                         // 346
-	{{305, 305}, {307, 307}},             // 347
-	{{316, 316}},                         // 348
-	{{290, 290}},                         // 349
-	{{132, 132}, {157, 157}, {193, 193}}, // 350
-	{{197, 197}, {236, 236}},             // 351
-	{{325, 325}},                         // 352
-	{{75, 75}, {312, 312}},               // 353
-	{{75, 75}, {296, 296}},               // 354
-	{{302, 302}},                         // 355
-	{{293, 293}},                         // 356
-	{{87, 87}},                           // 357
-	{{16, 16}, {231, 231}},               // 358
-	{{129, 129}},                         // 359
-	{{121, 121}},                         // 360
-	{{247, 247}},                         // 361
-	{{42, 42}},                           // 362
-	{{38, 38}},                           // 363
-	{{109, 109}},                         // 364
-	{{14, 14}, {98, 98}, {218, 218}},     // 365
-	{{140, 140}},                         // 366
-	{{28, 28}},                           // 367
-	{{60, 60}},                           // 368
-	{{163, 163}, {269, 269}},             // 369
-	{{303, 303}},                         // 370
-	{{300, 300}},                         // 371
-	{{394, 395}, {399, 424}},             // 372
-	{{21, 21}, {151, 151}, {394, 395}, {399, 424}}, // 373
-	{{5, 5}, {7, 7}, {10, 10}, {80, 80}, {85, 85}, {111, 111}, {117, 117}, {127, 127}, {137, 137}, {162, 162}, {166, 166}, {173, 173}, {223, 223}, {228, 228}, {257, 257}, {264, 264}, {282, 282}, {373, 377}, {394, 395}, {399, 424}}, // 374
-	{{164, 164}, {394, 395}, {399, 424}}, // 375
+	{{373, 373}},                         // 184
+	{{374, 374}},                         // 185
+	{{375, 375}},                         // 186
+	{{239, 239}},                         // 187
+	{{331, 331}},                         // 188
+	{{183, 183}},                         // 189
+	{{265, 265}},                         // 190
+	{{369, 369}},                         // 191
+	{{368, 368}},                         // 192
+	{{58, 58}},                           // 193
+	{{319, 319}},                         // 194
+	{{292, 292}},                         // 195
+	{{282, 282}},                         // 196
+	{{414, 414}},                         // 197
+	{{330, 330}},                         // 198
+	{{309, 309}},                         // 199
+	{{130, 130}, {329, 329}},             // 200
+	{{45, 45}},                           // 201
+	{{161, 161}},                         // 202
+	{{267, 267}},                         // 203
+	{{64, 64}},                           // 204
+	{{371, 371}},                         // 205
+	{{318, 318}},                         // 206
+	{{308, 308}},                         // 207
+	{{112, 112}, {299, 299}},             // 208
+	{{313, 313}},                         // 209
+	{{271, 271}},                         // 210
+	{{139, 139}},                         // 211
+	{{62, 62}},                           // 212
+	{{17, 17}},                           // 213
+	{{40, 40}},                           // 214
+	{{213, 213}},                         // 215
+	{{291, 291}},                         // 216
+	{{321, 321}},                         // 217
+	{{311, 311}},                         // 218
+	{{322, 322}},                         // 219
+	{{323, 323}},                         // 220
+	{{298, 298}},                         // 221
+	{{84, 84}, {207, 207}, {234, 234}},   // 222
+	{{297, 297}},                         // 223
+	{{324, 324}},                         // 224
+	{{326, 326}},                         // 225
+	{{306, 306}},                         // 226
+	{{7, 7}},                             // 227
+	{{173, 173}},                         // 228
+	{{162, 162}, {413, 413}},             // 229
+	{{421, 423}},                         // 230
+	{{413, 413}, {420, 420}, {426, 426}}, // 231
+	{{414, 419}, {424, 425}},             // 232
+	{{352, 352}},                         // 233
+	{{162, 162}},                         // 234
+	{{350, 350}},                         // 235
+	{{351, 351}, {353, 353}},             // 236
+	{{349, 349}},                         // 237
+	{{166, 166}},                         // 238
+	{{85, 85}, {166, 166}, {257, 257}, {397, 398}}, // 239
+	{{410, 410}}, // 240
+	{{421, 421}}, // 241
+	{{404, 404}}, // 242
+	{{405, 405}}, // 243
+	{{111, 111}}, // 244
+	{{378, 378}}, // 245
+	{{379, 379}}, // 246
+	{{380, 380}}, // 247
+	{{376, 376}}, // 248
+	{{377, 377}}, // 249
+	{{412, 412}}, // 250
+	{{384, 384}}, // 251
+	{{21, 21}, {77, 77}, {138, 138}, {151, 151}, {174, 174}, {215, 215}, {381, 383}}, // 252
+	{{19, 20}, {51, 51}, {82, 83}, {105, 108}, {243, 243}, {260, 263}, {385, 395}},   // 253
+	{{81, 81}},                           // 254
+	{{207, 207}},                         // 255
+	{{12, 12}, {59, 59}},                 // 256
+	{{153, 153}, {396, 396}},             // 257
+	{{396, 396}},                         // 258
+	{{85, 85}, {257, 257}, {397, 398}},   // 259
+	{{136, 136}},                         // 260
+	{{413, 413}},                         // 261
+	{{41, 41}},                           // 262
+	{{402, 402}},                         // 263
+	{{403, 403}},                         // 264
+	{{37, 37}},                           // 265
+	{{232, 232}},                         // 266
+	{{89, 89}},                           // 267
+	{{22, 22}},                           // 268
+	{{266, 266}},                         // 269
+	{{209, 209}},                         // 270
+	{{234, 234}, {279, 279}},             // 271
+	{{55, 55}},                           // 272
+	{{117, 117}},                         // 273
+	{{5, 5}},                             // 274
+	{{80, 80}},                           // 275
+	{{137, 137}},                         // 276
+	{{21, 21}, {151, 151}, {174, 174}},   // 277
+	{{127, 127}},                         // 278
+	{{93, 93}},                           // 279
+	{{69, 69}},                           // 280
+	{{113, 113}},                         // 281
+	{{211, 211}},                         // 282
+	{{15, 15}},                           // 283
+	{{2, 2}},                             // 284
+	{{226, 226}},                         // 285
+	{{176, 176}},                         // 286
+	{{77, 77}},                           // 287
+	{{112, 112}},                         // 288
+	{{141, 141}},                         // 289
+	{{99, 99}},                           // 290
+	{{112, 112}, {141, 141}},             // 291
+	{{126, 126}},                         // 292
+	{{3, 3}, {207, 207}},                 // 293
+	{{217, 217}},                         // 294
+	{{346, 346}},                         // 295
+	{{53, 53}},                           // 296
+	{{283, 283}},                         // 297
+	{{240, 240}},                         // 298
+	{{342, 342}},                         // 299
+	{{343, 343}},                         // 300
+	{{169, 169}},                         // 301
+	{{356, 356}},                         // 302
+	{{102, 102}},                         // 303
+	{{358, 358}},                         // 304
+	{{357, 357}},                         // 305
+	{{354, 355}},                         // 306
+	{{152, 152}},                         // 307
+	{{67, 67}},                           // 308
+	{{138, 138}},                         // 309
+	{{215, 215}},                         // 310
+	{{46, 46}},                           // 311
+	{{147, 147}},                         // 312
+	{{70, 70}, {136, 136}},               // 313
+	{{47, 47}},                           // 314
+	{{88, 88}},                           // 315
+	{{120, 120}},                         // 316
+	{{174, 174}},                         // 317
+	{{57, 57}},                           // 318
+	{{248, 248}},                         // 319
+	{{82, 82}, {107, 107}, {243, 243}},   // 320
+	{{68, 68}},                           // 321
+	{{150, 150}},                         // 322
+	{{317, 317}},                         // 323
+	{{320, 320}},                         // 324
+	{{101, 101}},                         // 325
+	{{294, 294}},                         // 326
+	{{274, 274}},                         // 327
+	{{413, 413}, {420, 420}},             // 328
+	{{52, 52}},                           // 329
+	{{242, 242}},                         // 330
+	{{255, 255}},                         // 331
+	{{345, 345}},                         // 332
+	{{84, 84}, {234, 234}, {344, 344}},   // 333
+	{{44, 44}},                           // 334
+	{{244, 244}},                         // 335
+	{{196, 196}},                         // 336
+	{{78, 78}},                           // 337
+	{{195, 195}},                         // 338
+	{{192, 192}},                         // 339
+	{{30, 30}},                           // 340
+	{{227, 227}},                         // 341
+	{{181, 181}},                         // 342
+	{{194, 194}},                         // 343
+	{{31, 31}},                           // 344
+	{{165, 165}},                         // 345
+	{{314, 314}},                         // 346
+	{{327, 327}},                         // 347
+	{{295, 295}},                         // 348
+	{{310, 310}},                         // 349
+	{{305, 305}, {307, 307}},             // 350
+	{{316, 316}},                         // 351
+	{{290, 290}},                         // 352
+	{{132, 132}, {157, 157}, {193, 193}}, // 353
+	{{197, 197}, {236, 236}},             // 354
+	{{325, 325}},                         // 355
+	{{75, 75}, {312, 312}},               // 356
+	{{75, 75}, {296, 296}},               // 357
+	{{302, 302}},                         // 358
+	{{293, 293}},                         // 359
+	{{87, 87}},                           // 360
+	{{16, 16}, {231, 231}},               // 361
+	{{129, 129}},                         // 362
+	{{121, 121}},                         // 363
+	{{247, 247}},                         // 364
+	{{42, 42}},                           // 365
+	{{38, 38}},                           // 366
+	{{109, 109}},                         // 367
+	{{14, 14}, {98, 98}, {218, 218}},     // 368
+	{{140, 140}},                         // 369
+	{{28, 28}},                           // 370
+	{{60, 60}},                           // 371
+	{{163, 163}, {269, 269}},             // 372
+	{{303, 303}},                         // 373
+	{{300, 300}},                         // 374
+	{{397, 398}, {402, 427}},             // 375
+	{{21, 21}, {151, 151}, {397, 398}, {402, 427}}, // 376
+	{{5, 5}, {7, 7}, {10, 10}, {80, 80}, {85, 85}, {111, 111}, {117, 117}, {127, 127}, {137, 137}, {162, 162}, {166, 166}, {173, 173}, {223, 223}, {228, 228}, {257, 257}, {264, 264}, {282, 282}, {376, 380}, {397, 398}, {402, 427}}, // 377
+	{{164, 164}, {397, 398}, {402, 427}}, // 378
 }
 
 // states is the rule network; the comments name each state's rule.
@@ -984,555 +987,555 @@ var states = [...]State{
 	{Rule: 105, Stop: true},                                          // 211 droppedModel
 	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 1983}}},           // 212 showStatement
 	{Rule: 106, Stop: true},                                          // 213 showStatement
-	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2003}}},           // 214 showCreateDomain
+	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2018}}},           // 214 showCreateDomain
 	{Rule: 107, Stop: true},                                          // 215 showCreateDomain
-	{Rule: 108, Edges: []Edge{{Kind: Step, Target: 2071}}},           // 216 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Step, Target: 2086}}},           // 216 modelRef
 	{Rule: 108, Stop: true},                                          // 217 modelRef
-	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2073}}},           // 218 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2088}}},           // 218 describeStatement
 	{Rule: 109, Stop: true},                                          // 219 describeStatement
-	{Rule: 110, Edges: []Edge{{Kind: Step, Target: 2133}}},           // 220 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Step, Target: 2148}}},           // 220 describedModel
 	{Rule: 110, Stop: true},                                          // 221 describedModel
-	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2135}}},           // 222 branchBindings
+	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2150}}},           // 222 branchBindings
 	{Rule: 111, Stop: true},                                          // 223 branchBindings
-	{Rule: 112, Edges: []Edge{{Kind: Step, Target: 2149}}},           // 224 branchBinding
+	{Rule: 112, Edges: []Edge{{Kind: Step, Target: 2164}}},           // 224 branchBinding
 	{Rule: 112, Stop: true},                                          // 225 branchBinding
-	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2153}}},           // 226 describeTransaction
+	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2168}}},           // 226 describeTransaction
 	{Rule: 113, Stop: true},                                          // 227 describeTransaction
-	{Rule: 114, Edges: []Edge{{Kind: Step, Target: 2164}}},           // 228 formatSelector
+	{Rule: 114, Edges: []Edge{{Kind: Step, Target: 2179}}},           // 228 formatSelector
 	{Rule: 114, Stop: true},                                          // 229 formatSelector
-	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2167}}},           // 230 cordonNode
+	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 2182}}},           // 230 cordonNode
 	{Rule: 115, Stop: true},                                          // 231 cordonNode
-	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 2171}}},           // 232 uncordonNode
+	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 2186}}},           // 232 uncordonNode
 	{Rule: 116, Stop: true},                                          // 233 uncordonNode
-	{Rule: 117, Edges: []Edge{{Kind: Step, Target: 2175}}},           // 234 drainNode
+	{Rule: 117, Edges: []Edge{{Kind: Step, Target: 2190}}},           // 234 drainNode
 	{Rule: 117, Stop: true},                                          // 235 drainNode
-	{Rule: 118, Edges: []Edge{{Kind: Step, Target: 2179}}},           // 236 dropNode
+	{Rule: 118, Edges: []Edge{{Kind: Step, Target: 2194}}},           // 236 dropNode
 	{Rule: 118, Stop: true},                                          // 237 dropNode
-	{Rule: 119, Edges: []Edge{{Kind: Step, Target: 2185}}},           // 238 rebalance
+	{Rule: 119, Edges: []Edge{{Kind: Step, Target: 2200}}},           // 238 rebalance
 	{Rule: 119, Stop: true},                                          // 239 rebalance
-	{Rule: 120, Edges: []Edge{{Kind: Step, Target: 2190}}},           // 240 relocate
+	{Rule: 120, Edges: []Edge{{Kind: Step, Target: 2205}}},           // 240 relocate
 	{Rule: 120, Stop: true},                                          // 241 relocate
-	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2199}}},           // 242 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2214}}},           // 242 relocation
 	{Rule: 121, Stop: true},                                          // 243 relocation
-	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 2217}}},           // 244 members
+	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 2232}}},           // 244 members
 	{Rule: 122, Stop: true},                                          // 245 members
-	{Rule: 123, Edges: []Edge{{Kind: Step, Target: 2225}}},           // 246 preferences
+	{Rule: 123, Edges: []Edge{{Kind: Step, Target: 2240}}},           // 246 preferences
 	{Rule: 123, Stop: true},                                          // 247 preferences
-	{Rule: 124, Edges: []Edge{{Kind: Step, Target: 2257}}},           // 248 member
+	{Rule: 124, Edges: []Edge{{Kind: Step, Target: 2272}}},           // 248 member
 	{Rule: 124, Stop: true},                                          // 249 member
-	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2259}}},           // 250 useDomain
+	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 2274}}},           // 250 useDomain
 	{Rule: 125, Stop: true},                                          // 251 useDomain
-	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2262}}},           // 252 listDomains
+	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 2277}}},           // 252 listDomains
 	{Rule: 126, Stop: true},                                          // 253 listDomains
-	{Rule: 127, Edges: []Edge{{Kind: Step, Target: 2265}}},           // 254 begin
+	{Rule: 127, Edges: []Edge{{Kind: Step, Target: 2280}}},           // 254 begin
 	{Rule: 127, Stop: true},                                          // 255 begin
-	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2267}}},           // 256 commit
+	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 2282}}},           // 256 commit
 	{Rule: 128, Stop: true},                                          // 257 commit
-	{Rule: 129, Edges: []Edge{{Kind: Step, Target: 2269}}},           // 258 revert
+	{Rule: 129, Edges: []Edge{{Kind: Step, Target: 2284}}},           // 258 revert
 	{Rule: 129, Stop: true},                                          // 259 revert
-	{Rule: 130, Edges: []Edge{{Kind: Step, Target: 2271}}},           // 260 attachTransaction
+	{Rule: 130, Edges: []Edge{{Kind: Step, Target: 2286}}},           // 260 attachTransaction
 	{Rule: 130, Stop: true},                                          // 261 attachTransaction
-	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2275}}},           // 262 backup
+	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2290}}},           // 262 backup
 	{Rule: 131, Stop: true},                                          // 263 backup
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2325}}},           // 264 restore
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2340}}},           // 264 restore
 	{Rule: 132, Stop: true},                                          // 265 restore
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2329}}},           // 266 restoreOptions
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2344}}},           // 266 restoreOptions
 	{Rule: 133, Stop: true},                                          // 267 restoreOptions
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2338}}},           // 268 expr
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2353}}},           // 268 expr
 	{Rule: 134, Stop: true},                                          // 269 expr
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2358}}},           // 270 term
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2373}}},           // 270 term
 	{Rule: 135, Stop: true},                                          // 271 term
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2426}}},           // 272 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2441}}},           // 272 comparison
 	{Rule: 136, Stop: true},                                          // 273 comparison
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2439}}},           // 274 primary
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2454}}},           // 274 primary
 	{Rule: 137, Stop: true},                                          // 275 primary
-	{Rule: 138, Edges: []Edge{{Kind: Step, Target: 2441}}},           // 276 literal
+	{Rule: 138, Edges: []Edge{{Kind: Step, Target: 2456}}},           // 276 literal
 	{Rule: 138, Stop: true},                                          // 277 literal
-	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 2443}}},           // 278 udfCall
+	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 2458}}},           // 278 udfCall
 	{Rule: 139, Stop: true},                                          // 279 udfCall
-	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2450}}},           // 280 call
+	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2465}}},           // 280 call
 	{Rule: 140, Stop: true},                                          // 281 call
-	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2481}}},           // 282 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2496}}},           // 282 nestedType
 	{Rule: 141, Stop: true},                                          // 283 nestedType
-	{Rule: 142, Edges: []Edge{{Kind: Step, Target: 2483}}},           // 284 functionName
+	{Rule: 142, Edges: []Edge{{Kind: Step, Target: 2498}}},           // 284 functionName
 	{Rule: 142, Stop: true},                                          // 285 functionName
-	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2496}}},           // 286 arguments
+	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2511}}},           // 286 arguments
 	{Rule: 143, Stop: true},                                          // 287 arguments
-	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2498}}},           // 288 array
+	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2513}}},           // 288 array
 	{Rule: 144, Stop: true},                                          // 289 array
-	{Rule: 145, Edges: []Edge{{Kind: Step, Target: 2512}}},           // 290 ifExpr
+	{Rule: 145, Edges: []Edge{{Kind: Step, Target: 2527}}},           // 290 ifExpr
 	{Rule: 145, Stop: true},                                          // 291 ifExpr
-	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2520}}},           // 292 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2535}}},           // 292 caseExpr
 	{Rule: 146, Stop: true},                                          // 293 caseExpr
-	{Rule: 147, Edges: []Edge{{Kind: Step, Target: 2535}}},           // 294 caseOperand
+	{Rule: 147, Edges: []Edge{{Kind: Step, Target: 2550}}},           // 294 caseOperand
 	{Rule: 147, Stop: true},                                          // 295 caseOperand
-	{Rule: 148, Edges: []Edge{{Kind: Step, Target: 2537}}},           // 296 whenArm
+	{Rule: 148, Edges: []Edge{{Kind: Step, Target: 2552}}},           // 296 whenArm
 	{Rule: 148, Stop: true},                                          // 297 whenArm
-	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 2548}}},           // 298 fieldRef
+	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 2563}}},           // 298 fieldRef
 	{Rule: 149, Stop: true},                                          // 299 fieldRef
-	{Rule: 150, Edges: []Edge{{Kind: Step, Target: 2550}}},           // 300 stateRef
+	{Rule: 150, Edges: []Edge{{Kind: Step, Target: 2565}}},           // 300 stateRef
 	{Rule: 150, Stop: true},                                          // 301 stateRef
-	{Rule: 151, Edges: []Edge{{Kind: Step, Target: 2556}}},           // 302 fieldName
+	{Rule: 151, Edges: []Edge{{Kind: Step, Target: 2571}}},           // 302 fieldName
 	{Rule: 151, Stop: true},                                          // 303 fieldName
-	{Rule: 152, Edges: []Edge{{Kind: Step, Target: 2558}}},           // 304 scope
+	{Rule: 152, Edges: []Edge{{Kind: Step, Target: 2573}}},           // 304 scope
 	{Rule: 152, Stop: true},                                          // 305 scope
-	{Rule: 153, Edges: []Edge{{Kind: Step, Target: 2560}}},           // 306 castType
+	{Rule: 153, Edges: []Edge{{Kind: Step, Target: 2575}}},           // 306 castType
 	{Rule: 153, Stop: true},                                          // 307 castType
-	{Rule: 154, Edges: []Edge{{Kind: Step, Target: 2562}}},           // 308 ifNotExists
+	{Rule: 154, Edges: []Edge{{Kind: Step, Target: 2577}}},           // 308 ifNotExists
 	{Rule: 154, Stop: true},                                          // 309 ifNotExists
-	{Rule: 155, Edges: []Edge{{Kind: Step, Target: 2566}}},           // 310 ifExists
+	{Rule: 155, Edges: []Edge{{Kind: Step, Target: 2581}}},           // 310 ifExists
 	{Rule: 155, Stop: true},                                          // 311 ifExists
-	{Rule: 156, Edges: []Edge{{Kind: Step, Target: 2569}}},           // 312 orReplace
+	{Rule: 156, Edges: []Edge{{Kind: Step, Target: 2584}}},           // 312 orReplace
 	{Rule: 156, Stop: true},                                          // 313 orReplace
-	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 2572}}},           // 314 attachment
+	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 2587}}},           // 314 attachment
 	{Rule: 157, Stop: true},                                          // 315 attachment
-	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2574}}},           // 316 count
+	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 2589}}},           // 316 count
 	{Rule: 158, Stop: true},                                          // 317 count
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2576}}},           // 318 unsigned
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 2591}}},           // 318 unsigned
 	{Rule: 159, Stop: true},                                          // 319 unsigned
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2578}}},           // 320 duration
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 2593}}},           // 320 duration
 	{Rule: 160, Stop: true},                                          // 321 duration
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2581}}},           // 322 durationUnit
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 2596}}},           // 322 durationUnit
 	{Rule: 161, Stop: true},                                          // 323 durationUnit
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2583}}},           // 324 byteSize
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 2598}}},           // 324 byteSize
 	{Rule: 162, Stop: true},                                          // 325 byteSize
-	{Rule: 163, Edges: []Edge{{Kind: Step, Target: 2586}}},           // 326 byteUnit
+	{Rule: 163, Edges: []Edge{{Kind: Step, Target: 2601}}},           // 326 byteUnit
 	{Rule: 163, Stop: true},                                          // 327 byteUnit
-	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2590}}},           // 328 externalName
+	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2605}}},           // 328 externalName
 	{Rule: 164, Stop: true},                                          // 329 externalName
-	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2592}}},           // 330 literalValue
+	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 2607}}},           // 330 literalValue
 	{Rule: 165, Stop: true},                                          // 331 literalValue
-	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 2594}}},           // 332 resourceBinding
+	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 2609}}},           // 332 resourceBinding
 	{Rule: 166, Stop: true},                                          // 333 resourceBinding
-	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 2599}}},           // 334 versionSelector
+	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 2614}}},           // 334 versionSelector
 	{Rule: 167, Stop: true},                                          // 335 versionSelector
-	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2614}}},           // 336 hostName
+	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2629}}},           // 336 hostName
 	{Rule: 168, Stop: true},                                          // 337 hostName
-	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2616}}},           // 338 hostLabel
+	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2631}}},           // 338 hostLabel
 	{Rule: 169, Stop: true},                                          // 339 hostLabel
-	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2633}}},           // 340 hostAtom
+	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2648}}},           // 340 hostAtom
 	{Rule: 170, Stop: true},                                          // 341 hostAtom
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2635}}},           // 342 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2650}}},           // 342 configBlock
 	{Rule: 171, Stop: true},                                          // 343 configBlock
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2652}}},           // 344 configEntry
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 2667}}},           // 344 configEntry
 	{Rule: 172, Stop: true},                                          // 345 configEntry
-	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2659}}},           // 346 configValue
+	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2674}}},           // 346 configValue
 	{Rule: 173, Stop: true},                                          // 347 configValue
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2661}}},           // 348 inputs
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2676}}},           // 348 inputs
 	{Rule: 174, Stop: true},                                          // 349 inputs
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2672}}},           // 350 input
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2687}}},           // 350 input
 	{Rule: 175, Stop: true},                                          // 351 input
-	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2676}}},           // 352 collect
+	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2691}}},           // 352 collect
 	{Rule: 176, Stop: true},                                          // 353 collect
-	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 2685}}},           // 354 filter
+	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 2700}}},           // 354 filter
 	{Rule: 177, Stop: true},                                          // 355 filter
-	{Rule: 178, Edges: []Edge{{Kind: Step, Target: 2688}}},           // 356 whereClause
+	{Rule: 178, Edges: []Edge{{Kind: Step, Target: 2703}}},           // 356 whereClause
 	{Rule: 178, Stop: true},                                          // 357 whereClause
-	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2695}}},           // 358 branching
+	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2710}}},           // 358 branching
 	{Rule: 179, Stop: true},                                          // 359 branching
-	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 2697}}},           // 360 stateDependency
+	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 2712}}},           // 360 stateDependency
 	{Rule: 180, Stop: true},                                          // 361 stateDependency
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2720}}},           // 362 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2735}}},           // 362 statePolicy
 	{Rule: 181, Stop: true},                                          // 363 statePolicy
-	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 2724}}},           // 364 defaultSet
+	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 2739}}},           // 364 defaultSet
 	{Rule: 182, Stop: true},                                          // 365 defaultSet
-	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2730}}},           // 366 construction
+	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2745}}},           // 366 construction
 	{Rule: 183, Stop: true},                                          // 367 construction
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2741}}},           // 368 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2756}}},           // 368 inherit
 	{Rule: 184, Stop: true},                                          // 369 inherit
-	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2764}}},           // 370 inheritItem
+	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2779}}},           // 370 inheritItem
 	{Rule: 185, Stop: true},                                          // 371 inheritItem
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2769}}},           // 372 setClause
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2784}}},           // 372 setClause
 	{Rule: 186, Stop: true},                                          // 373 setClause
-	{Rule: 187, Edges: []Edge{{Kind: Step, Target: 2778}}},           // 374 assignment
+	{Rule: 187, Edges: []Edge{{Kind: Step, Target: 2793}}},           // 374 assignment
 	{Rule: 187, Stop: true},                                          // 375 assignment
-	{Rule: 188, Edges: []Edge{{Kind: Step, Target: 2786}}},           // 376 setTarget
+	{Rule: 188, Edges: []Edge{{Kind: Step, Target: 2801}}},           // 376 setTarget
 	{Rule: 188, Stop: true},                                          // 377 setTarget
-	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 2788}}},           // 378 invokeClause
+	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 2803}}},           // 378 invokeClause
 	{Rule: 189, Stop: true},                                          // 379 invokeClause
-	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2797}}},           // 380 invocation
+	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 2812}}},           // 380 invocation
 	{Rule: 190, Stop: true},                                          // 381 invocation
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2802}}},           // 382 flush
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2817}}},           // 382 flush
 	{Rule: 191, Stop: true},                                          // 383 flush
-	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 2813}}},           // 384 retry
+	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 2828}}},           // 384 retry
 	{Rule: 192, Stop: true},                                          // 385 retry
-	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 2820}}},           // 386 ackTimeout
+	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 2835}}},           // 386 ackTimeout
 	{Rule: 193, Stop: true},                                          // 387 ackTimeout
-	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2826}}},           // 388 ackWindow
+	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2841}}},           // 388 ackWindow
 	{Rule: 194, Stop: true},                                          // 389 ackWindow
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2828}}},           // 390 parallel
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2843}}},           // 390 parallel
 	{Rule: 195, Stop: true},                                          // 391 parallel
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2833}}},           // 392 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2848}}},           // 392 messageError
 	{Rule: 196, Stop: true},                                          // 393 messageError
-	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2852}}},           // 394 errorSet
+	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 2867}}},           // 394 errorSet
 	{Rule: 197, Stop: true},                                          // 395 errorSet
-	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 2856}}},           // 396 generalError
+	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 2871}}},           // 396 generalError
 	{Rule: 198, Stop: true},                                          // 397 generalError
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2864}}},           // 398 route
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2879}}},           // 398 route
 	{Rule: 199, Stop: true},                                          // 399 route
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2873}}},           // 400 into
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2888}}},           // 400 into
 	{Rule: 200, Stop: true},                                          // 401 into
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2881}}},           // 402 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2896}}},           // 402 entryRoute
 	{Rule: 201, Stop: true},                                          // 403 entryRoute
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2908}}},           // 404 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2923}}},           // 404 entryBranch
 	{Rule: 202, Stop: true},                                          // 405 entryBranch
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2914}}},           // 406 branchSet
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2929}}},           // 406 branchSet
 	{Rule: 203, Stop: true},                                          // 407 branchSet
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2922}}},           // 408 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2937}}},           // 408 setRoute
 	{Rule: 204, Stop: true},                                          // 409 setRoute
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2937}}},           // 410 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2952}}},           // 410 windowRoute
 	{Rule: 205, Stop: true},                                          // 411 windowRoute
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2949}}},           // 412 wasmRoute
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2964}}},           // 412 wasmRoute
 	{Rule: 206, Stop: true},                                          // 413 wasmRoute
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2960}}},           // 414 addedRoute
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2975}}},           // 414 addedRoute
 	{Rule: 207, Stop: true},                                          // 415 addedRoute
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2969}}},           // 416 addedEntryRoute
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2984}}},           // 416 addedEntryRoute
 	{Rule: 208, Stop: true},                                          // 417 addedEntryRoute
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2981}}},           // 418 addedSetRoute
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2996}}},           // 418 addedSetRoute
 	{Rule: 209, Stop: true},                                          // 419 addedSetRoute
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2993}}},           // 420 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3008}}},           // 420 createReingestor
 	{Rule: 210, Stop: true},                                          // 421 createReingestor
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 3011}}},           // 422 alterReingestor
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 3026}}},           // 422 alterReingestor
 	{Rule: 211, Stop: true},                                          // 423 alterReingestor
-	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 3025}}},           // 424 reingestorOperation
+	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 3040}}},           // 424 reingestorOperation
 	{Rule: 212, Stop: true},                                          // 425 reingestorOperation
-	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 3055}}},           // 426 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 3070}}},           // 426 nodeOperation
 	{Rule: 213, Stop: true},                                          // 427 nodeOperation
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 3081}}},           // 428 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 3096}}},           // 428 inputOperation
 	{Rule: 214, Stop: true},                                          // 429 inputOperation
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3083}}},           // 430 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3098}}},           // 430 createJunction
 	{Rule: 215, Stop: true},                                          // 431 createJunction
-	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 3107}}},           // 432 unnest
+	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 3122}}},           // 432 unnest
 	{Rule: 216, Stop: true},                                          // 433 unnest
-	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 3116}}},           // 434 unnestedList
+	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 3131}}},           // 434 unnestedList
 	{Rule: 217, Stop: true},                                          // 435 unnestedList
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3121}}},           // 436 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3136}}},           // 436 createDeduplicator
 	{Rule: 218, Stop: true},                                          // 437 createDeduplicator
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 3144}}},           // 438 deduplicateOn
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 3159}}},           // 438 deduplicateOn
 	{Rule: 219, Stop: true},                                          // 439 deduplicateOn
-	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 3154}}},           // 440 maxTime
+	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 3169}}},           // 440 maxTime
 	{Rule: 220, Stop: true},                                          // 441 maxTime
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3158}}},           // 442 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3173}}},           // 442 createReorderer
 	{Rule: 221, Stop: true},                                          // 443 createReorderer
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3181}}},           // 444 orderBy
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3196}}},           // 444 orderBy
 	{Rule: 222, Stop: true},                                          // 445 orderBy
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3196}}},           // 446 processorOperation
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3211}}},           // 446 processorOperation
 	{Rule: 223, Stop: true},                                          // 447 processorOperation
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3198}}},           // 448 alterJunction
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3213}}},           // 448 alterJunction
 	{Rule: 224, Stop: true},                                          // 449 alterJunction
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3208}}},           // 450 alterDeduplicator
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3223}}},           // 450 alterDeduplicator
 	{Rule: 225, Stop: true},                                          // 451 alterDeduplicator
-	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3223}}},           // 452 deduplicatorOperation
+	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3238}}},           // 452 deduplicatorOperation
 	{Rule: 226, Stop: true},                                          // 453 deduplicatorOperation
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3225}}},           // 454 alterReorderer
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3240}}},           // 454 alterReorderer
 	{Rule: 227, Stop: true},                                          // 455 alterReorderer
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3240}}},           // 456 reordererOperation
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3255}}},           // 456 reordererOperation
 	{Rule: 228, Stop: true},                                          // 457 reordererOperation
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3242}}},           // 458 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3257}}},           // 458 createWindow
 	{Rule: 229, Stop: true},                                          // 459 createWindow
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3277}}},           // 460 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3292}}},           // 460 windowExtent
 	{Rule: 230, Stop: true},                                          // 461 windowExtent
-	{Rule: 231, Edges: []Edge{{Kind: Step, Target: 3282}}},           // 462 windowStep
+	{Rule: 231, Edges: []Edge{{Kind: Step, Target: 3297}}},           // 462 windowStep
 	{Rule: 231, Stop: true},                                          // 463 windowStep
-	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 3285}}},           // 464 windowAlignment
+	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 3300}}},           // 464 windowAlignment
 	{Rule: 232, Stop: true},                                          // 465 windowAlignment
-	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 3294}}},           // 466 windowOffset
+	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 3309}}},           // 466 windowOffset
 	{Rule: 233, Stop: true},                                          // 467 windowOffset
-	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3297}}},           // 468 windowLateness
+	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 3312}}},           // 468 windowLateness
 	{Rule: 234, Stop: true},                                          // 469 windowLateness
-	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3300}}},           // 470 windowSession
+	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3315}}},           // 470 windowSession
 	{Rule: 235, Stop: true},                                          // 471 windowSession
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3308}}},           // 472 sessionWidth
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 3323}}},           // 472 sessionWidth
 	{Rule: 236, Stop: true},                                          // 473 sessionWidth
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3311}}},           // 474 groupBy
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3326}}},           // 474 groupBy
 	{Rule: 237, Stop: true},                                          // 475 groupBy
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3321}}},           // 476 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3336}}},           // 476 ranking
 	{Rule: 238, Stop: true},                                          // 477 ranking
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3340}}},           // 478 rankingKey
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3355}}},           // 478 rankingKey
 	{Rule: 239, Stop: true},                                          // 479 rankingKey
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3352}}},           // 480 windowBounds
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3367}}},           // 480 windowBounds
 	{Rule: 240, Stop: true},                                          // 481 windowBounds
-	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 3354}}},           // 482 messageBound
+	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 3369}}},           // 482 messageBound
 	{Rule: 241, Stop: true},                                          // 483 messageBound
-	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3357}}},           // 484 durationBound
+	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3372}}},           // 484 durationBound
 	{Rule: 242, Stop: true},                                          // 485 durationBound
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3361}}},           // 486 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3376}}},           // 486 createCorrelator
 	{Rule: 243, Stop: true},                                          // 487 createCorrelator
-	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 3398}}},           // 488 timeoutAction
+	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 3413}}},           // 488 timeoutAction
 	{Rule: 244, Stop: true},                                          // 489 timeoutAction
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3400}}},           // 490 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3415}}},           // 490 createInferencer
 	{Rule: 245, Stop: true},                                          // 491 createInferencer
-	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 3454}}},           // 492 tensorInput
+	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 3469}}},           // 492 tensorInput
 	{Rule: 246, Stop: true},                                          // 493 tensorInput
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3458}}},           // 494 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3473}}},           // 494 tensorDeclaration
 	{Rule: 247, Stop: true},                                          // 495 tensorDeclaration
-	{Rule: 248, Edges: []Edge{{Kind: Step, Target: 3480}}},           // 496 tensorDimension
+	{Rule: 248, Edges: []Edge{{Kind: Step, Target: 3495}}},           // 496 tensorDimension
 	{Rule: 248, Stop: true},                                          // 497 tensorDimension
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3482}}},           // 498 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3497}}},           // 498 createWasm
 	{Rule: 249, Stop: true},                                          // 499 createWasm
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3526}}},           // 500 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3541}}},           // 500 resetWasm
 	{Rule: 250, Stop: true},                                          // 501 resetWasm
-	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 3555}}},           // 502 branchValue
+	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 3570}}},           // 502 branchValue
 	{Rule: 251, Stop: true},                                          // 503 branchValue
-	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 3562}}},           // 504 signedLiteral
+	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 3577}}},           // 504 signedLiteral
 	{Rule: 252, Stop: true},                                          // 505 signedLiteral
-	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3564}}},           // 506 number
+	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 3579}}},           // 506 number
 	{Rule: 253, Stop: true},                                          // 507 number
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3566}}},           // 508 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3581}}},           // 508 createGenerator
 	{Rule: 254, Stop: true},                                          // 509 createGenerator
-	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 3582}}},           // 510 alterGenerator
+	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 3597}}},           // 510 alterGenerator
 	{Rule: 255, Stop: true},                                          // 511 alterGenerator
-	{Rule: 256, Edges: []Edge{{Kind: Step, Target: 3608}}},           // 512 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Step, Target: 3623}}},           // 512 generatorOperation
 	{Rule: 256, Stop: true},                                          // 513 generatorOperation
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3611}}},           // 514 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3626}}},           // 514 createIngestor
 	{Rule: 257, Stop: true},                                          // 515 createIngestor
-	{Rule: 258, Edges: []Edge{{Kind: Step, Target: 3631}}},           // 516 ingestError
+	{Rule: 258, Edges: []Edge{{Kind: Step, Target: 3646}}},           // 516 ingestError
 	{Rule: 258, Stop: true},                                          // 517 ingestError
-	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3639}}},           // 518 generalRoute
+	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3654}}},           // 518 generalRoute
 	{Rule: 259, Stop: true},                                          // 519 generalRoute
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3666}}},           // 520 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3681}}},           // 520 ingestOrigin
 	{Rule: 260, Stop: true},                                          // 521 ingestOrigin
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3668}}},           // 522 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3683}}},           // 522 decoding
 	{Rule: 261, Stop: true},                                          // 523 decoding
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3706}}},           // 524 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3721}}},           // 524 placedField
 	{Rule: 262, Stop: true},                                          // 525 placedField
-	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 3723}}},           // 526 decodedField
+	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 3738}}},           // 526 decodedField
 	{Rule: 263, Stop: true},                                          // 527 decodedField
-	{Rule: 264, Edges: []Edge{{Kind: Step, Target: 3735}}},           // 528 fieldOption
+	{Rule: 264, Edges: []Edge{{Kind: Step, Target: 3750}}},           // 528 fieldOption
 	{Rule: 264, Stop: true},                                          // 529 fieldOption
-	{Rule: 265, Edges: []Edge{{Kind: Step, Target: 3737}}},           // 530 timestamp
+	{Rule: 265, Edges: []Edge{{Kind: Step, Target: 3752}}},           // 530 timestamp
 	{Rule: 265, Stop: true},                                          // 531 timestamp
-	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 3756}}},           // 532 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 3771}}},           // 532 ingestSource
 	{Rule: 266, Stop: true},                                          // 533 ingestSource
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3758}}},           // 534 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3773}}},           // 534 kafkaSource
 	{Rule: 267, Stop: true},                                          // 535 kafkaSource
-	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3775}}},           // 536 tombstoneRule
+	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 3790}}},           // 536 tombstoneRule
 	{Rule: 268, Stop: true},                                          // 537 tombstoneRule
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3783}}},           // 538 kafkaOffset
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3798}}},           // 538 kafkaOffset
 	{Rule: 269, Stop: true},                                          // 539 kafkaOffset
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3785}}},           // 540 natsSource
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3800}}},           // 540 natsSource
 	{Rule: 270, Stop: true},                                          // 541 natsSource
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3799}}},           // 542 endpointSource
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3814}}},           // 542 endpointSource
 	{Rule: 271, Stop: true},                                          // 543 endpointSource
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3805}}},           // 544 pathSource
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3820}}},           // 544 pathSource
 	{Rule: 272, Stop: true},                                          // 545 pathSource
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3826}}},           // 546 endpointMode
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3841}}},           // 546 endpointMode
 	{Rule: 273, Stop: true},                                          // 547 endpointMode
-	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3828}}},           // 548 httpSource
+	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 3843}}},           // 548 httpSource
 	{Rule: 274, Stop: true},                                          // 549 httpSource
-	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 3833}}},           // 550 prometheusSource
+	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 3848}}},           // 550 prometheusSource
 	{Rule: 275, Stop: true},                                          // 551 prometheusSource
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3840}}},           // 552 pulsarSource
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3855}}},           // 552 pulsarSource
 	{Rule: 276, Stop: true},                                          // 553 pulsarSource
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3853}}},           // 554 rabbitmqSource
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3868}}},           // 554 rabbitmqSource
 	{Rule: 277, Stop: true},                                          // 555 rabbitmqSource
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3864}}},           // 556 sqsSource
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3879}}},           // 556 sqsSource
 	{Rule: 278, Stop: true},                                          // 557 sqsSource
-	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3875}}},           // 558 redisSource
+	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3890}}},           // 558 redisSource
 	{Rule: 279, Stop: true},                                          // 559 redisSource
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3884}}},           // 560 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3899}}},           // 560 mqttSource
 	{Rule: 280, Stop: true},                                          // 561 mqttSource
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3913}}},           // 562 zeromqSource
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3928}}},           // 562 zeromqSource
 	{Rule: 281, Stop: true},                                          // 563 zeromqSource
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3919}}},           // 564 websocketsSource
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3934}}},           // 564 websocketsSource
 	{Rule: 282, Stop: true},                                          // 565 websocketsSource
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3925}}},           // 566 syslogSource
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3940}}},           // 566 syslogSource
 	{Rule: 283, Stop: true},                                          // 567 syslogSource
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3931}}},           // 568 clientSource
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3946}}},           // 568 clientSource
 	{Rule: 284, Stop: true},                                          // 569 clientSource
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3941}}},           // 570 requiredUsers
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3956}}},           // 570 requiredUsers
 	{Rule: 285, Stop: true},                                          // 571 requiredUsers
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 3951}}},           // 572 instances
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 3966}}},           // 572 instances
 	{Rule: 286, Stop: true},                                          // 573 instances
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 3957}}},           // 574 logMode
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 3972}}},           // 574 logMode
 	{Rule: 287, Stop: true},                                          // 575 logMode
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3961}}},           // 576 mqttMode
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3976}}},           // 576 mqttMode
 	{Rule: 288, Stop: true},                                          // 577 mqttMode
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3963}}},           // 578 ackParallel
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3978}}},           // 578 ackParallel
 	{Rule: 289, Stop: true},                                          // 579 ackParallel
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3976}}},           // 580 batchTimeout
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 3991}}},           // 580 batchTimeout
 	{Rule: 290, Stop: true},                                          // 581 batchTimeout
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3980}}},           // 582 ackSequential
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3995}}},           // 582 ackSequential
 	{Rule: 291, Stop: true},                                          // 583 ackSequential
-	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 3988}}},           // 584 noAckParallel
+	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 4003}}},           // 584 noAckParallel
 	{Rule: 292, Stop: true},                                          // 585 noAckParallel
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 3991}}},           // 586 noAckSequential
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 4006}}},           // 586 noAckSequential
 	{Rule: 293, Stop: true},                                          // 587 noAckSequential
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 3994}}},           // 588 quiesce
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 4009}}},           // 588 quiesce
 	{Rule: 294, Stop: true},                                          // 589 quiesce
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 4014}}},           // 590 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 4029}}},           // 590 quiesceMode
 	{Rule: 295, Stop: true},                                          // 591 quiesceMode
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 4035}}},           // 592 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 4050}}},           // 592 ingestorEntity
 	{Rule: 296, Stop: true},                                          // 593 ingestorEntity
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4038}}},           // 594 alterIngestor
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4053}}},           // 594 alterIngestor
 	{Rule: 297, Stop: true},                                          // 595 alterIngestor
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4088}}},           // 596 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4103}}},           // 596 ingestorOperation
 	{Rule: 298, Stop: true},                                          // 597 ingestorOperation
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4090}}},           // 598 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4105}}},           // 598 createEmitter
 	{Rule: 299, Stop: true},                                          // 599 createEmitter
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4137}}},           // 600 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4152}}},           // 600 emitTarget
 	{Rule: 300, Stop: true},                                          // 601 emitTarget
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4139}}},           // 602 emitEncoding
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4154}}},           // 602 emitEncoding
 	{Rule: 301, Stop: true},                                          // 603 emitEncoding
-	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 4159}}},           // 604 codecSink
+	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 4174}}},           // 604 codecSink
 	{Rule: 302, Stop: true},                                          // 605 codecSink
-	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 4161}}},           // 606 kafkaSink
+	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 4176}}},           // 606 kafkaSink
 	{Rule: 303, Stop: true},                                          // 607 kafkaSink
-	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 4169}}},           // 608 natsSink
+	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 4184}}},           // 608 natsSink
 	{Rule: 304, Stop: true},                                          // 609 natsSink
-	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 4176}}},           // 610 pulsarSink
+	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 4191}}},           // 610 pulsarSink
 	{Rule: 305, Stop: true},                                          // 611 pulsarSink
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 4184}}},           // 612 rabbitmqSink
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 4199}}},           // 612 rabbitmqSink
 	{Rule: 306, Stop: true},                                          // 613 rabbitmqSink
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 4192}}},           // 614 redisSink
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 4207}}},           // 614 redisSink
 	{Rule: 307, Stop: true},                                          // 615 redisSink
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4201}}},           // 616 mqttSink
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4216}}},           // 616 mqttSink
 	{Rule: 308, Stop: true},                                          // 617 mqttSink
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4209}}},           // 618 zeromqSink
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4224}}},           // 618 zeromqSink
 	{Rule: 309, Stop: true},                                          // 619 zeromqSink
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4215}}},           // 620 sqsSink
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4230}}},           // 620 sqsSink
 	{Rule: 310, Stop: true},                                          // 621 sqsSink
-	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 4225}}},           // 622 fifoGroup
+	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 4240}}},           // 622 fifoGroup
 	{Rule: 311, Stop: true},                                          // 623 fifoGroup
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4232}}},           // 624 sqsSinkMode
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4247}}},           // 624 sqsSinkMode
 	{Rule: 312, Stop: true},                                          // 625 sqsSinkMode
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4249}}},           // 626 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4264}}},           // 626 sqsQueue
 	{Rule: 313, Stop: true},                                          // 627 sqsQueue
-	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 4251}}},           // 628 sentrySink
+	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 4266}}},           // 628 sentrySink
 	{Rule: 314, Stop: true},                                          // 629 sentrySink
-	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 4257}}},           // 630 syslogSink
+	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 4272}}},           // 630 syslogSink
 	{Rule: 315, Stop: true},                                          // 631 syslogSink
-	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 4263}}},           // 632 noAckMode
+	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 4278}}},           // 632 noAckMode
 	{Rule: 316, Stop: true},                                          // 633 noAckMode
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4267}}},           // 634 ackMode
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4282}}},           // 634 ackMode
 	{Rule: 317, Stop: true},                                          // 635 ackMode
-	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 4279}}},           // 636 brokerMode
+	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 4294}}},           // 636 brokerMode
 	{Rule: 318, Stop: true},                                          // 637 brokerMode
-	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 4281}}},           // 638 mqttSinkMode
+	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 4296}}},           // 638 mqttSinkMode
 	{Rule: 319, Stop: true},                                          // 639 mqttSinkMode
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4290}}},           // 640 natsSinkMode
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4305}}},           // 640 natsSinkMode
 	{Rule: 320, Stop: true},                                          // 641 natsSinkMode
-	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 4297}}},           // 642 rowSink
+	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 4312}}},           // 642 rowSink
 	{Rule: 321, Stop: true},                                          // 643 rowSink
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 4299}}},           // 644 clickhouseSink
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 4314}}},           // 644 clickhouseSink
 	{Rule: 322, Stop: true},                                          // 645 clickhouseSink
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4311}}},           // 646 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4326}}},           // 646 postgresSink
 	{Rule: 323, Stop: true},                                          // 647 postgresSink
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4331}}},           // 648 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4346}}},           // 648 mysqlSink
 	{Rule: 324, Stop: true},                                          // 649 mysqlSink
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4348}}},           // 650 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4363}}},           // 650 mongodbSink
 	{Rule: 325, Stop: true},                                          // 651 mongodbSink
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4367}}},           // 652 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4382}}},           // 652 icebergSink
 	{Rule: 326, Stop: true},                                          // 653 icebergSink
-	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 4382}}},           // 654 conflictAction
+	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 4397}}},           // 654 conflictAction
 	{Rule: 327, Stop: true},                                          // 655 conflictAction
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4385}}},           // 656 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4400}}},           // 656 valuesMap
 	{Rule: 328, Stop: true},                                          // 657 valuesMap
-	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 4400}}},           // 658 valueItem
+	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 4415}}},           // 658 valueItem
 	{Rule: 329, Stop: true},                                          // 659 valueItem
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4404}}},           // 660 conflictTarget
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4419}}},           // 660 conflictTarget
 	{Rule: 330, Stop: true},                                          // 661 conflictTarget
-	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 4418}}},           // 662 maxBatch
+	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 4433}}},           // 662 maxBatch
 	{Rule: 331, Stop: true},                                          // 663 maxBatch
-	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 4423}}},           // 664 commitPolicy
+	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 4438}}},           // 664 commitPolicy
 	{Rule: 332, Stop: true},                                          // 665 commitPolicy
-	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4430}}},           // 666 httpSink
+	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4445}}},           // 666 httpSink
 	{Rule: 333, Stop: true},                                          // 667 httpSink
-	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 4441}}},           // 668 method
+	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 4456}}},           // 668 method
 	{Rule: 334, Stop: true},                                          // 669 method
-	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4444}}},           // 670 requestMode
+	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4459}}},           // 670 requestMode
 	{Rule: 335, Stop: true},                                          // 671 requestMode
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4448}}},           // 672 clientSink
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4463}}},           // 672 clientSink
 	{Rule: 336, Stop: true},                                          // 673 clientSink
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4458}}},           // 674 clientBatch
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 4473}}},           // 674 clientBatch
 	{Rule: 337, Stop: true},                                          // 675 clientBatch
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4466}}},           // 676 alterEmitter
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4481}}},           // 676 alterEmitter
 	{Rule: 338, Stop: true},                                          // 677 alterEmitter
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4508}}},           // 678 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4523}}},           // 678 emitterOperation
 	{Rule: 339, Stop: true},                                          // 679 emitterOperation
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4515}}},           // 680 anySinkMode
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4530}}},           // 680 anySinkMode
 	{Rule: 340, Stop: true},                                          // 681 anySinkMode
-	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 4517}}},           // 682 word
+	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 4532}}},           // 682 word
 	{Rule: 341, Stop: true},                                          // 683 word
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4519}}},           // 684 name
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 4534}}},           // 684 name
 	{Rule: 342, Stop: true},                                          // 685 name
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4521}}},           // 686 relayName
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 4536}}},           // 686 relayName
 	{Rule: 343, Stop: true},                                          // 687 relayName
-	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 4523}}},           // 688 ident
+	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 4538}}},           // 688 ident
 	{Rule: 344, Stop: true},                                          // 689 ident
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4525}}},           // 690 instantWord
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 4540}}},           // 690 instantWord
 	{Rule: 345, Stop: true},                                          // 691 instantWord
-	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 4527}}},           // 692 freshName
+	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 4542}}},           // 692 freshName
 	{Rule: 346, Stop: true},                                          // 693 freshName
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4529}}},           // 694 freshRelay
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 4544}}},           // 694 freshRelay
 	{Rule: 347, Stop: true},                                          // 695 freshRelay
-	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 4531}}},           // 696 freshField
+	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 4546}}},           // 696 freshField
 	{Rule: 348, Stop: true},                                          // 697 freshField
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4533}}},           // 698 field
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 4548}}},           // 698 field
 	{Rule: 349, Stop: true},                                          // 699 field
-	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 4535}}},           // 700 schemaRef
+	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 4550}}},           // 700 schemaRef
 	{Rule: 350, Stop: true},                                          // 701 schemaRef
-	{Rule: 351, Edges: []Edge{{Kind: Step, Target: 4537}}},           // 702 jsonWireSchemaRef
+	{Rule: 351, Edges: []Edge{{Kind: Step, Target: 4552}}},           // 702 jsonWireSchemaRef
 	{Rule: 351, Stop: true},                                          // 703 jsonWireSchemaRef
-	{Rule: 352, Edges: []Edge{{Kind: Step, Target: 4539}}},           // 704 cborWireSchemaRef
+	{Rule: 352, Edges: []Edge{{Kind: Step, Target: 4554}}},           // 704 cborWireSchemaRef
 	{Rule: 352, Stop: true},                                          // 705 cborWireSchemaRef
-	{Rule: 353, Edges: []Edge{{Kind: Step, Target: 4541}}},           // 706 avroWireSchemaRef
+	{Rule: 353, Edges: []Edge{{Kind: Step, Target: 4556}}},           // 706 avroWireSchemaRef
 	{Rule: 353, Stop: true},                                          // 707 avroWireSchemaRef
-	{Rule: 354, Edges: []Edge{{Kind: Step, Target: 4543}}},           // 708 codecRef
+	{Rule: 354, Edges: []Edge{{Kind: Step, Target: 4558}}},           // 708 codecRef
 	{Rule: 354, Stop: true},                                          // 709 codecRef
-	{Rule: 355, Edges: []Edge{{Kind: Step, Target: 4545}}},           // 710 resourceRef
+	{Rule: 355, Edges: []Edge{{Kind: Step, Target: 4560}}},           // 710 resourceRef
 	{Rule: 355, Stop: true},                                          // 711 resourceRef
-	{Rule: 356, Edges: []Edge{{Kind: Step, Target: 4547}}},           // 712 clientRef
+	{Rule: 356, Edges: []Edge{{Kind: Step, Target: 4562}}},           // 712 clientRef
 	{Rule: 356, Stop: true},                                          // 713 clientRef
-	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4549}}},           // 714 vhostRef
+	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 4564}}},           // 714 vhostRef
 	{Rule: 357, Stop: true},                                          // 715 vhostRef
-	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 4551}}},           // 716 endpointRef
+	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 4566}}},           // 716 endpointRef
 	{Rule: 358, Stop: true},                                          // 717 endpointRef
-	{Rule: 359, Edges: []Edge{{Kind: Step, Target: 4553}}},           // 718 signalingRef
+	{Rule: 359, Edges: []Edge{{Kind: Step, Target: 4568}}},           // 718 signalingRef
 	{Rule: 359, Stop: true},                                          // 719 signalingRef
-	{Rule: 360, Edges: []Edge{{Kind: Step, Target: 4555}}},           // 720 branchRef
+	{Rule: 360, Edges: []Edge{{Kind: Step, Target: 4570}}},           // 720 branchRef
 	{Rule: 360, Stop: true},                                          // 721 branchRef
-	{Rule: 361, Edges: []Edge{{Kind: Step, Target: 4557}}},           // 722 relayRef
+	{Rule: 361, Edges: []Edge{{Kind: Step, Target: 4572}}},           // 722 relayRef
 	{Rule: 361, Stop: true},                                          // 723 relayRef
-	{Rule: 362, Edges: []Edge{{Kind: Step, Target: 4559}}},           // 724 ingestorRef
+	{Rule: 362, Edges: []Edge{{Kind: Step, Target: 4574}}},           // 724 ingestorRef
 	{Rule: 362, Stop: true},                                          // 725 ingestorRef
-	{Rule: 363, Edges: []Edge{{Kind: Step, Target: 4561}}},           // 726 reingestorRef
+	{Rule: 363, Edges: []Edge{{Kind: Step, Target: 4576}}},           // 726 reingestorRef
 	{Rule: 363, Stop: true},                                          // 727 reingestorRef
-	{Rule: 364, Edges: []Edge{{Kind: Step, Target: 4563}}},           // 728 junctionRef
+	{Rule: 364, Edges: []Edge{{Kind: Step, Target: 4578}}},           // 728 junctionRef
 	{Rule: 364, Stop: true},                                          // 729 junctionRef
-	{Rule: 365, Edges: []Edge{{Kind: Step, Target: 4565}}},           // 730 deduplicatorRef
+	{Rule: 365, Edges: []Edge{{Kind: Step, Target: 4580}}},           // 730 deduplicatorRef
 	{Rule: 365, Stop: true},                                          // 731 deduplicatorRef
-	{Rule: 366, Edges: []Edge{{Kind: Step, Target: 4567}}},           // 732 reordererRef
+	{Rule: 366, Edges: []Edge{{Kind: Step, Target: 4582}}},           // 732 reordererRef
 	{Rule: 366, Stop: true},                                          // 733 reordererRef
-	{Rule: 367, Edges: []Edge{{Kind: Step, Target: 4569}}},           // 734 windowRef
+	{Rule: 367, Edges: []Edge{{Kind: Step, Target: 4584}}},           // 734 windowRef
 	{Rule: 367, Stop: true},                                          // 735 windowRef
-	{Rule: 368, Edges: []Edge{{Kind: Step, Target: 4571}}},           // 736 correlatorRef
+	{Rule: 368, Edges: []Edge{{Kind: Step, Target: 4586}}},           // 736 correlatorRef
 	{Rule: 368, Stop: true},                                          // 737 correlatorRef
-	{Rule: 369, Edges: []Edge{{Kind: Step, Target: 4573}}},           // 738 inferencerRef
+	{Rule: 369, Edges: []Edge{{Kind: Step, Target: 4588}}},           // 738 inferencerRef
 	{Rule: 369, Stop: true},                                          // 739 inferencerRef
-	{Rule: 370, Edges: []Edge{{Kind: Step, Target: 4575}}},           // 740 wasmRef
+	{Rule: 370, Edges: []Edge{{Kind: Step, Target: 4590}}},           // 740 wasmRef
 	{Rule: 370, Stop: true},                                          // 741 wasmRef
-	{Rule: 371, Edges: []Edge{{Kind: Step, Target: 4577}}},           // 742 generatorRef
+	{Rule: 371, Edges: []Edge{{Kind: Step, Target: 4592}}},           // 742 generatorRef
 	{Rule: 371, Stop: true},                                          // 743 generatorRef
-	{Rule: 372, Edges: []Edge{{Kind: Step, Target: 4579}}},           // 744 emitterRef
+	{Rule: 372, Edges: []Edge{{Kind: Step, Target: 4594}}},           // 744 emitterRef
 	{Rule: 372, Stop: true},                                          // 745 emitterRef
-	{Rule: 373, Edges: []Edge{{Kind: Step, Target: 4581}}},           // 746 placementRef
+	{Rule: 373, Edges: []Edge{{Kind: Step, Target: 4596}}},           // 746 placementRef
 	{Rule: 373, Stop: true},                                          // 747 placementRef
-	{Rule: 374, Edges: []Edge{{Kind: Step, Target: 4583}}},           // 748 hashMapRef
+	{Rule: 374, Edges: []Edge{{Kind: Step, Target: 4598}}},           // 748 hashMapRef
 	{Rule: 374, Stop: true},                                          // 749 hashMapRef
-	{Rule: 375, Edges: []Edge{{Kind: Step, Target: 4585}}},           // 750 udfRef
+	{Rule: 375, Edges: []Edge{{Kind: Step, Target: 4600}}},           // 750 udfRef
 	{Rule: 375, Stop: true},                                          // 751 udfRef
-	{Rule: 376, Edges: []Edge{{Kind: Step, Target: 4587}}},           // 752 nodeMember
+	{Rule: 376, Edges: []Edge{{Kind: Step, Target: 4602}}},           // 752 nodeMember
 	{Rule: 376, Stop: true},                                          // 753 nodeMember
-	{Rule: 377, Edges: []Edge{{Kind: Step, Target: 4589}}},           // 754 domainRef
+	{Rule: 377, Edges: []Edge{{Kind: Step, Target: 4604}}},           // 754 domainRef
 	{Rule: 377, Stop: true},                                          // 755 domainRef
-	{Rule: 378, Edges: []Edge{{Kind: Step, Target: 4591}}},           // 756 userRef
+	{Rule: 378, Edges: []Edge{{Kind: Step, Target: 4606}}},           // 756 userRef
 	{Rule: 378, Stop: true},                                          // 757 userRef
-	{Rule: 379, Edges: []Edge{{Kind: Step, Target: 4593}}},           // 758 tokenRef
+	{Rule: 379, Edges: []Edge{{Kind: Step, Target: 4608}}},           // 758 tokenRef
 	{Rule: 379, Stop: true},                                          // 759 tokenRef
-	{Rule: 380, Edges: []Edge{{Kind: Step, Target: 4595}}},           // 760 subscriptionRef
+	{Rule: 380, Edges: []Edge{{Kind: Step, Target: 4610}}},           // 760 subscriptionRef
 	{Rule: 380, Stop: true},                                          // 761 subscriptionRef
-	{Rule: 381, Edges: []Edge{{Kind: Step, Target: 4597}}},           // 762 nodeRef
+	{Rule: 381, Edges: []Edge{{Kind: Step, Target: 4612}}},           // 762 nodeRef
 	{Rule: 381, Stop: true},                                          // 763 nodeRef
 	{Rule: 0, Edges: []Edge{{Kind: Call, Target: 765, Callee: 2}}},   // 764 statementText
 	{Rule: 0, Edges: []Edge{{Kind: Accept, Target: 766, Set: 0}}},    // 765 statementText
@@ -2752,1455 +2755,1455 @@ var states = [...]State{
 	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 1980}}},                             // 1979 droppedModel
 	{Rule: 105, Edges: []Edge{{Kind: Call, Target: 1982, Callee: 375}}},                // 1980 droppedModel
 	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 1843}, {Kind: Step, Target: 1848}, {Kind: Step, Target: 1855}, {Kind: Step, Target: 1862}, {Kind: Step, Target: 1869}, {Kind: Step, Target: 1874}, {Kind: Step, Target: 1879}, {Kind: Step, Target: 1884}, {Kind: Step, Target: 1889}, {Kind: Step, Target: 1894}, {Kind: Step, Target: 1900}, {Kind: Step, Target: 1907}, {Kind: Step, Target: 1912}, {Kind: Step, Target: 1917}, {Kind: Step, Target: 1923}, {Kind: Step, Target: 1928}, {Kind: Step, Target: 1934}, {Kind: Step, Target: 1939}, {Kind: Step, Target: 1944}, {Kind: Step, Target: 1949}, {Kind: Step, Target: 1954}, {Kind: Step, Target: 1960}, {Kind: Step, Target: 1965}, {Kind: Step, Target: 1970}, {Kind: Step, Target: 1976}}}, // 1981 droppedModel
-	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 211}}},               // 1982 droppedModel
-	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2001, Set: 182}}},  // 1983 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 1985, Set: 1}}},    // 1984 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 2002, Callee: 108}}}, // 1985 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 2002, Callee: 107}}}, // 1986 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2002, Set: 183}}},  // 1987 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 1989, Set: 33}}},   // 1988 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2002, Set: 184}}},  // 1989 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2002, Set: 185}}},  // 1990 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2002, Set: 186}}},  // 1991 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2002, Set: 187}}},  // 1992 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2002, Set: 188}}},  // 1993 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2002, Set: 189}}},  // 1994 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 2002, Callee: 24}}},  // 1995 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 1997, Set: 132}}},  // 1996 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 1998, Callee: 361}}}, // 1997 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 1999, Set: 134}}},  // 1998 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2000, Set: 135}}},  // 1999 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 2002}}},              // 2000 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 1984}, {Kind: Step, Target: 1986}, {Kind: Step, Target: 1987}, {Kind: Step, Target: 1988}, {Kind: Step, Target: 1990}, {Kind: Step, Target: 1991}, {Kind: Step, Target: 1992}, {Kind: Step, Target: 1993}, {Kind: Step, Target: 1994}, {Kind: Step, Target: 1995}, {Kind: Step, Target: 1996}}}, // 2001 showStatement
-	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 213}}},                              // 2002 showStatement
-	{Rule: 107, Edges: []Edge{{Kind: Accept, Target: 2004, Set: 1}}},                   // 2003 showCreateDomain
-	{Rule: 107, Edges: []Edge{{Kind: Accept, Target: 2006, Set: 4}}},                   // 2004 showCreateDomain
-	{Rule: 107, Edges: []Edge{{Kind: Call, Target: 2007, Callee: 377}}},                // 2005 showCreateDomain
-	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2005}, {Kind: Step, Target: 2007}}}, // 2006 showCreateDomain
-	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 215}}},                              // 2007 showCreateDomain
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2009, Set: 39}}},                  // 2008 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 350}}},                // 2009 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2011, Set: 57}}},                  // 2010 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2012, Set: 67}}},                  // 2011 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2013, Set: 39}}},                  // 2012 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 351}}},                // 2013 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2015, Set: 57}}},                  // 2014 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2016, Set: 68}}},                  // 2015 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2017, Set: 39}}},                  // 2016 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 352}}},                // 2017 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2019, Set: 57}}},                  // 2018 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2020, Set: 59}}},                  // 2019 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2021, Set: 39}}},                  // 2020 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 353}}},                // 2021 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2023, Set: 69}}},                  // 2022 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 354}}},                // 2023 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2025, Set: 106}}},                 // 2024 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 356}}},                // 2025 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2027, Set: 98}}},                  // 2026 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 357}}},                // 2027 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2029, Set: 108}}},                 // 2028 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 358}}},                // 2029 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2031, Set: 127}}},                 // 2030 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 360}}},                // 2031 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2033, Set: 132}}},                 // 2032 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 361}}},                // 2033 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2036, Callee: 296}}},                // 2034 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Step, Target: 2034}, {Kind: Step, Target: 2036}}}, // 2035 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Step, Target: 2037}}},                             // 2036 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2038, Set: 173}}},                 // 2037 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 362}}},                // 2038 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2040, Set: 174}}},                 // 2039 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 364}}},                // 2040 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2042, Set: 175}}},                 // 2041 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 365}}},                // 2042 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2044, Set: 176}}},                 // 2043 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2045, Set: 103}}},                 // 2044 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 367}}},                // 2045 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2047, Set: 177}}},                 // 2046 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 372}}},                // 2047 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2049, Set: 99}}},                  // 2048 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2050, Set: 100}}},                 // 2049 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 359}}},                // 2050 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2052, Set: 178}}},                 // 2051 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 363}}},                // 2052 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2054, Set: 179}}},                 // 2053 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 366}}},                // 2054 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2056, Set: 180}}},                 // 2055 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 368}}},                // 2056 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2058, Set: 101}}},                 // 2057 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 369}}},                // 2058 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2060, Set: 102}}},                 // 2059 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2061, Set: 103}}},                 // 2060 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 370}}},                // 2061 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2063, Set: 181}}},                 // 2062 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 371}}},                // 2063 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2065, Set: 9}}},                   // 2064 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 373}}},                // 2065 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2067, Set: 104}}},                 // 2066 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2068, Set: 105}}},                 // 2067 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 374}}},                // 2068 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2070, Set: 162}}},                 // 2069 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2072, Callee: 375}}},                // 2070 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Step, Target: 2008}, {Kind: Step, Target: 2010}, {Kind: Step, Target: 2014}, {Kind: Step, Target: 2018}, {Kind: Step, Target: 2022}, {Kind: Step, Target: 2024}, {Kind: Step, Target: 2026}, {Kind: Step, Target: 2028}, {Kind: Step, Target: 2030}, {Kind: Step, Target: 2032}, {Kind: Step, Target: 2035}, {Kind: Step, Target: 2039}, {Kind: Step, Target: 2041}, {Kind: Step, Target: 2043}, {Kind: Step, Target: 2046}, {Kind: Step, Target: 2048}, {Kind: Step, Target: 2051}, {Kind: Step, Target: 2053}, {Kind: Step, Target: 2055}, {Kind: Step, Target: 2057}, {Kind: Step, Target: 2059}, {Kind: Step, Target: 2062}, {Kind: Step, Target: 2064}, {Kind: Step, Target: 2066}, {Kind: Step, Target: 2069}}}, // 2071 modelRef
-	{Rule: 108, Edges: []Edge{{Kind: Step, Target: 217}}},                              // 2072 modelRef
-	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2102, Set: 190}}},                 // 2073 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2103, Set: 4}}},                   // 2074 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2076, Set: 132}}},                 // 2075 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2078, Callee: 361}}},                // 2076 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2079, Callee: 111}}},                // 2077 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2077}, {Kind: Step, Target: 2079}}}, // 2078 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2103}}},                             // 2079 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2103, Callee: 110}}},                // 2080 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2082, Set: 102}}},                 // 2081 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2083, Set: 103}}},                 // 2082 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2085, Callee: 370}}},                // 2083 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2086, Callee: 114}}},                // 2084 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2084}, {Kind: Step, Target: 2086}}}, // 2085 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2103}}},                             // 2086 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2088, Set: 94}}},                  // 2087 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2091, Callee: 355}}},                // 2088 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2090, Set: 96}}},                  // 2089 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2092, Callee: 158}}},                // 2090 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2089}, {Kind: Step, Target: 2092}}}, // 2091 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2103}}},                             // 2092 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2103, Callee: 113}}},                // 2093 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2095, Set: 191}}},                 // 2094 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2103, Callee: 121}}},                // 2095 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2103, Callee: 119}}},                // 2096 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2098, Set: 192}}},                 // 2097 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2100, Set: 20}}},                  // 2098 describeStatement
+	{Rule: 105, Edges: []Edge{{Kind: Step, Target: 211}}},                              // 1982 droppedModel
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2016, Set: 182}}},                 // 1983 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 1985, Set: 1}}},                   // 1984 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 2017, Callee: 108}}},                // 1985 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 2017, Callee: 107}}},                // 1986 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2017, Set: 183}}},                 // 1987 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 1990, Set: 184}}},                 // 1988 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 1991, Callee: 114}}},                // 1989 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 1989}, {Kind: Step, Target: 1991}}}, // 1990 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 2017}}},                             // 1991 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 1994, Set: 185}}},                 // 1992 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 1995, Callee: 114}}},                // 1993 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 1993}, {Kind: Step, Target: 1995}}}, // 1994 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 2017}}},                             // 1995 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 1998, Set: 186}}},                 // 1996 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 1999, Callee: 114}}},                // 1997 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 1997}, {Kind: Step, Target: 1999}}}, // 1998 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 2017}}},                             // 1999 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2001, Set: 33}}},                  // 2000 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2003, Set: 187}}},                 // 2001 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 2004, Callee: 114}}},                // 2002 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 2002}, {Kind: Step, Target: 2004}}}, // 2003 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 2017}}},                             // 2004 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2017, Set: 188}}},                 // 2005 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2017, Set: 189}}},                 // 2006 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2017, Set: 190}}},                 // 2007 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2017, Set: 191}}},                 // 2008 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2017, Set: 192}}},                 // 2009 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 2017, Callee: 24}}},                 // 2010 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2012, Set: 132}}},                 // 2011 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Call, Target: 2013, Callee: 361}}},                // 2012 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2014, Set: 134}}},                 // 2013 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Accept, Target: 2015, Set: 135}}},                 // 2014 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 2017}}},                             // 2015 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 1984}, {Kind: Step, Target: 1986}, {Kind: Step, Target: 1987}, {Kind: Step, Target: 1988}, {Kind: Step, Target: 1992}, {Kind: Step, Target: 1996}, {Kind: Step, Target: 2000}, {Kind: Step, Target: 2005}, {Kind: Step, Target: 2006}, {Kind: Step, Target: 2007}, {Kind: Step, Target: 2008}, {Kind: Step, Target: 2009}, {Kind: Step, Target: 2010}, {Kind: Step, Target: 2011}}}, // 2016 showStatement
+	{Rule: 106, Edges: []Edge{{Kind: Step, Target: 213}}},                              // 2017 showStatement
+	{Rule: 107, Edges: []Edge{{Kind: Accept, Target: 2019, Set: 1}}},                   // 2018 showCreateDomain
+	{Rule: 107, Edges: []Edge{{Kind: Accept, Target: 2021, Set: 4}}},                   // 2019 showCreateDomain
+	{Rule: 107, Edges: []Edge{{Kind: Call, Target: 2022, Callee: 377}}},                // 2020 showCreateDomain
+	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 2020}, {Kind: Step, Target: 2022}}}, // 2021 showCreateDomain
+	{Rule: 107, Edges: []Edge{{Kind: Step, Target: 215}}},                              // 2022 showCreateDomain
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2024, Set: 39}}},                  // 2023 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 350}}},                // 2024 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2026, Set: 57}}},                  // 2025 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2027, Set: 67}}},                  // 2026 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2028, Set: 39}}},                  // 2027 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 351}}},                // 2028 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2030, Set: 57}}},                  // 2029 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2031, Set: 68}}},                  // 2030 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2032, Set: 39}}},                  // 2031 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 352}}},                // 2032 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2034, Set: 57}}},                  // 2033 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2035, Set: 59}}},                  // 2034 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2036, Set: 39}}},                  // 2035 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 353}}},                // 2036 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2038, Set: 69}}},                  // 2037 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 354}}},                // 2038 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2040, Set: 106}}},                 // 2039 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 356}}},                // 2040 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2042, Set: 98}}},                  // 2041 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 357}}},                // 2042 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2044, Set: 108}}},                 // 2043 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 358}}},                // 2044 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2046, Set: 127}}},                 // 2045 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 360}}},                // 2046 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2048, Set: 132}}},                 // 2047 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 361}}},                // 2048 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2051, Callee: 296}}},                // 2049 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Step, Target: 2049}, {Kind: Step, Target: 2051}}}, // 2050 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Step, Target: 2052}}},                             // 2051 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2053, Set: 173}}},                 // 2052 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 362}}},                // 2053 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2055, Set: 174}}},                 // 2054 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 364}}},                // 2055 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2057, Set: 175}}},                 // 2056 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 365}}},                // 2057 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2059, Set: 176}}},                 // 2058 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2060, Set: 103}}},                 // 2059 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 367}}},                // 2060 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2062, Set: 177}}},                 // 2061 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 372}}},                // 2062 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2064, Set: 99}}},                  // 2063 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2065, Set: 100}}},                 // 2064 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 359}}},                // 2065 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2067, Set: 178}}},                 // 2066 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 363}}},                // 2067 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2069, Set: 179}}},                 // 2068 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 366}}},                // 2069 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2071, Set: 180}}},                 // 2070 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 368}}},                // 2071 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2073, Set: 101}}},                 // 2072 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 369}}},                // 2073 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2075, Set: 102}}},                 // 2074 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2076, Set: 103}}},                 // 2075 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 370}}},                // 2076 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2078, Set: 181}}},                 // 2077 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 371}}},                // 2078 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2080, Set: 9}}},                   // 2079 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 373}}},                // 2080 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2082, Set: 104}}},                 // 2081 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2083, Set: 105}}},                 // 2082 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 374}}},                // 2083 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Accept, Target: 2085, Set: 162}}},                 // 2084 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Call, Target: 2087, Callee: 375}}},                // 2085 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Step, Target: 2023}, {Kind: Step, Target: 2025}, {Kind: Step, Target: 2029}, {Kind: Step, Target: 2033}, {Kind: Step, Target: 2037}, {Kind: Step, Target: 2039}, {Kind: Step, Target: 2041}, {Kind: Step, Target: 2043}, {Kind: Step, Target: 2045}, {Kind: Step, Target: 2047}, {Kind: Step, Target: 2050}, {Kind: Step, Target: 2054}, {Kind: Step, Target: 2056}, {Kind: Step, Target: 2058}, {Kind: Step, Target: 2061}, {Kind: Step, Target: 2063}, {Kind: Step, Target: 2066}, {Kind: Step, Target: 2068}, {Kind: Step, Target: 2070}, {Kind: Step, Target: 2072}, {Kind: Step, Target: 2074}, {Kind: Step, Target: 2077}, {Kind: Step, Target: 2079}, {Kind: Step, Target: 2081}, {Kind: Step, Target: 2084}}}, // 2086 modelRef
+	{Rule: 108, Edges: []Edge{{Kind: Step, Target: 217}}},                              // 2087 modelRef
+	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2117, Set: 193}}},                 // 2088 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2118, Set: 4}}},                   // 2089 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2091, Set: 132}}},                 // 2090 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2093, Callee: 361}}},                // 2091 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2094, Callee: 111}}},                // 2092 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2092}, {Kind: Step, Target: 2094}}}, // 2093 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2118}}},                             // 2094 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2118, Callee: 110}}},                // 2095 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2097, Set: 102}}},                 // 2096 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2098, Set: 103}}},                 // 2097 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2100, Callee: 370}}},                // 2098 describeStatement
 	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2101, Callee: 114}}},                // 2099 describeStatement
 	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2099}, {Kind: Step, Target: 2101}}}, // 2100 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2103}}},                             // 2101 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2074}, {Kind: Step, Target: 2075}, {Kind: Step, Target: 2080}, {Kind: Step, Target: 2081}, {Kind: Step, Target: 2087}, {Kind: Step, Target: 2093}, {Kind: Step, Target: 2094}, {Kind: Step, Target: 2096}, {Kind: Step, Target: 2097}}}, // 2102 describeStatement
-	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 219}}},                              // 2103 describeStatement
-	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2106, Callee: 296}}},                // 2104 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Step, Target: 2104}, {Kind: Step, Target: 2106}}}, // 2105 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Step, Target: 2107}}},                             // 2106 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2108, Set: 173}}},                 // 2107 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2134, Callee: 362}}},                // 2108 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2110, Set: 178}}},                 // 2109 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2134, Callee: 363}}},                // 2110 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2112, Set: 108}}},                 // 2111 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2134, Callee: 358}}},                // 2112 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2114, Set: 174}}},                 // 2113 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2134, Callee: 364}}},                // 2114 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2116, Set: 175}}},                 // 2115 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2134, Callee: 365}}},                // 2116 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2118, Set: 179}}},                 // 2117 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2134, Callee: 366}}},                // 2118 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2120, Set: 180}}},                 // 2119 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2134, Callee: 368}}},                // 2120 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2122, Set: 177}}},                 // 2121 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2134, Callee: 372}}},                // 2122 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2124, Set: 176}}},                 // 2123 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2125, Set: 103}}},                 // 2124 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2134, Callee: 367}}},                // 2125 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2127, Set: 104}}},                 // 2126 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2128, Set: 105}}},                 // 2127 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2134, Callee: 374}}},                // 2128 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2130, Set: 9}}},                   // 2129 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2134, Callee: 373}}},                // 2130 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2132, Set: 162}}},                 // 2131 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2134, Callee: 375}}},                // 2132 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Step, Target: 2105}, {Kind: Step, Target: 2109}, {Kind: Step, Target: 2111}, {Kind: Step, Target: 2113}, {Kind: Step, Target: 2115}, {Kind: Step, Target: 2117}, {Kind: Step, Target: 2119}, {Kind: Step, Target: 2121}, {Kind: Step, Target: 2123}, {Kind: Step, Target: 2126}, {Kind: Step, Target: 2129}, {Kind: Step, Target: 2131}}}, // 2133 describedModel
-	{Rule: 110, Edges: []Edge{{Kind: Step, Target: 221}}},                              // 2134 describedModel
-	{Rule: 111, Edges: []Edge{{Kind: Accept, Target: 2136, Set: 193}}},                 // 2135 branchBindings
-	{Rule: 111, Edges: []Edge{{Kind: Accept, Target: 2145, Set: 40}}},                  // 2136 branchBindings
-	{Rule: 111, Edges: []Edge{{Kind: Call, Target: 2142, Callee: 112}}},                // 2137 branchBindings
-	{Rule: 111, Edges: []Edge{{Kind: Accept, Target: 2139, Set: 41}}},                  // 2138 branchBindings
-	{Rule: 111, Edges: []Edge{{Kind: Call, Target: 2141, Callee: 112}}},                // 2139 branchBindings
-	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2138}}},                             // 2140 branchBindings
-	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2144}}},                             // 2141 branchBindings
-	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2140}, {Kind: Step, Target: 2143}}}, // 2142 branchBindings
-	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2146}}},                             // 2143 branchBindings
-	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2142}}},                             // 2144 branchBindings
-	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2137}, {Kind: Step, Target: 2146}}}, // 2145 branchBindings
-	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2147}}},                             // 2146 branchBindings
-	{Rule: 111, Edges: []Edge{{Kind: Accept, Target: 2148, Set: 42}}},                  // 2147 branchBindings
-	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 223}}},                              // 2148 branchBindings
-	{Rule: 112, Edges: []Edge{{Kind: Call, Target: 2150, Callee: 349}}},                // 2149 branchBinding
-	{Rule: 112, Edges: []Edge{{Kind: Accept, Target: 2151, Set: 194}}},                 // 2150 branchBinding
-	{Rule: 112, Edges: []Edge{{Kind: Call, Target: 2152, Callee: 165}}},                // 2151 branchBinding
-	{Rule: 112, Edges: []Edge{{Kind: Step, Target: 225}}},                              // 2152 branchBinding
-	{Rule: 113, Edges: []Edge{{Kind: Accept, Target: 2155, Set: 195}}},                 // 2153 describeTransaction
-	{Rule: 113, Edges: []Edge{{Kind: Accept, Target: 2156, Set: 20}}},                  // 2154 describeTransaction
-	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2154}, {Kind: Step, Target: 2156}}}, // 2155 describeTransaction
-	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2159}}},                             // 2156 describeTransaction
-	{Rule: 113, Edges: []Edge{{Kind: Accept, Target: 2158, Set: 196}}},                 // 2157 describeTransaction
-	{Rule: 113, Edges: []Edge{{Kind: Call, Target: 2160, Callee: 158}}},                // 2158 describeTransaction
-	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2157}, {Kind: Step, Target: 2160}}}, // 2159 describeTransaction
-	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2162}}},                             // 2160 describeTransaction
-	{Rule: 113, Edges: []Edge{{Kind: Call, Target: 2163, Callee: 114}}},                // 2161 describeTransaction
-	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2161}, {Kind: Step, Target: 2163}}}, // 2162 describeTransaction
-	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 227}}},                              // 2163 describeTransaction
-	{Rule: 114, Edges: []Edge{{Kind: Accept, Target: 2165, Set: 114}}},                 // 2164 formatSelector
-	{Rule: 114, Edges: []Edge{{Kind: Accept, Target: 2166, Set: 197}}},                 // 2165 formatSelector
-	{Rule: 114, Edges: []Edge{{Kind: Step, Target: 229}}},                              // 2166 formatSelector
-	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2168, Set: 198}}},                 // 2167 cordonNode
-	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2169, Set: 199}}},                 // 2168 cordonNode
-	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2170, Callee: 381}}},                // 2169 cordonNode
-	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 231}}},                              // 2170 cordonNode
-	{Rule: 116, Edges: []Edge{{Kind: Accept, Target: 2172, Set: 200}}},                 // 2171 uncordonNode
-	{Rule: 116, Edges: []Edge{{Kind: Accept, Target: 2173, Set: 199}}},                 // 2172 uncordonNode
-	{Rule: 116, Edges: []Edge{{Kind: Call, Target: 2174, Callee: 381}}},                // 2173 uncordonNode
-	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 233}}},                              // 2174 uncordonNode
-	{Rule: 117, Edges: []Edge{{Kind: Accept, Target: 2176, Set: 201}}},                 // 2175 drainNode
-	{Rule: 117, Edges: []Edge{{Kind: Accept, Target: 2177, Set: 199}}},                 // 2176 drainNode
-	{Rule: 117, Edges: []Edge{{Kind: Call, Target: 2178, Callee: 381}}},                // 2177 drainNode
-	{Rule: 117, Edges: []Edge{{Kind: Step, Target: 235}}},                              // 2178 drainNode
-	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2181, Set: 199}}},                 // 2179 dropNode
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2182, Callee: 155}}},                // 2180 dropNode
-	{Rule: 118, Edges: []Edge{{Kind: Step, Target: 2180}, {Kind: Step, Target: 2182}}}, // 2181 dropNode
-	{Rule: 118, Edges: []Edge{{Kind: Step, Target: 2183}}},                             // 2182 dropNode
-	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2184, Callee: 381}}},                // 2183 dropNode
-	{Rule: 118, Edges: []Edge{{Kind: Step, Target: 237}}},                              // 2184 dropNode
-	{Rule: 119, Edges: []Edge{{Kind: Accept, Target: 2188, Set: 202}}},                 // 2185 rebalance
-	{Rule: 119, Edges: []Edge{{Kind: Accept, Target: 2187, Set: 4}}},                   // 2186 rebalance
-	{Rule: 119, Edges: []Edge{{Kind: Call, Target: 2189, Callee: 377}}},                // 2187 rebalance
-	{Rule: 119, Edges: []Edge{{Kind: Step, Target: 2186}, {Kind: Step, Target: 2189}}}, // 2188 rebalance
-	{Rule: 119, Edges: []Edge{{Kind: Step, Target: 239}}},                              // 2189 rebalance
-	{Rule: 120, Edges: []Edge{{Kind: Accept, Target: 2191, Set: 203}}},                 // 2190 relocate
-	{Rule: 120, Edges: []Edge{{Kind: Call, Target: 2192, Callee: 121}}},                // 2191 relocate
-	{Rule: 120, Edges: []Edge{{Kind: Step, Target: 241}}},                              // 2192 relocate
-	{Rule: 121, Edges: []Edge{{Kind: Call, Target: 2200, Callee: 122}}},                // 2193 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Accept, Target: 2195, Set: 30}}},                  // 2194 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Call, Target: 2196, Callee: 122}}},                // 2195 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Accept, Target: 2197, Set: 28}}},                  // 2196 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Call, Target: 2198, Callee: 122}}},                // 2197 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2200}}},                             // 2198 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2193}, {Kind: Step, Target: 2194}}}, // 2199 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2201}}},                             // 2200 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Accept, Target: 2202, Set: 204}}},                 // 2201 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Accept, Target: 2203, Set: 199}}},                 // 2202 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Call, Target: 2204, Callee: 381}}},                // 2203 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Call, Target: 2214, Callee: 123}}},                // 2204 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Accept, Target: 2207, Set: 41}}},                  // 2205 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2205}, {Kind: Step, Target: 2207}}}, // 2206 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2208}}},                             // 2207 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Accept, Target: 2209, Set: 38}}},                  // 2208 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Call, Target: 2210, Callee: 124}}},                // 2209 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Call, Target: 2211, Callee: 123}}},                // 2210 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2213}}},                             // 2211 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2206}}},                             // 2212 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2216}}},                             // 2213 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2212}, {Kind: Step, Target: 2215}}}, // 2214 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 243}}},                              // 2215 relocation
-	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2214}}},                             // 2216 relocation
-	{Rule: 122, Edges: []Edge{{Kind: Call, Target: 2222, Callee: 124}}},                // 2217 members
-	{Rule: 122, Edges: []Edge{{Kind: Accept, Target: 2219, Set: 41}}},                  // 2218 members
-	{Rule: 122, Edges: []Edge{{Kind: Call, Target: 2221, Callee: 124}}},                // 2219 members
-	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 2218}}},                             // 2220 members
-	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 2224}}},                             // 2221 members
-	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 2220}, {Kind: Step, Target: 2223}}}, // 2222 members
-	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 245}}},                              // 2223 members
-	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 2222}}},                             // 2224 members
-	{Rule: 123, Edges: []Edge{{Kind: Accept, Target: 2226, Set: 205}}},                 // 2225 preferences
-	{Rule: 123, Edges: []Edge{{Kind: Accept, Target: 2227, Set: 206}}},                 // 2226 preferences
-	{Rule: 123, Edges: []Edge{{Kind: Step, Target: 247}}},                              // 2227 preferences
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2229, Set: 173}}},                 // 2228 member
-	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 362}}},                // 2229 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2231, Set: 178}}},                 // 2230 member
-	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 363}}},                // 2231 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2233, Set: 181}}},                 // 2232 member
-	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 371}}},                // 2233 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2235, Set: 174}}},                 // 2234 member
-	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 364}}},                // 2235 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2237, Set: 175}}},                 // 2236 member
-	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 365}}},                // 2237 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2239, Set: 180}}},                 // 2238 member
-	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 368}}},                // 2239 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2241, Set: 179}}},                 // 2240 member
-	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 366}}},                // 2241 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2243, Set: 176}}},                 // 2242 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2244, Set: 103}}},                 // 2243 member
-	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 367}}},                // 2244 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2246, Set: 101}}},                 // 2245 member
-	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 369}}},                // 2246 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2248, Set: 102}}},                 // 2247 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2249, Set: 103}}},                 // 2248 member
-	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 370}}},                // 2249 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2251, Set: 177}}},                 // 2250 member
-	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 372}}},                // 2251 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2253, Set: 104}}},                 // 2252 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2254, Set: 105}}},                 // 2253 member
-	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 374}}},                // 2254 member
-	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2256, Set: 132}}},                 // 2255 member
-	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2258, Callee: 361}}},                // 2256 member
-	{Rule: 124, Edges: []Edge{{Kind: Step, Target: 2228}, {Kind: Step, Target: 2230}, {Kind: Step, Target: 2232}, {Kind: Step, Target: 2234}, {Kind: Step, Target: 2236}, {Kind: Step, Target: 2238}, {Kind: Step, Target: 2240}, {Kind: Step, Target: 2242}, {Kind: Step, Target: 2245}, {Kind: Step, Target: 2247}, {Kind: Step, Target: 2250}, {Kind: Step, Target: 2252}, {Kind: Step, Target: 2255}}}, // 2257 member
-	{Rule: 124, Edges: []Edge{{Kind: Step, Target: 249}}},                                                                                      // 2258 member
-	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2260, Set: 207}}},                                                                         // 2259 useDomain
-	{Rule: 125, Edges: []Edge{{Kind: Call, Target: 2261, Callee: 377}}},                                                                        // 2260 useDomain
-	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 251}}},                                                                                      // 2261 useDomain
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2263, Set: 208}}},                                                                         // 2262 listDomains
-	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2264, Set: 209}}},                                                                         // 2263 listDomains
-	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 253}}},                                                                                      // 2264 listDomains
-	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2266, Set: 210}}},                                                                         // 2265 begin
-	{Rule: 127, Edges: []Edge{{Kind: Step, Target: 255}}},                                                                                      // 2266 begin
-	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2268, Set: 211}}},                                                                         // 2267 commit
-	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 257}}},                                                                                      // 2268 commit
-	{Rule: 129, Edges: []Edge{{Kind: Accept, Target: 2270, Set: 212}}},                                                                         // 2269 revert
-	{Rule: 129, Edges: []Edge{{Kind: Step, Target: 259}}},                                                                                      // 2270 revert
-	{Rule: 130, Edges: []Edge{{Kind: Accept, Target: 2272, Set: 213}}},                                                                         // 2271 attachTransaction
-	{Rule: 130, Edges: []Edge{{Kind: Accept, Target: 2273, Set: 195}}},                                                                         // 2272 attachTransaction
-	{Rule: 130, Edges: []Edge{{Kind: Accept, Target: 2274, Set: 20}}},                                                                          // 2273 attachTransaction
-	{Rule: 130, Edges: []Edge{{Kind: Step, Target: 261}}},                                                                                      // 2274 attachTransaction
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2281, Set: 192}}},                                                                         // 2275 backup
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2282, Set: 33}}},                                                                          // 2276 backup
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2279, Set: 4}}},                                                                           // 2277 backup
-	{Rule: 131, Edges: []Edge{{Kind: Call, Target: 2280, Callee: 377}}},                                                                        // 2278 backup
-	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2278}, {Kind: Step, Target: 2280}}},                                                         // 2279 backup
-	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2282}}},                                                                                     // 2280 backup
-	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2276}, {Kind: Step, Target: 2277}}},                                                         // 2281 backup
-	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2283}}},                                                                                     // 2282 backup
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2284, Set: 28}}},                                                                          // 2283 backup
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2287, Set: 20}}},                                                                          // 2284 backup
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2286, Set: 77}}},                                                                          // 2285 backup
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2288, Set: 214}}},                                                                         // 2286 backup
-	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2285}, {Kind: Step, Target: 2288}}},                                                         // 2287 backup
-	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2295}}},                                                                                     // 2288 backup
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2290, Set: 77}}},                                                                          // 2289 backup
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2296, Set: 135}}},                                                                         // 2290 backup
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2292, Set: 77}}},                                                                          // 2291 backup
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2296, Set: 215}}},                                                                         // 2292 backup
-	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2294, Set: 118}}},                                                                         // 2293 backup
-	{Rule: 131, Edges: []Edge{{Kind: Call, Target: 2296, Callee: 160}}},                                                                        // 2294 backup
-	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2289}, {Kind: Step, Target: 2291}, {Kind: Step, Target: 2293}, {Kind: Step, Target: 2296}}}, // 2295 backup
-	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 263}}},                                                                                      // 2296 backup
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2298, Set: 216}}},                                                                         // 2297 restore
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2299, Set: 33}}},                                                                          // 2298 restore
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2300, Set: 30}}},                                                                          // 2299 restore
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2302, Set: 20}}},                                                                          // 2300 restore
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2303, Set: 217}}},                                                                         // 2301 restore
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2301}, {Kind: Step, Target: 2303}}},                                                         // 2302 restore
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2308}}},                                                                                     // 2303 restore
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2305, Set: 32}}},                                                                          // 2304 restore
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2306, Set: 218}}},                                                                         // 2305 restore
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2307, Set: 25}}},                                                                          // 2306 restore
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2309, Set: 219}}},                                                                         // 2307 restore
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2304}, {Kind: Step, Target: 2309}}},                                                         // 2308 restore
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2310}}},                                                                                     // 2309 restore
-	{Rule: 132, Edges: []Edge{{Kind: Call, Target: 2326, Callee: 133}}},                                                                        // 2310 restore
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2312, Set: 216}}},                                                                         // 2311 restore
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2313, Set: 4}}},                                                                           // 2312 restore
-	{Rule: 132, Edges: []Edge{{Kind: Call, Target: 2316, Callee: 346}}},                                                                        // 2313 restore
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2315, Set: 88}}},                                                                          // 2314 restore
-	{Rule: 132, Edges: []Edge{{Kind: Call, Target: 2317, Callee: 346}}},                                                                        // 2315 restore
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2314}, {Kind: Step, Target: 2317}}},                                                         // 2316 restore
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2318}}},                                                                                     // 2317 restore
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2319, Set: 30}}},                                                                          // 2318 restore
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2321, Set: 20}}},                                                                          // 2319 restore
-	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2322, Set: 217}}},                                                                         // 2320 restore
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2320}, {Kind: Step, Target: 2322}}},                                                         // 2321 restore
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2323}}},                                                                                     // 2322 restore
-	{Rule: 132, Edges: []Edge{{Kind: Call, Target: 2324, Callee: 133}}},                                                                        // 2323 restore
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2326}}},                                                                                     // 2324 restore
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2297}, {Kind: Step, Target: 2311}}},                                                         // 2325 restore
-	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 265}}},                                                                                      // 2326 restore
-	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2328, Set: 220}}},                                                                         // 2327 restoreOptions
-	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2330, Set: 221}}},                                                                         // 2328 restoreOptions
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2327}, {Kind: Step, Target: 2330}}},                                                         // 2329 restoreOptions
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2336}}},                                                                                     // 2330 restoreOptions
-	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2332, Set: 77}}},                                                                          // 2331 restoreOptions
-	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2337, Set: 135}}},                                                                         // 2332 restoreOptions
-	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2334, Set: 77}}},                                                                          // 2333 restoreOptions
-	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2335, Set: 222}}},                                                                         // 2334 restoreOptions
-	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2337, Set: 223}}},                                                                         // 2335 restoreOptions
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2331}, {Kind: Step, Target: 2333}, {Kind: Step, Target: 2337}}},                             // 2336 restoreOptions
-	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 267}}},                                                                                      // 2337 restoreOptions
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2339}}},                                                                                     // 2338 expr
-	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2340, Callee: 135}}},                                                                        // 2339 expr
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2351}}},                                                                                     // 2340 expr
-	{Rule: 134, Edges: []Edge{{Kind: Loop, Target: 2342}}},                                                                                     // 2341 expr
-	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2343, Set: 224}}},                                                                         // 2342 expr
-	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2350, Callee: 134, Tight: true}}},                                                           // 2343 expr
-	{Rule: 134, Edges: []Edge{{Kind: Loop, Target: 2345}}},                                                                                     // 2344 expr
-	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2346, Set: 225}}},                                                                         // 2345 expr
-	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2350, Callee: 134, Tight: true}}},                                                           // 2346 expr
-	{Rule: 134, Edges: []Edge{{Kind: Loop, Target: 2348}}},                                                                                     // 2347 expr
-	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2350, Callee: 136}}},                                                                        // 2348 expr
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2341}, {Kind: Step, Target: 2344}, {Kind: Step, Target: 2347}}},                             // 2349 expr
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2353}}},                                                                                     // 2350 expr
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2349}, {Kind: Step, Target: 2352}}},                                                         // 2351 expr
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 269}}},                                                                                      // 2352 expr
-	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2351}}},                                                                                     // 2353 expr
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2355}}},                                                                                     // 2354 term
-	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2359, Callee: 137}}},                                                                        // 2355 term
-	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2357, Set: 226}}},                                                                         // 2356 term
-	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2359, Callee: 135, Tight: true}}},                                                           // 2357 term
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2354}, {Kind: Step, Target: 2356}}},                                                         // 2358 term
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2371}}},                                                                                     // 2359 term
-	{Rule: 135, Edges: []Edge{{Kind: Loop, Target: 2361}}},                                                                                     // 2360 term
-	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2362, Set: 227}}},                                                                         // 2361 term
-	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2370, Callee: 135, Tight: true}}},                                                           // 2362 term
-	{Rule: 135, Edges: []Edge{{Kind: Loop, Target: 2364}}},                                                                                     // 2363 term
-	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2365, Set: 228}}},                                                                         // 2364 term
-	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2370, Callee: 135, Tight: true}}},                                                           // 2365 term
-	{Rule: 135, Edges: []Edge{{Kind: Loop, Target: 2367}}},                                                                                     // 2366 term
-	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2368, Set: 88}}},                                                                          // 2367 term
-	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2370, Callee: 153}}},                                                                        // 2368 term
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2360}, {Kind: Step, Target: 2363}, {Kind: Step, Target: 2366}}},                             // 2369 term
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2373}}},                                                                                     // 2370 term
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2369}, {Kind: Step, Target: 2372}}},                                                         // 2371 term
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 271}}},                                                                                      // 2372 term
-	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2371}}},                                                                                     // 2373 term
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2375, Set: 229}}},                                                                         // 2374 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2427, Callee: 135}}},                                                                        // 2375 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2378, Set: 230}}},                                                                         // 2376 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2379, Set: 231}}},                                                                         // 2377 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2377}, {Kind: Step, Target: 2379}}},                                                         // 2378 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2380}}},                                                                                     // 2379 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2381, Set: 232}}},                                                                         // 2380 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2382, Set: 30}}},                                                                          // 2381 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2427, Callee: 135}}},                                                                        // 2382 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2385, Set: 231}}},                                                                         // 2383 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2383}, {Kind: Step, Target: 2385}}},                                                         // 2384 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2386}}},                                                                                     // 2385 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2387, Set: 233}}},                                                                         // 2386 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2427, Callee: 135}}},                                                                        // 2387 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2390, Set: 231}}},                                                                         // 2388 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2388}, {Kind: Step, Target: 2390}}},                                                         // 2389 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2391}}},                                                                                     // 2390 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2392, Set: 234}}},                                                                         // 2391 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2393, Callee: 135}}},                                                                        // 2392 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2394, Set: 224}}},                                                                         // 2393 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2395, Callee: 135}}},                                                                        // 2394 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2427}}},                                                                                     // 2395 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2398, Set: 230}}},                                                                         // 2396 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2399, Set: 231}}},                                                                         // 2397 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2397}, {Kind: Step, Target: 2399}}},                                                         // 2398 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2400}}},                                                                                     // 2399 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2403, Set: 235}}},                                                                         // 2400 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2402, Set: 88}}},                                                                          // 2401 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2404, Callee: 153}}},                                                                        // 2402 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2401}, {Kind: Step, Target: 2404}}},                                                         // 2403 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2427}}},                                                                                     // 2404 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2407, Set: 231}}},                                                                         // 2405 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2405}, {Kind: Step, Target: 2407}}},                                                         // 2406 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2408}}},                                                                                     // 2407 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2409, Set: 37}}},                                                                          // 2408 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2410, Set: 40}}},                                                                          // 2409 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2415, Callee: 134}}},                                                                        // 2410 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2412, Set: 41}}},                                                                          // 2411 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2414, Callee: 134}}},                                                                        // 2412 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2411}}},                                                                                     // 2413 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2417}}},                                                                                     // 2414 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2413}, {Kind: Step, Target: 2416}}},                                                         // 2415 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2419}}},                                                                                     // 2416 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2415}}},                                                                                     // 2417 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2420, Set: 41}}},                                                                          // 2418 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2418}, {Kind: Step, Target: 2420}}},                                                         // 2419 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2421}}},                                                                                     // 2420 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2424, Set: 42}}},                                                                          // 2421 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2423, Set: 88}}},                                                                          // 2422 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2425, Callee: 153}}},                                                                        // 2423 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2422}, {Kind: Step, Target: 2425}}},                                                         // 2424 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2427}}},                                                                                     // 2425 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2374}, {Kind: Step, Target: 2376}, {Kind: Step, Target: 2384}, {Kind: Step, Target: 2389}, {Kind: Step, Target: 2396}, {Kind: Step, Target: 2406}}}, // 2426 comparison
-	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 273}}},               // 2427 comparison
-	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2440, Callee: 138}}}, // 2428 primary
-	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2440, Callee: 139}}}, // 2429 primary
-	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2440, Callee: 140}}}, // 2430 primary
-	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2440, Callee: 144}}}, // 2431 primary
-	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2440, Callee: 145}}}, // 2432 primary
-	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2440, Callee: 146}}}, // 2433 primary
-	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2440, Callee: 149}}}, // 2434 primary
-	{Rule: 137, Edges: []Edge{{Kind: Accept, Target: 2436, Set: 40}}},   // 2435 primary
-	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2437, Callee: 134}}}, // 2436 primary
-	{Rule: 137, Edges: []Edge{{Kind: Accept, Target: 2438, Set: 42}}},   // 2437 primary
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2440}}},              // 2438 primary
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2428}, {Kind: Step, Target: 2429}, {Kind: Step, Target: 2430}, {Kind: Step, Target: 2431}, {Kind: Step, Target: 2432}, {Kind: Step, Target: 2433}, {Kind: Step, Target: 2434}, {Kind: Step, Target: 2435}}}, // 2439 primary
-	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 275}}},                                                          // 2440 primary
-	{Rule: 138, Edges: []Edge{{Kind: Accept, Target: 2442, Set: 236}}},                                             // 2441 literal
-	{Rule: 138, Edges: []Edge{{Kind: Step, Target: 277}}},                                                          // 2442 literal
-	{Rule: 139, Edges: []Edge{{Kind: Accept, Target: 2444, Set: 162}}},                                             // 2443 udfCall
-	{Rule: 139, Edges: []Edge{{Kind: Accept, Target: 2445, Set: 237}}},                                             // 2444 udfCall
-	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2446, Callee: 344}}},                                            // 2445 udfCall
-	{Rule: 139, Edges: []Edge{{Kind: Accept, Target: 2447, Set: 40}}},                                              // 2446 udfCall
-	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2448, Callee: 143}}},                                            // 2447 udfCall
-	{Rule: 139, Edges: []Edge{{Kind: Accept, Target: 2449, Set: 42}}},                                              // 2448 udfCall
-	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 279}}},                                                          // 2449 udfCall
-	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2451, Callee: 142}}},                                            // 2450 call
-	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2460, Set: 40}}},                                              // 2451 call
-	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2461, Set: 238}}},                                             // 2452 call
-	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2456, Callee: 143}}},                                            // 2453 call
-	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2455, Set: 88}}},                                              // 2454 call
-	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2457, Callee: 141}}},                                            // 2455 call
-	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2454}, {Kind: Step, Target: 2457}}},                             // 2456 call
-	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2461}}},                                                         // 2457 call
-	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2459, Set: 232}}},                                             // 2458 call
-	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2461, Callee: 134}}},                                            // 2459 call
-	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2452}, {Kind: Step, Target: 2453}, {Kind: Step, Target: 2458}}}, // 2460 call
-	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2462}}},                                                         // 2461 call
-	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2463, Set: 42}}},                                              // 2462 call
-	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 281}}},                                                          // 2463 call
-	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2482, Set: 67}}},                                              // 2464 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2466, Set: 45}}},                                              // 2465 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2467, Set: 46}}},                                              // 2466 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Call, Target: 2470, Callee: 32}}},                                             // 2467 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2469, Set: 41}}},                                              // 2468 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Call, Target: 2471, Callee: 34}}},                                             // 2469 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2468}}},                                                         // 2470 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2472}}},                                                         // 2471 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2470}, {Kind: Step, Target: 2473}}},                             // 2472 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2474}}},                                                         // 2473 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2475, Set: 47}}},                                              // 2474 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2482}}},                                                         // 2475 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2477, Set: 48}}},                                              // 2476 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2478, Set: 46}}},                                              // 2477 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Call, Target: 2479, Callee: 32}}},                                             // 2478 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2480, Set: 47}}},                                              // 2479 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2482}}},                                                         // 2480 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2464}, {Kind: Step, Target: 2465}, {Kind: Step, Target: 2476}}}, // 2481 nestedType
-	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 283}}},                                                          // 2482 nestedType
-	{Rule: 142, Edges: []Edge{{Kind: Call, Target: 2484, Callee: 344}}},                                            // 2483 functionName
-	{Rule: 142, Edges: []Edge{{Kind: Step, Target: 285}}},                                                          // 2484 functionName
-	{Rule: 143, Edges: []Edge{{Kind: Call, Target: 2490, Callee: 134}}},                                            // 2485 arguments
-	{Rule: 143, Edges: []Edge{{Kind: Accept, Target: 2487, Set: 41}}},                                              // 2486 arguments
-	{Rule: 143, Edges: []Edge{{Kind: Call, Target: 2489, Callee: 134}}},                                            // 2487 arguments
-	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2486}}},                                                         // 2488 arguments
-	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2492}}},                                                         // 2489 arguments
-	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2488}, {Kind: Step, Target: 2491}}},                             // 2490 arguments
-	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2494}}},                                                         // 2491 arguments
-	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2490}}},                                                         // 2492 arguments
-	{Rule: 143, Edges: []Edge{{Kind: Accept, Target: 2495, Set: 41}}},                                              // 2493 arguments
-	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2493}, {Kind: Step, Target: 2495}}},                             // 2494 arguments
-	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2497}}},                                                         // 2495 arguments
-	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2485}, {Kind: Step, Target: 2497}}},                             // 2496 arguments
-	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 287}}},                                                          // 2497 arguments
-	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2499, Set: 239}}},                                             // 2498 array
-	{Rule: 144, Edges: []Edge{{Kind: Call, Target: 2504, Callee: 134}}},                                            // 2499 array
-	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2501, Set: 41}}},                                              // 2500 array
-	{Rule: 144, Edges: []Edge{{Kind: Call, Target: 2503, Callee: 134}}},                                            // 2501 array
-	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2500}}},                                                         // 2502 array
-	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2506}}},                                                         // 2503 array
-	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2502}, {Kind: Step, Target: 2505}}},                             // 2504 array
-	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2508}}},                                                         // 2505 array
-	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2504}}},                                                         // 2506 array
-	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2509, Set: 41}}},                                              // 2507 array
-	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2507}, {Kind: Step, Target: 2509}}},                             // 2508 array
-	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2510}}},                                                         // 2509 array
-	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2511, Set: 240}}},                                             // 2510 array
-	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 289}}},                                                          // 2511 array
-	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2513, Set: 241}}},                                             // 2512 ifExpr
-	{Rule: 145, Edges: []Edge{{Kind: Call, Target: 2514, Callee: 134}}},                                            // 2513 ifExpr
-	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2515, Set: 242}}},                                             // 2514 ifExpr
-	{Rule: 145, Edges: []Edge{{Kind: Call, Target: 2516, Callee: 134}}},                                            // 2515 ifExpr
-	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2517, Set: 243}}},                                             // 2516 ifExpr
-	{Rule: 145, Edges: []Edge{{Kind: Call, Target: 2518, Callee: 134}}},                                            // 2517 ifExpr
-	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2519, Set: 244}}},                                             // 2518 ifExpr
-	{Rule: 145, Edges: []Edge{{Kind: Step, Target: 291}}},                                                          // 2519 ifExpr
-	{Rule: 146, Edges: []Edge{{Kind: Accept, Target: 2522, Set: 245}}},                                             // 2520 caseExpr
-	{Rule: 146, Edges: []Edge{{Kind: Call, Target: 2523, Callee: 147}}},                                            // 2521 caseExpr
-	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2521}, {Kind: Step, Target: 2523}}},                             // 2522 caseExpr
-	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2525}}},                                                         // 2523 caseExpr
-	{Rule: 146, Edges: []Edge{{Kind: Call, Target: 2526, Callee: 148}}},                                            // 2524 caseExpr
-	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2524}}},                                                         // 2525 caseExpr
-	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2527}}},                                                         // 2526 caseExpr
-	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2525}, {Kind: Step, Target: 2528}}},                             // 2527 caseExpr
-	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2531}}},                                                         // 2528 caseExpr
-	{Rule: 146, Edges: []Edge{{Kind: Accept, Target: 2530, Set: 243}}},                                             // 2529 caseExpr
-	{Rule: 146, Edges: []Edge{{Kind: Call, Target: 2532, Callee: 134}}},                                            // 2530 caseExpr
-	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2529}, {Kind: Step, Target: 2532}}},                             // 2531 caseExpr
-	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2533}}},                                                         // 2532 caseExpr
-	{Rule: 146, Edges: []Edge{{Kind: Accept, Target: 2534, Set: 244}}},                                             // 2533 caseExpr
-	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 293}}},                                                          // 2534 caseExpr
-	{Rule: 147, Edges: []Edge{{Kind: Call, Target: 2536, Callee: 134}}},                                            // 2535 caseOperand
-	{Rule: 147, Edges: []Edge{{Kind: Step, Target: 295}}},                                                          // 2536 caseOperand
-	{Rule: 148, Edges: []Edge{{Kind: Accept, Target: 2538, Set: 246}}},                                             // 2537 whenArm
-	{Rule: 148, Edges: []Edge{{Kind: Call, Target: 2539, Callee: 134}}},                                            // 2538 whenArm
-	{Rule: 148, Edges: []Edge{{Kind: Accept, Target: 2540, Set: 242}}},                                             // 2539 whenArm
-	{Rule: 148, Edges: []Edge{{Kind: Call, Target: 2541, Callee: 134}}},                                            // 2540 whenArm
-	{Rule: 148, Edges: []Edge{{Kind: Step, Target: 297}}},                                                          // 2541 whenArm
-	{Rule: 149, Edges: []Edge{{Kind: Call, Target: 2549, Callee: 151}}},                                            // 2542 fieldRef
-	{Rule: 149, Edges: []Edge{{Kind: Call, Target: 2544, Callee: 152}}},                                            // 2543 fieldRef
-	{Rule: 149, Edges: []Edge{{Kind: Accept, Target: 2545, Set: 247}}},                                             // 2544 fieldRef
-	{Rule: 149, Edges: []Edge{{Kind: Call, Target: 2546, Callee: 151}}},                                            // 2545 fieldRef
-	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 2549}}},                                                         // 2546 fieldRef
-	{Rule: 149, Edges: []Edge{{Kind: Call, Target: 2549, Callee: 150}}},                                            // 2547 fieldRef
-	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 2542}, {Kind: Step, Target: 2543}, {Kind: Step, Target: 2547}}}, // 2548 fieldRef
-	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 299}}},                                                          // 2549 fieldRef
-	{Rule: 150, Edges: []Edge{{Kind: Accept, Target: 2551, Set: 248}}},                                             // 2550 stateRef
-	{Rule: 150, Edges: []Edge{{Kind: Accept, Target: 2552, Set: 247}}},                                             // 2551 stateRef
-	{Rule: 150, Edges: []Edge{{Kind: Call, Target: 2553, Callee: 344}}},                                            // 2552 stateRef
-	{Rule: 150, Edges: []Edge{{Kind: Accept, Target: 2554, Set: 247}}},                                             // 2553 stateRef
-	{Rule: 150, Edges: []Edge{{Kind: Call, Target: 2555, Callee: 151}}},                                            // 2554 stateRef
-	{Rule: 150, Edges: []Edge{{Kind: Step, Target: 301}}},                                                          // 2555 stateRef
-	{Rule: 151, Edges: []Edge{{Kind: Call, Target: 2557, Callee: 344}}},                                            // 2556 fieldName
-	{Rule: 151, Edges: []Edge{{Kind: Step, Target: 303}}},                                                          // 2557 fieldName
-	{Rule: 152, Edges: []Edge{{Kind: Accept, Target: 2559, Set: 249}}},                                             // 2558 scope
-	{Rule: 152, Edges: []Edge{{Kind: Step, Target: 305}}},                                                          // 2559 scope
-	{Rule: 153, Edges: []Edge{{Kind: Accept, Target: 2561, Set: 250}}},                                             // 2560 castType
-	{Rule: 153, Edges: []Edge{{Kind: Step, Target: 307}}},                                                          // 2561 castType
-	{Rule: 154, Edges: []Edge{{Kind: Accept, Target: 2563, Set: 241}}},                                             // 2562 ifNotExists
-	{Rule: 154, Edges: []Edge{{Kind: Accept, Target: 2564, Set: 231}}},                                             // 2563 ifNotExists
-	{Rule: 154, Edges: []Edge{{Kind: Accept, Target: 2565, Set: 251}}},                                             // 2564 ifNotExists
-	{Rule: 154, Edges: []Edge{{Kind: Step, Target: 309}}},                                                          // 2565 ifNotExists
-	{Rule: 155, Edges: []Edge{{Kind: Accept, Target: 2567, Set: 241}}},                                             // 2566 ifExists
-	{Rule: 155, Edges: []Edge{{Kind: Accept, Target: 2568, Set: 251}}},                                             // 2567 ifExists
-	{Rule: 155, Edges: []Edge{{Kind: Step, Target: 311}}},                                                          // 2568 ifExists
-	{Rule: 156, Edges: []Edge{{Kind: Accept, Target: 2570, Set: 225}}},                                             // 2569 orReplace
-	{Rule: 156, Edges: []Edge{{Kind: Accept, Target: 2571, Set: 252}}},                                             // 2570 orReplace
-	{Rule: 156, Edges: []Edge{{Kind: Step, Target: 313}}},                                                          // 2571 orReplace
-	{Rule: 157, Edges: []Edge{{Kind: Accept, Target: 2573, Set: 253}}},                                             // 2572 attachment
-	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 315}}},                                                          // 2573 attachment
-	{Rule: 158, Edges: []Edge{{Kind: Accept, Target: 2575, Set: 23}}},                                              // 2574 count
-	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 317}}},                                                          // 2575 count
-	{Rule: 159, Edges: []Edge{{Kind: Accept, Target: 2577, Set: 23}}},                                              // 2576 unsigned
-	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 319}}},                                                          // 2577 unsigned
-	{Rule: 160, Edges: []Edge{{Kind: Accept, Target: 2579, Set: 23}}},                                              // 2578 duration
-	{Rule: 160, Edges: []Edge{{Kind: Call, Target: 2580, Callee: 161}}},                                            // 2579 duration
-	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 321}}},                                                          // 2580 duration
-	{Rule: 161, Edges: []Edge{{Kind: Accept, Target: 2582, Set: 254}}},                                             // 2581 durationUnit
-	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 323}}},                                                          // 2582 durationUnit
-	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2584, Set: 23}}},                                              // 2583 byteSize
-	{Rule: 162, Edges: []Edge{{Kind: Call, Target: 2585, Callee: 163}}},                                            // 2584 byteSize
-	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 325}}},                                                          // 2585 byteSize
-	{Rule: 163, Edges: []Edge{{Kind: Accept, Target: 2587, Set: 255}}},                                             // 2586 byteUnit
-	{Rule: 163, Edges: []Edge{{Kind: Step, Target: 327}}},                                                          // 2587 byteUnit
-	{Rule: 164, Edges: []Edge{{Kind: Call, Target: 2591, Callee: 341}}},                                            // 2588 externalName
-	{Rule: 164, Edges: []Edge{{Kind: Accept, Target: 2591, Set: 20}}},                                              // 2589 externalName
-	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2588}, {Kind: Step, Target: 2589}}},                             // 2590 externalName
-	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 329}}},                                                          // 2591 externalName
-	{Rule: 165, Edges: []Edge{{Kind: Accept, Target: 2593, Set: 256}}},                                             // 2592 literalValue
-	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 331}}},                                                          // 2593 literalValue
-	{Rule: 166, Edges: []Edge{{Kind: Accept, Target: 2595, Set: 94}}},                                              // 2594 resourceBinding
-	{Rule: 166, Edges: []Edge{{Kind: Call, Target: 2597, Callee: 355}}},                                            // 2595 resourceBinding
-	{Rule: 166, Edges: []Edge{{Kind: Call, Target: 2598, Callee: 167}}},                                            // 2596 resourceBinding
-	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 2596}, {Kind: Step, Target: 2598}}},                             // 2597 resourceBinding
-	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 333}}},                                                          // 2598 resourceBinding
-	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2602, Set: 96}}},                                              // 2599 versionSelector
-	{Rule: 167, Edges: []Edge{{Kind: Call, Target: 2603, Callee: 159}}},                                            // 2600 versionSelector
-	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2603, Set: 257}}},                                             // 2601 versionSelector
-	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 2600}, {Kind: Step, Target: 2601}}},                             // 2602 versionSelector
-	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 335}}},                                                          // 2603 versionSelector
-	{Rule: 168, Edges: []Edge{{Kind: Call, Target: 2609, Callee: 169}}},                                            // 2604 hostName
-	{Rule: 168, Edges: []Edge{{Kind: Accept, Target: 2606, Set: 247}}},                                             // 2605 hostName
-	{Rule: 168, Edges: []Edge{{Kind: Call, Target: 2608, Callee: 169}}},                                            // 2606 hostName
-	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2605}}},                                                         // 2607 hostName
-	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2611}}},                                                         // 2608 hostName
-	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2607}, {Kind: Step, Target: 2610}}},                             // 2609 hostName
-	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2615}}},                                                         // 2610 hostName
-	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2609}}},                                                         // 2611 hostName
-	{Rule: 168, Edges: []Edge{{Kind: Accept, Target: 2615, Set: 20}}},                                              // 2612 hostName
-	{Rule: 168, Edges: []Edge{{Kind: Accept, Target: 2615, Set: 238}}},                                             // 2613 hostName
-	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2604}, {Kind: Step, Target: 2612}, {Kind: Step, Target: 2613}}}, // 2614 hostName
-	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 337}}},                                                          // 2615 hostName
-	{Rule: 169, Edges: []Edge{{Kind: Call, Target: 2621, Callee: 170}}},                                            // 2616 hostLabel
-	{Rule: 169, Edges: []Edge{{Kind: Accept, Target: 2618, Set: 258}}},                                             // 2617 hostLabel
-	{Rule: 169, Edges: []Edge{{Kind: Call, Target: 2620, Callee: 170}}},                                            // 2618 hostLabel
-	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2617}}},                                                         // 2619 hostLabel
-	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2623}}},                                                         // 2620 hostLabel
-	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2619}, {Kind: Step, Target: 2622}}},                             // 2621 hostLabel
-	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 339}}},                                                          // 2622 hostLabel
-	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2621}}},                                                         // 2623 hostLabel
-	{Rule: 170, Edges: []Edge{{Kind: Call, Target: 2634, Callee: 341}}},                                            // 2624 hostAtom
-	{Rule: 170, Edges: []Edge{{Kind: Accept, Target: 2627, Set: 23}}},                                              // 2625 hostAtom
-	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2625}}},                                                         // 2626 hostAtom
-	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2628}}},                                                         // 2627 hostAtom
-	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2626}, {Kind: Step, Target: 2629}}},                             // 2628 hostAtom
-	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2631}}},                                                         // 2629 hostAtom
-	{Rule: 170, Edges: []Edge{{Kind: Call, Target: 2632, Callee: 341}}},                                            // 2630 hostAtom
-	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2630}, {Kind: Step, Target: 2632}}},                             // 2631 hostAtom
-	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2634}}},                                                         // 2632 hostAtom
-	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2624}, {Kind: Step, Target: 2626}}},                             // 2633 hostAtom
-	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 341}}},                                                          // 2634 hostAtom
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2636, Set: 259}}},                                             // 2635 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2648, Set: 260}}},                                             // 2636 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Call, Target: 2642, Callee: 172}}},                                            // 2637 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2639, Set: 41}}},                                              // 2638 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Call, Target: 2641, Callee: 172}}},                                            // 2639 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2638}}},                                                         // 2640 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2644}}},                                                         // 2641 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2640}, {Kind: Step, Target: 2643}}},                             // 2642 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2646}}},                                                         // 2643 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2642}}},                                                         // 2644 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2647, Set: 41}}},                                              // 2645 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2645}, {Kind: Step, Target: 2647}}},                             // 2646 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2649}}},                                                         // 2647 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2637}, {Kind: Step, Target: 2649}}},                             // 2648 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2650}}},                                                         // 2649 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2651, Set: 261}}},                                             // 2650 configBlock
-	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 343}}},                                                          // 2651 configBlock
-	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2653, Set: 20}}},                                              // 2652 configEntry
-	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2654, Set: 194}}},                                             // 2653 configEntry
-	{Rule: 172, Edges: []Edge{{Kind: Call, Target: 2655, Callee: 173}}},                                            // 2654 configEntry
-	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 345}}},                                                          // 2655 configEntry
-	{Rule: 173, Edges: []Edge{{Kind: Accept, Target: 2660, Set: 20}}},                                              // 2656 configValue
-	{Rule: 173, Edges: []Edge{{Kind: Accept, Target: 2660, Set: 23}}},                                              // 2657 configValue
-	{Rule: 173, Edges: []Edge{{Kind: Call, Target: 2660, Callee: 341}}},                                            // 2658 configValue
-	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2656}, {Kind: Step, Target: 2657}, {Kind: Step, Target: 2658}}}, // 2659 configValue
-	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 347}}},                                                          // 2660 configValue
-	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2666, Callee: 175}}},                                            // 2661 inputs
-	{Rule: 174, Edges: []Edge{{Kind: Accept, Target: 2663, Set: 41}}},                                              // 2662 inputs
-	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2665, Callee: 175}}},                                            // 2663 inputs
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2662}}},                                                         // 2664 inputs
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2668}}},                                                         // 2665 inputs
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2664}, {Kind: Step, Target: 2667}}},                             // 2666 inputs
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2670}}},                                                         // 2667 inputs
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2666}}},                                                         // 2668 inputs
-	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2671, Callee: 176}}},                                            // 2669 inputs
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2669}, {Kind: Step, Target: 2671}}},                             // 2670 inputs
-	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 349}}},                                                          // 2671 inputs
-	{Rule: 175, Edges: []Edge{{Kind: Call, Target: 2674, Callee: 361}}},                                            // 2672 input
-	{Rule: 175, Edges: []Edge{{Kind: Call, Target: 2675, Callee: 178}}},                                            // 2673 input
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2673}, {Kind: Step, Target: 2675}}},                             // 2674 input
-	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 351}}},                                                          // 2675 input
-	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2677, Set: 262}}},                                             // 2676 collect
-	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2678, Set: 38}}},                                              // 2677 collect
-	{Rule: 176, Edges: []Edge{{Kind: Call, Target: 2683, Callee: 160}}},                                            // 2678 collect
-	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2680, Set: 85}}},                                              // 2679 collect
-	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2681, Set: 170}}},                                             // 2680 collect
-	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2682, Set: 263}}},                                             // 2681 collect
-	{Rule: 176, Edges: []Edge{{Kind: Call, Target: 2684, Callee: 162}}},                                            // 2682 collect
-	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2679}, {Kind: Step, Target: 2684}}},                             // 2683 collect
-	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 353}}},                                                          // 2684 collect
-	{Rule: 177, Edges: []Edge{{Kind: Accept, Target: 2686, Set: 264}}},                                             // 2685 filter
-	{Rule: 177, Edges: []Edge{{Kind: Call, Target: 2687, Callee: 178}}},                                            // 2686 filter
-	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 355}}},                                                          // 2687 filter
-	{Rule: 178, Edges: []Edge{{Kind: Accept, Target: 2689, Set: 193}}},                                             // 2688 whereClause
-	{Rule: 178, Edges: []Edge{{Kind: Call, Target: 2690, Callee: 134}}},                                            // 2689 whereClause
-	{Rule: 178, Edges: []Edge{{Kind: Step, Target: 357}}},                                                          // 2690 whereClause
-	{Rule: 179, Edges: []Edge{{Kind: Accept, Target: 2692, Set: 265}}},                                             // 2691 branching
-	{Rule: 179, Edges: []Edge{{Kind: Accept, Target: 2693, Set: 137}}},                                             // 2692 branching
-	{Rule: 179, Edges: []Edge{{Kind: Call, Target: 2696, Callee: 360}}},                                            // 2693 branching
-	{Rule: 179, Edges: []Edge{{Kind: Accept, Target: 2696, Set: 266}}},                                             // 2694 branching
-	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2691}, {Kind: Step, Target: 2694}}},                             // 2695 branching
-	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 359}}},                                                          // 2696 branching
-	{Rule: 180, Edges: []Edge{{Kind: Accept, Target: 2698, Set: 72}}},                                              // 2697 stateDependency
-	{Rule: 180, Edges: []Edge{{Kind: Accept, Target: 2699, Set: 134}}},                                             // 2698 stateDependency
-	{Rule: 180, Edges: []Edge{{Kind: Accept, Target: 2700, Set: 135}}},                                             // 2699 stateDependency
-	{Rule: 180, Edges: []Edge{{Kind: Call, Target: 2701, Callee: 361}}},                                            // 2700 stateDependency
-	{Rule: 180, Edges: []Edge{{Kind: Call, Target: 2702, Callee: 181}}},                                            // 2701 stateDependency
-	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 361}}},                                                          // 2702 stateDependency
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2704, Set: 267}}},                                             // 2703 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2721, Set: 268}}},                                             // 2704 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2706, Set: 269}}},                                             // 2705 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2707, Set: 260}}},                                             // 2706 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Call, Target: 2712, Callee: 182}}},                                            // 2707 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2709, Set: 41}}},                                              // 2708 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Call, Target: 2711, Callee: 182}}},                                            // 2709 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2708}}},                                                         // 2710 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2714}}},                                                         // 2711 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2710}, {Kind: Step, Target: 2713}}},                             // 2712 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2716}}},                                                         // 2713 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2712}}},                                                         // 2714 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2717, Set: 41}}},                                              // 2715 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2715}, {Kind: Step, Target: 2717}}},                             // 2716 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2718}}},                                                         // 2717 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2719, Set: 261}}},                                             // 2718 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2721}}},                                                         // 2719 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2703}, {Kind: Step, Target: 2705}}},                             // 2720 statePolicy
-	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 363}}},                                                          // 2721 statePolicy
-	{Rule: 182, Edges: []Edge{{Kind: Call, Target: 2725, Callee: 344}}},                                            // 2722 defaultSet
-	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2725, Set: 20}}},                                              // 2723 defaultSet
-	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 2722}, {Kind: Step, Target: 2723}}},                             // 2724 defaultSet
-	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 2726}}},                                                         // 2725 defaultSet
-	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2727, Set: 194}}},                                             // 2726 defaultSet
-	{Rule: 182, Edges: []Edge{{Kind: Call, Target: 2728, Callee: 134}}},                                            // 2727 defaultSet
-	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 365}}},                                                          // 2728 defaultSet
-	{Rule: 183, Edges: []Edge{{Kind: Call, Target: 2731, Callee: 184}}},                                            // 2729 construction
-	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2729}, {Kind: Step, Target: 2731}}},                             // 2730 construction
-	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2733}}},                                                         // 2731 construction
-	{Rule: 183, Edges: []Edge{{Kind: Call, Target: 2734, Callee: 186}}},                                            // 2732 construction
-	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2732}, {Kind: Step, Target: 2734}}},                             // 2733 construction
-	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2736}}},                                                         // 2734 construction
-	{Rule: 183, Edges: []Edge{{Kind: Call, Target: 2737, Callee: 178}}},                                            // 2735 construction
-	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2735}, {Kind: Step, Target: 2737}}},                             // 2736 construction
-	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2739}}},                                                         // 2737 construction
-	{Rule: 183, Edges: []Edge{{Kind: Call, Target: 2740, Callee: 189}}},                                            // 2738 construction
-	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2738}, {Kind: Step, Target: 2740}}},                             // 2739 construction
-	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 367}}},                                                          // 2740 construction
-	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2762, Set: 270}}},                                             // 2741 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2752, Set: 271}}},                                             // 2742 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2744, Set: 272}}},                                             // 2743 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Call, Target: 2749, Callee: 344}}},                                            // 2744 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2746, Set: 41}}},                                              // 2745 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Call, Target: 2748, Callee: 344}}},                                            // 2746 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2745}}},                                                         // 2747 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2751}}},                                                         // 2748 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2747}, {Kind: Step, Target: 2750}}},                             // 2749 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2753}}},                                                         // 2750 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2749}}},                                                         // 2751 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2743}, {Kind: Step, Target: 2753}}},                             // 2752 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2763}}},                                                         // 2753 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Call, Target: 2759, Callee: 185}}},                                            // 2754 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2756, Set: 41}}},                                              // 2755 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Call, Target: 2758, Callee: 185}}},                                            // 2756 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2755}}},                                                         // 2757 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2761}}},                                                         // 2758 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2757}, {Kind: Step, Target: 2760}}},                             // 2759 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2763}}},                                                         // 2760 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2759}}},                                                         // 2761 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2742}, {Kind: Step, Target: 2754}}},                             // 2762 inherit
-	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 369}}},                                                          // 2763 inherit
-	{Rule: 185, Edges: []Edge{{Kind: Call, Target: 2767, Callee: 344}}},                                            // 2764 inheritItem
-	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2766, Set: 273}}},                                             // 2765 inheritItem
-	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2768, Set: 44}}},                                              // 2766 inheritItem
-	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2765}, {Kind: Step, Target: 2768}}},                             // 2767 inheritItem
-	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 371}}},                                                          // 2768 inheritItem
-	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2770, Set: 16}}},                                              // 2769 setClause
-	{Rule: 186, Edges: []Edge{{Kind: Call, Target: 2775, Callee: 187}}},                                            // 2770 setClause
-	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2772, Set: 41}}},                                              // 2771 setClause
-	{Rule: 186, Edges: []Edge{{Kind: Call, Target: 2774, Callee: 187}}},                                            // 2772 setClause
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2771}}},                                                         // 2773 setClause
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2777}}},                                                         // 2774 setClause
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2773}, {Kind: Step, Target: 2776}}},                             // 2775 setClause
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 373}}},                                                          // 2776 setClause
-	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2775}}},                                                         // 2777 setClause
-	{Rule: 187, Edges: []Edge{{Kind: Call, Target: 2779, Callee: 188}}},                                            // 2778 assignment
-	{Rule: 187, Edges: []Edge{{Kind: Accept, Target: 2780, Set: 194}}},                                             // 2779 assignment
-	{Rule: 187, Edges: []Edge{{Kind: Call, Target: 2781, Callee: 134}}},                                            // 2780 assignment
-	{Rule: 187, Edges: []Edge{{Kind: Step, Target: 375}}},                                                          // 2781 assignment
-	{Rule: 188, Edges: []Edge{{Kind: Call, Target: 2787, Callee: 344}}},                                            // 2782 setTarget
-	{Rule: 188, Edges: []Edge{{Kind: Accept, Target: 2784, Set: 274}}},                                             // 2783 setTarget
-	{Rule: 188, Edges: []Edge{{Kind: Accept, Target: 2785, Set: 247}}},                                             // 2784 setTarget
-	{Rule: 188, Edges: []Edge{{Kind: Call, Target: 2787, Callee: 344}}},                                            // 2785 setTarget
-	{Rule: 188, Edges: []Edge{{Kind: Step, Target: 2782}, {Kind: Step, Target: 2783}}},                             // 2786 setTarget
-	{Rule: 188, Edges: []Edge{{Kind: Step, Target: 377}}},                                                          // 2787 setTarget
-	{Rule: 189, Edges: []Edge{{Kind: Accept, Target: 2789, Set: 275}}},                                             // 2788 invokeClause
-	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2794, Callee: 190}}},                                            // 2789 invokeClause
-	{Rule: 189, Edges: []Edge{{Kind: Accept, Target: 2791, Set: 41}}},                                              // 2790 invokeClause
-	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2793, Callee: 190}}},                                            // 2791 invokeClause
-	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 2790}}},                                                         // 2792 invokeClause
-	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 2796}}},                                                         // 2793 invokeClause
-	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 2792}, {Kind: Step, Target: 2795}}},                             // 2794 invokeClause
-	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 379}}},                                                          // 2795 invokeClause
-	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 2794}}},                                                         // 2796 invokeClause
-	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2798, Callee: 142}}},                                            // 2797 invocation
-	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2799, Set: 40}}},                                              // 2798 invocation
-	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2800, Callee: 143}}},                                            // 2799 invocation
-	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2801, Set: 42}}},                                              // 2800 invocation
-	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 381}}},                                                          // 2801 invocation
-	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2811, Set: 276}}},                                             // 2802 flush
-	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2804, Set: 277}}},                                             // 2803 flush
-	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2805, Callee: 160}}},                                            // 2804 flush
-	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2806, Set: 85}}},                                              // 2805 flush
-	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2807, Set: 170}}},                                             // 2806 flush
-	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2808, Set: 263}}},                                             // 2807 flush
-	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2809, Callee: 162}}},                                            // 2808 flush
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2812}}},                                                         // 2809 flush
-	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2812, Set: 278}}},                                             // 2810 flush
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2803}, {Kind: Step, Target: 2810}}},                             // 2811 flush
-	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 383}}},                                                          // 2812 flush
-	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2814, Set: 279}}},                                             // 2813 retry
-	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2815, Set: 159}}},                                             // 2814 retry
-	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2816, Set: 280}}},                                             // 2815 retry
-	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2817, Callee: 160}}},                                            // 2816 retry
-	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2818, Set: 85}}},                                              // 2817 retry
-	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2819, Callee: 160}}},                                            // 2818 retry
-	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 385}}},                                                          // 2819 retry
-	{Rule: 193, Edges: []Edge{{Kind: Accept, Target: 2821, Set: 281}}},                                             // 2820 ackTimeout
-	{Rule: 193, Edges: []Edge{{Kind: Accept, Target: 2822, Set: 118}}},                                             // 2821 ackTimeout
-	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2823, Callee: 160}}},                                            // 2822 ackTimeout
-	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 387}}},                                                          // 2823 ackTimeout
-	{Rule: 194, Edges: []Edge{{Kind: Accept, Target: 2827, Set: 282}}},                                             // 2824 ackWindow
-	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2827, Callee: 195}}},                                            // 2825 ackWindow
-	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2824}, {Kind: Step, Target: 2825}}},                             // 2826 ackWindow
-	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 389}}},                                                          // 2827 ackWindow
-	{Rule: 195, Edges: []Edge{{Kind: Accept, Target: 2831, Set: 283}}},                                             // 2828 parallel
-	{Rule: 195, Edges: []Edge{{Kind: Accept, Target: 2830, Set: 85}}},                                              // 2829 parallel
-	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2832, Callee: 158}}},                                            // 2830 parallel
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2829}, {Kind: Step, Target: 2832}}},                             // 2831 parallel
-	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 391}}},                                                          // 2832 parallel
-	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2834, Set: 32}}},                                              // 2833 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2835, Set: 73}}},                                              // 2834 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2850, Set: 284}}},                                             // 2835 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2851, Set: 285}}},                                             // 2836 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2851, Set: 286}}},                                             // 2837 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2839, Set: 123}}},                                             // 2838 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2840, Set: 28}}},                                              // 2839 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2841, Callee: 361}}},                                            // 2840 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2842, Set: 16}}},                                              // 2841 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2847, Callee: 197}}},                                            // 2842 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2844, Set: 41}}},                                              // 2843 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2846, Callee: 197}}},                                            // 2844 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2843}}},                                                         // 2845 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2849}}},                                                         // 2846 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2845}, {Kind: Step, Target: 2848}}},                             // 2847 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2851}}},                                                         // 2848 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2847}}},                                                         // 2849 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2836}, {Kind: Step, Target: 2837}, {Kind: Step, Target: 2838}}}, // 2850 messageError
-	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 393}}},                                                          // 2851 messageError
-	{Rule: 197, Edges: []Edge{{Kind: Call, Target: 2853, Callee: 344}}},                                            // 2852 errorSet
-	{Rule: 197, Edges: []Edge{{Kind: Accept, Target: 2854, Set: 194}}},                                             // 2853 errorSet
-	{Rule: 197, Edges: []Edge{{Kind: Call, Target: 2855, Callee: 134}}},                                            // 2854 errorSet
-	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 395}}},                                                          // 2855 errorSet
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2857, Set: 32}}},                                              // 2856 generalError
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2858, Set: 287}}},                                             // 2857 generalError
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2859, Set: 284}}},                                             // 2858 generalError
-	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2860, Set: 288}}},                                             // 2859 generalError
-	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 397}}},                                                          // 2860 generalError
-	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2862, Set: 28}}},                                              // 2861 route
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2865, Callee: 361}}},                                            // 2862 route
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2865, Callee: 200}}},                                            // 2863 route
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2861}, {Kind: Step, Target: 2863}}},                             // 2864 route
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2866}}},                                                         // 2865 route
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2868, Callee: 183}}},                                            // 2866 route
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2869, Callee: 191}}},                                            // 2867 route
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2867}, {Kind: Step, Target: 2869}}},                             // 2868 route
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2871}}},                                                         // 2869 route
-	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2872, Callee: 196}}},                                            // 2870 route
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2870}, {Kind: Step, Target: 2872}}},                             // 2871 route
-	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 399}}},                                                          // 2872 route
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2874, Set: 289}}},                                             // 2873 into
-	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2876, Callee: 347}}},                                            // 2874 into
-	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2877, Set: 134}}},                                             // 2875 into
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2875}, {Kind: Step, Target: 2877}}},                             // 2876 into
-	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 401}}},                                                          // 2877 into
-	{Rule: 201, Edges: []Edge{{Kind: Accept, Target: 2879, Set: 28}}},                                              // 2878 entryRoute
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2882, Callee: 361}}},                                            // 2879 entryRoute
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2882, Callee: 200}}},                                            // 2880 entryRoute
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2878}, {Kind: Step, Target: 2880}}},                             // 2881 entryRoute
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2883}}},                                                         // 2882 entryRoute
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2885, Callee: 183}}},                                            // 2883 entryRoute
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2886, Callee: 202}}},                                            // 2884 entryRoute
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2884}, {Kind: Step, Target: 2886}}},                             // 2885 entryRoute
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2888}}},                                                         // 2886 entryRoute
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2889, Callee: 191}}},                                            // 2887 entryRoute
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2887}, {Kind: Step, Target: 2889}}},                             // 2888 entryRoute
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2891}}},                                                         // 2889 entryRoute
-	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2892, Callee: 196}}},                                            // 2890 entryRoute
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2890}, {Kind: Step, Target: 2892}}},                             // 2891 entryRoute
-	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 403}}},                                                          // 2892 entryRoute
-	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2894, Set: 265}}},                                             // 2893 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2895, Set: 137}}},                                             // 2894 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Call, Target: 2905, Callee: 360}}},                                            // 2895 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2897, Set: 16}}},                                              // 2896 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Call, Target: 2902, Callee: 203}}},                                            // 2897 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2899, Set: 41}}},                                              // 2898 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Call, Target: 2901, Callee: 203}}},                                            // 2899 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2898}}},                                                         // 2900 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2904}}},                                                         // 2901 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2900}, {Kind: Step, Target: 2903}}},                             // 2902 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2906}}},                                                         // 2903 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2902}}},                                                         // 2904 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2896}, {Kind: Step, Target: 2906}}},                             // 2905 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2909}}},                                                         // 2906 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2909, Set: 266}}},                                             // 2907 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2893}, {Kind: Step, Target: 2907}}},                             // 2908 entryBranch
-	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 405}}},                                                          // 2909 entryBranch
-	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2915, Callee: 344}}},                                            // 2910 branchSet
-	{Rule: 203, Edges: []Edge{{Kind: Accept, Target: 2912, Set: 127}}},                                             // 2911 branchSet
-	{Rule: 203, Edges: []Edge{{Kind: Accept, Target: 2913, Set: 247}}},                                             // 2912 branchSet
-	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2915, Callee: 344}}},                                            // 2913 branchSet
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2910}, {Kind: Step, Target: 2911}}},                             // 2914 branchSet
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2916}}},                                                         // 2915 branchSet
-	{Rule: 203, Edges: []Edge{{Kind: Accept, Target: 2917, Set: 194}}},                                             // 2916 branchSet
-	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2918, Callee: 134}}},                                            // 2917 branchSet
-	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 407}}},                                                          // 2918 branchSet
-	{Rule: 204, Edges: []Edge{{Kind: Accept, Target: 2920, Set: 28}}},                                              // 2919 setRoute
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2923, Callee: 361}}},                                            // 2920 setRoute
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2923, Callee: 200}}},                                            // 2921 setRoute
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2919}, {Kind: Step, Target: 2921}}},                             // 2922 setRoute
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2924}}},                                                         // 2923 setRoute
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2926, Callee: 186}}},                                            // 2924 setRoute
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2927, Callee: 178}}},                                            // 2925 setRoute
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2925}, {Kind: Step, Target: 2927}}},                             // 2926 setRoute
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2929}}},                                                         // 2927 setRoute
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2930, Callee: 191}}},                                            // 2928 setRoute
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2928}, {Kind: Step, Target: 2930}}},                             // 2929 setRoute
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2932}}},                                                         // 2930 setRoute
-	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2933, Callee: 196}}},                                            // 2931 setRoute
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2931}, {Kind: Step, Target: 2933}}},                             // 2932 setRoute
-	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 409}}},                                                          // 2933 setRoute
-	{Rule: 205, Edges: []Edge{{Kind: Accept, Target: 2935, Set: 28}}},                                              // 2934 windowRoute
-	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2938, Callee: 361}}},                                            // 2935 windowRoute
-	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2938, Callee: 200}}},                                            // 2936 windowRoute
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2934}, {Kind: Step, Target: 2936}}},                             // 2937 windowRoute
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2939}}},                                                         // 2938 windowRoute
-	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2941, Callee: 186}}},                                            // 2939 windowRoute
-	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2942, Callee: 178}}},                                            // 2940 windowRoute
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2940}, {Kind: Step, Target: 2942}}},                             // 2941 windowRoute
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2944}}},                                                         // 2942 windowRoute
-	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2945, Callee: 238}}},                                            // 2943 windowRoute
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2943}, {Kind: Step, Target: 2945}}},                             // 2944 windowRoute
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2947}}},                                                         // 2945 windowRoute
-	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2948, Callee: 196}}},                                            // 2946 windowRoute
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2946}, {Kind: Step, Target: 2948}}},                             // 2947 windowRoute
-	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 411}}},                                                          // 2948 windowRoute
-	{Rule: 206, Edges: []Edge{{Kind: Accept, Target: 2950, Set: 28}}},                                              // 2949 wasmRoute
-	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2952, Callee: 361}}},                                            // 2950 wasmRoute
-	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2953, Callee: 186}}},                                            // 2951 wasmRoute
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2951}, {Kind: Step, Target: 2953}}},                             // 2952 wasmRoute
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2955}}},                                                         // 2953 wasmRoute
-	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2956, Callee: 178}}},                                            // 2954 wasmRoute
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2954}, {Kind: Step, Target: 2956}}},                             // 2955 wasmRoute
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2958}}},                                                         // 2956 wasmRoute
-	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2959, Callee: 196}}},                                            // 2957 wasmRoute
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2957}, {Kind: Step, Target: 2959}}},                             // 2958 wasmRoute
-	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 413}}},                                                          // 2959 wasmRoute
-	{Rule: 207, Edges: []Edge{{Kind: Accept, Target: 2961, Set: 28}}},                                              // 2960 addedRoute
-	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2962, Callee: 361}}},                                            // 2961 addedRoute
-	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2964, Callee: 183}}},                                            // 2962 addedRoute
-	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2965, Callee: 191}}},                                            // 2963 addedRoute
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2963}, {Kind: Step, Target: 2965}}},                             // 2964 addedRoute
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2967}}},                                                         // 2965 addedRoute
-	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2968, Callee: 196}}},                                            // 2966 addedRoute
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2966}, {Kind: Step, Target: 2968}}},                             // 2967 addedRoute
-	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 415}}},                                                          // 2968 addedRoute
-	{Rule: 208, Edges: []Edge{{Kind: Accept, Target: 2970, Set: 28}}},                                              // 2969 addedEntryRoute
-	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2971, Callee: 361}}},                                            // 2970 addedEntryRoute
-	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2973, Callee: 183}}},                                            // 2971 addedEntryRoute
-	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2974, Callee: 202}}},                                            // 2972 addedEntryRoute
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2972}, {Kind: Step, Target: 2974}}},                             // 2973 addedEntryRoute
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2976}}},                                                         // 2974 addedEntryRoute
-	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2977, Callee: 191}}},                                            // 2975 addedEntryRoute
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2975}, {Kind: Step, Target: 2977}}},                             // 2976 addedEntryRoute
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2979}}},                                                         // 2977 addedEntryRoute
-	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2980, Callee: 196}}},                                            // 2978 addedEntryRoute
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2978}, {Kind: Step, Target: 2980}}},                             // 2979 addedEntryRoute
-	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 417}}},                                                          // 2980 addedEntryRoute
-	{Rule: 209, Edges: []Edge{{Kind: Accept, Target: 2982, Set: 28}}},                                              // 2981 addedSetRoute
-	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2983, Callee: 361}}},                                            // 2982 addedSetRoute
-	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2985, Callee: 186}}},                                            // 2983 addedSetRoute
-	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2986, Callee: 178}}},                                            // 2984 addedSetRoute
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2984}, {Kind: Step, Target: 2986}}},                             // 2985 addedSetRoute
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2988}}},                                                         // 2986 addedSetRoute
-	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2989, Callee: 191}}},                                            // 2987 addedSetRoute
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2987}, {Kind: Step, Target: 2989}}},                             // 2988 addedSetRoute
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2991}}},                                                         // 2989 addedSetRoute
-	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2992, Callee: 196}}},                                            // 2990 addedSetRoute
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2990}, {Kind: Step, Target: 2992}}},                             // 2991 addedSetRoute
-	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 419}}},                                                          // 2992 addedSetRoute
-	{Rule: 210, Edges: []Edge{{Kind: Accept, Target: 2994, Set: 178}}},                                             // 2993 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2995, Callee: 346}}},                                            // 2994 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Accept, Target: 2996, Set: 30}}},                                              // 2995 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2998, Callee: 174}}},                                            // 2996 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 2999, Callee: 177}}},                                            // 2997 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 2997}, {Kind: Step, Target: 2999}}},                             // 2998 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3003}}},                                                         // 2999 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 3002, Callee: 180}}},                                            // 3000 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3000}}},                                                         // 3001 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3005}}},                                                         // 3002 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3001}, {Kind: Step, Target: 3004}}},                             // 3003 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3007}}},                                                         // 3004 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3003}}},                                                         // 3005 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 3008, Callee: 201}}},                                            // 3006 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3006}}},                                                         // 3007 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3009}}},                                                         // 3008 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3007}, {Kind: Step, Target: 3010}}},                             // 3009 createReingestor
-	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 421}}},                                                          // 3010 createReingestor
-	{Rule: 211, Edges: []Edge{{Kind: Accept, Target: 3012, Set: 178}}},                                             // 3011 alterReingestor
-	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 3013, Callee: 363}}},                                            // 3012 alterReingestor
-	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 3018, Callee: 212}}},                                            // 3013 alterReingestor
-	{Rule: 211, Edges: []Edge{{Kind: Accept, Target: 3015, Set: 41}}},                                              // 3014 alterReingestor
-	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 3017, Callee: 212}}},                                            // 3015 alterReingestor
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 3014}}},                                                         // 3016 alterReingestor
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 3020}}},                                                         // 3017 alterReingestor
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 3016}, {Kind: Step, Target: 3019}}},                             // 3018 alterReingestor
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 423}}},                                                          // 3019 alterReingestor
-	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 3018}}},                                                         // 3020 alterReingestor
-	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 3026, Callee: 213}}},                                            // 3021 reingestorOperation
-	{Rule: 212, Edges: []Edge{{Kind: Accept, Target: 3023, Set: 290}}},                                             // 3022 reingestorOperation
-	{Rule: 212, Edges: []Edge{{Kind: Accept, Target: 3024, Set: 291}}},                                             // 3023 reingestorOperation
-	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 3026, Callee: 208}}},                                            // 3024 reingestorOperation
-	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 3021}, {Kind: Step, Target: 3022}}},                             // 3025 reingestorOperation
-	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 425}}},                                                          // 3026 reingestorOperation
-	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3056, Callee: 214}}},                                            // 3027 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3029, Set: 16}}},                                              // 3028 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3030, Set: 264}}},                                             // 3029 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3056, Callee: 178}}},                                            // 3030 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3032, Set: 52}}},                                              // 3031 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3033, Set: 264}}},                                             // 3032 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3056, Set: 193}}},                                             // 3033 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3035, Set: 50}}},                                              // 3034 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3036, Set: 134}}},                                             // 3035 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3037, Set: 135}}},                                             // 3036 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3038, Callee: 361}}},                                            // 3037 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3039, Callee: 181}}},                                            // 3038 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 3056}}},                                                         // 3039 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3041, Set: 52}}},                                              // 3040 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3042, Set: 134}}},                                             // 3041 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3043, Set: 135}}},                                             // 3042 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3056, Callee: 361}}},                                            // 3043 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3045, Set: 2}}},                                               // 3044 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3046, Set: 134}}},                                             // 3045 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3047, Set: 135}}},                                             // 3046 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3048, Callee: 361}}},                                            // 3047 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3049, Set: 16}}},                                              // 3048 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3050, Callee: 181}}},                                            // 3049 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 3056}}},                                                         // 3050 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3052, Set: 52}}},                                              // 3051 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3053, Set: 291}}},                                             // 3052 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3054, Set: 28}}},                                              // 3053 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3056, Callee: 361}}},                                            // 3054 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 3027}, {Kind: Step, Target: 3028}, {Kind: Step, Target: 3031}, {Kind: Step, Target: 3034}, {Kind: Step, Target: 3040}, {Kind: Step, Target: 3044}, {Kind: Step, Target: 3051}}}, // 3055 nodeOperation
-	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 427}}},                              // 3056 nodeOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3058, Set: 50}}},                  // 3057 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3059, Set: 30}}},                  // 3058 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 3061, Callee: 361}}},                // 3059 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 3062, Callee: 178}}},                // 3060 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 3060}, {Kind: Step, Target: 3062}}}, // 3061 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 3082}}},                             // 3062 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3064, Set: 52}}},                  // 3063 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3065, Set: 30}}},                  // 3064 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 3082, Callee: 361}}},                // 3065 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3067, Set: 2}}},                   // 3066 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3068, Set: 30}}},                  // 3067 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 3073, Callee: 361}}},                // 3068 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3070, Set: 16}}},                  // 3069 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 3074, Callee: 178}}},                // 3070 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3072, Set: 52}}},                  // 3071 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3074, Set: 193}}},                 // 3072 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 3069}, {Kind: Step, Target: 3071}}}, // 3073 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 3082}}},                             // 3074 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3076, Set: 16}}},                  // 3075 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 3082, Callee: 176}}},                // 3076 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3078, Set: 52}}},                  // 3077 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3082, Set: 262}}},                 // 3078 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3080, Set: 16}}},                  // 3079 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 3082, Callee: 157}}},                // 3080 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 3057}, {Kind: Step, Target: 3063}, {Kind: Step, Target: 3066}, {Kind: Step, Target: 3075}, {Kind: Step, Target: 3077}, {Kind: Step, Target: 3079}}}, // 3081 inputOperation
-	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 429}}},                                                          // 3082 inputOperation
-	{Rule: 215, Edges: []Edge{{Kind: Accept, Target: 3084, Set: 174}}},                                             // 3083 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 3085, Callee: 346}}},                                            // 3084 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Accept, Target: 3086, Set: 30}}},                                              // 3085 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 3088, Callee: 174}}},                                            // 3086 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 3089, Callee: 177}}},                                            // 3087 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3087}, {Kind: Step, Target: 3089}}},                             // 3088 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3091}}},                                                         // 3089 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 3092, Callee: 216}}},                                            // 3090 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3090}, {Kind: Step, Target: 3092}}},                             // 3091 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3094}}},                                                         // 3092 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 3095, Callee: 179}}},                                            // 3093 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3093}, {Kind: Step, Target: 3095}}},                             // 3094 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3099}}},                                                         // 3095 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 3098, Callee: 180}}},                                            // 3096 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3096}}},                                                         // 3097 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3101}}},                                                         // 3098 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3097}, {Kind: Step, Target: 3100}}},                             // 3099 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3103}}},                                                         // 3100 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3099}}},                                                         // 3101 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 3104, Callee: 199}}},                                            // 3102 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3102}}},                                                         // 3103 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3105}}},                                                         // 3104 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3103}, {Kind: Step, Target: 3106}}},                             // 3105 createJunction
-	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 431}}},                                                          // 3106 createJunction
-	{Rule: 216, Edges: []Edge{{Kind: Accept, Target: 3108, Set: 292}}},                                             // 3107 unnest
-	{Rule: 216, Edges: []Edge{{Kind: Call, Target: 3113, Callee: 217}}},                                            // 3108 unnest
-	{Rule: 216, Edges: []Edge{{Kind: Accept, Target: 3110, Set: 41}}},                                              // 3109 unnest
-	{Rule: 216, Edges: []Edge{{Kind: Call, Target: 3112, Callee: 217}}},                                            // 3110 unnest
-	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 3109}}},                                                         // 3111 unnest
-	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 3115}}},                                                         // 3112 unnest
-	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 3111}, {Kind: Step, Target: 3114}}},                             // 3113 unnest
-	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 433}}},                                                          // 3114 unnest
-	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 3113}}},                                                         // 3115 unnest
-	{Rule: 217, Edges: []Edge{{Kind: Call, Target: 3119, Callee: 349}}},                                            // 3116 unnestedList
-	{Rule: 217, Edges: []Edge{{Kind: Accept, Target: 3118, Set: 88}}},                                              // 3117 unnestedList
-	{Rule: 217, Edges: []Edge{{Kind: Call, Target: 3120, Callee: 348}}},                                            // 3118 unnestedList
-	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 3117}, {Kind: Step, Target: 3120}}},                             // 3119 unnestedList
-	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 435}}},                                                          // 3120 unnestedList
-	{Rule: 218, Edges: []Edge{{Kind: Accept, Target: 3122, Set: 175}}},                                             // 3121 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3123, Callee: 346}}},                                            // 3122 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Accept, Target: 3124, Set: 30}}},                                              // 3123 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3126, Callee: 174}}},                                            // 3124 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3127, Callee: 177}}},                                            // 3125 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3125}, {Kind: Step, Target: 3127}}},                             // 3126 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3128}}},                                                         // 3127 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3129, Callee: 219}}},                                            // 3128 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3131, Callee: 220}}},                                            // 3129 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3132, Callee: 179}}},                                            // 3130 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3130}, {Kind: Step, Target: 3132}}},                             // 3131 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3136}}},                                                         // 3132 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3135, Callee: 180}}},                                            // 3133 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3133}}},                                                         // 3134 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3138}}},                                                         // 3135 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3134}, {Kind: Step, Target: 3137}}},                             // 3136 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3140}}},                                                         // 3137 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3136}}},                                                         // 3138 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3141, Callee: 199}}},                                            // 3139 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3139}}},                                                         // 3140 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3142}}},                                                         // 3141 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3140}, {Kind: Step, Target: 3143}}},                             // 3142 createDeduplicator
-	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 437}}},                                                          // 3143 createDeduplicator
-	{Rule: 219, Edges: []Edge{{Kind: Accept, Target: 3145, Set: 293}}},                                             // 3144 deduplicateOn
-	{Rule: 219, Edges: []Edge{{Kind: Accept, Target: 3146, Set: 32}}},                                              // 3145 deduplicateOn
-	{Rule: 219, Edges: []Edge{{Kind: Call, Target: 3151, Callee: 134}}},                                            // 3146 deduplicateOn
-	{Rule: 219, Edges: []Edge{{Kind: Accept, Target: 3148, Set: 41}}},                                              // 3147 deduplicateOn
-	{Rule: 219, Edges: []Edge{{Kind: Call, Target: 3150, Callee: 134}}},                                            // 3148 deduplicateOn
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 3147}}},                                                         // 3149 deduplicateOn
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 3153}}},                                                         // 3150 deduplicateOn
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 3149}, {Kind: Step, Target: 3152}}},                             // 3151 deduplicateOn
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 439}}},                                                          // 3152 deduplicateOn
-	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 3151}}},                                                         // 3153 deduplicateOn
-	{Rule: 220, Edges: []Edge{{Kind: Accept, Target: 3155, Set: 85}}},                                              // 3154 maxTime
-	{Rule: 220, Edges: []Edge{{Kind: Accept, Target: 3156, Set: 21}}},                                              // 3155 maxTime
-	{Rule: 220, Edges: []Edge{{Kind: Call, Target: 3157, Callee: 160}}},                                            // 3156 maxTime
-	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 441}}},                                                          // 3157 maxTime
-	{Rule: 221, Edges: []Edge{{Kind: Accept, Target: 3159, Set: 179}}},                                             // 3158 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3160, Callee: 346}}},                                            // 3159 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Accept, Target: 3161, Set: 30}}},                                              // 3160 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3163, Callee: 174}}},                                            // 3161 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3164, Callee: 177}}},                                            // 3162 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3162}, {Kind: Step, Target: 3164}}},                             // 3163 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3165}}},                                                         // 3164 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3166, Callee: 222}}},                                            // 3165 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3168, Callee: 220}}},                                            // 3166 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3169, Callee: 179}}},                                            // 3167 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3167}, {Kind: Step, Target: 3169}}},                             // 3168 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3173}}},                                                         // 3169 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3172, Callee: 180}}},                                            // 3170 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3170}}},                                                         // 3171 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3175}}},                                                         // 3172 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3171}, {Kind: Step, Target: 3174}}},                             // 3173 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3177}}},                                                         // 3174 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3173}}},                                                         // 3175 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3178, Callee: 199}}},                                            // 3176 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3176}}},                                                         // 3177 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3179}}},                                                         // 3178 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3177}, {Kind: Step, Target: 3180}}},                             // 3179 createReorderer
-	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 443}}},                                                          // 3180 createReorderer
-	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3182, Set: 137}}},                                             // 3181 orderBy
-	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3187, Callee: 134}}},                                            // 3182 orderBy
-	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3184, Set: 41}}},                                              // 3183 orderBy
-	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3186, Callee: 134}}},                                            // 3184 orderBy
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3183}}},                                                         // 3185 orderBy
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3189}}},                                                         // 3186 orderBy
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3185}, {Kind: Step, Target: 3188}}},                             // 3187 orderBy
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 445}}},                                                          // 3188 orderBy
-	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3187}}},                                                         // 3189 orderBy
-	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3197, Callee: 213}}},                                            // 3190 processorOperation
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3192, Set: 16}}},                                              // 3191 processorOperation
-	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3197, Callee: 179}}},                                            // 3192 processorOperation
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3194, Set: 290}}},                                             // 3193 processorOperation
-	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3195, Set: 291}}},                                             // 3194 processorOperation
-	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3197, Callee: 207}}},                                            // 3195 processorOperation
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3190}, {Kind: Step, Target: 3191}, {Kind: Step, Target: 3193}}}, // 3196 processorOperation
-	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 447}}},                                                          // 3197 processorOperation
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3199, Set: 174}}},                                             // 3198 alterJunction
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3200, Callee: 364}}},                                            // 3199 alterJunction
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3205, Callee: 223}}},                                            // 3200 alterJunction
-	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3202, Set: 41}}},                                              // 3201 alterJunction
-	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3204, Callee: 223}}},                                            // 3202 alterJunction
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3201}}},                                                         // 3203 alterJunction
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3207}}},                                                         // 3204 alterJunction
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3203}, {Kind: Step, Target: 3206}}},                             // 3205 alterJunction
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 449}}},                                                          // 3206 alterJunction
-	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3205}}},                                                         // 3207 alterJunction
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3209, Set: 175}}},                                             // 3208 alterDeduplicator
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3210, Callee: 365}}},                                            // 3209 alterDeduplicator
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3215, Callee: 226}}},                                            // 3210 alterDeduplicator
-	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3212, Set: 41}}},                                              // 3211 alterDeduplicator
-	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3214, Callee: 226}}},                                            // 3212 alterDeduplicator
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3211}}},                                                         // 3213 alterDeduplicator
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3217}}},                                                         // 3214 alterDeduplicator
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3213}, {Kind: Step, Target: 3216}}},                             // 3215 alterDeduplicator
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 451}}},                                                          // 3216 alterDeduplicator
-	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3215}}},                                                         // 3217 alterDeduplicator
-	{Rule: 226, Edges: []Edge{{Kind: Call, Target: 3224, Callee: 223}}},                                            // 3218 deduplicatorOperation
-	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3220, Set: 16}}},                                              // 3219 deduplicatorOperation
-	{Rule: 226, Edges: []Edge{{Kind: Call, Target: 3224, Callee: 219}}},                                            // 3220 deduplicatorOperation
-	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3222, Set: 16}}},                                              // 3221 deduplicatorOperation
-	{Rule: 226, Edges: []Edge{{Kind: Call, Target: 3224, Callee: 220}}},                                            // 3222 deduplicatorOperation
-	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3218}, {Kind: Step, Target: 3219}, {Kind: Step, Target: 3221}}}, // 3223 deduplicatorOperation
-	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 453}}},                                                          // 3224 deduplicatorOperation
-	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3226, Set: 179}}},                                             // 3225 alterReorderer
-	{Rule: 227, Edges: []Edge{{Kind: Call, Target: 3227, Callee: 366}}},                                            // 3226 alterReorderer
-	{Rule: 227, Edges: []Edge{{Kind: Call, Target: 3232, Callee: 228}}},                                            // 3227 alterReorderer
-	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3229, Set: 41}}},                                              // 3228 alterReorderer
-	{Rule: 227, Edges: []Edge{{Kind: Call, Target: 3231, Callee: 228}}},                                            // 3229 alterReorderer
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3228}}},                                                         // 3230 alterReorderer
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3234}}},                                                         // 3231 alterReorderer
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3230}, {Kind: Step, Target: 3233}}},                             // 3232 alterReorderer
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 455}}},                                                          // 3233 alterReorderer
-	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3232}}},                                                         // 3234 alterReorderer
-	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3241, Callee: 223}}},                                            // 3235 reordererOperation
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3237, Set: 16}}},                                              // 3236 reordererOperation
-	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3241, Callee: 222}}},                                            // 3237 reordererOperation
-	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3239, Set: 16}}},                                              // 3238 reordererOperation
-	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3241, Callee: 220}}},                                            // 3239 reordererOperation
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3235}, {Kind: Step, Target: 3236}, {Kind: Step, Target: 3238}}}, // 3240 reordererOperation
-	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 457}}},                                                          // 3241 reordererOperation
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3243, Set: 176}}},                                             // 3242 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3244, Set: 103}}},                                             // 3243 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3245, Callee: 346}}},                                            // 3244 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3246, Set: 30}}},                                              // 3245 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3248, Callee: 174}}},                                            // 3246 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3249, Callee: 177}}},                                            // 3247 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3247}, {Kind: Step, Target: 3249}}},                             // 3248 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3250}}},                                                         // 3249 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3252, Callee: 230}}},                                            // 3250 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3253, Callee: 179}}},                                            // 3251 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3251}, {Kind: Step, Target: 3253}}},                             // 3252 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3257}}},                                                         // 3253 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3256, Callee: 180}}},                                            // 3254 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3254}}},                                                         // 3255 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3259}}},                                                         // 3256 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3255}, {Kind: Step, Target: 3258}}},                             // 3257 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3261}}},                                                         // 3258 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3257}}},                                                         // 3259 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3262, Callee: 205}}},                                            // 3260 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3260}}},                                                         // 3261 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3263}}},                                                         // 3262 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3261}, {Kind: Step, Target: 3264}}},                             // 3263 createWindow
-	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 459}}},                                                          // 3264 createWindow
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3274, Set: 294}}},                                             // 3265 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3275, Set: 271}}},                                             // 3266 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3269, Callee: 240}}},                                            // 3267 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3270, Callee: 231}}},                                            // 3268 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3268}, {Kind: Step, Target: 3270}}},                             // 3269 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3272}}},                                                         // 3270 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3273, Callee: 232}}},                                            // 3271 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3271}, {Kind: Step, Target: 3273}}},                             // 3272 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3275}}},                                                         // 3273 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3266}, {Kind: Step, Target: 3267}}},                             // 3274 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3278}}},                                                         // 3275 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3278, Callee: 235}}},                                            // 3276 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3265}, {Kind: Step, Target: 3276}}},                             // 3277 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3280}}},                                                         // 3278 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3281, Callee: 237}}},                                            // 3279 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3279}, {Kind: Step, Target: 3281}}},                             // 3280 windowExtent
-	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 461}}},                                                          // 3281 windowExtent
-	{Rule: 231, Edges: []Edge{{Kind: Accept, Target: 3283, Set: 295}}},                                             // 3282 windowStep
-	{Rule: 231, Edges: []Edge{{Kind: Call, Target: 3284, Callee: 240}}},                                            // 3283 windowStep
-	{Rule: 231, Edges: []Edge{{Kind: Step, Target: 463}}},                                                          // 3284 windowStep
-	{Rule: 232, Edges: []Edge{{Kind: Accept, Target: 3287, Set: 296}}},                                             // 3285 windowAlignment
-	{Rule: 232, Edges: []Edge{{Kind: Call, Target: 3288, Callee: 233}}},                                            // 3286 windowAlignment
-	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 3286}, {Kind: Step, Target: 3288}}},                             // 3287 windowAlignment
-	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 3292}}},                                                         // 3288 windowAlignment
-	{Rule: 232, Edges: []Edge{{Kind: Call, Target: 3293, Callee: 234}}},                                            // 3289 windowAlignment
-	{Rule: 232, Edges: []Edge{{Kind: Accept, Target: 3291, Set: 297}}},                                             // 3290 windowAlignment
-	{Rule: 232, Edges: []Edge{{Kind: Accept, Target: 3293, Set: 271}}},                                             // 3291 windowAlignment
-	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 3289}, {Kind: Step, Target: 3290}, {Kind: Step, Target: 3293}}}, // 3292 windowAlignment
-	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 465}}},                                                          // 3293 windowAlignment
-	{Rule: 233, Edges: []Edge{{Kind: Accept, Target: 3295, Set: 298}}},                                             // 3294 windowOffset
-	{Rule: 233, Edges: []Edge{{Kind: Call, Target: 3296, Callee: 160}}},                                            // 3295 windowOffset
-	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 467}}},                                                          // 3296 windowOffset
-	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3298, Set: 297}}},                                             // 3297 windowLateness
-	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3299, Callee: 160}}},                                            // 3298 windowLateness
-	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 469}}},                                                          // 3299 windowLateness
-	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3301, Set: 299}}},                                             // 3300 windowSession
-	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3303, Callee: 160}}},                                            // 3301 windowSession
-	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3304, Callee: 236}}},                                            // 3302 windowSession
-	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3302}, {Kind: Step, Target: 3304}}},                             // 3303 windowSession
-	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3306}}},                                                         // 3304 windowSession
-	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3307, Callee: 234}}},                                            // 3305 windowSession
-	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3305}, {Kind: Step, Target: 3307}}},                             // 3306 windowSession
-	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 471}}},                                                          // 3307 windowSession
-	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3309, Set: 294}}},                                             // 3308 sessionWidth
-	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3310, Callee: 242}}},                                            // 3309 sessionWidth
-	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 473}}},                                                          // 3310 sessionWidth
-	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3312, Set: 300}}},                                             // 3311 groupBy
-	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3313, Set: 137}}},                                             // 3312 groupBy
-	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3318, Callee: 349}}},                                            // 3313 groupBy
-	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3315, Set: 41}}},                                              // 3314 groupBy
-	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3317, Callee: 349}}},                                            // 3315 groupBy
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3314}}},                                                         // 3316 groupBy
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3320}}},                                                         // 3317 groupBy
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3316}, {Kind: Step, Target: 3319}}},                             // 3318 groupBy
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 475}}},                                                          // 3319 groupBy
-	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3318}}},                                                         // 3320 groupBy
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3322, Set: 301}}},                                             // 3321 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3323, Set: 137}}},                                             // 3322 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3328, Callee: 239}}},                                            // 3323 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3325, Set: 41}}},                                              // 3324 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3327, Callee: 239}}},                                            // 3325 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3324}}},                                                         // 3326 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3330}}},                                                         // 3327 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3326}, {Kind: Step, Target: 3329}}},                             // 3328 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3333}}},                                                         // 3329 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3328}}},                                                         // 3330 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3332, Set: 302}}},                                             // 3331 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3334, Callee: 158}}},                                            // 3332 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3331}, {Kind: Step, Target: 3334}}},                             // 3333 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3338}}},                                                         // 3334 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3336, Set: 158}}},                                             // 3335 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3337, Set: 88}}},                                              // 3336 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3339, Callee: 348}}},                                            // 3337 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3335}, {Kind: Step, Target: 3339}}},                             // 3338 ranking
-	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 477}}},                                                          // 3339 ranking
-	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3342, Callee: 134}}},                                            // 3340 rankingKey
-	{Rule: 239, Edges: []Edge{{Kind: Accept, Target: 3343, Set: 303}}},                                             // 3341 rankingKey
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3341}, {Kind: Step, Target: 3343}}},                             // 3342 rankingKey
-	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 479}}},                                                          // 3343 rankingKey
-	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3346, Callee: 241}}},                                            // 3344 windowBounds
-	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3347, Callee: 242}}},                                            // 3345 windowBounds
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3345}, {Kind: Step, Target: 3347}}},                             // 3346 windowBounds
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3353}}},                                                         // 3347 windowBounds
-	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3350, Callee: 242}}},                                            // 3348 windowBounds
-	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3351, Callee: 241}}},                                            // 3349 windowBounds
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3349}, {Kind: Step, Target: 3351}}},                             // 3350 windowBounds
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3353}}},                                                         // 3351 windowBounds
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3344}, {Kind: Step, Target: 3348}}},                             // 3352 windowBounds
-	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 481}}},                                                          // 3353 windowBounds
-	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3355, Callee: 159}}},                                            // 3354 messageBound
-	{Rule: 241, Edges: []Edge{{Kind: Accept, Target: 3356, Set: 304}}},                                             // 3355 messageBound
-	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 483}}},                                                          // 3356 messageBound
-	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3359, Callee: 160}}},                                            // 3357 durationBound
-	{Rule: 242, Edges: []Edge{{Kind: Accept, Target: 3360, Set: 305}}},                                             // 3358 durationBound
-	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3358}, {Kind: Step, Target: 3360}}},                             // 3359 durationBound
-	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 485}}},                                                          // 3360 durationBound
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3362, Set: 180}}},                                             // 3361 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3363, Callee: 346}}},                                            // 3362 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3364, Set: 306}}},                                             // 3363 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3365, Set: 30}}},                                              // 3364 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3366, Callee: 174}}},                                            // 3365 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3367, Set: 307}}},                                             // 3366 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3368, Set: 30}}},                                              // 3367 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3369, Callee: 174}}},                                            // 3368 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3370, Set: 308}}},                                             // 3369 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3371, Callee: 178}}},                                            // 3370 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3372, Set: 309}}},                                             // 3371 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3373, Set: 310}}},                                             // 3372 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3374, Callee: 220}}},                                            // 3373 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3375, Set: 32}}},                                              // 3374 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3376, Set: 311}}},                                             // 3375 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3377, Set: 118}}},                                             // 3376 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3378, Callee: 244}}},                                            // 3377 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3379, Set: 41}}},                                              // 3378 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3381, Callee: 244}}},                                            // 3379 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3382, Callee: 179}}},                                            // 3380 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3380}, {Kind: Step, Target: 3382}}},                             // 3381 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3386}}},                                                         // 3382 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3385, Callee: 180}}},                                            // 3383 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3383}}},                                                         // 3384 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3388}}},                                                         // 3385 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3384}, {Kind: Step, Target: 3387}}},                             // 3386 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3390}}},                                                         // 3387 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3386}}},                                                         // 3388 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3391, Callee: 204}}},                                            // 3389 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3389}}},                                                         // 3390 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3392}}},                                                         // 3391 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3390}, {Kind: Step, Target: 3393}}},                             // 3392 createCorrelator
-	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 487}}},                                                          // 3393 createCorrelator
-	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3399, Set: 52}}},                                              // 3394 timeoutAction
-	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3396, Set: 123}}},                                             // 3395 timeoutAction
-	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3397, Set: 28}}},                                              // 3396 timeoutAction
-	{Rule: 244, Edges: []Edge{{Kind: Call, Target: 3399, Callee: 361}}},                                            // 3397 timeoutAction
-	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 3394}, {Kind: Step, Target: 3395}}},                             // 3398 timeoutAction
-	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 489}}},                                                          // 3399 timeoutAction
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3401, Set: 101}}},                                             // 3400 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3402, Callee: 346}}},                                            // 3401 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3403, Set: 30}}},                                              // 3402 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3405, Callee: 174}}},                                            // 3403 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3406, Callee: 177}}},                                            // 3404 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3404}, {Kind: Step, Target: 3406}}},                             // 3405 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3407}}},                                                         // 3406 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3408, Set: 72}}},                                              // 3407 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3409, Callee: 166}}},                                            // 3408 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3410, Set: 312}}},                                             // 3409 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3411, Set: 20}}},                                              // 3410 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3412, Set: 313}}},                                             // 3411 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3413, Set: 260}}},                                             // 3412 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3418, Callee: 246}}},                                            // 3413 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3415, Set: 41}}},                                              // 3414 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3417, Callee: 246}}},                                            // 3415 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3414}}},                                                         // 3416 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3420}}},                                                         // 3417 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3416}, {Kind: Step, Target: 3419}}},                             // 3418 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3422}}},                                                         // 3419 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3418}}},                                                         // 3420 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3423, Set: 41}}},                                              // 3421 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3421}, {Kind: Step, Target: 3423}}},                             // 3422 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3424}}},                                                         // 3423 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3425, Set: 261}}},                                             // 3424 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3426, Set: 314}}},                                             // 3425 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3427, Set: 39}}},                                              // 3426 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3428, Set: 260}}},                                             // 3427 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3433, Callee: 247}}},                                            // 3428 createInferencer
+	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2118}}},                             // 2101 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2103, Set: 94}}},                  // 2102 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2106, Callee: 355}}},                // 2103 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2105, Set: 96}}},                  // 2104 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2107, Callee: 158}}},                // 2105 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2104}, {Kind: Step, Target: 2107}}}, // 2106 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2118}}},                             // 2107 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2118, Callee: 113}}},                // 2108 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2110, Set: 194}}},                 // 2109 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2118, Callee: 121}}},                // 2110 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2118, Callee: 119}}},                // 2111 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2113, Set: 195}}},                 // 2112 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Accept, Target: 2115, Set: 20}}},                  // 2113 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Call, Target: 2116, Callee: 114}}},                // 2114 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2114}, {Kind: Step, Target: 2116}}}, // 2115 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2118}}},                             // 2116 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 2089}, {Kind: Step, Target: 2090}, {Kind: Step, Target: 2095}, {Kind: Step, Target: 2096}, {Kind: Step, Target: 2102}, {Kind: Step, Target: 2108}, {Kind: Step, Target: 2109}, {Kind: Step, Target: 2111}, {Kind: Step, Target: 2112}}}, // 2117 describeStatement
+	{Rule: 109, Edges: []Edge{{Kind: Step, Target: 219}}},                              // 2118 describeStatement
+	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2121, Callee: 296}}},                // 2119 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Step, Target: 2119}, {Kind: Step, Target: 2121}}}, // 2120 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Step, Target: 2122}}},                             // 2121 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2123, Set: 173}}},                 // 2122 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2149, Callee: 362}}},                // 2123 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2125, Set: 178}}},                 // 2124 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2149, Callee: 363}}},                // 2125 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2127, Set: 108}}},                 // 2126 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2149, Callee: 358}}},                // 2127 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2129, Set: 174}}},                 // 2128 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2149, Callee: 364}}},                // 2129 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2131, Set: 175}}},                 // 2130 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2149, Callee: 365}}},                // 2131 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2133, Set: 179}}},                 // 2132 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2149, Callee: 366}}},                // 2133 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2135, Set: 180}}},                 // 2134 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2149, Callee: 368}}},                // 2135 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2137, Set: 177}}},                 // 2136 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2149, Callee: 372}}},                // 2137 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2139, Set: 176}}},                 // 2138 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2140, Set: 103}}},                 // 2139 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2149, Callee: 367}}},                // 2140 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2142, Set: 104}}},                 // 2141 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2143, Set: 105}}},                 // 2142 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2149, Callee: 374}}},                // 2143 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2145, Set: 9}}},                   // 2144 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2149, Callee: 373}}},                // 2145 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Accept, Target: 2147, Set: 162}}},                 // 2146 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Call, Target: 2149, Callee: 375}}},                // 2147 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Step, Target: 2120}, {Kind: Step, Target: 2124}, {Kind: Step, Target: 2126}, {Kind: Step, Target: 2128}, {Kind: Step, Target: 2130}, {Kind: Step, Target: 2132}, {Kind: Step, Target: 2134}, {Kind: Step, Target: 2136}, {Kind: Step, Target: 2138}, {Kind: Step, Target: 2141}, {Kind: Step, Target: 2144}, {Kind: Step, Target: 2146}}}, // 2148 describedModel
+	{Rule: 110, Edges: []Edge{{Kind: Step, Target: 221}}},                              // 2149 describedModel
+	{Rule: 111, Edges: []Edge{{Kind: Accept, Target: 2151, Set: 196}}},                 // 2150 branchBindings
+	{Rule: 111, Edges: []Edge{{Kind: Accept, Target: 2160, Set: 40}}},                  // 2151 branchBindings
+	{Rule: 111, Edges: []Edge{{Kind: Call, Target: 2157, Callee: 112}}},                // 2152 branchBindings
+	{Rule: 111, Edges: []Edge{{Kind: Accept, Target: 2154, Set: 41}}},                  // 2153 branchBindings
+	{Rule: 111, Edges: []Edge{{Kind: Call, Target: 2156, Callee: 112}}},                // 2154 branchBindings
+	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2153}}},                             // 2155 branchBindings
+	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2159}}},                             // 2156 branchBindings
+	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2155}, {Kind: Step, Target: 2158}}}, // 2157 branchBindings
+	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2161}}},                             // 2158 branchBindings
+	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2157}}},                             // 2159 branchBindings
+	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2152}, {Kind: Step, Target: 2161}}}, // 2160 branchBindings
+	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 2162}}},                             // 2161 branchBindings
+	{Rule: 111, Edges: []Edge{{Kind: Accept, Target: 2163, Set: 42}}},                  // 2162 branchBindings
+	{Rule: 111, Edges: []Edge{{Kind: Step, Target: 223}}},                              // 2163 branchBindings
+	{Rule: 112, Edges: []Edge{{Kind: Call, Target: 2165, Callee: 349}}},                // 2164 branchBinding
+	{Rule: 112, Edges: []Edge{{Kind: Accept, Target: 2166, Set: 197}}},                 // 2165 branchBinding
+	{Rule: 112, Edges: []Edge{{Kind: Call, Target: 2167, Callee: 165}}},                // 2166 branchBinding
+	{Rule: 112, Edges: []Edge{{Kind: Step, Target: 225}}},                              // 2167 branchBinding
+	{Rule: 113, Edges: []Edge{{Kind: Accept, Target: 2170, Set: 198}}},                 // 2168 describeTransaction
+	{Rule: 113, Edges: []Edge{{Kind: Accept, Target: 2171, Set: 20}}},                  // 2169 describeTransaction
+	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2169}, {Kind: Step, Target: 2171}}}, // 2170 describeTransaction
+	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2174}}},                             // 2171 describeTransaction
+	{Rule: 113, Edges: []Edge{{Kind: Accept, Target: 2173, Set: 199}}},                 // 2172 describeTransaction
+	{Rule: 113, Edges: []Edge{{Kind: Call, Target: 2175, Callee: 158}}},                // 2173 describeTransaction
+	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2172}, {Kind: Step, Target: 2175}}}, // 2174 describeTransaction
+	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2177}}},                             // 2175 describeTransaction
+	{Rule: 113, Edges: []Edge{{Kind: Call, Target: 2178, Callee: 114}}},                // 2176 describeTransaction
+	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 2176}, {Kind: Step, Target: 2178}}}, // 2177 describeTransaction
+	{Rule: 113, Edges: []Edge{{Kind: Step, Target: 227}}},                              // 2178 describeTransaction
+	{Rule: 114, Edges: []Edge{{Kind: Accept, Target: 2180, Set: 114}}},                 // 2179 formatSelector
+	{Rule: 114, Edges: []Edge{{Kind: Accept, Target: 2181, Set: 200}}},                 // 2180 formatSelector
+	{Rule: 114, Edges: []Edge{{Kind: Step, Target: 229}}},                              // 2181 formatSelector
+	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2183, Set: 201}}},                 // 2182 cordonNode
+	{Rule: 115, Edges: []Edge{{Kind: Accept, Target: 2184, Set: 202}}},                 // 2183 cordonNode
+	{Rule: 115, Edges: []Edge{{Kind: Call, Target: 2185, Callee: 381}}},                // 2184 cordonNode
+	{Rule: 115, Edges: []Edge{{Kind: Step, Target: 231}}},                              // 2185 cordonNode
+	{Rule: 116, Edges: []Edge{{Kind: Accept, Target: 2187, Set: 203}}},                 // 2186 uncordonNode
+	{Rule: 116, Edges: []Edge{{Kind: Accept, Target: 2188, Set: 202}}},                 // 2187 uncordonNode
+	{Rule: 116, Edges: []Edge{{Kind: Call, Target: 2189, Callee: 381}}},                // 2188 uncordonNode
+	{Rule: 116, Edges: []Edge{{Kind: Step, Target: 233}}},                              // 2189 uncordonNode
+	{Rule: 117, Edges: []Edge{{Kind: Accept, Target: 2191, Set: 204}}},                 // 2190 drainNode
+	{Rule: 117, Edges: []Edge{{Kind: Accept, Target: 2192, Set: 202}}},                 // 2191 drainNode
+	{Rule: 117, Edges: []Edge{{Kind: Call, Target: 2193, Callee: 381}}},                // 2192 drainNode
+	{Rule: 117, Edges: []Edge{{Kind: Step, Target: 235}}},                              // 2193 drainNode
+	{Rule: 118, Edges: []Edge{{Kind: Accept, Target: 2196, Set: 202}}},                 // 2194 dropNode
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2197, Callee: 155}}},                // 2195 dropNode
+	{Rule: 118, Edges: []Edge{{Kind: Step, Target: 2195}, {Kind: Step, Target: 2197}}}, // 2196 dropNode
+	{Rule: 118, Edges: []Edge{{Kind: Step, Target: 2198}}},                             // 2197 dropNode
+	{Rule: 118, Edges: []Edge{{Kind: Call, Target: 2199, Callee: 381}}},                // 2198 dropNode
+	{Rule: 118, Edges: []Edge{{Kind: Step, Target: 237}}},                              // 2199 dropNode
+	{Rule: 119, Edges: []Edge{{Kind: Accept, Target: 2203, Set: 205}}},                 // 2200 rebalance
+	{Rule: 119, Edges: []Edge{{Kind: Accept, Target: 2202, Set: 4}}},                   // 2201 rebalance
+	{Rule: 119, Edges: []Edge{{Kind: Call, Target: 2204, Callee: 377}}},                // 2202 rebalance
+	{Rule: 119, Edges: []Edge{{Kind: Step, Target: 2201}, {Kind: Step, Target: 2204}}}, // 2203 rebalance
+	{Rule: 119, Edges: []Edge{{Kind: Step, Target: 239}}},                              // 2204 rebalance
+	{Rule: 120, Edges: []Edge{{Kind: Accept, Target: 2206, Set: 206}}},                 // 2205 relocate
+	{Rule: 120, Edges: []Edge{{Kind: Call, Target: 2207, Callee: 121}}},                // 2206 relocate
+	{Rule: 120, Edges: []Edge{{Kind: Step, Target: 241}}},                              // 2207 relocate
+	{Rule: 121, Edges: []Edge{{Kind: Call, Target: 2215, Callee: 122}}},                // 2208 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Accept, Target: 2210, Set: 30}}},                  // 2209 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Call, Target: 2211, Callee: 122}}},                // 2210 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Accept, Target: 2212, Set: 28}}},                  // 2211 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Call, Target: 2213, Callee: 122}}},                // 2212 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2215}}},                             // 2213 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2208}, {Kind: Step, Target: 2209}}}, // 2214 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2216}}},                             // 2215 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Accept, Target: 2217, Set: 207}}},                 // 2216 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Accept, Target: 2218, Set: 202}}},                 // 2217 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Call, Target: 2219, Callee: 381}}},                // 2218 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Call, Target: 2229, Callee: 123}}},                // 2219 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Accept, Target: 2222, Set: 41}}},                  // 2220 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2220}, {Kind: Step, Target: 2222}}}, // 2221 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2223}}},                             // 2222 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Accept, Target: 2224, Set: 38}}},                  // 2223 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Call, Target: 2225, Callee: 124}}},                // 2224 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Call, Target: 2226, Callee: 123}}},                // 2225 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2228}}},                             // 2226 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2221}}},                             // 2227 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2231}}},                             // 2228 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2227}, {Kind: Step, Target: 2230}}}, // 2229 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 243}}},                              // 2230 relocation
+	{Rule: 121, Edges: []Edge{{Kind: Step, Target: 2229}}},                             // 2231 relocation
+	{Rule: 122, Edges: []Edge{{Kind: Call, Target: 2237, Callee: 124}}},                // 2232 members
+	{Rule: 122, Edges: []Edge{{Kind: Accept, Target: 2234, Set: 41}}},                  // 2233 members
+	{Rule: 122, Edges: []Edge{{Kind: Call, Target: 2236, Callee: 124}}},                // 2234 members
+	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 2233}}},                             // 2235 members
+	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 2239}}},                             // 2236 members
+	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 2235}, {Kind: Step, Target: 2238}}}, // 2237 members
+	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 245}}},                              // 2238 members
+	{Rule: 122, Edges: []Edge{{Kind: Step, Target: 2237}}},                             // 2239 members
+	{Rule: 123, Edges: []Edge{{Kind: Accept, Target: 2241, Set: 208}}},                 // 2240 preferences
+	{Rule: 123, Edges: []Edge{{Kind: Accept, Target: 2242, Set: 209}}},                 // 2241 preferences
+	{Rule: 123, Edges: []Edge{{Kind: Step, Target: 247}}},                              // 2242 preferences
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2244, Set: 173}}},                 // 2243 member
+	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2273, Callee: 362}}},                // 2244 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2246, Set: 178}}},                 // 2245 member
+	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2273, Callee: 363}}},                // 2246 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2248, Set: 181}}},                 // 2247 member
+	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2273, Callee: 371}}},                // 2248 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2250, Set: 174}}},                 // 2249 member
+	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2273, Callee: 364}}},                // 2250 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2252, Set: 175}}},                 // 2251 member
+	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2273, Callee: 365}}},                // 2252 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2254, Set: 180}}},                 // 2253 member
+	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2273, Callee: 368}}},                // 2254 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2256, Set: 179}}},                 // 2255 member
+	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2273, Callee: 366}}},                // 2256 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2258, Set: 176}}},                 // 2257 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2259, Set: 103}}},                 // 2258 member
+	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2273, Callee: 367}}},                // 2259 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2261, Set: 101}}},                 // 2260 member
+	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2273, Callee: 369}}},                // 2261 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2263, Set: 102}}},                 // 2262 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2264, Set: 103}}},                 // 2263 member
+	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2273, Callee: 370}}},                // 2264 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2266, Set: 177}}},                 // 2265 member
+	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2273, Callee: 372}}},                // 2266 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2268, Set: 104}}},                 // 2267 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2269, Set: 105}}},                 // 2268 member
+	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2273, Callee: 374}}},                // 2269 member
+	{Rule: 124, Edges: []Edge{{Kind: Accept, Target: 2271, Set: 132}}},                 // 2270 member
+	{Rule: 124, Edges: []Edge{{Kind: Call, Target: 2273, Callee: 361}}},                // 2271 member
+	{Rule: 124, Edges: []Edge{{Kind: Step, Target: 2243}, {Kind: Step, Target: 2245}, {Kind: Step, Target: 2247}, {Kind: Step, Target: 2249}, {Kind: Step, Target: 2251}, {Kind: Step, Target: 2253}, {Kind: Step, Target: 2255}, {Kind: Step, Target: 2257}, {Kind: Step, Target: 2260}, {Kind: Step, Target: 2262}, {Kind: Step, Target: 2265}, {Kind: Step, Target: 2267}, {Kind: Step, Target: 2270}}}, // 2272 member
+	{Rule: 124, Edges: []Edge{{Kind: Step, Target: 249}}},                                                                                      // 2273 member
+	{Rule: 125, Edges: []Edge{{Kind: Accept, Target: 2275, Set: 210}}},                                                                         // 2274 useDomain
+	{Rule: 125, Edges: []Edge{{Kind: Call, Target: 2276, Callee: 377}}},                                                                        // 2275 useDomain
+	{Rule: 125, Edges: []Edge{{Kind: Step, Target: 251}}},                                                                                      // 2276 useDomain
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2278, Set: 211}}},                                                                         // 2277 listDomains
+	{Rule: 126, Edges: []Edge{{Kind: Accept, Target: 2279, Set: 212}}},                                                                         // 2278 listDomains
+	{Rule: 126, Edges: []Edge{{Kind: Step, Target: 253}}},                                                                                      // 2279 listDomains
+	{Rule: 127, Edges: []Edge{{Kind: Accept, Target: 2281, Set: 213}}},                                                                         // 2280 begin
+	{Rule: 127, Edges: []Edge{{Kind: Step, Target: 255}}},                                                                                      // 2281 begin
+	{Rule: 128, Edges: []Edge{{Kind: Accept, Target: 2283, Set: 214}}},                                                                         // 2282 commit
+	{Rule: 128, Edges: []Edge{{Kind: Step, Target: 257}}},                                                                                      // 2283 commit
+	{Rule: 129, Edges: []Edge{{Kind: Accept, Target: 2285, Set: 215}}},                                                                         // 2284 revert
+	{Rule: 129, Edges: []Edge{{Kind: Step, Target: 259}}},                                                                                      // 2285 revert
+	{Rule: 130, Edges: []Edge{{Kind: Accept, Target: 2287, Set: 216}}},                                                                         // 2286 attachTransaction
+	{Rule: 130, Edges: []Edge{{Kind: Accept, Target: 2288, Set: 198}}},                                                                         // 2287 attachTransaction
+	{Rule: 130, Edges: []Edge{{Kind: Accept, Target: 2289, Set: 20}}},                                                                          // 2288 attachTransaction
+	{Rule: 130, Edges: []Edge{{Kind: Step, Target: 261}}},                                                                                      // 2289 attachTransaction
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2296, Set: 195}}},                                                                         // 2290 backup
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2297, Set: 33}}},                                                                          // 2291 backup
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2294, Set: 4}}},                                                                           // 2292 backup
+	{Rule: 131, Edges: []Edge{{Kind: Call, Target: 2295, Callee: 377}}},                                                                        // 2293 backup
+	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2293}, {Kind: Step, Target: 2295}}},                                                         // 2294 backup
+	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2297}}},                                                                                     // 2295 backup
+	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2291}, {Kind: Step, Target: 2292}}},                                                         // 2296 backup
+	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2298}}},                                                                                     // 2297 backup
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2299, Set: 28}}},                                                                          // 2298 backup
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2302, Set: 20}}},                                                                          // 2299 backup
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2301, Set: 77}}},                                                                          // 2300 backup
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2303, Set: 217}}},                                                                         // 2301 backup
+	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2300}, {Kind: Step, Target: 2303}}},                                                         // 2302 backup
+	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2310}}},                                                                                     // 2303 backup
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2305, Set: 77}}},                                                                          // 2304 backup
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2311, Set: 135}}},                                                                         // 2305 backup
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2307, Set: 77}}},                                                                          // 2306 backup
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2311, Set: 218}}},                                                                         // 2307 backup
+	{Rule: 131, Edges: []Edge{{Kind: Accept, Target: 2309, Set: 118}}},                                                                         // 2308 backup
+	{Rule: 131, Edges: []Edge{{Kind: Call, Target: 2311, Callee: 160}}},                                                                        // 2309 backup
+	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 2304}, {Kind: Step, Target: 2306}, {Kind: Step, Target: 2308}, {Kind: Step, Target: 2311}}}, // 2310 backup
+	{Rule: 131, Edges: []Edge{{Kind: Step, Target: 263}}},                                                                                      // 2311 backup
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2313, Set: 219}}},                                                                         // 2312 restore
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2314, Set: 33}}},                                                                          // 2313 restore
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2315, Set: 30}}},                                                                          // 2314 restore
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2317, Set: 20}}},                                                                          // 2315 restore
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2318, Set: 220}}},                                                                         // 2316 restore
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2316}, {Kind: Step, Target: 2318}}},                                                         // 2317 restore
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2323}}},                                                                                     // 2318 restore
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2320, Set: 32}}},                                                                          // 2319 restore
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2321, Set: 221}}},                                                                         // 2320 restore
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2322, Set: 25}}},                                                                          // 2321 restore
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2324, Set: 222}}},                                                                         // 2322 restore
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2319}, {Kind: Step, Target: 2324}}},                                                         // 2323 restore
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2325}}},                                                                                     // 2324 restore
+	{Rule: 132, Edges: []Edge{{Kind: Call, Target: 2341, Callee: 133}}},                                                                        // 2325 restore
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2327, Set: 219}}},                                                                         // 2326 restore
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2328, Set: 4}}},                                                                           // 2327 restore
+	{Rule: 132, Edges: []Edge{{Kind: Call, Target: 2331, Callee: 346}}},                                                                        // 2328 restore
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2330, Set: 88}}},                                                                          // 2329 restore
+	{Rule: 132, Edges: []Edge{{Kind: Call, Target: 2332, Callee: 346}}},                                                                        // 2330 restore
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2329}, {Kind: Step, Target: 2332}}},                                                         // 2331 restore
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2333}}},                                                                                     // 2332 restore
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2334, Set: 30}}},                                                                          // 2333 restore
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2336, Set: 20}}},                                                                          // 2334 restore
+	{Rule: 132, Edges: []Edge{{Kind: Accept, Target: 2337, Set: 220}}},                                                                         // 2335 restore
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2335}, {Kind: Step, Target: 2337}}},                                                         // 2336 restore
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2338}}},                                                                                     // 2337 restore
+	{Rule: 132, Edges: []Edge{{Kind: Call, Target: 2339, Callee: 133}}},                                                                        // 2338 restore
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2341}}},                                                                                     // 2339 restore
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 2312}, {Kind: Step, Target: 2326}}},                                                         // 2340 restore
+	{Rule: 132, Edges: []Edge{{Kind: Step, Target: 265}}},                                                                                      // 2341 restore
+	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2343, Set: 223}}},                                                                         // 2342 restoreOptions
+	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2345, Set: 224}}},                                                                         // 2343 restoreOptions
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2342}, {Kind: Step, Target: 2345}}},                                                         // 2344 restoreOptions
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2351}}},                                                                                     // 2345 restoreOptions
+	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2347, Set: 77}}},                                                                          // 2346 restoreOptions
+	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2352, Set: 135}}},                                                                         // 2347 restoreOptions
+	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2349, Set: 77}}},                                                                          // 2348 restoreOptions
+	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2350, Set: 225}}},                                                                         // 2349 restoreOptions
+	{Rule: 133, Edges: []Edge{{Kind: Accept, Target: 2352, Set: 226}}},                                                                         // 2350 restoreOptions
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 2346}, {Kind: Step, Target: 2348}, {Kind: Step, Target: 2352}}},                             // 2351 restoreOptions
+	{Rule: 133, Edges: []Edge{{Kind: Step, Target: 267}}},                                                                                      // 2352 restoreOptions
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2354}}},                                                                                     // 2353 expr
+	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2355, Callee: 135}}},                                                                        // 2354 expr
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2366}}},                                                                                     // 2355 expr
+	{Rule: 134, Edges: []Edge{{Kind: Loop, Target: 2357}}},                                                                                     // 2356 expr
+	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2358, Set: 227}}},                                                                         // 2357 expr
+	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2365, Callee: 134, Tight: true}}},                                                           // 2358 expr
+	{Rule: 134, Edges: []Edge{{Kind: Loop, Target: 2360}}},                                                                                     // 2359 expr
+	{Rule: 134, Edges: []Edge{{Kind: Accept, Target: 2361, Set: 228}}},                                                                         // 2360 expr
+	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2365, Callee: 134, Tight: true}}},                                                           // 2361 expr
+	{Rule: 134, Edges: []Edge{{Kind: Loop, Target: 2363}}},                                                                                     // 2362 expr
+	{Rule: 134, Edges: []Edge{{Kind: Call, Target: 2365, Callee: 136}}},                                                                        // 2363 expr
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2356}, {Kind: Step, Target: 2359}, {Kind: Step, Target: 2362}}},                             // 2364 expr
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2368}}},                                                                                     // 2365 expr
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2364}, {Kind: Step, Target: 2367}}},                                                         // 2366 expr
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 269}}},                                                                                      // 2367 expr
+	{Rule: 134, Edges: []Edge{{Kind: Step, Target: 2366}}},                                                                                     // 2368 expr
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2370}}},                                                                                     // 2369 term
+	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2374, Callee: 137}}},                                                                        // 2370 term
+	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2372, Set: 229}}},                                                                         // 2371 term
+	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2374, Callee: 135, Tight: true}}},                                                           // 2372 term
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2369}, {Kind: Step, Target: 2371}}},                                                         // 2373 term
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2386}}},                                                                                     // 2374 term
+	{Rule: 135, Edges: []Edge{{Kind: Loop, Target: 2376}}},                                                                                     // 2375 term
+	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2377, Set: 230}}},                                                                         // 2376 term
+	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2385, Callee: 135, Tight: true}}},                                                           // 2377 term
+	{Rule: 135, Edges: []Edge{{Kind: Loop, Target: 2379}}},                                                                                     // 2378 term
+	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2380, Set: 231}}},                                                                         // 2379 term
+	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2385, Callee: 135, Tight: true}}},                                                           // 2380 term
+	{Rule: 135, Edges: []Edge{{Kind: Loop, Target: 2382}}},                                                                                     // 2381 term
+	{Rule: 135, Edges: []Edge{{Kind: Accept, Target: 2383, Set: 88}}},                                                                          // 2382 term
+	{Rule: 135, Edges: []Edge{{Kind: Call, Target: 2385, Callee: 153}}},                                                                        // 2383 term
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2375}, {Kind: Step, Target: 2378}, {Kind: Step, Target: 2381}}},                             // 2384 term
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2388}}},                                                                                     // 2385 term
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2384}, {Kind: Step, Target: 2387}}},                                                         // 2386 term
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 271}}},                                                                                      // 2387 term
+	{Rule: 135, Edges: []Edge{{Kind: Step, Target: 2386}}},                                                                                     // 2388 term
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2390, Set: 232}}},                                                                         // 2389 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2442, Callee: 135}}},                                                                        // 2390 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2393, Set: 233}}},                                                                         // 2391 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2394, Set: 234}}},                                                                         // 2392 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2392}, {Kind: Step, Target: 2394}}},                                                         // 2393 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2395}}},                                                                                     // 2394 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2396, Set: 235}}},                                                                         // 2395 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2397, Set: 30}}},                                                                          // 2396 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2442, Callee: 135}}},                                                                        // 2397 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2400, Set: 234}}},                                                                         // 2398 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2398}, {Kind: Step, Target: 2400}}},                                                         // 2399 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2401}}},                                                                                     // 2400 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2402, Set: 236}}},                                                                         // 2401 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2442, Callee: 135}}},                                                                        // 2402 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2405, Set: 234}}},                                                                         // 2403 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2403}, {Kind: Step, Target: 2405}}},                                                         // 2404 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2406}}},                                                                                     // 2405 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2407, Set: 237}}},                                                                         // 2406 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2408, Callee: 135}}},                                                                        // 2407 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2409, Set: 227}}},                                                                         // 2408 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2410, Callee: 135}}},                                                                        // 2409 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2442}}},                                                                                     // 2410 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2413, Set: 233}}},                                                                         // 2411 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2414, Set: 234}}},                                                                         // 2412 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2412}, {Kind: Step, Target: 2414}}},                                                         // 2413 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2415}}},                                                                                     // 2414 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2418, Set: 238}}},                                                                         // 2415 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2417, Set: 88}}},                                                                          // 2416 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2419, Callee: 153}}},                                                                        // 2417 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2416}, {Kind: Step, Target: 2419}}},                                                         // 2418 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2442}}},                                                                                     // 2419 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2422, Set: 234}}},                                                                         // 2420 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2420}, {Kind: Step, Target: 2422}}},                                                         // 2421 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2423}}},                                                                                     // 2422 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2424, Set: 37}}},                                                                          // 2423 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2425, Set: 40}}},                                                                          // 2424 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2430, Callee: 134}}},                                                                        // 2425 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2427, Set: 41}}},                                                                          // 2426 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2429, Callee: 134}}},                                                                        // 2427 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2426}}},                                                                                     // 2428 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2432}}},                                                                                     // 2429 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2428}, {Kind: Step, Target: 2431}}},                                                         // 2430 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2434}}},                                                                                     // 2431 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2430}}},                                                                                     // 2432 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2435, Set: 41}}},                                                                          // 2433 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2433}, {Kind: Step, Target: 2435}}},                                                         // 2434 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2436}}},                                                                                     // 2435 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2439, Set: 42}}},                                                                          // 2436 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Accept, Target: 2438, Set: 88}}},                                                                          // 2437 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Call, Target: 2440, Callee: 153}}},                                                                        // 2438 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2437}, {Kind: Step, Target: 2440}}},                                                         // 2439 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2442}}},                                                                                     // 2440 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 2389}, {Kind: Step, Target: 2391}, {Kind: Step, Target: 2399}, {Kind: Step, Target: 2404}, {Kind: Step, Target: 2411}, {Kind: Step, Target: 2421}}}, // 2441 comparison
+	{Rule: 136, Edges: []Edge{{Kind: Step, Target: 273}}},               // 2442 comparison
+	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2455, Callee: 138}}}, // 2443 primary
+	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2455, Callee: 139}}}, // 2444 primary
+	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2455, Callee: 140}}}, // 2445 primary
+	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2455, Callee: 144}}}, // 2446 primary
+	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2455, Callee: 145}}}, // 2447 primary
+	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2455, Callee: 146}}}, // 2448 primary
+	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2455, Callee: 149}}}, // 2449 primary
+	{Rule: 137, Edges: []Edge{{Kind: Accept, Target: 2451, Set: 40}}},   // 2450 primary
+	{Rule: 137, Edges: []Edge{{Kind: Call, Target: 2452, Callee: 134}}}, // 2451 primary
+	{Rule: 137, Edges: []Edge{{Kind: Accept, Target: 2453, Set: 42}}},   // 2452 primary
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2455}}},              // 2453 primary
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 2443}, {Kind: Step, Target: 2444}, {Kind: Step, Target: 2445}, {Kind: Step, Target: 2446}, {Kind: Step, Target: 2447}, {Kind: Step, Target: 2448}, {Kind: Step, Target: 2449}, {Kind: Step, Target: 2450}}}, // 2454 primary
+	{Rule: 137, Edges: []Edge{{Kind: Step, Target: 275}}},                                                          // 2455 primary
+	{Rule: 138, Edges: []Edge{{Kind: Accept, Target: 2457, Set: 239}}},                                             // 2456 literal
+	{Rule: 138, Edges: []Edge{{Kind: Step, Target: 277}}},                                                          // 2457 literal
+	{Rule: 139, Edges: []Edge{{Kind: Accept, Target: 2459, Set: 162}}},                                             // 2458 udfCall
+	{Rule: 139, Edges: []Edge{{Kind: Accept, Target: 2460, Set: 240}}},                                             // 2459 udfCall
+	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2461, Callee: 344}}},                                            // 2460 udfCall
+	{Rule: 139, Edges: []Edge{{Kind: Accept, Target: 2462, Set: 40}}},                                              // 2461 udfCall
+	{Rule: 139, Edges: []Edge{{Kind: Call, Target: 2463, Callee: 143}}},                                            // 2462 udfCall
+	{Rule: 139, Edges: []Edge{{Kind: Accept, Target: 2464, Set: 42}}},                                              // 2463 udfCall
+	{Rule: 139, Edges: []Edge{{Kind: Step, Target: 279}}},                                                          // 2464 udfCall
+	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2466, Callee: 142}}},                                            // 2465 call
+	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2475, Set: 40}}},                                              // 2466 call
+	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2476, Set: 241}}},                                             // 2467 call
+	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2471, Callee: 143}}},                                            // 2468 call
+	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2470, Set: 88}}},                                              // 2469 call
+	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2472, Callee: 141}}},                                            // 2470 call
+	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2469}, {Kind: Step, Target: 2472}}},                             // 2471 call
+	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2476}}},                                                         // 2472 call
+	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2474, Set: 235}}},                                             // 2473 call
+	{Rule: 140, Edges: []Edge{{Kind: Call, Target: 2476, Callee: 134}}},                                            // 2474 call
+	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2467}, {Kind: Step, Target: 2468}, {Kind: Step, Target: 2473}}}, // 2475 call
+	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 2477}}},                                                         // 2476 call
+	{Rule: 140, Edges: []Edge{{Kind: Accept, Target: 2478, Set: 42}}},                                              // 2477 call
+	{Rule: 140, Edges: []Edge{{Kind: Step, Target: 281}}},                                                          // 2478 call
+	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2497, Set: 67}}},                                              // 2479 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2481, Set: 45}}},                                              // 2480 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2482, Set: 46}}},                                              // 2481 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Call, Target: 2485, Callee: 32}}},                                             // 2482 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2484, Set: 41}}},                                              // 2483 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Call, Target: 2486, Callee: 34}}},                                             // 2484 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2483}}},                                                         // 2485 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2487}}},                                                         // 2486 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2485}, {Kind: Step, Target: 2488}}},                             // 2487 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2489}}},                                                         // 2488 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2490, Set: 47}}},                                              // 2489 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2497}}},                                                         // 2490 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2492, Set: 48}}},                                              // 2491 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2493, Set: 46}}},                                              // 2492 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Call, Target: 2494, Callee: 32}}},                                             // 2493 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Accept, Target: 2495, Set: 47}}},                                              // 2494 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2497}}},                                                         // 2495 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 2479}, {Kind: Step, Target: 2480}, {Kind: Step, Target: 2491}}}, // 2496 nestedType
+	{Rule: 141, Edges: []Edge{{Kind: Step, Target: 283}}},                                                          // 2497 nestedType
+	{Rule: 142, Edges: []Edge{{Kind: Call, Target: 2499, Callee: 344}}},                                            // 2498 functionName
+	{Rule: 142, Edges: []Edge{{Kind: Step, Target: 285}}},                                                          // 2499 functionName
+	{Rule: 143, Edges: []Edge{{Kind: Call, Target: 2505, Callee: 134}}},                                            // 2500 arguments
+	{Rule: 143, Edges: []Edge{{Kind: Accept, Target: 2502, Set: 41}}},                                              // 2501 arguments
+	{Rule: 143, Edges: []Edge{{Kind: Call, Target: 2504, Callee: 134}}},                                            // 2502 arguments
+	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2501}}},                                                         // 2503 arguments
+	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2507}}},                                                         // 2504 arguments
+	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2503}, {Kind: Step, Target: 2506}}},                             // 2505 arguments
+	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2509}}},                                                         // 2506 arguments
+	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2505}}},                                                         // 2507 arguments
+	{Rule: 143, Edges: []Edge{{Kind: Accept, Target: 2510, Set: 41}}},                                              // 2508 arguments
+	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2508}, {Kind: Step, Target: 2510}}},                             // 2509 arguments
+	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2512}}},                                                         // 2510 arguments
+	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 2500}, {Kind: Step, Target: 2512}}},                             // 2511 arguments
+	{Rule: 143, Edges: []Edge{{Kind: Step, Target: 287}}},                                                          // 2512 arguments
+	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2514, Set: 242}}},                                             // 2513 array
+	{Rule: 144, Edges: []Edge{{Kind: Call, Target: 2519, Callee: 134}}},                                            // 2514 array
+	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2516, Set: 41}}},                                              // 2515 array
+	{Rule: 144, Edges: []Edge{{Kind: Call, Target: 2518, Callee: 134}}},                                            // 2516 array
+	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2515}}},                                                         // 2517 array
+	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2521}}},                                                         // 2518 array
+	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2517}, {Kind: Step, Target: 2520}}},                             // 2519 array
+	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2523}}},                                                         // 2520 array
+	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2519}}},                                                         // 2521 array
+	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2524, Set: 41}}},                                              // 2522 array
+	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2522}, {Kind: Step, Target: 2524}}},                             // 2523 array
+	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 2525}}},                                                         // 2524 array
+	{Rule: 144, Edges: []Edge{{Kind: Accept, Target: 2526, Set: 243}}},                                             // 2525 array
+	{Rule: 144, Edges: []Edge{{Kind: Step, Target: 289}}},                                                          // 2526 array
+	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2528, Set: 244}}},                                             // 2527 ifExpr
+	{Rule: 145, Edges: []Edge{{Kind: Call, Target: 2529, Callee: 134}}},                                            // 2528 ifExpr
+	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2530, Set: 245}}},                                             // 2529 ifExpr
+	{Rule: 145, Edges: []Edge{{Kind: Call, Target: 2531, Callee: 134}}},                                            // 2530 ifExpr
+	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2532, Set: 246}}},                                             // 2531 ifExpr
+	{Rule: 145, Edges: []Edge{{Kind: Call, Target: 2533, Callee: 134}}},                                            // 2532 ifExpr
+	{Rule: 145, Edges: []Edge{{Kind: Accept, Target: 2534, Set: 247}}},                                             // 2533 ifExpr
+	{Rule: 145, Edges: []Edge{{Kind: Step, Target: 291}}},                                                          // 2534 ifExpr
+	{Rule: 146, Edges: []Edge{{Kind: Accept, Target: 2537, Set: 248}}},                                             // 2535 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Call, Target: 2538, Callee: 147}}},                                            // 2536 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2536}, {Kind: Step, Target: 2538}}},                             // 2537 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2540}}},                                                         // 2538 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Call, Target: 2541, Callee: 148}}},                                            // 2539 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2539}}},                                                         // 2540 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2542}}},                                                         // 2541 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2540}, {Kind: Step, Target: 2543}}},                             // 2542 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2546}}},                                                         // 2543 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Accept, Target: 2545, Set: 246}}},                                             // 2544 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Call, Target: 2547, Callee: 134}}},                                            // 2545 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2544}, {Kind: Step, Target: 2547}}},                             // 2546 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 2548}}},                                                         // 2547 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Accept, Target: 2549, Set: 247}}},                                             // 2548 caseExpr
+	{Rule: 146, Edges: []Edge{{Kind: Step, Target: 293}}},                                                          // 2549 caseExpr
+	{Rule: 147, Edges: []Edge{{Kind: Call, Target: 2551, Callee: 134}}},                                            // 2550 caseOperand
+	{Rule: 147, Edges: []Edge{{Kind: Step, Target: 295}}},                                                          // 2551 caseOperand
+	{Rule: 148, Edges: []Edge{{Kind: Accept, Target: 2553, Set: 249}}},                                             // 2552 whenArm
+	{Rule: 148, Edges: []Edge{{Kind: Call, Target: 2554, Callee: 134}}},                                            // 2553 whenArm
+	{Rule: 148, Edges: []Edge{{Kind: Accept, Target: 2555, Set: 245}}},                                             // 2554 whenArm
+	{Rule: 148, Edges: []Edge{{Kind: Call, Target: 2556, Callee: 134}}},                                            // 2555 whenArm
+	{Rule: 148, Edges: []Edge{{Kind: Step, Target: 297}}},                                                          // 2556 whenArm
+	{Rule: 149, Edges: []Edge{{Kind: Call, Target: 2564, Callee: 151}}},                                            // 2557 fieldRef
+	{Rule: 149, Edges: []Edge{{Kind: Call, Target: 2559, Callee: 152}}},                                            // 2558 fieldRef
+	{Rule: 149, Edges: []Edge{{Kind: Accept, Target: 2560, Set: 250}}},                                             // 2559 fieldRef
+	{Rule: 149, Edges: []Edge{{Kind: Call, Target: 2561, Callee: 151}}},                                            // 2560 fieldRef
+	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 2564}}},                                                         // 2561 fieldRef
+	{Rule: 149, Edges: []Edge{{Kind: Call, Target: 2564, Callee: 150}}},                                            // 2562 fieldRef
+	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 2557}, {Kind: Step, Target: 2558}, {Kind: Step, Target: 2562}}}, // 2563 fieldRef
+	{Rule: 149, Edges: []Edge{{Kind: Step, Target: 299}}},                                                          // 2564 fieldRef
+	{Rule: 150, Edges: []Edge{{Kind: Accept, Target: 2566, Set: 251}}},                                             // 2565 stateRef
+	{Rule: 150, Edges: []Edge{{Kind: Accept, Target: 2567, Set: 250}}},                                             // 2566 stateRef
+	{Rule: 150, Edges: []Edge{{Kind: Call, Target: 2568, Callee: 344}}},                                            // 2567 stateRef
+	{Rule: 150, Edges: []Edge{{Kind: Accept, Target: 2569, Set: 250}}},                                             // 2568 stateRef
+	{Rule: 150, Edges: []Edge{{Kind: Call, Target: 2570, Callee: 151}}},                                            // 2569 stateRef
+	{Rule: 150, Edges: []Edge{{Kind: Step, Target: 301}}},                                                          // 2570 stateRef
+	{Rule: 151, Edges: []Edge{{Kind: Call, Target: 2572, Callee: 344}}},                                            // 2571 fieldName
+	{Rule: 151, Edges: []Edge{{Kind: Step, Target: 303}}},                                                          // 2572 fieldName
+	{Rule: 152, Edges: []Edge{{Kind: Accept, Target: 2574, Set: 252}}},                                             // 2573 scope
+	{Rule: 152, Edges: []Edge{{Kind: Step, Target: 305}}},                                                          // 2574 scope
+	{Rule: 153, Edges: []Edge{{Kind: Accept, Target: 2576, Set: 253}}},                                             // 2575 castType
+	{Rule: 153, Edges: []Edge{{Kind: Step, Target: 307}}},                                                          // 2576 castType
+	{Rule: 154, Edges: []Edge{{Kind: Accept, Target: 2578, Set: 244}}},                                             // 2577 ifNotExists
+	{Rule: 154, Edges: []Edge{{Kind: Accept, Target: 2579, Set: 234}}},                                             // 2578 ifNotExists
+	{Rule: 154, Edges: []Edge{{Kind: Accept, Target: 2580, Set: 254}}},                                             // 2579 ifNotExists
+	{Rule: 154, Edges: []Edge{{Kind: Step, Target: 309}}},                                                          // 2580 ifNotExists
+	{Rule: 155, Edges: []Edge{{Kind: Accept, Target: 2582, Set: 244}}},                                             // 2581 ifExists
+	{Rule: 155, Edges: []Edge{{Kind: Accept, Target: 2583, Set: 254}}},                                             // 2582 ifExists
+	{Rule: 155, Edges: []Edge{{Kind: Step, Target: 311}}},                                                          // 2583 ifExists
+	{Rule: 156, Edges: []Edge{{Kind: Accept, Target: 2585, Set: 228}}},                                             // 2584 orReplace
+	{Rule: 156, Edges: []Edge{{Kind: Accept, Target: 2586, Set: 255}}},                                             // 2585 orReplace
+	{Rule: 156, Edges: []Edge{{Kind: Step, Target: 313}}},                                                          // 2586 orReplace
+	{Rule: 157, Edges: []Edge{{Kind: Accept, Target: 2588, Set: 256}}},                                             // 2587 attachment
+	{Rule: 157, Edges: []Edge{{Kind: Step, Target: 315}}},                                                          // 2588 attachment
+	{Rule: 158, Edges: []Edge{{Kind: Accept, Target: 2590, Set: 23}}},                                              // 2589 count
+	{Rule: 158, Edges: []Edge{{Kind: Step, Target: 317}}},                                                          // 2590 count
+	{Rule: 159, Edges: []Edge{{Kind: Accept, Target: 2592, Set: 23}}},                                              // 2591 unsigned
+	{Rule: 159, Edges: []Edge{{Kind: Step, Target: 319}}},                                                          // 2592 unsigned
+	{Rule: 160, Edges: []Edge{{Kind: Accept, Target: 2594, Set: 23}}},                                              // 2593 duration
+	{Rule: 160, Edges: []Edge{{Kind: Call, Target: 2595, Callee: 161}}},                                            // 2594 duration
+	{Rule: 160, Edges: []Edge{{Kind: Step, Target: 321}}},                                                          // 2595 duration
+	{Rule: 161, Edges: []Edge{{Kind: Accept, Target: 2597, Set: 257}}},                                             // 2596 durationUnit
+	{Rule: 161, Edges: []Edge{{Kind: Step, Target: 323}}},                                                          // 2597 durationUnit
+	{Rule: 162, Edges: []Edge{{Kind: Accept, Target: 2599, Set: 23}}},                                              // 2598 byteSize
+	{Rule: 162, Edges: []Edge{{Kind: Call, Target: 2600, Callee: 163}}},                                            // 2599 byteSize
+	{Rule: 162, Edges: []Edge{{Kind: Step, Target: 325}}},                                                          // 2600 byteSize
+	{Rule: 163, Edges: []Edge{{Kind: Accept, Target: 2602, Set: 258}}},                                             // 2601 byteUnit
+	{Rule: 163, Edges: []Edge{{Kind: Step, Target: 327}}},                                                          // 2602 byteUnit
+	{Rule: 164, Edges: []Edge{{Kind: Call, Target: 2606, Callee: 341}}},                                            // 2603 externalName
+	{Rule: 164, Edges: []Edge{{Kind: Accept, Target: 2606, Set: 20}}},                                              // 2604 externalName
+	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 2603}, {Kind: Step, Target: 2604}}},                             // 2605 externalName
+	{Rule: 164, Edges: []Edge{{Kind: Step, Target: 329}}},                                                          // 2606 externalName
+	{Rule: 165, Edges: []Edge{{Kind: Accept, Target: 2608, Set: 259}}},                                             // 2607 literalValue
+	{Rule: 165, Edges: []Edge{{Kind: Step, Target: 331}}},                                                          // 2608 literalValue
+	{Rule: 166, Edges: []Edge{{Kind: Accept, Target: 2610, Set: 94}}},                                              // 2609 resourceBinding
+	{Rule: 166, Edges: []Edge{{Kind: Call, Target: 2612, Callee: 355}}},                                            // 2610 resourceBinding
+	{Rule: 166, Edges: []Edge{{Kind: Call, Target: 2613, Callee: 167}}},                                            // 2611 resourceBinding
+	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 2611}, {Kind: Step, Target: 2613}}},                             // 2612 resourceBinding
+	{Rule: 166, Edges: []Edge{{Kind: Step, Target: 333}}},                                                          // 2613 resourceBinding
+	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2617, Set: 96}}},                                              // 2614 versionSelector
+	{Rule: 167, Edges: []Edge{{Kind: Call, Target: 2618, Callee: 159}}},                                            // 2615 versionSelector
+	{Rule: 167, Edges: []Edge{{Kind: Accept, Target: 2618, Set: 260}}},                                             // 2616 versionSelector
+	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 2615}, {Kind: Step, Target: 2616}}},                             // 2617 versionSelector
+	{Rule: 167, Edges: []Edge{{Kind: Step, Target: 335}}},                                                          // 2618 versionSelector
+	{Rule: 168, Edges: []Edge{{Kind: Call, Target: 2624, Callee: 169}}},                                            // 2619 hostName
+	{Rule: 168, Edges: []Edge{{Kind: Accept, Target: 2621, Set: 250}}},                                             // 2620 hostName
+	{Rule: 168, Edges: []Edge{{Kind: Call, Target: 2623, Callee: 169}}},                                            // 2621 hostName
+	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2620}}},                                                         // 2622 hostName
+	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2626}}},                                                         // 2623 hostName
+	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2622}, {Kind: Step, Target: 2625}}},                             // 2624 hostName
+	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2630}}},                                                         // 2625 hostName
+	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2624}}},                                                         // 2626 hostName
+	{Rule: 168, Edges: []Edge{{Kind: Accept, Target: 2630, Set: 20}}},                                              // 2627 hostName
+	{Rule: 168, Edges: []Edge{{Kind: Accept, Target: 2630, Set: 241}}},                                             // 2628 hostName
+	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 2619}, {Kind: Step, Target: 2627}, {Kind: Step, Target: 2628}}}, // 2629 hostName
+	{Rule: 168, Edges: []Edge{{Kind: Step, Target: 337}}},                                                          // 2630 hostName
+	{Rule: 169, Edges: []Edge{{Kind: Call, Target: 2636, Callee: 170}}},                                            // 2631 hostLabel
+	{Rule: 169, Edges: []Edge{{Kind: Accept, Target: 2633, Set: 261}}},                                             // 2632 hostLabel
+	{Rule: 169, Edges: []Edge{{Kind: Call, Target: 2635, Callee: 170}}},                                            // 2633 hostLabel
+	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2632}}},                                                         // 2634 hostLabel
+	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2638}}},                                                         // 2635 hostLabel
+	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2634}, {Kind: Step, Target: 2637}}},                             // 2636 hostLabel
+	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 339}}},                                                          // 2637 hostLabel
+	{Rule: 169, Edges: []Edge{{Kind: Step, Target: 2636}}},                                                         // 2638 hostLabel
+	{Rule: 170, Edges: []Edge{{Kind: Call, Target: 2649, Callee: 341}}},                                            // 2639 hostAtom
+	{Rule: 170, Edges: []Edge{{Kind: Accept, Target: 2642, Set: 23}}},                                              // 2640 hostAtom
+	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2640}}},                                                         // 2641 hostAtom
+	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2643}}},                                                         // 2642 hostAtom
+	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2641}, {Kind: Step, Target: 2644}}},                             // 2643 hostAtom
+	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2646}}},                                                         // 2644 hostAtom
+	{Rule: 170, Edges: []Edge{{Kind: Call, Target: 2647, Callee: 341}}},                                            // 2645 hostAtom
+	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2645}, {Kind: Step, Target: 2647}}},                             // 2646 hostAtom
+	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2649}}},                                                         // 2647 hostAtom
+	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 2639}, {Kind: Step, Target: 2641}}},                             // 2648 hostAtom
+	{Rule: 170, Edges: []Edge{{Kind: Step, Target: 341}}},                                                          // 2649 hostAtom
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2651, Set: 262}}},                                             // 2650 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2663, Set: 263}}},                                             // 2651 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Call, Target: 2657, Callee: 172}}},                                            // 2652 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2654, Set: 41}}},                                              // 2653 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Call, Target: 2656, Callee: 172}}},                                            // 2654 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2653}}},                                                         // 2655 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2659}}},                                                         // 2656 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2655}, {Kind: Step, Target: 2658}}},                             // 2657 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2661}}},                                                         // 2658 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2657}}},                                                         // 2659 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2662, Set: 41}}},                                              // 2660 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2660}, {Kind: Step, Target: 2662}}},                             // 2661 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2664}}},                                                         // 2662 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2652}, {Kind: Step, Target: 2664}}},                             // 2663 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 2665}}},                                                         // 2664 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Accept, Target: 2666, Set: 264}}},                                             // 2665 configBlock
+	{Rule: 171, Edges: []Edge{{Kind: Step, Target: 343}}},                                                          // 2666 configBlock
+	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2668, Set: 20}}},                                              // 2667 configEntry
+	{Rule: 172, Edges: []Edge{{Kind: Accept, Target: 2669, Set: 197}}},                                             // 2668 configEntry
+	{Rule: 172, Edges: []Edge{{Kind: Call, Target: 2670, Callee: 173}}},                                            // 2669 configEntry
+	{Rule: 172, Edges: []Edge{{Kind: Step, Target: 345}}},                                                          // 2670 configEntry
+	{Rule: 173, Edges: []Edge{{Kind: Accept, Target: 2675, Set: 20}}},                                              // 2671 configValue
+	{Rule: 173, Edges: []Edge{{Kind: Accept, Target: 2675, Set: 23}}},                                              // 2672 configValue
+	{Rule: 173, Edges: []Edge{{Kind: Call, Target: 2675, Callee: 341}}},                                            // 2673 configValue
+	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 2671}, {Kind: Step, Target: 2672}, {Kind: Step, Target: 2673}}}, // 2674 configValue
+	{Rule: 173, Edges: []Edge{{Kind: Step, Target: 347}}},                                                          // 2675 configValue
+	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2681, Callee: 175}}},                                            // 2676 inputs
+	{Rule: 174, Edges: []Edge{{Kind: Accept, Target: 2678, Set: 41}}},                                              // 2677 inputs
+	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2680, Callee: 175}}},                                            // 2678 inputs
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2677}}},                                                         // 2679 inputs
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2683}}},                                                         // 2680 inputs
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2679}, {Kind: Step, Target: 2682}}},                             // 2681 inputs
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2685}}},                                                         // 2682 inputs
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2681}}},                                                         // 2683 inputs
+	{Rule: 174, Edges: []Edge{{Kind: Call, Target: 2686, Callee: 176}}},                                            // 2684 inputs
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 2684}, {Kind: Step, Target: 2686}}},                             // 2685 inputs
+	{Rule: 174, Edges: []Edge{{Kind: Step, Target: 349}}},                                                          // 2686 inputs
+	{Rule: 175, Edges: []Edge{{Kind: Call, Target: 2689, Callee: 361}}},                                            // 2687 input
+	{Rule: 175, Edges: []Edge{{Kind: Call, Target: 2690, Callee: 178}}},                                            // 2688 input
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 2688}, {Kind: Step, Target: 2690}}},                             // 2689 input
+	{Rule: 175, Edges: []Edge{{Kind: Step, Target: 351}}},                                                          // 2690 input
+	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2692, Set: 265}}},                                             // 2691 collect
+	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2693, Set: 38}}},                                              // 2692 collect
+	{Rule: 176, Edges: []Edge{{Kind: Call, Target: 2698, Callee: 160}}},                                            // 2693 collect
+	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2695, Set: 85}}},                                              // 2694 collect
+	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2696, Set: 170}}},                                             // 2695 collect
+	{Rule: 176, Edges: []Edge{{Kind: Accept, Target: 2697, Set: 266}}},                                             // 2696 collect
+	{Rule: 176, Edges: []Edge{{Kind: Call, Target: 2699, Callee: 162}}},                                            // 2697 collect
+	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 2694}, {Kind: Step, Target: 2699}}},                             // 2698 collect
+	{Rule: 176, Edges: []Edge{{Kind: Step, Target: 353}}},                                                          // 2699 collect
+	{Rule: 177, Edges: []Edge{{Kind: Accept, Target: 2701, Set: 267}}},                                             // 2700 filter
+	{Rule: 177, Edges: []Edge{{Kind: Call, Target: 2702, Callee: 178}}},                                            // 2701 filter
+	{Rule: 177, Edges: []Edge{{Kind: Step, Target: 355}}},                                                          // 2702 filter
+	{Rule: 178, Edges: []Edge{{Kind: Accept, Target: 2704, Set: 196}}},                                             // 2703 whereClause
+	{Rule: 178, Edges: []Edge{{Kind: Call, Target: 2705, Callee: 134}}},                                            // 2704 whereClause
+	{Rule: 178, Edges: []Edge{{Kind: Step, Target: 357}}},                                                          // 2705 whereClause
+	{Rule: 179, Edges: []Edge{{Kind: Accept, Target: 2707, Set: 268}}},                                             // 2706 branching
+	{Rule: 179, Edges: []Edge{{Kind: Accept, Target: 2708, Set: 137}}},                                             // 2707 branching
+	{Rule: 179, Edges: []Edge{{Kind: Call, Target: 2711, Callee: 360}}},                                            // 2708 branching
+	{Rule: 179, Edges: []Edge{{Kind: Accept, Target: 2711, Set: 269}}},                                             // 2709 branching
+	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 2706}, {Kind: Step, Target: 2709}}},                             // 2710 branching
+	{Rule: 179, Edges: []Edge{{Kind: Step, Target: 359}}},                                                          // 2711 branching
+	{Rule: 180, Edges: []Edge{{Kind: Accept, Target: 2713, Set: 72}}},                                              // 2712 stateDependency
+	{Rule: 180, Edges: []Edge{{Kind: Accept, Target: 2714, Set: 134}}},                                             // 2713 stateDependency
+	{Rule: 180, Edges: []Edge{{Kind: Accept, Target: 2715, Set: 135}}},                                             // 2714 stateDependency
+	{Rule: 180, Edges: []Edge{{Kind: Call, Target: 2716, Callee: 361}}},                                            // 2715 stateDependency
+	{Rule: 180, Edges: []Edge{{Kind: Call, Target: 2717, Callee: 181}}},                                            // 2716 stateDependency
+	{Rule: 180, Edges: []Edge{{Kind: Step, Target: 361}}},                                                          // 2717 stateDependency
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2719, Set: 270}}},                                             // 2718 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2736, Set: 271}}},                                             // 2719 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2721, Set: 272}}},                                             // 2720 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2722, Set: 263}}},                                             // 2721 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Call, Target: 2727, Callee: 182}}},                                            // 2722 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2724, Set: 41}}},                                              // 2723 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Call, Target: 2726, Callee: 182}}},                                            // 2724 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2723}}},                                                         // 2725 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2729}}},                                                         // 2726 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2725}, {Kind: Step, Target: 2728}}},                             // 2727 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2731}}},                                                         // 2728 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2727}}},                                                         // 2729 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2732, Set: 41}}},                                              // 2730 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2730}, {Kind: Step, Target: 2732}}},                             // 2731 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2733}}},                                                         // 2732 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Accept, Target: 2734, Set: 264}}},                                             // 2733 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2736}}},                                                         // 2734 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 2718}, {Kind: Step, Target: 2720}}},                             // 2735 statePolicy
+	{Rule: 181, Edges: []Edge{{Kind: Step, Target: 363}}},                                                          // 2736 statePolicy
+	{Rule: 182, Edges: []Edge{{Kind: Call, Target: 2740, Callee: 344}}},                                            // 2737 defaultSet
+	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2740, Set: 20}}},                                              // 2738 defaultSet
+	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 2737}, {Kind: Step, Target: 2738}}},                             // 2739 defaultSet
+	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 2741}}},                                                         // 2740 defaultSet
+	{Rule: 182, Edges: []Edge{{Kind: Accept, Target: 2742, Set: 197}}},                                             // 2741 defaultSet
+	{Rule: 182, Edges: []Edge{{Kind: Call, Target: 2743, Callee: 134}}},                                            // 2742 defaultSet
+	{Rule: 182, Edges: []Edge{{Kind: Step, Target: 365}}},                                                          // 2743 defaultSet
+	{Rule: 183, Edges: []Edge{{Kind: Call, Target: 2746, Callee: 184}}},                                            // 2744 construction
+	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2744}, {Kind: Step, Target: 2746}}},                             // 2745 construction
+	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2748}}},                                                         // 2746 construction
+	{Rule: 183, Edges: []Edge{{Kind: Call, Target: 2749, Callee: 186}}},                                            // 2747 construction
+	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2747}, {Kind: Step, Target: 2749}}},                             // 2748 construction
+	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2751}}},                                                         // 2749 construction
+	{Rule: 183, Edges: []Edge{{Kind: Call, Target: 2752, Callee: 178}}},                                            // 2750 construction
+	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2750}, {Kind: Step, Target: 2752}}},                             // 2751 construction
+	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2754}}},                                                         // 2752 construction
+	{Rule: 183, Edges: []Edge{{Kind: Call, Target: 2755, Callee: 189}}},                                            // 2753 construction
+	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 2753}, {Kind: Step, Target: 2755}}},                             // 2754 construction
+	{Rule: 183, Edges: []Edge{{Kind: Step, Target: 367}}},                                                          // 2755 construction
+	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2777, Set: 273}}},                                             // 2756 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2767, Set: 274}}},                                             // 2757 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2759, Set: 275}}},                                             // 2758 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Call, Target: 2764, Callee: 344}}},                                            // 2759 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2761, Set: 41}}},                                              // 2760 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Call, Target: 2763, Callee: 344}}},                                            // 2761 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2760}}},                                                         // 2762 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2766}}},                                                         // 2763 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2762}, {Kind: Step, Target: 2765}}},                             // 2764 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2768}}},                                                         // 2765 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2764}}},                                                         // 2766 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2758}, {Kind: Step, Target: 2768}}},                             // 2767 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2778}}},                                                         // 2768 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Call, Target: 2774, Callee: 185}}},                                            // 2769 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Accept, Target: 2771, Set: 41}}},                                              // 2770 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Call, Target: 2773, Callee: 185}}},                                            // 2771 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2770}}},                                                         // 2772 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2776}}},                                                         // 2773 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2772}, {Kind: Step, Target: 2775}}},                             // 2774 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2778}}},                                                         // 2775 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2774}}},                                                         // 2776 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 2757}, {Kind: Step, Target: 2769}}},                             // 2777 inherit
+	{Rule: 184, Edges: []Edge{{Kind: Step, Target: 369}}},                                                          // 2778 inherit
+	{Rule: 185, Edges: []Edge{{Kind: Call, Target: 2782, Callee: 344}}},                                            // 2779 inheritItem
+	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2781, Set: 276}}},                                             // 2780 inheritItem
+	{Rule: 185, Edges: []Edge{{Kind: Accept, Target: 2783, Set: 44}}},                                              // 2781 inheritItem
+	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 2780}, {Kind: Step, Target: 2783}}},                             // 2782 inheritItem
+	{Rule: 185, Edges: []Edge{{Kind: Step, Target: 371}}},                                                          // 2783 inheritItem
+	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2785, Set: 16}}},                                              // 2784 setClause
+	{Rule: 186, Edges: []Edge{{Kind: Call, Target: 2790, Callee: 187}}},                                            // 2785 setClause
+	{Rule: 186, Edges: []Edge{{Kind: Accept, Target: 2787, Set: 41}}},                                              // 2786 setClause
+	{Rule: 186, Edges: []Edge{{Kind: Call, Target: 2789, Callee: 187}}},                                            // 2787 setClause
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2786}}},                                                         // 2788 setClause
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2792}}},                                                         // 2789 setClause
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2788}, {Kind: Step, Target: 2791}}},                             // 2790 setClause
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 373}}},                                                          // 2791 setClause
+	{Rule: 186, Edges: []Edge{{Kind: Step, Target: 2790}}},                                                         // 2792 setClause
+	{Rule: 187, Edges: []Edge{{Kind: Call, Target: 2794, Callee: 188}}},                                            // 2793 assignment
+	{Rule: 187, Edges: []Edge{{Kind: Accept, Target: 2795, Set: 197}}},                                             // 2794 assignment
+	{Rule: 187, Edges: []Edge{{Kind: Call, Target: 2796, Callee: 134}}},                                            // 2795 assignment
+	{Rule: 187, Edges: []Edge{{Kind: Step, Target: 375}}},                                                          // 2796 assignment
+	{Rule: 188, Edges: []Edge{{Kind: Call, Target: 2802, Callee: 344}}},                                            // 2797 setTarget
+	{Rule: 188, Edges: []Edge{{Kind: Accept, Target: 2799, Set: 277}}},                                             // 2798 setTarget
+	{Rule: 188, Edges: []Edge{{Kind: Accept, Target: 2800, Set: 250}}},                                             // 2799 setTarget
+	{Rule: 188, Edges: []Edge{{Kind: Call, Target: 2802, Callee: 344}}},                                            // 2800 setTarget
+	{Rule: 188, Edges: []Edge{{Kind: Step, Target: 2797}, {Kind: Step, Target: 2798}}},                             // 2801 setTarget
+	{Rule: 188, Edges: []Edge{{Kind: Step, Target: 377}}},                                                          // 2802 setTarget
+	{Rule: 189, Edges: []Edge{{Kind: Accept, Target: 2804, Set: 278}}},                                             // 2803 invokeClause
+	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2809, Callee: 190}}},                                            // 2804 invokeClause
+	{Rule: 189, Edges: []Edge{{Kind: Accept, Target: 2806, Set: 41}}},                                              // 2805 invokeClause
+	{Rule: 189, Edges: []Edge{{Kind: Call, Target: 2808, Callee: 190}}},                                            // 2806 invokeClause
+	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 2805}}},                                                         // 2807 invokeClause
+	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 2811}}},                                                         // 2808 invokeClause
+	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 2807}, {Kind: Step, Target: 2810}}},                             // 2809 invokeClause
+	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 379}}},                                                          // 2810 invokeClause
+	{Rule: 189, Edges: []Edge{{Kind: Step, Target: 2809}}},                                                         // 2811 invokeClause
+	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2813, Callee: 142}}},                                            // 2812 invocation
+	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2814, Set: 40}}},                                              // 2813 invocation
+	{Rule: 190, Edges: []Edge{{Kind: Call, Target: 2815, Callee: 143}}},                                            // 2814 invocation
+	{Rule: 190, Edges: []Edge{{Kind: Accept, Target: 2816, Set: 42}}},                                              // 2815 invocation
+	{Rule: 190, Edges: []Edge{{Kind: Step, Target: 381}}},                                                          // 2816 invocation
+	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2826, Set: 279}}},                                             // 2817 flush
+	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2819, Set: 280}}},                                             // 2818 flush
+	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2820, Callee: 160}}},                                            // 2819 flush
+	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2821, Set: 85}}},                                              // 2820 flush
+	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2822, Set: 170}}},                                             // 2821 flush
+	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2823, Set: 266}}},                                             // 2822 flush
+	{Rule: 191, Edges: []Edge{{Kind: Call, Target: 2824, Callee: 162}}},                                            // 2823 flush
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2827}}},                                                         // 2824 flush
+	{Rule: 191, Edges: []Edge{{Kind: Accept, Target: 2827, Set: 281}}},                                             // 2825 flush
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 2818}, {Kind: Step, Target: 2825}}},                             // 2826 flush
+	{Rule: 191, Edges: []Edge{{Kind: Step, Target: 383}}},                                                          // 2827 flush
+	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2829, Set: 282}}},                                             // 2828 retry
+	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2830, Set: 159}}},                                             // 2829 retry
+	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2831, Set: 283}}},                                             // 2830 retry
+	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2832, Callee: 160}}},                                            // 2831 retry
+	{Rule: 192, Edges: []Edge{{Kind: Accept, Target: 2833, Set: 85}}},                                              // 2832 retry
+	{Rule: 192, Edges: []Edge{{Kind: Call, Target: 2834, Callee: 160}}},                                            // 2833 retry
+	{Rule: 192, Edges: []Edge{{Kind: Step, Target: 385}}},                                                          // 2834 retry
+	{Rule: 193, Edges: []Edge{{Kind: Accept, Target: 2836, Set: 284}}},                                             // 2835 ackTimeout
+	{Rule: 193, Edges: []Edge{{Kind: Accept, Target: 2837, Set: 118}}},                                             // 2836 ackTimeout
+	{Rule: 193, Edges: []Edge{{Kind: Call, Target: 2838, Callee: 160}}},                                            // 2837 ackTimeout
+	{Rule: 193, Edges: []Edge{{Kind: Step, Target: 387}}},                                                          // 2838 ackTimeout
+	{Rule: 194, Edges: []Edge{{Kind: Accept, Target: 2842, Set: 285}}},                                             // 2839 ackWindow
+	{Rule: 194, Edges: []Edge{{Kind: Call, Target: 2842, Callee: 195}}},                                            // 2840 ackWindow
+	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 2839}, {Kind: Step, Target: 2840}}},                             // 2841 ackWindow
+	{Rule: 194, Edges: []Edge{{Kind: Step, Target: 389}}},                                                          // 2842 ackWindow
+	{Rule: 195, Edges: []Edge{{Kind: Accept, Target: 2846, Set: 286}}},                                             // 2843 parallel
+	{Rule: 195, Edges: []Edge{{Kind: Accept, Target: 2845, Set: 85}}},                                              // 2844 parallel
+	{Rule: 195, Edges: []Edge{{Kind: Call, Target: 2847, Callee: 158}}},                                            // 2845 parallel
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 2844}, {Kind: Step, Target: 2847}}},                             // 2846 parallel
+	{Rule: 195, Edges: []Edge{{Kind: Step, Target: 391}}},                                                          // 2847 parallel
+	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2849, Set: 32}}},                                              // 2848 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2850, Set: 73}}},                                              // 2849 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2865, Set: 287}}},                                             // 2850 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2866, Set: 288}}},                                             // 2851 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2866, Set: 289}}},                                             // 2852 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2854, Set: 123}}},                                             // 2853 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2855, Set: 28}}},                                              // 2854 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2856, Callee: 361}}},                                            // 2855 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2857, Set: 16}}},                                              // 2856 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2862, Callee: 197}}},                                            // 2857 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Accept, Target: 2859, Set: 41}}},                                              // 2858 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Call, Target: 2861, Callee: 197}}},                                            // 2859 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2858}}},                                                         // 2860 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2864}}},                                                         // 2861 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2860}, {Kind: Step, Target: 2863}}},                             // 2862 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2866}}},                                                         // 2863 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2862}}},                                                         // 2864 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 2851}, {Kind: Step, Target: 2852}, {Kind: Step, Target: 2853}}}, // 2865 messageError
+	{Rule: 196, Edges: []Edge{{Kind: Step, Target: 393}}},                                                          // 2866 messageError
+	{Rule: 197, Edges: []Edge{{Kind: Call, Target: 2868, Callee: 344}}},                                            // 2867 errorSet
+	{Rule: 197, Edges: []Edge{{Kind: Accept, Target: 2869, Set: 197}}},                                             // 2868 errorSet
+	{Rule: 197, Edges: []Edge{{Kind: Call, Target: 2870, Callee: 134}}},                                            // 2869 errorSet
+	{Rule: 197, Edges: []Edge{{Kind: Step, Target: 395}}},                                                          // 2870 errorSet
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2872, Set: 32}}},                                              // 2871 generalError
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2873, Set: 290}}},                                             // 2872 generalError
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2874, Set: 287}}},                                             // 2873 generalError
+	{Rule: 198, Edges: []Edge{{Kind: Accept, Target: 2875, Set: 291}}},                                             // 2874 generalError
+	{Rule: 198, Edges: []Edge{{Kind: Step, Target: 397}}},                                                          // 2875 generalError
+	{Rule: 199, Edges: []Edge{{Kind: Accept, Target: 2877, Set: 28}}},                                              // 2876 route
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2880, Callee: 361}}},                                            // 2877 route
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2880, Callee: 200}}},                                            // 2878 route
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2876}, {Kind: Step, Target: 2878}}},                             // 2879 route
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2881}}},                                                         // 2880 route
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2883, Callee: 183}}},                                            // 2881 route
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2884, Callee: 191}}},                                            // 2882 route
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2882}, {Kind: Step, Target: 2884}}},                             // 2883 route
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2886}}},                                                         // 2884 route
+	{Rule: 199, Edges: []Edge{{Kind: Call, Target: 2887, Callee: 196}}},                                            // 2885 route
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 2885}, {Kind: Step, Target: 2887}}},                             // 2886 route
+	{Rule: 199, Edges: []Edge{{Kind: Step, Target: 399}}},                                                          // 2887 route
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2889, Set: 292}}},                                             // 2888 into
+	{Rule: 200, Edges: []Edge{{Kind: Call, Target: 2891, Callee: 347}}},                                            // 2889 into
+	{Rule: 200, Edges: []Edge{{Kind: Accept, Target: 2892, Set: 134}}},                                             // 2890 into
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 2890}, {Kind: Step, Target: 2892}}},                             // 2891 into
+	{Rule: 200, Edges: []Edge{{Kind: Step, Target: 401}}},                                                          // 2892 into
+	{Rule: 201, Edges: []Edge{{Kind: Accept, Target: 2894, Set: 28}}},                                              // 2893 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2897, Callee: 361}}},                                            // 2894 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2897, Callee: 200}}},                                            // 2895 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2893}, {Kind: Step, Target: 2895}}},                             // 2896 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2898}}},                                                         // 2897 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2900, Callee: 183}}},                                            // 2898 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2901, Callee: 202}}},                                            // 2899 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2899}, {Kind: Step, Target: 2901}}},                             // 2900 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2903}}},                                                         // 2901 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2904, Callee: 191}}},                                            // 2902 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2902}, {Kind: Step, Target: 2904}}},                             // 2903 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2906}}},                                                         // 2904 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Call, Target: 2907, Callee: 196}}},                                            // 2905 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 2905}, {Kind: Step, Target: 2907}}},                             // 2906 entryRoute
+	{Rule: 201, Edges: []Edge{{Kind: Step, Target: 403}}},                                                          // 2907 entryRoute
+	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2909, Set: 268}}},                                             // 2908 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2910, Set: 137}}},                                             // 2909 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Call, Target: 2920, Callee: 360}}},                                            // 2910 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2912, Set: 16}}},                                              // 2911 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Call, Target: 2917, Callee: 203}}},                                            // 2912 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2914, Set: 41}}},                                              // 2913 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Call, Target: 2916, Callee: 203}}},                                            // 2914 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2913}}},                                                         // 2915 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2919}}},                                                         // 2916 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2915}, {Kind: Step, Target: 2918}}},                             // 2917 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2921}}},                                                         // 2918 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2917}}},                                                         // 2919 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2911}, {Kind: Step, Target: 2921}}},                             // 2920 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2924}}},                                                         // 2921 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Accept, Target: 2924, Set: 269}}},                                             // 2922 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 2908}, {Kind: Step, Target: 2922}}},                             // 2923 entryBranch
+	{Rule: 202, Edges: []Edge{{Kind: Step, Target: 405}}},                                                          // 2924 entryBranch
+	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2930, Callee: 344}}},                                            // 2925 branchSet
+	{Rule: 203, Edges: []Edge{{Kind: Accept, Target: 2927, Set: 127}}},                                             // 2926 branchSet
+	{Rule: 203, Edges: []Edge{{Kind: Accept, Target: 2928, Set: 250}}},                                             // 2927 branchSet
+	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2930, Callee: 344}}},                                            // 2928 branchSet
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2925}, {Kind: Step, Target: 2926}}},                             // 2929 branchSet
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 2931}}},                                                         // 2930 branchSet
+	{Rule: 203, Edges: []Edge{{Kind: Accept, Target: 2932, Set: 197}}},                                             // 2931 branchSet
+	{Rule: 203, Edges: []Edge{{Kind: Call, Target: 2933, Callee: 134}}},                                            // 2932 branchSet
+	{Rule: 203, Edges: []Edge{{Kind: Step, Target: 407}}},                                                          // 2933 branchSet
+	{Rule: 204, Edges: []Edge{{Kind: Accept, Target: 2935, Set: 28}}},                                              // 2934 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2938, Callee: 361}}},                                            // 2935 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2938, Callee: 200}}},                                            // 2936 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2934}, {Kind: Step, Target: 2936}}},                             // 2937 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2939}}},                                                         // 2938 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2941, Callee: 186}}},                                            // 2939 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2942, Callee: 178}}},                                            // 2940 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2940}, {Kind: Step, Target: 2942}}},                             // 2941 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2944}}},                                                         // 2942 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2945, Callee: 191}}},                                            // 2943 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2943}, {Kind: Step, Target: 2945}}},                             // 2944 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2947}}},                                                         // 2945 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Call, Target: 2948, Callee: 196}}},                                            // 2946 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 2946}, {Kind: Step, Target: 2948}}},                             // 2947 setRoute
+	{Rule: 204, Edges: []Edge{{Kind: Step, Target: 409}}},                                                          // 2948 setRoute
+	{Rule: 205, Edges: []Edge{{Kind: Accept, Target: 2950, Set: 28}}},                                              // 2949 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2953, Callee: 361}}},                                            // 2950 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2953, Callee: 200}}},                                            // 2951 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2949}, {Kind: Step, Target: 2951}}},                             // 2952 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2954}}},                                                         // 2953 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2956, Callee: 186}}},                                            // 2954 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2957, Callee: 178}}},                                            // 2955 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2955}, {Kind: Step, Target: 2957}}},                             // 2956 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2959}}},                                                         // 2957 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2960, Callee: 238}}},                                            // 2958 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2958}, {Kind: Step, Target: 2960}}},                             // 2959 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2962}}},                                                         // 2960 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Call, Target: 2963, Callee: 196}}},                                            // 2961 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 2961}, {Kind: Step, Target: 2963}}},                             // 2962 windowRoute
+	{Rule: 205, Edges: []Edge{{Kind: Step, Target: 411}}},                                                          // 2963 windowRoute
+	{Rule: 206, Edges: []Edge{{Kind: Accept, Target: 2965, Set: 28}}},                                              // 2964 wasmRoute
+	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2967, Callee: 361}}},                                            // 2965 wasmRoute
+	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2968, Callee: 186}}},                                            // 2966 wasmRoute
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2966}, {Kind: Step, Target: 2968}}},                             // 2967 wasmRoute
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2970}}},                                                         // 2968 wasmRoute
+	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2971, Callee: 178}}},                                            // 2969 wasmRoute
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2969}, {Kind: Step, Target: 2971}}},                             // 2970 wasmRoute
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2973}}},                                                         // 2971 wasmRoute
+	{Rule: 206, Edges: []Edge{{Kind: Call, Target: 2974, Callee: 196}}},                                            // 2972 wasmRoute
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 2972}, {Kind: Step, Target: 2974}}},                             // 2973 wasmRoute
+	{Rule: 206, Edges: []Edge{{Kind: Step, Target: 413}}},                                                          // 2974 wasmRoute
+	{Rule: 207, Edges: []Edge{{Kind: Accept, Target: 2976, Set: 28}}},                                              // 2975 addedRoute
+	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2977, Callee: 361}}},                                            // 2976 addedRoute
+	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2979, Callee: 183}}},                                            // 2977 addedRoute
+	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2980, Callee: 191}}},                                            // 2978 addedRoute
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2978}, {Kind: Step, Target: 2980}}},                             // 2979 addedRoute
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2982}}},                                                         // 2980 addedRoute
+	{Rule: 207, Edges: []Edge{{Kind: Call, Target: 2983, Callee: 196}}},                                            // 2981 addedRoute
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 2981}, {Kind: Step, Target: 2983}}},                             // 2982 addedRoute
+	{Rule: 207, Edges: []Edge{{Kind: Step, Target: 415}}},                                                          // 2983 addedRoute
+	{Rule: 208, Edges: []Edge{{Kind: Accept, Target: 2985, Set: 28}}},                                              // 2984 addedEntryRoute
+	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2986, Callee: 361}}},                                            // 2985 addedEntryRoute
+	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2988, Callee: 183}}},                                            // 2986 addedEntryRoute
+	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2989, Callee: 202}}},                                            // 2987 addedEntryRoute
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2987}, {Kind: Step, Target: 2989}}},                             // 2988 addedEntryRoute
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2991}}},                                                         // 2989 addedEntryRoute
+	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2992, Callee: 191}}},                                            // 2990 addedEntryRoute
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2990}, {Kind: Step, Target: 2992}}},                             // 2991 addedEntryRoute
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2994}}},                                                         // 2992 addedEntryRoute
+	{Rule: 208, Edges: []Edge{{Kind: Call, Target: 2995, Callee: 196}}},                                            // 2993 addedEntryRoute
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 2993}, {Kind: Step, Target: 2995}}},                             // 2994 addedEntryRoute
+	{Rule: 208, Edges: []Edge{{Kind: Step, Target: 417}}},                                                          // 2995 addedEntryRoute
+	{Rule: 209, Edges: []Edge{{Kind: Accept, Target: 2997, Set: 28}}},                                              // 2996 addedSetRoute
+	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 2998, Callee: 361}}},                                            // 2997 addedSetRoute
+	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 3000, Callee: 186}}},                                            // 2998 addedSetRoute
+	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 3001, Callee: 178}}},                                            // 2999 addedSetRoute
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 2999}, {Kind: Step, Target: 3001}}},                             // 3000 addedSetRoute
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 3003}}},                                                         // 3001 addedSetRoute
+	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 3004, Callee: 191}}},                                            // 3002 addedSetRoute
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 3002}, {Kind: Step, Target: 3004}}},                             // 3003 addedSetRoute
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 3006}}},                                                         // 3004 addedSetRoute
+	{Rule: 209, Edges: []Edge{{Kind: Call, Target: 3007, Callee: 196}}},                                            // 3005 addedSetRoute
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 3005}, {Kind: Step, Target: 3007}}},                             // 3006 addedSetRoute
+	{Rule: 209, Edges: []Edge{{Kind: Step, Target: 419}}},                                                          // 3007 addedSetRoute
+	{Rule: 210, Edges: []Edge{{Kind: Accept, Target: 3009, Set: 178}}},                                             // 3008 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 3010, Callee: 346}}},                                            // 3009 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Accept, Target: 3011, Set: 30}}},                                              // 3010 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 3013, Callee: 174}}},                                            // 3011 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 3014, Callee: 177}}},                                            // 3012 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3012}, {Kind: Step, Target: 3014}}},                             // 3013 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3018}}},                                                         // 3014 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 3017, Callee: 180}}},                                            // 3015 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3015}}},                                                         // 3016 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3020}}},                                                         // 3017 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3016}, {Kind: Step, Target: 3019}}},                             // 3018 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3022}}},                                                         // 3019 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3018}}},                                                         // 3020 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Call, Target: 3023, Callee: 201}}},                                            // 3021 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3021}}},                                                         // 3022 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3024}}},                                                         // 3023 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 3022}, {Kind: Step, Target: 3025}}},                             // 3024 createReingestor
+	{Rule: 210, Edges: []Edge{{Kind: Step, Target: 421}}},                                                          // 3025 createReingestor
+	{Rule: 211, Edges: []Edge{{Kind: Accept, Target: 3027, Set: 178}}},                                             // 3026 alterReingestor
+	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 3028, Callee: 363}}},                                            // 3027 alterReingestor
+	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 3033, Callee: 212}}},                                            // 3028 alterReingestor
+	{Rule: 211, Edges: []Edge{{Kind: Accept, Target: 3030, Set: 41}}},                                              // 3029 alterReingestor
+	{Rule: 211, Edges: []Edge{{Kind: Call, Target: 3032, Callee: 212}}},                                            // 3030 alterReingestor
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 3029}}},                                                         // 3031 alterReingestor
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 3035}}},                                                         // 3032 alterReingestor
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 3031}, {Kind: Step, Target: 3034}}},                             // 3033 alterReingestor
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 423}}},                                                          // 3034 alterReingestor
+	{Rule: 211, Edges: []Edge{{Kind: Step, Target: 3033}}},                                                         // 3035 alterReingestor
+	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 3041, Callee: 213}}},                                            // 3036 reingestorOperation
+	{Rule: 212, Edges: []Edge{{Kind: Accept, Target: 3038, Set: 293}}},                                             // 3037 reingestorOperation
+	{Rule: 212, Edges: []Edge{{Kind: Accept, Target: 3039, Set: 294}}},                                             // 3038 reingestorOperation
+	{Rule: 212, Edges: []Edge{{Kind: Call, Target: 3041, Callee: 208}}},                                            // 3039 reingestorOperation
+	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 3036}, {Kind: Step, Target: 3037}}},                             // 3040 reingestorOperation
+	{Rule: 212, Edges: []Edge{{Kind: Step, Target: 425}}},                                                          // 3041 reingestorOperation
+	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3071, Callee: 214}}},                                            // 3042 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3044, Set: 16}}},                                              // 3043 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3045, Set: 267}}},                                             // 3044 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3071, Callee: 178}}},                                            // 3045 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3047, Set: 52}}},                                              // 3046 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3048, Set: 267}}},                                             // 3047 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3071, Set: 196}}},                                             // 3048 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3050, Set: 50}}},                                              // 3049 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3051, Set: 134}}},                                             // 3050 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3052, Set: 135}}},                                             // 3051 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3053, Callee: 361}}},                                            // 3052 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3054, Callee: 181}}},                                            // 3053 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 3071}}},                                                         // 3054 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3056, Set: 52}}},                                              // 3055 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3057, Set: 134}}},                                             // 3056 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3058, Set: 135}}},                                             // 3057 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3071, Callee: 361}}},                                            // 3058 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3060, Set: 2}}},                                               // 3059 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3061, Set: 134}}},                                             // 3060 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3062, Set: 135}}},                                             // 3061 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3063, Callee: 361}}},                                            // 3062 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3064, Set: 16}}},                                              // 3063 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3065, Callee: 181}}},                                            // 3064 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 3071}}},                                                         // 3065 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3067, Set: 52}}},                                              // 3066 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3068, Set: 294}}},                                             // 3067 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Accept, Target: 3069, Set: 28}}},                                              // 3068 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Call, Target: 3071, Callee: 361}}},                                            // 3069 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 3042}, {Kind: Step, Target: 3043}, {Kind: Step, Target: 3046}, {Kind: Step, Target: 3049}, {Kind: Step, Target: 3055}, {Kind: Step, Target: 3059}, {Kind: Step, Target: 3066}}}, // 3070 nodeOperation
+	{Rule: 213, Edges: []Edge{{Kind: Step, Target: 427}}},                              // 3071 nodeOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3073, Set: 50}}},                  // 3072 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3074, Set: 30}}},                  // 3073 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 3076, Callee: 361}}},                // 3074 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 3077, Callee: 178}}},                // 3075 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 3075}, {Kind: Step, Target: 3077}}}, // 3076 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 3097}}},                             // 3077 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3079, Set: 52}}},                  // 3078 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3080, Set: 30}}},                  // 3079 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 3097, Callee: 361}}},                // 3080 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3082, Set: 2}}},                   // 3081 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3083, Set: 30}}},                  // 3082 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 3088, Callee: 361}}},                // 3083 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3085, Set: 16}}},                  // 3084 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 3089, Callee: 178}}},                // 3085 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3087, Set: 52}}},                  // 3086 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3089, Set: 196}}},                 // 3087 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 3084}, {Kind: Step, Target: 3086}}}, // 3088 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 3097}}},                             // 3089 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3091, Set: 16}}},                  // 3090 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 3097, Callee: 176}}},                // 3091 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3093, Set: 52}}},                  // 3092 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3097, Set: 265}}},                 // 3093 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Accept, Target: 3095, Set: 16}}},                  // 3094 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Call, Target: 3097, Callee: 157}}},                // 3095 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 3072}, {Kind: Step, Target: 3078}, {Kind: Step, Target: 3081}, {Kind: Step, Target: 3090}, {Kind: Step, Target: 3092}, {Kind: Step, Target: 3094}}}, // 3096 inputOperation
+	{Rule: 214, Edges: []Edge{{Kind: Step, Target: 429}}},                                                          // 3097 inputOperation
+	{Rule: 215, Edges: []Edge{{Kind: Accept, Target: 3099, Set: 174}}},                                             // 3098 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 3100, Callee: 346}}},                                            // 3099 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Accept, Target: 3101, Set: 30}}},                                              // 3100 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 3103, Callee: 174}}},                                            // 3101 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 3104, Callee: 177}}},                                            // 3102 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3102}, {Kind: Step, Target: 3104}}},                             // 3103 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3106}}},                                                         // 3104 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 3107, Callee: 216}}},                                            // 3105 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3105}, {Kind: Step, Target: 3107}}},                             // 3106 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3109}}},                                                         // 3107 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 3110, Callee: 179}}},                                            // 3108 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3108}, {Kind: Step, Target: 3110}}},                             // 3109 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3114}}},                                                         // 3110 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 3113, Callee: 180}}},                                            // 3111 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3111}}},                                                         // 3112 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3116}}},                                                         // 3113 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3112}, {Kind: Step, Target: 3115}}},                             // 3114 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3118}}},                                                         // 3115 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3114}}},                                                         // 3116 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Call, Target: 3119, Callee: 199}}},                                            // 3117 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3117}}},                                                         // 3118 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3120}}},                                                         // 3119 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 3118}, {Kind: Step, Target: 3121}}},                             // 3120 createJunction
+	{Rule: 215, Edges: []Edge{{Kind: Step, Target: 431}}},                                                          // 3121 createJunction
+	{Rule: 216, Edges: []Edge{{Kind: Accept, Target: 3123, Set: 295}}},                                             // 3122 unnest
+	{Rule: 216, Edges: []Edge{{Kind: Call, Target: 3128, Callee: 217}}},                                            // 3123 unnest
+	{Rule: 216, Edges: []Edge{{Kind: Accept, Target: 3125, Set: 41}}},                                              // 3124 unnest
+	{Rule: 216, Edges: []Edge{{Kind: Call, Target: 3127, Callee: 217}}},                                            // 3125 unnest
+	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 3124}}},                                                         // 3126 unnest
+	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 3130}}},                                                         // 3127 unnest
+	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 3126}, {Kind: Step, Target: 3129}}},                             // 3128 unnest
+	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 433}}},                                                          // 3129 unnest
+	{Rule: 216, Edges: []Edge{{Kind: Step, Target: 3128}}},                                                         // 3130 unnest
+	{Rule: 217, Edges: []Edge{{Kind: Call, Target: 3134, Callee: 349}}},                                            // 3131 unnestedList
+	{Rule: 217, Edges: []Edge{{Kind: Accept, Target: 3133, Set: 88}}},                                              // 3132 unnestedList
+	{Rule: 217, Edges: []Edge{{Kind: Call, Target: 3135, Callee: 348}}},                                            // 3133 unnestedList
+	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 3132}, {Kind: Step, Target: 3135}}},                             // 3134 unnestedList
+	{Rule: 217, Edges: []Edge{{Kind: Step, Target: 435}}},                                                          // 3135 unnestedList
+	{Rule: 218, Edges: []Edge{{Kind: Accept, Target: 3137, Set: 175}}},                                             // 3136 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3138, Callee: 346}}},                                            // 3137 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Accept, Target: 3139, Set: 30}}},                                              // 3138 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3141, Callee: 174}}},                                            // 3139 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3142, Callee: 177}}},                                            // 3140 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3140}, {Kind: Step, Target: 3142}}},                             // 3141 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3143}}},                                                         // 3142 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3144, Callee: 219}}},                                            // 3143 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3146, Callee: 220}}},                                            // 3144 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3147, Callee: 179}}},                                            // 3145 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3145}, {Kind: Step, Target: 3147}}},                             // 3146 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3151}}},                                                         // 3147 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3150, Callee: 180}}},                                            // 3148 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3148}}},                                                         // 3149 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3153}}},                                                         // 3150 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3149}, {Kind: Step, Target: 3152}}},                             // 3151 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3155}}},                                                         // 3152 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3151}}},                                                         // 3153 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Call, Target: 3156, Callee: 199}}},                                            // 3154 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3154}}},                                                         // 3155 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3157}}},                                                         // 3156 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 3155}, {Kind: Step, Target: 3158}}},                             // 3157 createDeduplicator
+	{Rule: 218, Edges: []Edge{{Kind: Step, Target: 437}}},                                                          // 3158 createDeduplicator
+	{Rule: 219, Edges: []Edge{{Kind: Accept, Target: 3160, Set: 296}}},                                             // 3159 deduplicateOn
+	{Rule: 219, Edges: []Edge{{Kind: Accept, Target: 3161, Set: 32}}},                                              // 3160 deduplicateOn
+	{Rule: 219, Edges: []Edge{{Kind: Call, Target: 3166, Callee: 134}}},                                            // 3161 deduplicateOn
+	{Rule: 219, Edges: []Edge{{Kind: Accept, Target: 3163, Set: 41}}},                                              // 3162 deduplicateOn
+	{Rule: 219, Edges: []Edge{{Kind: Call, Target: 3165, Callee: 134}}},                                            // 3163 deduplicateOn
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 3162}}},                                                         // 3164 deduplicateOn
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 3168}}},                                                         // 3165 deduplicateOn
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 3164}, {Kind: Step, Target: 3167}}},                             // 3166 deduplicateOn
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 439}}},                                                          // 3167 deduplicateOn
+	{Rule: 219, Edges: []Edge{{Kind: Step, Target: 3166}}},                                                         // 3168 deduplicateOn
+	{Rule: 220, Edges: []Edge{{Kind: Accept, Target: 3170, Set: 85}}},                                              // 3169 maxTime
+	{Rule: 220, Edges: []Edge{{Kind: Accept, Target: 3171, Set: 21}}},                                              // 3170 maxTime
+	{Rule: 220, Edges: []Edge{{Kind: Call, Target: 3172, Callee: 160}}},                                            // 3171 maxTime
+	{Rule: 220, Edges: []Edge{{Kind: Step, Target: 441}}},                                                          // 3172 maxTime
+	{Rule: 221, Edges: []Edge{{Kind: Accept, Target: 3174, Set: 179}}},                                             // 3173 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3175, Callee: 346}}},                                            // 3174 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Accept, Target: 3176, Set: 30}}},                                              // 3175 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3178, Callee: 174}}},                                            // 3176 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3179, Callee: 177}}},                                            // 3177 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3177}, {Kind: Step, Target: 3179}}},                             // 3178 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3180}}},                                                         // 3179 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3181, Callee: 222}}},                                            // 3180 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3183, Callee: 220}}},                                            // 3181 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3184, Callee: 179}}},                                            // 3182 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3182}, {Kind: Step, Target: 3184}}},                             // 3183 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3188}}},                                                         // 3184 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3187, Callee: 180}}},                                            // 3185 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3185}}},                                                         // 3186 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3190}}},                                                         // 3187 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3186}, {Kind: Step, Target: 3189}}},                             // 3188 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3192}}},                                                         // 3189 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3188}}},                                                         // 3190 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Call, Target: 3193, Callee: 199}}},                                            // 3191 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3191}}},                                                         // 3192 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3194}}},                                                         // 3193 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 3192}, {Kind: Step, Target: 3195}}},                             // 3194 createReorderer
+	{Rule: 221, Edges: []Edge{{Kind: Step, Target: 443}}},                                                          // 3195 createReorderer
+	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3197, Set: 137}}},                                             // 3196 orderBy
+	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3202, Callee: 134}}},                                            // 3197 orderBy
+	{Rule: 222, Edges: []Edge{{Kind: Accept, Target: 3199, Set: 41}}},                                              // 3198 orderBy
+	{Rule: 222, Edges: []Edge{{Kind: Call, Target: 3201, Callee: 134}}},                                            // 3199 orderBy
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3198}}},                                                         // 3200 orderBy
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3204}}},                                                         // 3201 orderBy
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3200}, {Kind: Step, Target: 3203}}},                             // 3202 orderBy
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 445}}},                                                          // 3203 orderBy
+	{Rule: 222, Edges: []Edge{{Kind: Step, Target: 3202}}},                                                         // 3204 orderBy
+	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3212, Callee: 213}}},                                            // 3205 processorOperation
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3207, Set: 16}}},                                              // 3206 processorOperation
+	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3212, Callee: 179}}},                                            // 3207 processorOperation
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3209, Set: 293}}},                                             // 3208 processorOperation
+	{Rule: 223, Edges: []Edge{{Kind: Accept, Target: 3210, Set: 294}}},                                             // 3209 processorOperation
+	{Rule: 223, Edges: []Edge{{Kind: Call, Target: 3212, Callee: 207}}},                                            // 3210 processorOperation
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 3205}, {Kind: Step, Target: 3206}, {Kind: Step, Target: 3208}}}, // 3211 processorOperation
+	{Rule: 223, Edges: []Edge{{Kind: Step, Target: 447}}},                                                          // 3212 processorOperation
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3214, Set: 174}}},                                             // 3213 alterJunction
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3215, Callee: 364}}},                                            // 3214 alterJunction
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3220, Callee: 223}}},                                            // 3215 alterJunction
+	{Rule: 224, Edges: []Edge{{Kind: Accept, Target: 3217, Set: 41}}},                                              // 3216 alterJunction
+	{Rule: 224, Edges: []Edge{{Kind: Call, Target: 3219, Callee: 223}}},                                            // 3217 alterJunction
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3216}}},                                                         // 3218 alterJunction
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3222}}},                                                         // 3219 alterJunction
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3218}, {Kind: Step, Target: 3221}}},                             // 3220 alterJunction
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 449}}},                                                          // 3221 alterJunction
+	{Rule: 224, Edges: []Edge{{Kind: Step, Target: 3220}}},                                                         // 3222 alterJunction
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3224, Set: 175}}},                                             // 3223 alterDeduplicator
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3225, Callee: 365}}},                                            // 3224 alterDeduplicator
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3230, Callee: 226}}},                                            // 3225 alterDeduplicator
+	{Rule: 225, Edges: []Edge{{Kind: Accept, Target: 3227, Set: 41}}},                                              // 3226 alterDeduplicator
+	{Rule: 225, Edges: []Edge{{Kind: Call, Target: 3229, Callee: 226}}},                                            // 3227 alterDeduplicator
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3226}}},                                                         // 3228 alterDeduplicator
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3232}}},                                                         // 3229 alterDeduplicator
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3228}, {Kind: Step, Target: 3231}}},                             // 3230 alterDeduplicator
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 451}}},                                                          // 3231 alterDeduplicator
+	{Rule: 225, Edges: []Edge{{Kind: Step, Target: 3230}}},                                                         // 3232 alterDeduplicator
+	{Rule: 226, Edges: []Edge{{Kind: Call, Target: 3239, Callee: 223}}},                                            // 3233 deduplicatorOperation
+	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3235, Set: 16}}},                                              // 3234 deduplicatorOperation
+	{Rule: 226, Edges: []Edge{{Kind: Call, Target: 3239, Callee: 219}}},                                            // 3235 deduplicatorOperation
+	{Rule: 226, Edges: []Edge{{Kind: Accept, Target: 3237, Set: 16}}},                                              // 3236 deduplicatorOperation
+	{Rule: 226, Edges: []Edge{{Kind: Call, Target: 3239, Callee: 220}}},                                            // 3237 deduplicatorOperation
+	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 3233}, {Kind: Step, Target: 3234}, {Kind: Step, Target: 3236}}}, // 3238 deduplicatorOperation
+	{Rule: 226, Edges: []Edge{{Kind: Step, Target: 453}}},                                                          // 3239 deduplicatorOperation
+	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3241, Set: 179}}},                                             // 3240 alterReorderer
+	{Rule: 227, Edges: []Edge{{Kind: Call, Target: 3242, Callee: 366}}},                                            // 3241 alterReorderer
+	{Rule: 227, Edges: []Edge{{Kind: Call, Target: 3247, Callee: 228}}},                                            // 3242 alterReorderer
+	{Rule: 227, Edges: []Edge{{Kind: Accept, Target: 3244, Set: 41}}},                                              // 3243 alterReorderer
+	{Rule: 227, Edges: []Edge{{Kind: Call, Target: 3246, Callee: 228}}},                                            // 3244 alterReorderer
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3243}}},                                                         // 3245 alterReorderer
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3249}}},                                                         // 3246 alterReorderer
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3245}, {Kind: Step, Target: 3248}}},                             // 3247 alterReorderer
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 455}}},                                                          // 3248 alterReorderer
+	{Rule: 227, Edges: []Edge{{Kind: Step, Target: 3247}}},                                                         // 3249 alterReorderer
+	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3256, Callee: 223}}},                                            // 3250 reordererOperation
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3252, Set: 16}}},                                              // 3251 reordererOperation
+	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3256, Callee: 222}}},                                            // 3252 reordererOperation
+	{Rule: 228, Edges: []Edge{{Kind: Accept, Target: 3254, Set: 16}}},                                              // 3253 reordererOperation
+	{Rule: 228, Edges: []Edge{{Kind: Call, Target: 3256, Callee: 220}}},                                            // 3254 reordererOperation
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 3250}, {Kind: Step, Target: 3251}, {Kind: Step, Target: 3253}}}, // 3255 reordererOperation
+	{Rule: 228, Edges: []Edge{{Kind: Step, Target: 457}}},                                                          // 3256 reordererOperation
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3258, Set: 176}}},                                             // 3257 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3259, Set: 103}}},                                             // 3258 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3260, Callee: 346}}},                                            // 3259 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Accept, Target: 3261, Set: 30}}},                                              // 3260 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3263, Callee: 174}}},                                            // 3261 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3264, Callee: 177}}},                                            // 3262 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3262}, {Kind: Step, Target: 3264}}},                             // 3263 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3265}}},                                                         // 3264 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3267, Callee: 230}}},                                            // 3265 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3268, Callee: 179}}},                                            // 3266 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3266}, {Kind: Step, Target: 3268}}},                             // 3267 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3272}}},                                                         // 3268 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3271, Callee: 180}}},                                            // 3269 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3269}}},                                                         // 3270 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3274}}},                                                         // 3271 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3270}, {Kind: Step, Target: 3273}}},                             // 3272 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3276}}},                                                         // 3273 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3272}}},                                                         // 3274 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Call, Target: 3277, Callee: 205}}},                                            // 3275 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3275}}},                                                         // 3276 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3278}}},                                                         // 3277 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 3276}, {Kind: Step, Target: 3279}}},                             // 3278 createWindow
+	{Rule: 229, Edges: []Edge{{Kind: Step, Target: 459}}},                                                          // 3279 createWindow
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3289, Set: 297}}},                                             // 3280 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Accept, Target: 3290, Set: 274}}},                                             // 3281 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3284, Callee: 240}}},                                            // 3282 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3285, Callee: 231}}},                                            // 3283 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3283}, {Kind: Step, Target: 3285}}},                             // 3284 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3287}}},                                                         // 3285 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3288, Callee: 232}}},                                            // 3286 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3286}, {Kind: Step, Target: 3288}}},                             // 3287 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3290}}},                                                         // 3288 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3281}, {Kind: Step, Target: 3282}}},                             // 3289 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3293}}},                                                         // 3290 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3293, Callee: 235}}},                                            // 3291 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3280}, {Kind: Step, Target: 3291}}},                             // 3292 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3295}}},                                                         // 3293 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Call, Target: 3296, Callee: 237}}},                                            // 3294 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 3294}, {Kind: Step, Target: 3296}}},                             // 3295 windowExtent
+	{Rule: 230, Edges: []Edge{{Kind: Step, Target: 461}}},                                                          // 3296 windowExtent
+	{Rule: 231, Edges: []Edge{{Kind: Accept, Target: 3298, Set: 298}}},                                             // 3297 windowStep
+	{Rule: 231, Edges: []Edge{{Kind: Call, Target: 3299, Callee: 240}}},                                            // 3298 windowStep
+	{Rule: 231, Edges: []Edge{{Kind: Step, Target: 463}}},                                                          // 3299 windowStep
+	{Rule: 232, Edges: []Edge{{Kind: Accept, Target: 3302, Set: 299}}},                                             // 3300 windowAlignment
+	{Rule: 232, Edges: []Edge{{Kind: Call, Target: 3303, Callee: 233}}},                                            // 3301 windowAlignment
+	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 3301}, {Kind: Step, Target: 3303}}},                             // 3302 windowAlignment
+	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 3307}}},                                                         // 3303 windowAlignment
+	{Rule: 232, Edges: []Edge{{Kind: Call, Target: 3308, Callee: 234}}},                                            // 3304 windowAlignment
+	{Rule: 232, Edges: []Edge{{Kind: Accept, Target: 3306, Set: 300}}},                                             // 3305 windowAlignment
+	{Rule: 232, Edges: []Edge{{Kind: Accept, Target: 3308, Set: 274}}},                                             // 3306 windowAlignment
+	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 3304}, {Kind: Step, Target: 3305}, {Kind: Step, Target: 3308}}}, // 3307 windowAlignment
+	{Rule: 232, Edges: []Edge{{Kind: Step, Target: 465}}},                                                          // 3308 windowAlignment
+	{Rule: 233, Edges: []Edge{{Kind: Accept, Target: 3310, Set: 301}}},                                             // 3309 windowOffset
+	{Rule: 233, Edges: []Edge{{Kind: Call, Target: 3311, Callee: 160}}},                                            // 3310 windowOffset
+	{Rule: 233, Edges: []Edge{{Kind: Step, Target: 467}}},                                                          // 3311 windowOffset
+	{Rule: 234, Edges: []Edge{{Kind: Accept, Target: 3313, Set: 300}}},                                             // 3312 windowLateness
+	{Rule: 234, Edges: []Edge{{Kind: Call, Target: 3314, Callee: 160}}},                                            // 3313 windowLateness
+	{Rule: 234, Edges: []Edge{{Kind: Step, Target: 469}}},                                                          // 3314 windowLateness
+	{Rule: 235, Edges: []Edge{{Kind: Accept, Target: 3316, Set: 302}}},                                             // 3315 windowSession
+	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3318, Callee: 160}}},                                            // 3316 windowSession
+	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3319, Callee: 236}}},                                            // 3317 windowSession
+	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3317}, {Kind: Step, Target: 3319}}},                             // 3318 windowSession
+	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3321}}},                                                         // 3319 windowSession
+	{Rule: 235, Edges: []Edge{{Kind: Call, Target: 3322, Callee: 234}}},                                            // 3320 windowSession
+	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 3320}, {Kind: Step, Target: 3322}}},                             // 3321 windowSession
+	{Rule: 235, Edges: []Edge{{Kind: Step, Target: 471}}},                                                          // 3322 windowSession
+	{Rule: 236, Edges: []Edge{{Kind: Accept, Target: 3324, Set: 297}}},                                             // 3323 sessionWidth
+	{Rule: 236, Edges: []Edge{{Kind: Call, Target: 3325, Callee: 242}}},                                            // 3324 sessionWidth
+	{Rule: 236, Edges: []Edge{{Kind: Step, Target: 473}}},                                                          // 3325 sessionWidth
+	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3327, Set: 303}}},                                             // 3326 groupBy
+	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3328, Set: 137}}},                                             // 3327 groupBy
+	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3333, Callee: 349}}},                                            // 3328 groupBy
+	{Rule: 237, Edges: []Edge{{Kind: Accept, Target: 3330, Set: 41}}},                                              // 3329 groupBy
+	{Rule: 237, Edges: []Edge{{Kind: Call, Target: 3332, Callee: 349}}},                                            // 3330 groupBy
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3329}}},                                                         // 3331 groupBy
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3335}}},                                                         // 3332 groupBy
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3331}, {Kind: Step, Target: 3334}}},                             // 3333 groupBy
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 475}}},                                                          // 3334 groupBy
+	{Rule: 237, Edges: []Edge{{Kind: Step, Target: 3333}}},                                                         // 3335 groupBy
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3337, Set: 304}}},                                             // 3336 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3338, Set: 137}}},                                             // 3337 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3343, Callee: 239}}},                                            // 3338 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3340, Set: 41}}},                                              // 3339 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3342, Callee: 239}}},                                            // 3340 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3339}}},                                                         // 3341 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3345}}},                                                         // 3342 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3341}, {Kind: Step, Target: 3344}}},                             // 3343 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3348}}},                                                         // 3344 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3343}}},                                                         // 3345 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3347, Set: 305}}},                                             // 3346 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3349, Callee: 158}}},                                            // 3347 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3346}, {Kind: Step, Target: 3349}}},                             // 3348 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3353}}},                                                         // 3349 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3351, Set: 158}}},                                             // 3350 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Accept, Target: 3352, Set: 88}}},                                              // 3351 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Call, Target: 3354, Callee: 348}}},                                            // 3352 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 3350}, {Kind: Step, Target: 3354}}},                             // 3353 ranking
+	{Rule: 238, Edges: []Edge{{Kind: Step, Target: 477}}},                                                          // 3354 ranking
+	{Rule: 239, Edges: []Edge{{Kind: Call, Target: 3357, Callee: 134}}},                                            // 3355 rankingKey
+	{Rule: 239, Edges: []Edge{{Kind: Accept, Target: 3358, Set: 306}}},                                             // 3356 rankingKey
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 3356}, {Kind: Step, Target: 3358}}},                             // 3357 rankingKey
+	{Rule: 239, Edges: []Edge{{Kind: Step, Target: 479}}},                                                          // 3358 rankingKey
+	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3361, Callee: 241}}},                                            // 3359 windowBounds
+	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3362, Callee: 242}}},                                            // 3360 windowBounds
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3360}, {Kind: Step, Target: 3362}}},                             // 3361 windowBounds
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3368}}},                                                         // 3362 windowBounds
+	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3365, Callee: 242}}},                                            // 3363 windowBounds
+	{Rule: 240, Edges: []Edge{{Kind: Call, Target: 3366, Callee: 241}}},                                            // 3364 windowBounds
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3364}, {Kind: Step, Target: 3366}}},                             // 3365 windowBounds
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3368}}},                                                         // 3366 windowBounds
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 3359}, {Kind: Step, Target: 3363}}},                             // 3367 windowBounds
+	{Rule: 240, Edges: []Edge{{Kind: Step, Target: 481}}},                                                          // 3368 windowBounds
+	{Rule: 241, Edges: []Edge{{Kind: Call, Target: 3370, Callee: 159}}},                                            // 3369 messageBound
+	{Rule: 241, Edges: []Edge{{Kind: Accept, Target: 3371, Set: 307}}},                                             // 3370 messageBound
+	{Rule: 241, Edges: []Edge{{Kind: Step, Target: 483}}},                                                          // 3371 messageBound
+	{Rule: 242, Edges: []Edge{{Kind: Call, Target: 3374, Callee: 160}}},                                            // 3372 durationBound
+	{Rule: 242, Edges: []Edge{{Kind: Accept, Target: 3375, Set: 308}}},                                             // 3373 durationBound
+	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 3373}, {Kind: Step, Target: 3375}}},                             // 3374 durationBound
+	{Rule: 242, Edges: []Edge{{Kind: Step, Target: 485}}},                                                          // 3375 durationBound
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3377, Set: 180}}},                                             // 3376 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3378, Callee: 346}}},                                            // 3377 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3379, Set: 309}}},                                             // 3378 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3380, Set: 30}}},                                              // 3379 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3381, Callee: 174}}},                                            // 3380 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3382, Set: 310}}},                                             // 3381 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3383, Set: 30}}},                                              // 3382 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3384, Callee: 174}}},                                            // 3383 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3385, Set: 311}}},                                             // 3384 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3386, Callee: 178}}},                                            // 3385 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3387, Set: 312}}},                                             // 3386 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3388, Set: 313}}},                                             // 3387 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3389, Callee: 220}}},                                            // 3388 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3390, Set: 32}}},                                              // 3389 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3391, Set: 314}}},                                             // 3390 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3392, Set: 118}}},                                             // 3391 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3393, Callee: 244}}},                                            // 3392 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Accept, Target: 3394, Set: 41}}},                                              // 3393 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3396, Callee: 244}}},                                            // 3394 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3397, Callee: 179}}},                                            // 3395 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3395}, {Kind: Step, Target: 3397}}},                             // 3396 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3401}}},                                                         // 3397 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3400, Callee: 180}}},                                            // 3398 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3398}}},                                                         // 3399 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3403}}},                                                         // 3400 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3399}, {Kind: Step, Target: 3402}}},                             // 3401 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3405}}},                                                         // 3402 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3401}}},                                                         // 3403 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Call, Target: 3406, Callee: 204}}},                                            // 3404 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3404}}},                                                         // 3405 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3407}}},                                                         // 3406 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 3405}, {Kind: Step, Target: 3408}}},                             // 3407 createCorrelator
+	{Rule: 243, Edges: []Edge{{Kind: Step, Target: 487}}},                                                          // 3408 createCorrelator
+	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3414, Set: 52}}},                                              // 3409 timeoutAction
+	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3411, Set: 123}}},                                             // 3410 timeoutAction
+	{Rule: 244, Edges: []Edge{{Kind: Accept, Target: 3412, Set: 28}}},                                              // 3411 timeoutAction
+	{Rule: 244, Edges: []Edge{{Kind: Call, Target: 3414, Callee: 361}}},                                            // 3412 timeoutAction
+	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 3409}, {Kind: Step, Target: 3410}}},                             // 3413 timeoutAction
+	{Rule: 244, Edges: []Edge{{Kind: Step, Target: 489}}},                                                          // 3414 timeoutAction
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3416, Set: 101}}},                                             // 3415 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3417, Callee: 346}}},                                            // 3416 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3418, Set: 30}}},                                              // 3417 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3420, Callee: 174}}},                                            // 3418 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3421, Callee: 177}}},                                            // 3419 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3419}, {Kind: Step, Target: 3421}}},                             // 3420 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3422}}},                                                         // 3421 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3423, Set: 72}}},                                              // 3422 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3424, Callee: 166}}},                                            // 3423 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3425, Set: 315}}},                                             // 3424 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3426, Set: 20}}},                                              // 3425 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3427, Set: 316}}},                                             // 3426 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3428, Set: 263}}},                                             // 3427 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3433, Callee: 246}}},                                            // 3428 createInferencer
 	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3430, Set: 41}}},                                              // 3429 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3432, Callee: 247}}},                                            // 3430 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3432, Callee: 246}}},                                            // 3430 createInferencer
 	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3429}}},                                                         // 3431 createInferencer
 	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3435}}},                                                         // 3432 createInferencer
 	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3431}, {Kind: Step, Target: 3434}}},                             // 3433 createInferencer
@@ -4209,261 +4212,261 @@ var states = [...]State{
 	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3438, Set: 41}}},                                              // 3436 createInferencer
 	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3436}, {Kind: Step, Target: 3438}}},                             // 3437 createInferencer
 	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3439}}},                                                         // 3438 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3441, Set: 261}}},                                             // 3439 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3442, Callee: 179}}},                                            // 3440 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3440}, {Kind: Step, Target: 3442}}},                             // 3441 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3446}}},                                                         // 3442 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3445, Callee: 180}}},                                            // 3443 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3443}}},                                                         // 3444 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3448}}},                                                         // 3445 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3444}, {Kind: Step, Target: 3447}}},                             // 3446 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3440, Set: 264}}},                                             // 3439 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3441, Set: 317}}},                                             // 3440 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3442, Set: 39}}},                                              // 3441 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3443, Set: 263}}},                                             // 3442 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3448, Callee: 247}}},                                            // 3443 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3445, Set: 41}}},                                              // 3444 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3447, Callee: 247}}},                                            // 3445 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3444}}},                                                         // 3446 createInferencer
 	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3450}}},                                                         // 3447 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3446}}},                                                         // 3448 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3451, Callee: 199}}},                                            // 3449 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3449}}},                                                         // 3450 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3452}}},                                                         // 3451 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3450}, {Kind: Step, Target: 3453}}},                             // 3452 createInferencer
-	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 491}}},                                                          // 3453 createInferencer
-	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3455, Callee: 247}}},                                            // 3454 tensorInput
-	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3456, Set: 194}}},                                             // 3455 tensorInput
-	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3457, Callee: 134}}},                                            // 3456 tensorInput
-	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 493}}},                                                          // 3457 tensorInput
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3459, Set: 20}}},                                              // 3458 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3460, Set: 315}}},                                             // 3459 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3461, Set: 316}}},                                             // 3460 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3462, Set: 46}}},                                              // 3461 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3463, Set: 317}}},                                             // 3462 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3464, Set: 47}}},                                              // 3463 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3473, Set: 239}}},                                             // 3464 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3470, Callee: 248}}},                                            // 3465 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3467, Set: 41}}},                                              // 3466 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3469, Callee: 248}}},                                            // 3467 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3466}}},                                                         // 3468 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3472}}},                                                         // 3469 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3468}, {Kind: Step, Target: 3471}}},                             // 3470 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3474}}},                                                         // 3471 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3470}}},                                                         // 3472 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3465}, {Kind: Step, Target: 3474}}},                             // 3473 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3475}}},                                                         // 3474 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3476, Set: 240}}},                                             // 3475 tensorDeclaration
-	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 495}}},                                                          // 3476 tensorDeclaration
-	{Rule: 248, Edges: []Edge{{Kind: Call, Target: 3481, Callee: 34}}},                                             // 3477 tensorDimension
-	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3481, Set: 318}}},                                             // 3478 tensorDimension
-	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3481, Set: 170}}},                                             // 3479 tensorDimension
-	{Rule: 248, Edges: []Edge{{Kind: Step, Target: 3477}, {Kind: Step, Target: 3478}, {Kind: Step, Target: 3479}}}, // 3480 tensorDimension
-	{Rule: 248, Edges: []Edge{{Kind: Step, Target: 497}}},                                                          // 3481 tensorDimension
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3483, Set: 102}}},                                             // 3482 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3484, Set: 103}}},                                             // 3483 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3485, Callee: 346}}},                                            // 3484 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3486, Set: 30}}},                                              // 3485 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3488, Callee: 174}}},                                            // 3486 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3489, Callee: 177}}},                                            // 3487 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3487}, {Kind: Step, Target: 3489}}},                             // 3488 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3490}}},                                                         // 3489 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3491, Set: 72}}},                                              // 3490 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3492, Callee: 166}}},                                            // 3491 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3493, Set: 312}}},                                             // 3492 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3494, Set: 20}}},                                              // 3493 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3495, Set: 85}}},                                              // 3494 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3496, Set: 86}}},                                              // 3495 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3497, Callee: 158}}},                                            // 3496 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3498, Set: 85}}},                                              // 3497 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3499, Set: 319}}},                                             // 3498 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3501, Callee: 162}}},                                            // 3499 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3502, Callee: 179}}},                                            // 3500 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3500}, {Kind: Step, Target: 3502}}},                             // 3501 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3506}}},                                                         // 3502 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3505, Callee: 180}}},                                            // 3503 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3503}}},                                                         // 3504 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3508}}},                                                         // 3505 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3504}, {Kind: Step, Target: 3507}}},                             // 3506 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3510}}},                                                         // 3507 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3506}}},                                                         // 3508 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3511, Callee: 206}}},                                            // 3509 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3509}}},                                                         // 3510 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3512}}},                                                         // 3511 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3510}, {Kind: Step, Target: 3513}}},                             // 3512 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3518}}},                                                         // 3513 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3515, Set: 32}}},                                              // 3514 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3516, Set: 320}}},                                             // 3515 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3517, Set: 135}}},                                             // 3516 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3519, Set: 321}}},                                             // 3517 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3514}, {Kind: Step, Target: 3519}}},                             // 3518 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3524}}},                                                         // 3519 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3521, Set: 32}}},                                              // 3520 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3522, Set: 322}}},                                             // 3521 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3523, Set: 284}}},                                             // 3522 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3525, Set: 288}}},                                             // 3523 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3520}, {Kind: Step, Target: 3525}}},                             // 3524 createWasm
-	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 499}}},                                                          // 3525 createWasm
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3527, Set: 321}}},                                             // 3526 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3528, Set: 102}}},                                             // 3527 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3529, Set: 103}}},                                             // 3528 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3530, Callee: 370}}},                                            // 3529 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3534, Set: 135}}},                                             // 3530 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3532, Set: 37}}},                                              // 3531 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3533, Set: 4}}},                                               // 3532 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3535, Callee: 377}}},                                            // 3533 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3531}, {Kind: Step, Target: 3535}}},                             // 3534 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3536}}},                                                         // 3535 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3553, Set: 38}}},                                              // 3536 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3554, Set: 266}}},                                             // 3537 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3539, Set: 271}}},                                             // 3538 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3554, Set: 323}}},                                             // 3539 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3541, Set: 127}}},                                             // 3540 resetWasm
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3446}, {Kind: Step, Target: 3449}}},                             // 3448 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3452}}},                                                         // 3449 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3448}}},                                                         // 3450 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3453, Set: 41}}},                                              // 3451 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3451}, {Kind: Step, Target: 3453}}},                             // 3452 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3454}}},                                                         // 3453 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Accept, Target: 3456, Set: 264}}},                                             // 3454 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3457, Callee: 179}}},                                            // 3455 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3455}, {Kind: Step, Target: 3457}}},                             // 3456 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3461}}},                                                         // 3457 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3460, Callee: 180}}},                                            // 3458 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3458}}},                                                         // 3459 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3463}}},                                                         // 3460 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3459}, {Kind: Step, Target: 3462}}},                             // 3461 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3465}}},                                                         // 3462 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3461}}},                                                         // 3463 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Call, Target: 3466, Callee: 199}}},                                            // 3464 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3464}}},                                                         // 3465 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3467}}},                                                         // 3466 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 3465}, {Kind: Step, Target: 3468}}},                             // 3467 createInferencer
+	{Rule: 245, Edges: []Edge{{Kind: Step, Target: 491}}},                                                          // 3468 createInferencer
+	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3470, Callee: 247}}},                                            // 3469 tensorInput
+	{Rule: 246, Edges: []Edge{{Kind: Accept, Target: 3471, Set: 197}}},                                             // 3470 tensorInput
+	{Rule: 246, Edges: []Edge{{Kind: Call, Target: 3472, Callee: 134}}},                                            // 3471 tensorInput
+	{Rule: 246, Edges: []Edge{{Kind: Step, Target: 493}}},                                                          // 3472 tensorInput
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3474, Set: 20}}},                                              // 3473 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3475, Set: 318}}},                                             // 3474 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3476, Set: 319}}},                                             // 3475 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3477, Set: 46}}},                                              // 3476 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3478, Set: 320}}},                                             // 3477 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3479, Set: 47}}},                                              // 3478 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3488, Set: 242}}},                                             // 3479 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3485, Callee: 248}}},                                            // 3480 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3482, Set: 41}}},                                              // 3481 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Call, Target: 3484, Callee: 248}}},                                            // 3482 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3481}}},                                                         // 3483 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3487}}},                                                         // 3484 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3483}, {Kind: Step, Target: 3486}}},                             // 3485 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3489}}},                                                         // 3486 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3485}}},                                                         // 3487 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3480}, {Kind: Step, Target: 3489}}},                             // 3488 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 3490}}},                                                         // 3489 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Accept, Target: 3491, Set: 243}}},                                             // 3490 tensorDeclaration
+	{Rule: 247, Edges: []Edge{{Kind: Step, Target: 495}}},                                                          // 3491 tensorDeclaration
+	{Rule: 248, Edges: []Edge{{Kind: Call, Target: 3496, Callee: 34}}},                                             // 3492 tensorDimension
+	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3496, Set: 321}}},                                             // 3493 tensorDimension
+	{Rule: 248, Edges: []Edge{{Kind: Accept, Target: 3496, Set: 170}}},                                             // 3494 tensorDimension
+	{Rule: 248, Edges: []Edge{{Kind: Step, Target: 3492}, {Kind: Step, Target: 3493}, {Kind: Step, Target: 3494}}}, // 3495 tensorDimension
+	{Rule: 248, Edges: []Edge{{Kind: Step, Target: 497}}},                                                          // 3496 tensorDimension
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3498, Set: 102}}},                                             // 3497 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3499, Set: 103}}},                                             // 3498 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3500, Callee: 346}}},                                            // 3499 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3501, Set: 30}}},                                              // 3500 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3503, Callee: 174}}},                                            // 3501 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3504, Callee: 177}}},                                            // 3502 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3502}, {Kind: Step, Target: 3504}}},                             // 3503 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3505}}},                                                         // 3504 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3506, Set: 72}}},                                              // 3505 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3507, Callee: 166}}},                                            // 3506 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3508, Set: 315}}},                                             // 3507 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3509, Set: 20}}},                                              // 3508 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3510, Set: 85}}},                                              // 3509 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3511, Set: 86}}},                                              // 3510 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3512, Callee: 158}}},                                            // 3511 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3513, Set: 85}}},                                              // 3512 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3514, Set: 322}}},                                             // 3513 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3516, Callee: 162}}},                                            // 3514 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3517, Callee: 179}}},                                            // 3515 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3515}, {Kind: Step, Target: 3517}}},                             // 3516 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3521}}},                                                         // 3517 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3520, Callee: 180}}},                                            // 3518 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3518}}},                                                         // 3519 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3523}}},                                                         // 3520 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3519}, {Kind: Step, Target: 3522}}},                             // 3521 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3525}}},                                                         // 3522 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3521}}},                                                         // 3523 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Call, Target: 3526, Callee: 206}}},                                            // 3524 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3524}}},                                                         // 3525 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3527}}},                                                         // 3526 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3525}, {Kind: Step, Target: 3528}}},                             // 3527 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3533}}},                                                         // 3528 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3530, Set: 32}}},                                              // 3529 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3531, Set: 323}}},                                             // 3530 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3532, Set: 135}}},                                             // 3531 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3534, Set: 324}}},                                             // 3532 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3529}, {Kind: Step, Target: 3534}}},                             // 3533 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3539}}},                                                         // 3534 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3536, Set: 32}}},                                              // 3535 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3537, Set: 325}}},                                             // 3536 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3538, Set: 287}}},                                             // 3537 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Accept, Target: 3540, Set: 291}}},                                             // 3538 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 3535}, {Kind: Step, Target: 3540}}},                             // 3539 createWasm
+	{Rule: 249, Edges: []Edge{{Kind: Step, Target: 499}}},                                                          // 3540 createWasm
 	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3542, Set: 324}}},                                             // 3541 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3543, Set: 260}}},                                             // 3542 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3548, Callee: 251}}},                                            // 3543 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3545, Set: 41}}},                                              // 3544 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3547, Callee: 251}}},                                            // 3545 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3544}}},                                                         // 3546 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3550}}},                                                         // 3547 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3546}, {Kind: Step, Target: 3549}}},                             // 3548 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3551}}},                                                         // 3549 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3548}}},                                                         // 3550 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3552, Set: 261}}},                                             // 3551 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3554}}},                                                         // 3552 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3537}, {Kind: Step, Target: 3538}, {Kind: Step, Target: 3540}}}, // 3553 resetWasm
-	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 501}}},                                                          // 3554 resetWasm
-	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3556, Callee: 349}}},                                            // 3555 branchValue
-	{Rule: 251, Edges: []Edge{{Kind: Accept, Target: 3557, Set: 194}}},                                             // 3556 branchValue
-	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3558, Callee: 252}}},                                            // 3557 branchValue
-	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 503}}},                                                          // 3558 branchValue
-	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3560, Set: 325}}},                                             // 3559 signedLiteral
-	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3563, Callee: 253}}},                                            // 3560 signedLiteral
-	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3563, Callee: 165}}},                                            // 3561 signedLiteral
-	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 3559}, {Kind: Step, Target: 3561}}},                             // 3562 signedLiteral
-	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 505}}},                                                          // 3563 signedLiteral
-	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3565, Set: 23}}},                                              // 3564 number
-	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 507}}},                                                          // 3565 number
-	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3567, Set: 181}}},                                             // 3566 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3568, Callee: 346}}},                                            // 3567 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3569, Set: 72}}},                                              // 3568 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3570, Set: 134}}},                                             // 3569 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3571, Set: 135}}},                                             // 3570 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3572, Callee: 361}}},                                            // 3571 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3573, Set: 277}}},                                             // 3572 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3575, Callee: 160}}},                                            // 3573 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3576, Callee: 179}}},                                            // 3574 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3574}, {Kind: Step, Target: 3576}}},                             // 3575 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3578}}},                                                         // 3576 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3579, Callee: 204}}},                                            // 3577 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3577}}},                                                         // 3578 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3580}}},                                                         // 3579 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3578}, {Kind: Step, Target: 3581}}},                             // 3580 createGenerator
-	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 509}}},                                                          // 3581 createGenerator
-	{Rule: 255, Edges: []Edge{{Kind: Accept, Target: 3583, Set: 181}}},                                             // 3582 alterGenerator
-	{Rule: 255, Edges: []Edge{{Kind: Call, Target: 3584, Callee: 371}}},                                            // 3583 alterGenerator
-	{Rule: 255, Edges: []Edge{{Kind: Call, Target: 3589, Callee: 256}}},                                            // 3584 alterGenerator
-	{Rule: 255, Edges: []Edge{{Kind: Accept, Target: 3586, Set: 41}}},                                              // 3585 alterGenerator
-	{Rule: 255, Edges: []Edge{{Kind: Call, Target: 3588, Callee: 256}}},                                            // 3586 alterGenerator
-	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 3585}}},                                                         // 3587 alterGenerator
-	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 3591}}},                                                         // 3588 alterGenerator
-	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 3587}, {Kind: Step, Target: 3590}}},                             // 3589 alterGenerator
-	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 511}}},                                                          // 3590 alterGenerator
-	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 3589}}},                                                         // 3591 alterGenerator
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3593, Set: 16}}},                                              // 3592 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3594, Set: 134}}},                                             // 3593 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3595, Set: 135}}},                                             // 3594 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3609, Callee: 361}}},                                            // 3595 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3597, Set: 16}}},                                              // 3596 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3598, Set: 277}}},                                             // 3597 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3609, Callee: 160}}},                                            // 3598 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3600, Set: 16}}},                                              // 3599 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3609, Callee: 179}}},                                            // 3600 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3602, Set: 290}}},                                             // 3601 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3603, Set: 291}}},                                             // 3602 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3609, Callee: 209}}},                                            // 3603 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3605, Set: 52}}},                                              // 3604 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3606, Set: 291}}},                                             // 3605 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3607, Set: 28}}},                                              // 3606 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3609, Callee: 361}}},                                            // 3607 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Step, Target: 3592}, {Kind: Step, Target: 3596}, {Kind: Step, Target: 3599}, {Kind: Step, Target: 3601}, {Kind: Step, Target: 3604}}}, // 3608 generatorOperation
-	{Rule: 256, Edges: []Edge{{Kind: Step, Target: 513}}},                                                          // 3609 generatorOperation
-	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3612, Callee: 296}}},                                            // 3610 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3610}, {Kind: Step, Target: 3612}}},                             // 3611 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3613}}},                                                         // 3612 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3614, Set: 173}}},                                             // 3613 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3615, Callee: 346}}},                                            // 3614 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3616, Set: 30}}},                                              // 3615 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3618, Callee: 260}}},                                            // 3616 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3619, Callee: 265}}},                                            // 3617 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3617}, {Kind: Step, Target: 3619}}},                             // 3618 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3621}}},                                                         // 3619 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3622, Callee: 177}}},                                            // 3620 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3620}, {Kind: Step, Target: 3622}}},                             // 3621 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3624}}},                                                         // 3622 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3625, Callee: 201}}},                                            // 3623 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3623}}},                                                         // 3624 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3626}}},                                                         // 3625 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3624}, {Kind: Step, Target: 3627}}},                             // 3626 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3629}}},                                                         // 3627 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3630, Callee: 258}}},                                            // 3628 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3628}, {Kind: Step, Target: 3630}}},                             // 3629 createIngestor
-	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 515}}},                                                          // 3630 createIngestor
-	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3632, Set: 32}}},                                              // 3631 ingestError
-	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3633, Set: 287}}},                                             // 3632 ingestError
-	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3637, Set: 284}}},                                             // 3633 ingestError
-	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3638, Set: 285}}},                                             // 3634 ingestError
-	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3638, Set: 286}}},                                             // 3635 ingestError
-	{Rule: 258, Edges: []Edge{{Kind: Call, Target: 3638, Callee: 259}}},                                            // 3636 ingestError
-	{Rule: 258, Edges: []Edge{{Kind: Step, Target: 3634}, {Kind: Step, Target: 3635}, {Kind: Step, Target: 3636}}}, // 3637 ingestError
-	{Rule: 258, Edges: []Edge{{Kind: Step, Target: 517}}},                                                          // 3638 ingestError
-	{Rule: 259, Edges: []Edge{{Kind: Accept, Target: 3640, Set: 123}}},                                             // 3639 generalRoute
-	{Rule: 259, Edges: []Edge{{Kind: Accept, Target: 3641, Set: 28}}},                                              // 3640 generalRoute
-	{Rule: 259, Edges: []Edge{{Kind: Call, Target: 3651, Callee: 361}}},                                            // 3641 generalRoute
-	{Rule: 259, Edges: []Edge{{Kind: Accept, Target: 3643, Set: 16}}},                                              // 3642 generalRoute
-	{Rule: 259, Edges: []Edge{{Kind: Call, Target: 3648, Callee: 197}}},                                            // 3643 generalRoute
-	{Rule: 259, Edges: []Edge{{Kind: Accept, Target: 3645, Set: 41}}},                                              // 3644 generalRoute
-	{Rule: 259, Edges: []Edge{{Kind: Call, Target: 3647, Callee: 197}}},                                            // 3645 generalRoute
-	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3644}}},                                                         // 3646 generalRoute
-	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3650}}},                                                         // 3647 generalRoute
-	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3646}, {Kind: Step, Target: 3649}}},                             // 3648 generalRoute
-	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3652}}},                                                         // 3649 generalRoute
-	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3648}}},                                                         // 3650 generalRoute
-	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3642}, {Kind: Step, Target: 3652}}},                             // 3651 generalRoute
-	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 519}}},                                                          // 3652 generalRoute
-	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3656, Callee: 266}}},                                            // 3653 ingestOrigin
-	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3656, Callee: 272}}},                                            // 3654 ingestOrigin
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3653}, {Kind: Step, Target: 3654}}},                             // 3655 ingestOrigin
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3658}}},                                                         // 3656 ingestOrigin
-	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3659, Callee: 294}}},                                            // 3657 ingestOrigin
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3657}, {Kind: Step, Target: 3659}}},                             // 3658 ingestOrigin
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3660}}},                                                         // 3659 ingestOrigin
-	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3661, Callee: 261}}},                                            // 3660 ingestOrigin
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3667}}},                                                         // 3661 ingestOrigin
-	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3664, Callee: 284}}},                                            // 3662 ingestOrigin
-	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3665, Callee: 294}}},                                            // 3663 ingestOrigin
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3663}, {Kind: Step, Target: 3665}}},                             // 3664 ingestOrigin
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3667}}},                                                         // 3665 ingestOrigin
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3655}, {Kind: Step, Target: 3662}}},                             // 3666 ingestOrigin
-	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 521}}},                                                          // 3667 ingestOrigin
-	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3704, Set: 326}}},                                             // 3668 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3670, Set: 72}}},                                              // 3669 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3705, Callee: 354}}},                                            // 3670 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3673, Set: 67}}},                                              // 3671 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3674, Set: 327}}},                                             // 3672 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3672}, {Kind: Step, Target: 3674}}},                             // 3673 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3675}}},                                                         // 3674 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3676, Set: 40}}},                                              // 3675 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3681, Callee: 262}}},                                            // 3676 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3678, Set: 41}}},                                              // 3677 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3680, Callee: 262}}},                                            // 3678 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3677}}},                                                         // 3679 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3683}}},                                                         // 3680 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3679}, {Kind: Step, Target: 3682}}},                             // 3681 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3685}}},                                                         // 3682 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3681}}},                                                         // 3683 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3686, Set: 41}}},                                              // 3684 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3684}, {Kind: Step, Target: 3686}}},                             // 3685 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3687}}},                                                         // 3686 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3688, Set: 42}}},                                              // 3687 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3705}}},                                                         // 3688 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3690, Callee: 57}}},                                             // 3689 decoding
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3543, Set: 102}}},                                             // 3542 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3544, Set: 103}}},                                             // 3543 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3545, Callee: 370}}},                                            // 3544 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3549, Set: 135}}},                                             // 3545 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3547, Set: 37}}},                                              // 3546 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3548, Set: 4}}},                                               // 3547 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3550, Callee: 377}}},                                            // 3548 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3546}, {Kind: Step, Target: 3550}}},                             // 3549 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3551}}},                                                         // 3550 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3568, Set: 38}}},                                              // 3551 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3569, Set: 269}}},                                             // 3552 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3554, Set: 274}}},                                             // 3553 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3569, Set: 326}}},                                             // 3554 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3556, Set: 127}}},                                             // 3555 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3557, Set: 327}}},                                             // 3556 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3558, Set: 263}}},                                             // 3557 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3563, Callee: 251}}},                                            // 3558 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3560, Set: 41}}},                                              // 3559 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Call, Target: 3562, Callee: 251}}},                                            // 3560 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3559}}},                                                         // 3561 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3565}}},                                                         // 3562 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3561}, {Kind: Step, Target: 3564}}},                             // 3563 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3566}}},                                                         // 3564 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3563}}},                                                         // 3565 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Accept, Target: 3567, Set: 264}}},                                             // 3566 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3569}}},                                                         // 3567 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 3552}, {Kind: Step, Target: 3553}, {Kind: Step, Target: 3555}}}, // 3568 resetWasm
+	{Rule: 250, Edges: []Edge{{Kind: Step, Target: 501}}},                                                          // 3569 resetWasm
+	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3571, Callee: 349}}},                                            // 3570 branchValue
+	{Rule: 251, Edges: []Edge{{Kind: Accept, Target: 3572, Set: 197}}},                                             // 3571 branchValue
+	{Rule: 251, Edges: []Edge{{Kind: Call, Target: 3573, Callee: 252}}},                                            // 3572 branchValue
+	{Rule: 251, Edges: []Edge{{Kind: Step, Target: 503}}},                                                          // 3573 branchValue
+	{Rule: 252, Edges: []Edge{{Kind: Accept, Target: 3575, Set: 328}}},                                             // 3574 signedLiteral
+	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3578, Callee: 253}}},                                            // 3575 signedLiteral
+	{Rule: 252, Edges: []Edge{{Kind: Call, Target: 3578, Callee: 165}}},                                            // 3576 signedLiteral
+	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 3574}, {Kind: Step, Target: 3576}}},                             // 3577 signedLiteral
+	{Rule: 252, Edges: []Edge{{Kind: Step, Target: 505}}},                                                          // 3578 signedLiteral
+	{Rule: 253, Edges: []Edge{{Kind: Accept, Target: 3580, Set: 23}}},                                              // 3579 number
+	{Rule: 253, Edges: []Edge{{Kind: Step, Target: 507}}},                                                          // 3580 number
+	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3582, Set: 181}}},                                             // 3581 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3583, Callee: 346}}},                                            // 3582 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3584, Set: 72}}},                                              // 3583 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3585, Set: 134}}},                                             // 3584 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3586, Set: 135}}},                                             // 3585 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3587, Callee: 361}}},                                            // 3586 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Accept, Target: 3588, Set: 280}}},                                             // 3587 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3590, Callee: 160}}},                                            // 3588 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3591, Callee: 179}}},                                            // 3589 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3589}, {Kind: Step, Target: 3591}}},                             // 3590 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3593}}},                                                         // 3591 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Call, Target: 3594, Callee: 204}}},                                            // 3592 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3592}}},                                                         // 3593 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3595}}},                                                         // 3594 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 3593}, {Kind: Step, Target: 3596}}},                             // 3595 createGenerator
+	{Rule: 254, Edges: []Edge{{Kind: Step, Target: 509}}},                                                          // 3596 createGenerator
+	{Rule: 255, Edges: []Edge{{Kind: Accept, Target: 3598, Set: 181}}},                                             // 3597 alterGenerator
+	{Rule: 255, Edges: []Edge{{Kind: Call, Target: 3599, Callee: 371}}},                                            // 3598 alterGenerator
+	{Rule: 255, Edges: []Edge{{Kind: Call, Target: 3604, Callee: 256}}},                                            // 3599 alterGenerator
+	{Rule: 255, Edges: []Edge{{Kind: Accept, Target: 3601, Set: 41}}},                                              // 3600 alterGenerator
+	{Rule: 255, Edges: []Edge{{Kind: Call, Target: 3603, Callee: 256}}},                                            // 3601 alterGenerator
+	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 3600}}},                                                         // 3602 alterGenerator
+	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 3606}}},                                                         // 3603 alterGenerator
+	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 3602}, {Kind: Step, Target: 3605}}},                             // 3604 alterGenerator
+	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 511}}},                                                          // 3605 alterGenerator
+	{Rule: 255, Edges: []Edge{{Kind: Step, Target: 3604}}},                                                         // 3606 alterGenerator
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3608, Set: 16}}},                                              // 3607 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3609, Set: 134}}},                                             // 3608 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3610, Set: 135}}},                                             // 3609 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3624, Callee: 361}}},                                            // 3610 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3612, Set: 16}}},                                              // 3611 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3613, Set: 280}}},                                             // 3612 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3624, Callee: 160}}},                                            // 3613 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3615, Set: 16}}},                                              // 3614 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3624, Callee: 179}}},                                            // 3615 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3617, Set: 293}}},                                             // 3616 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3618, Set: 294}}},                                             // 3617 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3624, Callee: 209}}},                                            // 3618 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3620, Set: 52}}},                                              // 3619 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3621, Set: 294}}},                                             // 3620 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Accept, Target: 3622, Set: 28}}},                                              // 3621 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Call, Target: 3624, Callee: 361}}},                                            // 3622 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Step, Target: 3607}, {Kind: Step, Target: 3611}, {Kind: Step, Target: 3614}, {Kind: Step, Target: 3616}, {Kind: Step, Target: 3619}}}, // 3623 generatorOperation
+	{Rule: 256, Edges: []Edge{{Kind: Step, Target: 513}}},                                                          // 3624 generatorOperation
+	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3627, Callee: 296}}},                                            // 3625 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3625}, {Kind: Step, Target: 3627}}},                             // 3626 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3628}}},                                                         // 3627 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3629, Set: 173}}},                                             // 3628 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3630, Callee: 346}}},                                            // 3629 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Accept, Target: 3631, Set: 30}}},                                              // 3630 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3633, Callee: 260}}},                                            // 3631 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3634, Callee: 265}}},                                            // 3632 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3632}, {Kind: Step, Target: 3634}}},                             // 3633 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3636}}},                                                         // 3634 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3637, Callee: 177}}},                                            // 3635 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3635}, {Kind: Step, Target: 3637}}},                             // 3636 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3639}}},                                                         // 3637 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3640, Callee: 201}}},                                            // 3638 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3638}}},                                                         // 3639 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3641}}},                                                         // 3640 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3639}, {Kind: Step, Target: 3642}}},                             // 3641 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3644}}},                                                         // 3642 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Call, Target: 3645, Callee: 258}}},                                            // 3643 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 3643}, {Kind: Step, Target: 3645}}},                             // 3644 createIngestor
+	{Rule: 257, Edges: []Edge{{Kind: Step, Target: 515}}},                                                          // 3645 createIngestor
+	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3647, Set: 32}}},                                              // 3646 ingestError
+	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3648, Set: 290}}},                                             // 3647 ingestError
+	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3652, Set: 287}}},                                             // 3648 ingestError
+	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3653, Set: 288}}},                                             // 3649 ingestError
+	{Rule: 258, Edges: []Edge{{Kind: Accept, Target: 3653, Set: 289}}},                                             // 3650 ingestError
+	{Rule: 258, Edges: []Edge{{Kind: Call, Target: 3653, Callee: 259}}},                                            // 3651 ingestError
+	{Rule: 258, Edges: []Edge{{Kind: Step, Target: 3649}, {Kind: Step, Target: 3650}, {Kind: Step, Target: 3651}}}, // 3652 ingestError
+	{Rule: 258, Edges: []Edge{{Kind: Step, Target: 517}}},                                                          // 3653 ingestError
+	{Rule: 259, Edges: []Edge{{Kind: Accept, Target: 3655, Set: 123}}},                                             // 3654 generalRoute
+	{Rule: 259, Edges: []Edge{{Kind: Accept, Target: 3656, Set: 28}}},                                              // 3655 generalRoute
+	{Rule: 259, Edges: []Edge{{Kind: Call, Target: 3666, Callee: 361}}},                                            // 3656 generalRoute
+	{Rule: 259, Edges: []Edge{{Kind: Accept, Target: 3658, Set: 16}}},                                              // 3657 generalRoute
+	{Rule: 259, Edges: []Edge{{Kind: Call, Target: 3663, Callee: 197}}},                                            // 3658 generalRoute
+	{Rule: 259, Edges: []Edge{{Kind: Accept, Target: 3660, Set: 41}}},                                              // 3659 generalRoute
+	{Rule: 259, Edges: []Edge{{Kind: Call, Target: 3662, Callee: 197}}},                                            // 3660 generalRoute
+	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3659}}},                                                         // 3661 generalRoute
+	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3665}}},                                                         // 3662 generalRoute
+	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3661}, {Kind: Step, Target: 3664}}},                             // 3663 generalRoute
+	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3667}}},                                                         // 3664 generalRoute
+	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3663}}},                                                         // 3665 generalRoute
+	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 3657}, {Kind: Step, Target: 3667}}},                             // 3666 generalRoute
+	{Rule: 259, Edges: []Edge{{Kind: Step, Target: 519}}},                                                          // 3667 generalRoute
+	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3671, Callee: 266}}},                                            // 3668 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3671, Callee: 272}}},                                            // 3669 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3668}, {Kind: Step, Target: 3669}}},                             // 3670 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3673}}},                                                         // 3671 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3674, Callee: 294}}},                                            // 3672 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3672}, {Kind: Step, Target: 3674}}},                             // 3673 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3675}}},                                                         // 3674 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3676, Callee: 261}}},                                            // 3675 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3682}}},                                                         // 3676 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3679, Callee: 284}}},                                            // 3677 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Call, Target: 3680, Callee: 294}}},                                            // 3678 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3678}, {Kind: Step, Target: 3680}}},                             // 3679 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3682}}},                                                         // 3680 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 3670}, {Kind: Step, Target: 3677}}},                             // 3681 ingestOrigin
+	{Rule: 260, Edges: []Edge{{Kind: Step, Target: 521}}},                                                          // 3682 ingestOrigin
+	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3719, Set: 329}}},                                             // 3683 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3685, Set: 72}}},                                              // 3684 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3720, Callee: 354}}},                                            // 3685 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3688, Set: 67}}},                                              // 3686 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3689, Set: 330}}},                                             // 3687 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3687}, {Kind: Step, Target: 3689}}},                             // 3688 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3690}}},                                                         // 3689 decoding
 	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3691, Set: 40}}},                                              // 3690 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3696, Callee: 263}}},                                            // 3691 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3696, Callee: 262}}},                                            // 3691 decoding
 	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3693, Set: 41}}},                                              // 3692 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3695, Callee: 263}}},                                            // 3693 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3695, Callee: 262}}},                                            // 3693 decoding
 	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3692}}},                                                         // 3694 decoding
 	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3698}}},                                                         // 3695 decoding
 	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3694}, {Kind: Step, Target: 3697}}},                             // 3696 decoding
@@ -4473,901 +4476,916 @@ var states = [...]State{
 	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3699}, {Kind: Step, Target: 3701}}},                             // 3700 decoding
 	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3702}}},                                                         // 3701 decoding
 	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3703, Set: 42}}},                                              // 3702 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3705}}},                                                         // 3703 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3669}, {Kind: Step, Target: 3671}, {Kind: Step, Target: 3689}}}, // 3704 decoding
-	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 523}}},                                                          // 3705 decoding
-	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3707, Callee: 348}}},                                            // 3706 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3711, Callee: 32}}},                                             // 3707 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3710, Callee: 264}}},                                            // 3708 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3708}}},                                                         // 3709 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3713}}},                                                         // 3710 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3709}, {Kind: Step, Target: 3712}}},                             // 3711 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3721}}},                                                         // 3712 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3711}}},                                                         // 3713 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3718, Callee: 40}}},                                             // 3714 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3717, Callee: 264}}},                                            // 3715 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3715}}},                                                         // 3716 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3720}}},                                                         // 3717 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3716}, {Kind: Step, Target: 3719}}},                             // 3718 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3722}}},                                                         // 3719 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3718}}},                                                         // 3720 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3714}, {Kind: Step, Target: 3722}}},                             // 3721 placedField
-	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 525}}},                                                          // 3722 placedField
-	{Rule: 263, Edges: []Edge{{Kind: Call, Target: 3724, Callee: 348}}},                                            // 3723 decodedField
-	{Rule: 263, Edges: []Edge{{Kind: Call, Target: 3728, Callee: 32}}},                                             // 3724 decodedField
-	{Rule: 263, Edges: []Edge{{Kind: Call, Target: 3727, Callee: 264}}},                                            // 3725 decodedField
-	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 3725}}},                                                         // 3726 decodedField
-	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 3730}}},                                                         // 3727 decodedField
-	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 3726}, {Kind: Step, Target: 3729}}},                             // 3728 decodedField
-	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 527}}},                                                          // 3729 decodedField
-	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 3728}}},                                                         // 3730 decodedField
-	{Rule: 264, Edges: []Edge{{Kind: Accept, Target: 3736, Set: 43}}},                                              // 3731 fieldOption
-	{Rule: 264, Edges: []Edge{{Kind: Accept, Target: 3736, Set: 44}}},                                              // 3732 fieldOption
-	{Rule: 264, Edges: []Edge{{Kind: Accept, Target: 3734, Set: 88}}},                                              // 3733 fieldOption
-	{Rule: 264, Edges: []Edge{{Kind: Call, Target: 3736, Callee: 64}}},                                             // 3734 fieldOption
-	{Rule: 264, Edges: []Edge{{Kind: Step, Target: 3731}, {Kind: Step, Target: 3732}, {Kind: Step, Target: 3733}}}, // 3735 fieldOption
-	{Rule: 264, Edges: []Edge{{Kind: Step, Target: 529}}},                                                          // 3736 fieldOption
-	{Rule: 265, Edges: []Edge{{Kind: Accept, Target: 3741, Set: 138}}},                                             // 3737 timestamp
-	{Rule: 265, Edges: []Edge{{Kind: Accept, Target: 3742, Set: 19}}},                                              // 3738 timestamp
-	{Rule: 265, Edges: []Edge{{Kind: Accept, Target: 3740, Set: 18}}},                                              // 3739 timestamp
-	{Rule: 265, Edges: []Edge{{Kind: Call, Target: 3742, Callee: 349}}},                                            // 3740 timestamp
-	{Rule: 265, Edges: []Edge{{Kind: Step, Target: 3738}, {Kind: Step, Target: 3739}}},                             // 3741 timestamp
-	{Rule: 265, Edges: []Edge{{Kind: Step, Target: 531}}},                                                          // 3742 timestamp
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 267}}},                                            // 3743 ingestSource
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 270}}},                                            // 3744 ingestSource
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 271}}},                                            // 3745 ingestSource
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 274}}},                                            // 3746 ingestSource
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 275}}},                                            // 3747 ingestSource
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 276}}},                                            // 3748 ingestSource
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 277}}},                                            // 3749 ingestSource
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 278}}},                                            // 3750 ingestSource
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 279}}},                                            // 3751 ingestSource
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 280}}},                                            // 3752 ingestSource
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 281}}},                                            // 3753 ingestSource
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 282}}},                                            // 3754 ingestSource
-	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 283}}},                                            // 3755 ingestSource
-	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 3743}, {Kind: Step, Target: 3744}, {Kind: Step, Target: 3745}, {Kind: Step, Target: 3746}, {Kind: Step, Target: 3747}, {Kind: Step, Target: 3748}, {Kind: Step, Target: 3749}, {Kind: Step, Target: 3750}, {Kind: Step, Target: 3751}, {Kind: Step, Target: 3752}, {Kind: Step, Target: 3753}, {Kind: Step, Target: 3754}, {Kind: Step, Target: 3755}}}, // 3756 ingestSource
-	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 533}}},                                                                                      // 3757 ingestSource
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3759, Set: 139}}},                                                                         // 3758 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3760, Callee: 356}}},                                                                        // 3759 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3761, Set: 328}}},                                                                         // 3760 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3762, Callee: 164}}},                                                                        // 3761 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3763, Set: 298}}},                                                                         // 3762 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3764, Set: 137}}},                                                                         // 3763 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3766, Callee: 269}}},                                                                        // 3764 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3767, Callee: 286}}},                                                                        // 3765 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3765}, {Kind: Step, Target: 3767}}},                                                         // 3766 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3769}}},                                                                                     // 3767 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3770, Callee: 268}}},                                                                        // 3768 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3768}, {Kind: Step, Target: 3770}}},                                                         // 3769 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3773}}},                                                                                     // 3770 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3772, Set: 60}}},                                                                          // 3771 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3774, Callee: 287}}},                                                                        // 3772 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3771}, {Kind: Step, Target: 3774}}},                                                         // 3773 kafkaSource
-	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 535}}},                                                                                      // 3774 kafkaSource
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3776, Set: 32}}},                                                                          // 3775 tombstoneRule
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3777, Set: 329}}},                                                                         // 3776 tombstoneRule
-	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3778, Set: 330}}},                                                                         // 3777 tombstoneRule
-	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 537}}},                                                                                      // 3778 tombstoneRule
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3780, Set: 331}}},                                                                         // 3779 kafkaOffset
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3781, Set: 300}}},                                                                         // 3780 kafkaOffset
-	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3784, Callee: 164}}},                                                                        // 3781 kafkaOffset
-	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3784, Set: 4}}},                                                                           // 3782 kafkaOffset
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3779}, {Kind: Step, Target: 3782}}},                                                         // 3783 kafkaOffset
-	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 539}}},                                                                                      // 3784 kafkaOffset
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3786, Set: 140}}},                                                                         // 3785 natsSource
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3787, Callee: 356}}},                                                                        // 3786 natsSource
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3788, Set: 332}}},                                                                         // 3787 natsSource
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3789, Callee: 164}}},                                                                        // 3788 natsSource
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3790, Set: 333}}},                                                                         // 3789 natsSource
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3791, Set: 300}}},                                                                         // 3790 natsSource
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3793, Callee: 164}}},                                                                        // 3791 natsSource
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3794, Callee: 286}}},                                                                        // 3792 natsSource
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3792}, {Kind: Step, Target: 3794}}},                                                         // 3793 natsSource
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3797}}},                                                                                     // 3794 natsSource
-	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3796, Set: 60}}},                                                                          // 3795 natsSource
-	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3798, Callee: 293}}},                                                                        // 3796 natsSource
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3795}, {Kind: Step, Target: 3798}}},                                                         // 3797 natsSource
-	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 541}}},                                                                                      // 3798 natsSource
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3800, Set: 108}}},                                                                         // 3799 endpointSource
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3803, Callee: 358}}},                                                                        // 3800 endpointSource
-	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3802, Set: 60}}},                                                                          // 3801 endpointSource
-	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3804, Callee: 273}}},                                                                        // 3802 endpointSource
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3801}, {Kind: Step, Target: 3804}}},                                                         // 3803 endpointSource
-	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 543}}},                                                                                      // 3804 endpointSource
-	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3806, Set: 108}}},                                                                         // 3805 pathSource
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3809, Callee: 76}}},                                                                         // 3806 pathSource
-	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3808, Set: 32}}},                                                                          // 3807 pathSource
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3810, Callee: 357}}},                                                                        // 3808 pathSource
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3807}, {Kind: Step, Target: 3810}}},                                                         // 3809 pathSource
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3812}}},                                                                                     // 3810 pathSource
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3813, Callee: 73}}},                                                                         // 3811 pathSource
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3811}, {Kind: Step, Target: 3813}}},                                                         // 3812 pathSource
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3816}}},                                                                                     // 3813 pathSource
-	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3815, Set: 60}}},                                                                          // 3814 pathSource
-	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3817, Callee: 273}}},                                                                        // 3815 pathSource
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3814}, {Kind: Step, Target: 3817}}},                                                         // 3816 pathSource
-	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 545}}},                                                                                      // 3817 pathSource
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3827, Callee: 293}}},                                                                        // 3818 endpointMode
-	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3821, Set: 281}}},                                                                         // 3819 endpointMode
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3822, Callee: 195}}},                                                                        // 3820 endpointMode
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3820}, {Kind: Step, Target: 3822}}},                                                         // 3821 endpointMode
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3824}}},                                                                                     // 3822 endpointMode
-	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3825, Callee: 193}}},                                                                        // 3823 endpointMode
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3823}, {Kind: Step, Target: 3825}}},                                                         // 3824 endpointMode
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3827}}},                                                                                     // 3825 endpointMode
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3818}, {Kind: Step, Target: 3819}}},                                                         // 3826 endpointMode
-	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 547}}},                                                                                      // 3827 endpointMode
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3829, Set: 109}}},                                                                         // 3828 httpSource
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3830, Callee: 356}}},                                                                        // 3829 httpSource
-	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3831, Set: 334}}},                                                                         // 3830 httpSource
-	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3832, Callee: 160}}},                                                                        // 3831 httpSource
-	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 549}}},                                                                                      // 3832 httpSource
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3834, Set: 143}}},                                                                         // 3833 prometheusSource
-	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3835, Callee: 356}}},                                                                        // 3834 prometheusSource
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3836, Set: 335}}},                                                                         // 3835 prometheusSource
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3837, Set: 20}}},                                                                          // 3836 prometheusSource
-	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3838, Set: 334}}},                                                                         // 3837 prometheusSource
-	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3839, Callee: 160}}},                                                                        // 3838 prometheusSource
-	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 551}}},                                                                                      // 3839 prometheusSource
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3841, Set: 141}}},                                                                         // 3840 pulsarSource
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3842, Callee: 356}}},                                                                        // 3841 pulsarSource
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3843, Set: 328}}},                                                                         // 3842 pulsarSource
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3844, Callee: 164}}},                                                                        // 3843 pulsarSource
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3845, Set: 168}}},                                                                         // 3844 pulsarSource
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3847, Callee: 164}}},                                                                        // 3845 pulsarSource
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3848, Callee: 286}}},                                                                        // 3846 pulsarSource
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3846}, {Kind: Step, Target: 3848}}},                                                         // 3847 pulsarSource
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3851}}},                                                                                     // 3848 pulsarSource
-	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3850, Set: 60}}},                                                                          // 3849 pulsarSource
-	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3852, Callee: 287}}},                                                                        // 3850 pulsarSource
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3849}, {Kind: Step, Target: 3852}}},                                                         // 3851 pulsarSource
-	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 553}}},                                                                                      // 3852 pulsarSource
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3854, Set: 144}}},                                                                         // 3853 rabbitmqSource
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3855, Callee: 356}}},                                                                        // 3854 rabbitmqSource
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3856, Set: 333}}},                                                                         // 3855 rabbitmqSource
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3858, Callee: 164}}},                                                                        // 3856 rabbitmqSource
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3859, Callee: 286}}},                                                                        // 3857 rabbitmqSource
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3857}, {Kind: Step, Target: 3859}}},                                                         // 3858 rabbitmqSource
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3862}}},                                                                                     // 3859 rabbitmqSource
-	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3861, Set: 60}}},                                                                          // 3860 rabbitmqSource
-	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3863, Callee: 291}}},                                                                        // 3861 rabbitmqSource
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3860}, {Kind: Step, Target: 3863}}},                                                         // 3862 rabbitmqSource
-	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 555}}},                                                                                      // 3863 rabbitmqSource
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3865, Set: 148}}},                                                                         // 3864 sqsSource
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3866, Callee: 356}}},                                                                        // 3865 sqsSource
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3867, Set: 333}}},                                                                         // 3866 sqsSource
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3869, Callee: 164}}},                                                                        // 3867 sqsSource
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3870, Callee: 286}}},                                                                        // 3868 sqsSource
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3868}, {Kind: Step, Target: 3870}}},                                                         // 3869 sqsSource
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3873}}},                                                                                     // 3870 sqsSource
-	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3872, Set: 60}}},                                                                          // 3871 sqsSource
-	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3874, Callee: 291}}},                                                                        // 3872 sqsSource
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3871}, {Kind: Step, Target: 3874}}},                                                         // 3873 sqsSource
-	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 557}}},                                                                                      // 3874 sqsSource
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3876, Set: 145}}},                                                                         // 3875 redisSource
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3877, Set: 336}}},                                                                         // 3876 redisSource
-	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3878, Callee: 356}}},                                                                        // 3877 redisSource
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3879, Set: 337}}},                                                                         // 3878 redisSource
-	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3882, Callee: 164}}},                                                                        // 3879 redisSource
-	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3881, Set: 60}}},                                                                          // 3880 redisSource
-	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3883, Callee: 293}}},                                                                        // 3881 redisSource
-	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3880}, {Kind: Step, Target: 3883}}},                                                         // 3882 redisSource
-	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 559}}},                                                                                      // 3883 redisSource
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3885, Set: 146}}},                                                                         // 3884 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3886, Callee: 356}}},                                                                        // 3885 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3887, Set: 328}}},                                                                         // 3886 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3889, Callee: 164}}},                                                                        // 3887 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3890, Callee: 286}}},                                                                        // 3888 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3888}, {Kind: Step, Target: 3890}}},                                                         // 3889 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3911}}},                                                                                     // 3890 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3892, Set: 338}}},                                                                         // 3891 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3894, Set: 339}}},                                                                         // 3892 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3891}, {Kind: Step, Target: 3894}}},                                                         // 3893 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3897}}},                                                                                     // 3894 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3896, Set: 340}}},                                                                         // 3895 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3898, Callee: 159}}},                                                                        // 3896 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3895}, {Kind: Step, Target: 3898}}},                                                         // 3897 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3901}}},                                                                                     // 3898 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3900, Set: 60}}},                                                                          // 3899 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3902, Callee: 288}}},                                                                        // 3900 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3899}, {Kind: Step, Target: 3902}}},                                                         // 3901 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3912}}},                                                                                     // 3902 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3904, Set: 338}}},                                                                         // 3903 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3907, Set: 341}}},                                                                         // 3904 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3906, Set: 340}}},                                                                         // 3905 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3908, Callee: 159}}},                                                                        // 3906 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3905}, {Kind: Step, Target: 3908}}},                                                         // 3907 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3909}}},                                                                                     // 3908 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3910, Set: 60}}},                                                                          // 3909 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3912, Callee: 288}}},                                                                        // 3910 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3893}, {Kind: Step, Target: 3903}}},                                                         // 3911 mqttSource
-	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 561}}},                                                                                      // 3912 mqttSource
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3914, Set: 147}}},                                                                         // 3913 zeromqSource
-	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3917, Callee: 356}}},                                                                        // 3914 zeromqSource
-	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3916, Set: 60}}},                                                                          // 3915 zeromqSource
-	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3918, Callee: 293}}},                                                                        // 3916 zeromqSource
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3915}, {Kind: Step, Target: 3918}}},                                                         // 3917 zeromqSource
-	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 563}}},                                                                                      // 3918 zeromqSource
-	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3920, Set: 110}}},                                                                         // 3919 websocketsSource
-	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3923, Callee: 356}}},                                                                        // 3920 websocketsSource
-	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3922, Set: 60}}},                                                                          // 3921 websocketsSource
-	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3924, Callee: 293}}},                                                                        // 3922 websocketsSource
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3921}, {Kind: Step, Target: 3924}}},                                                         // 3923 websocketsSource
-	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 565}}},                                                                                      // 3924 websocketsSource
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3926, Set: 74}}},                                                                          // 3925 syslogSource
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3929, Callee: 356}}},                                                                        // 3926 syslogSource
-	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3928, Set: 60}}},                                                                          // 3927 syslogSource
-	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3930, Callee: 293}}},                                                                        // 3928 syslogSource
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3927}, {Kind: Step, Target: 3930}}},                                                         // 3929 syslogSource
-	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 567}}},                                                                                      // 3930 syslogSource
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3932, Set: 106}}},                                                                         // 3931 clientSource
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3933, Set: 39}}},                                                                          // 3932 clientSource
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3935, Callee: 350}}},                                                                        // 3933 clientSource
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3936, Callee: 285}}},                                                                        // 3934 clientSource
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3934}, {Kind: Step, Target: 3936}}},                                                         // 3935 clientSource
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3939}}},                                                                                     // 3936 clientSource
-	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3938, Set: 60}}},                                                                          // 3937 clientSource
-	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3940, Callee: 317}}},                                                                        // 3938 clientSource
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3937}, {Kind: Step, Target: 3940}}},                                                         // 3939 clientSource
-	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 569}}},                                                                                      // 3940 clientSource
-	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3942, Set: 10}}},                                                                          // 3941 requiredUsers
-	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3943, Set: 25}}},                                                                          // 3942 requiredUsers
-	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3948, Callee: 378}}},                                                                        // 3943 requiredUsers
-	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3945, Set: 41}}},                                                                          // 3944 requiredUsers
-	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3947, Callee: 378}}},                                                                        // 3945 requiredUsers
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3944}}},                                                                                     // 3946 requiredUsers
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3950}}},                                                                                     // 3947 requiredUsers
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3946}, {Kind: Step, Target: 3949}}},                                                         // 3948 requiredUsers
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 571}}},                                                                                      // 3949 requiredUsers
-	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3948}}},                                                                                     // 3950 requiredUsers
-	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3952, Set: 129}}},                                                                         // 3951 instances
-	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3953, Callee: 158}}},                                                                        // 3952 instances
-	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 573}}},                                                                                      // 3953 instances
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3958, Callee: 289}}},                                                                        // 3954 logMode
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3958, Callee: 291}}},                                                                        // 3955 logMode
-	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3958, Callee: 292}}},                                                                        // 3956 logMode
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 3954}, {Kind: Step, Target: 3955}, {Kind: Step, Target: 3956}}},                             // 3957 logMode
-	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 575}}},                                                                                      // 3958 logMode
-	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3962, Callee: 287}}},                                                                        // 3959 mqttMode
-	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3962, Callee: 293}}},                                                                        // 3960 mqttMode
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3959}, {Kind: Step, Target: 3960}}},                                                         // 3961 mqttMode
-	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 577}}},                                                                                      // 3962 mqttMode
-	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 3965, Set: 281}}},                                                                         // 3963 ackParallel
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3966, Callee: 195}}},                                                                        // 3964 ackParallel
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3964}, {Kind: Step, Target: 3966}}},                                                         // 3965 ackParallel
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3968}}},                                                                                     // 3966 ackParallel
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3969, Callee: 290}}},                                                                        // 3967 ackParallel
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3967}, {Kind: Step, Target: 3969}}},                                                         // 3968 ackParallel
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3971}}},                                                                                     // 3969 ackParallel
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3972, Callee: 193}}},                                                                        // 3970 ackParallel
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3970}, {Kind: Step, Target: 3972}}},                                                         // 3971 ackParallel
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3974}}},                                                                                     // 3972 ackParallel
-	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3975, Callee: 192}}},                                                                        // 3973 ackParallel
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3973}, {Kind: Step, Target: 3975}}},                                                         // 3974 ackParallel
-	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 579}}},                                                                                      // 3975 ackParallel
-	{Rule: 290, Edges: []Edge{{Kind: Accept, Target: 3977, Set: 170}}},                                                                         // 3976 batchTimeout
-	{Rule: 290, Edges: []Edge{{Kind: Accept, Target: 3978, Set: 118}}},                                                                         // 3977 batchTimeout
-	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3979, Callee: 160}}},                                                                        // 3978 batchTimeout
-	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 581}}},                                                                                      // 3979 batchTimeout
-	{Rule: 291, Edges: []Edge{{Kind: Accept, Target: 3981, Set: 281}}},                                                                         // 3980 ackSequential
-	{Rule: 291, Edges: []Edge{{Kind: Accept, Target: 3983, Set: 282}}},                                                                         // 3981 ackSequential
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3984, Callee: 193}}},                                                                        // 3982 ackSequential
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3982}, {Kind: Step, Target: 3984}}},                                                         // 3983 ackSequential
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3986}}},                                                                                     // 3984 ackSequential
-	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3987, Callee: 192}}},                                                                        // 3985 ackSequential
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3985}, {Kind: Step, Target: 3987}}},                                                         // 3986 ackSequential
-	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 583}}},                                                                                      // 3987 ackSequential
-	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3989, Set: 342}}},                                                                         // 3988 noAckParallel
-	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 3990, Set: 283}}},                                                                         // 3989 noAckParallel
-	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 585}}},                                                                                      // 3990 noAckParallel
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3992, Set: 342}}},                                                                         // 3991 noAckSequential
-	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 3993, Set: 282}}},                                                                         // 3992 noAckSequential
-	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 587}}},                                                                                      // 3993 noAckSequential
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3995, Set: 32}}},                                                                          // 3994 quiesce
-	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 3996, Set: 343}}},                                                                         // 3995 quiesce
-	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 3997, Callee: 295}}},                                                                        // 3996 quiesce
-	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 589}}},                                                                                      // 3997 quiesce
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4015, Set: 344}}},                                                                         // 3998 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4000, Set: 345}}},                                                                         // 3999 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4001, Set: 85}}},                                                                          // 4000 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4002, Set: 263}}},                                                                         // 4001 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 4007, Callee: 162}}},                                                                        // 4002 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4004, Set: 32}}},                                                                          // 4003 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4005, Set: 346}}},                                                                         // 4004 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4006, Set: 52}}},                                                                          // 4005 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4008, Set: 347}}},                                                                         // 4006 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 4003}, {Kind: Step, Target: 4008}}},                                                         // 4007 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 4015}}},                                                                                     // 4008 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4015, Set: 52}}},                                                                          // 4009 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4011, Set: 348}}},                                                                         // 4010 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4012, Set: 279}}},                                                                         // 4011 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4013, Set: 349}}},                                                                         // 4012 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 4015, Callee: 160}}},                                                                        // 4013 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 3998}, {Kind: Step, Target: 3999}, {Kind: Step, Target: 4009}, {Kind: Step, Target: 4010}}}, // 4014 quiesceMode
-	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 591}}},                                                                                      // 4015 quiesceMode
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4017, Set: 350}}},                                                                         // 4016 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4036, Set: 328}}},                                                                         // 4017 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4019, Set: 351}}},                                                                         // 4018 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4036, Set: 333}}},                                                                         // 4019 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4021, Set: 145}}},                                                                         // 4020 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4036, Set: 337}}},                                                                         // 4021 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4023, Set: 140}}},                                                                         // 4022 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4036, Set: 332}}},                                                                         // 4023 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4025, Set: 143}}},                                                                         // 4024 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4036, Set: 335}}},                                                                         // 4025 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4027, Set: 147}}},                                                                         // 4026 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4036, Set: 352}}},                                                                         // 4027 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4029, Set: 109}}},                                                                         // 4028 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4036, Set: 353}}},                                                                         // 4029 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4031, Set: 110}}},                                                                         // 4030 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4036, Set: 354}}},                                                                         // 4031 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4033, Set: 74}}},                                                                          // 4032 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4036, Set: 355}}},                                                                         // 4033 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4036, Set: 106}}},                                                                         // 4034 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 4016}, {Kind: Step, Target: 4018}, {Kind: Step, Target: 4020}, {Kind: Step, Target: 4022}, {Kind: Step, Target: 4024}, {Kind: Step, Target: 4026}, {Kind: Step, Target: 4028}, {Kind: Step, Target: 4030}, {Kind: Step, Target: 4032}, {Kind: Step, Target: 4034}}}, // 4035 ingestorEntity
-	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 593}}},                                                          // 4036 ingestorEntity
-	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 4039, Callee: 296}}},                                            // 4037 alterIngestor
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4037}, {Kind: Step, Target: 4039}}},                             // 4038 alterIngestor
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4040}}},                                                         // 4039 alterIngestor
-	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 4041, Set: 173}}},                                             // 4040 alterIngestor
-	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 4042, Callee: 362}}},                                            // 4041 alterIngestor
-	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 4047, Callee: 298}}},                                            // 4042 alterIngestor
-	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 4044, Set: 41}}},                                              // 4043 alterIngestor
-	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 4046, Callee: 298}}},                                            // 4044 alterIngestor
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4043}}},                                                         // 4045 alterIngestor
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4049}}},                                                         // 4046 alterIngestor
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4045}, {Kind: Step, Target: 4048}}},                             // 4047 alterIngestor
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 595}}},                                                          // 4048 alterIngestor
-	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4047}}},                                                         // 4049 alterIngestor
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4051, Set: 16}}},                                              // 4050 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4054, Set: 30}}},                                              // 4051 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4055, Callee: 266}}},                                            // 4052 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4055, Callee: 284}}},                                            // 4053 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4052}, {Kind: Step, Target: 4053}}},                             // 4054 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4089}}},                                                         // 4055 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4057, Set: 16}}},                                              // 4056 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4058, Set: 326}}},                                             // 4057 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4059, Set: 72}}},                                              // 4058 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4089, Callee: 354}}},                                            // 4059 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4061, Set: 16}}},                                              // 4060 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4089, Callee: 265}}},                                            // 4061 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4063, Set: 52}}},                                              // 4062 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4089, Set: 138}}},                                             // 4063 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4065, Set: 16}}},                                              // 4064 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4066, Set: 264}}},                                             // 4065 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4089, Callee: 178}}},                                            // 4066 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4068, Set: 52}}},                                              // 4067 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4069, Set: 264}}},                                             // 4068 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4089, Set: 193}}},                                             // 4069 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4071, Set: 290}}},                                             // 4070 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4072, Set: 291}}},                                             // 4071 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4089, Callee: 208}}},                                            // 4072 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4074, Set: 52}}},                                              // 4073 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4075, Set: 291}}},                                             // 4074 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4076, Set: 28}}},                                              // 4075 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4089, Callee: 361}}},                                            // 4076 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4078, Set: 16}}},                                              // 4077 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4079, Set: 287}}},                                             // 4078 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4083, Set: 284}}},                                             // 4079 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4084, Set: 285}}},                                             // 4080 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4084, Set: 286}}},                                             // 4081 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4084, Callee: 259}}},                                            // 4082 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4080}, {Kind: Step, Target: 4081}, {Kind: Step, Target: 4082}}}, // 4083 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4089}}},                                                         // 4084 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4086, Set: 16}}},                                              // 4085 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4087, Set: 343}}},                                             // 4086 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4089, Callee: 295}}},                                            // 4087 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4050}, {Kind: Step, Target: 4056}, {Kind: Step, Target: 4060}, {Kind: Step, Target: 4062}, {Kind: Step, Target: 4064}, {Kind: Step, Target: 4067}, {Kind: Step, Target: 4070}, {Kind: Step, Target: 4073}, {Kind: Step, Target: 4077}, {Kind: Step, Target: 4085}}}, // 4088 ingestorOperation
-	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 597}}},                                                                                      // 4089 ingestorOperation
-	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 4091, Set: 177}}},                                                                         // 4090 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4092, Callee: 346}}},                                                                        // 4091 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 4093, Set: 30}}},                                                                          // 4092 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4097, Callee: 174}}},                                                                        // 4093 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4096, Callee: 180}}},                                                                        // 4094 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4094}}},                                                                                     // 4095 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4099}}},                                                                                     // 4096 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4095}, {Kind: Step, Target: 4098}}},                                                         // 4097 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4100}}},                                                                                     // 4098 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4097}}},                                                                                     // 4099 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 4101, Set: 28}}},                                                                          // 4100 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4103, Callee: 300}}},                                                                        // 4101 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4104, Callee: 191}}},                                                                        // 4102 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4102}, {Kind: Step, Target: 4104}}},                                                         // 4103 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4106}}},                                                                                     // 4104 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4107, Callee: 196}}},                                                                        // 4105 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4105}, {Kind: Step, Target: 4107}}},                                                         // 4106 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4109}}},                                                                                     // 4107 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4110, Callee: 198}}},                                                                        // 4108 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4108}, {Kind: Step, Target: 4110}}},                                                         // 4109 createEmitter
-	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 599}}},                                                                                      // 4110 createEmitter
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4112, Callee: 302}}},                                                                        // 4111 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4113, Callee: 301}}},                                                                        // 4112 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4114, Callee: 183}}},                                                                        // 4113 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4138}}},                                                                                     // 4114 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4118, Callee: 321}}},                                                                        // 4115 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 4117, Set: 60}}},                                                                          // 4116 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4119, Callee: 335}}},                                                                        // 4117 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4116}, {Kind: Step, Target: 4119}}},                                                         // 4118 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4121}}},                                                                                     // 4119 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4122, Callee: 178}}},                                                                        // 4120 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4120}, {Kind: Step, Target: 4122}}},                                                         // 4121 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4138}}},                                                                                     // 4122 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4127, Callee: 333}}},                                                                        // 4123 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4128, Callee: 301}}},                                                                        // 4124 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 4126, Set: 77}}},                                                                          // 4125 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 4128, Set: 356}}},                                                                         // 4126 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4124}, {Kind: Step, Target: 4125}}},                                                         // 4127 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4129}}},                                                                                     // 4128 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4131, Callee: 183}}},                                                                        // 4129 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4132, Callee: 337}}},                                                                        // 4130 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4130}, {Kind: Step, Target: 4132}}},                                                         // 4131 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4138}}},                                                                                     // 4132 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4134, Callee: 336}}},                                                                        // 4133 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4135, Callee: 183}}},                                                                        // 4134 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4136, Callee: 337}}},                                                                        // 4135 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4138}}},                                                                                     // 4136 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4111}, {Kind: Step, Target: 4115}, {Kind: Step, Target: 4123}, {Kind: Step, Target: 4133}}}, // 4137 emitTarget
-	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 601}}},                                                                                      // 4138 emitTarget
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 4147, Set: 87}}},                                                                          // 4139 emitEncoding
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 4141, Set: 72}}},                                                                          // 4140 emitEncoding
-	{Rule: 301, Edges: []Edge{{Kind: Call, Target: 4148, Callee: 354}}},                                                                        // 4141 emitEncoding
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 4145, Set: 67}}},                                                                          // 4142 emitEncoding
-	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 4144, Set: 63}}},                                                                          // 4143 emitEncoding
-	{Rule: 301, Edges: []Edge{{Kind: Call, Target: 4146, Callee: 349}}},                                                                        // 4144 emitEncoding
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4143}, {Kind: Step, Target: 4146}}},                                                         // 4145 emitEncoding
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4148}}},                                                                                     // 4146 emitEncoding
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4140}, {Kind: Step, Target: 4142}}},                                                         // 4147 emitEncoding
-	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 603}}},                                                                                      // 4148 emitEncoding
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4160, Callee: 303}}},                                                                        // 4149 codecSink
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4160, Callee: 304}}},                                                                        // 4150 codecSink
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4160, Callee: 305}}},                                                                        // 4151 codecSink
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4160, Callee: 306}}},                                                                        // 4152 codecSink
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4160, Callee: 307}}},                                                                        // 4153 codecSink
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4160, Callee: 308}}},                                                                        // 4154 codecSink
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4160, Callee: 309}}},                                                                        // 4155 codecSink
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4160, Callee: 310}}},                                                                        // 4156 codecSink
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4160, Callee: 314}}},                                                                        // 4157 codecSink
-	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4160, Callee: 315}}},                                                                        // 4158 codecSink
-	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 4149}, {Kind: Step, Target: 4150}, {Kind: Step, Target: 4151}, {Kind: Step, Target: 4152}, {Kind: Step, Target: 4153}, {Kind: Step, Target: 4154}, {Kind: Step, Target: 4155}, {Kind: Step, Target: 4156}, {Kind: Step, Target: 4157}, {Kind: Step, Target: 4158}}}, // 4159 codecSink
-	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 605}}},                                                          // 4160 codecSink
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 4162, Set: 139}}},                                             // 4161 kafkaSink
-	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 4163, Callee: 356}}},                                            // 4162 kafkaSink
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 4164, Set: 328}}},                                             // 4163 kafkaSink
-	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 4167, Callee: 164}}},                                            // 4164 kafkaSink
-	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 4166, Set: 60}}},                                              // 4165 kafkaSink
-	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 4168, Callee: 318}}},                                            // 4166 kafkaSink
-	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 4165}, {Kind: Step, Target: 4168}}},                             // 4167 kafkaSink
-	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 607}}},                                                          // 4168 kafkaSink
-	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 4170, Set: 140}}},                                             // 4169 natsSink
-	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 4171, Callee: 356}}},                                            // 4170 natsSink
-	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 4172, Set: 332}}},                                             // 4171 natsSink
-	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 4173, Callee: 164}}},                                            // 4172 natsSink
-	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 4174, Set: 60}}},                                              // 4173 natsSink
-	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 4175, Callee: 320}}},                                            // 4174 natsSink
-	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 609}}},                                                          // 4175 natsSink
-	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 4177, Set: 141}}},                                             // 4176 pulsarSink
-	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 4178, Callee: 356}}},                                            // 4177 pulsarSink
-	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 4179, Set: 328}}},                                             // 4178 pulsarSink
-	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 4182, Callee: 164}}},                                            // 4179 pulsarSink
-	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 4181, Set: 60}}},                                              // 4180 pulsarSink
-	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 4183, Callee: 318}}},                                            // 4181 pulsarSink
-	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 4180}, {Kind: Step, Target: 4183}}},                             // 4182 pulsarSink
-	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 611}}},                                                          // 4183 pulsarSink
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4185, Set: 144}}},                                             // 4184 rabbitmqSink
-	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 4186, Callee: 356}}},                                            // 4185 rabbitmqSink
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4187, Set: 333}}},                                             // 4186 rabbitmqSink
-	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 4190, Callee: 164}}},                                            // 4187 rabbitmqSink
-	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4189, Set: 60}}},                                              // 4188 rabbitmqSink
-	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 4191, Callee: 318}}},                                            // 4189 rabbitmqSink
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 4188}, {Kind: Step, Target: 4191}}},                             // 4190 rabbitmqSink
-	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 613}}},                                                          // 4191 rabbitmqSink
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4193, Set: 145}}},                                             // 4192 redisSink
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4194, Set: 336}}},                                             // 4193 redisSink
-	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 4195, Callee: 356}}},                                            // 4194 redisSink
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4196, Set: 337}}},                                             // 4195 redisSink
-	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 4199, Callee: 164}}},                                            // 4196 redisSink
-	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4198, Set: 60}}},                                              // 4197 redisSink
-	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 4200, Callee: 316}}},                                            // 4198 redisSink
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 4197}, {Kind: Step, Target: 4200}}},                             // 4199 redisSink
-	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 615}}},                                                          // 4200 redisSink
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 4202, Set: 146}}},                                             // 4201 mqttSink
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 4203, Callee: 356}}},                                            // 4202 mqttSink
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 4204, Set: 328}}},                                             // 4203 mqttSink
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 4207, Callee: 164}}},                                            // 4204 mqttSink
-	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 4206, Set: 60}}},                                              // 4205 mqttSink
-	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 4208, Callee: 319}}},                                            // 4206 mqttSink
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4205}, {Kind: Step, Target: 4208}}},                             // 4207 mqttSink
-	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 617}}},                                                          // 4208 mqttSink
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4210, Set: 147}}},                                             // 4209 zeromqSink
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4213, Callee: 356}}},                                            // 4210 zeromqSink
-	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4212, Set: 60}}},                                              // 4211 zeromqSink
-	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4214, Callee: 316}}},                                            // 4212 zeromqSink
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4211}, {Kind: Step, Target: 4214}}},                             // 4213 zeromqSink
-	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 619}}},                                                          // 4214 zeromqSink
-	{Rule: 310, Edges: []Edge{{Kind: Accept, Target: 4216, Set: 148}}},                                             // 4215 sqsSink
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4217, Callee: 356}}},                                            // 4216 sqsSink
-	{Rule: 310, Edges: []Edge{{Kind: Accept, Target: 4218, Set: 333}}},                                             // 4217 sqsSink
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4220, Callee: 313}}},                                            // 4218 sqsSink
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4221, Callee: 311}}},                                            // 4219 sqsSink
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4219}, {Kind: Step, Target: 4221}}},                             // 4220 sqsSink
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4222}}},                                                         // 4221 sqsSink
-	{Rule: 310, Edges: []Edge{{Kind: Accept, Target: 4223, Set: 60}}},                                              // 4222 sqsSink
-	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4224, Callee: 312}}},                                            // 4223 sqsSink
-	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 621}}},                                                          // 4224 sqsSink
-	{Rule: 311, Edges: []Edge{{Kind: Accept, Target: 4226, Set: 357}}},                                             // 4225 fifoGroup
-	{Rule: 311, Edges: []Edge{{Kind: Accept, Target: 4230, Set: 300}}},                                             // 4226 fifoGroup
-	{Rule: 311, Edges: []Edge{{Kind: Accept, Target: 4228, Set: 30}}},                                              // 4227 fifoGroup
-	{Rule: 311, Edges: []Edge{{Kind: Accept, Target: 4231, Set: 127}}},                                             // 4228 fifoGroup
-	{Rule: 311, Edges: []Edge{{Kind: Call, Target: 4231, Callee: 134}}},                                            // 4229 fifoGroup
-	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 4227}, {Kind: Step, Target: 4229}}},                             // 4230 fifoGroup
-	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 623}}},                                                          // 4231 fifoGroup
-	{Rule: 312, Edges: []Edge{{Kind: Accept, Target: 4234, Set: 358}}},                                             // 4232 sqsSinkMode
-	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4235, Callee: 192}}},                                            // 4233 sqsSinkMode
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4233}, {Kind: Step, Target: 4235}}},                             // 4234 sqsSinkMode
-	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 625}}},                                                          // 4235 sqsSinkMode
-	{Rule: 313, Edges: []Edge{{Kind: Call, Target: 4241, Callee: 170}}},                                            // 4236 sqsQueue
-	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4238, Set: 258}}},                                             // 4237 sqsQueue
-	{Rule: 313, Edges: []Edge{{Kind: Call, Target: 4240, Callee: 170}}},                                            // 4238 sqsQueue
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4237}}},                                                         // 4239 sqsQueue
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4243}}},                                                         // 4240 sqsQueue
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4239}, {Kind: Step, Target: 4242}}},                             // 4241 sqsQueue
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4246}}},                                                         // 4242 sqsQueue
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4241}}},                                                         // 4243 sqsQueue
-	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4245, Set: 247}}},                                             // 4244 sqsQueue
-	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4247, Set: 357}}},                                             // 4245 sqsQueue
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4244}, {Kind: Step, Target: 4247}}},                             // 4246 sqsQueue
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4250}}},                                                         // 4247 sqsQueue
-	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4250, Set: 20}}},                                              // 4248 sqsQueue
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4236}, {Kind: Step, Target: 4248}}},                             // 4249 sqsQueue
-	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 627}}},                                                          // 4250 sqsQueue
-	{Rule: 314, Edges: []Edge{{Kind: Accept, Target: 4252, Set: 142}}},                                             // 4251 sentrySink
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4255, Callee: 356}}},                                            // 4252 sentrySink
-	{Rule: 314, Edges: []Edge{{Kind: Accept, Target: 4254, Set: 60}}},                                              // 4253 sentrySink
-	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4256, Callee: 335}}},                                            // 4254 sentrySink
-	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 4253}, {Kind: Step, Target: 4256}}},                             // 4255 sentrySink
-	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 629}}},                                                          // 4256 sentrySink
-	{Rule: 315, Edges: []Edge{{Kind: Accept, Target: 4258, Set: 74}}},                                              // 4257 syslogSink
-	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 4261, Callee: 356}}},                                            // 4258 syslogSink
-	{Rule: 315, Edges: []Edge{{Kind: Accept, Target: 4260, Set: 60}}},                                              // 4259 syslogSink
-	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 4262, Callee: 316}}},                                            // 4260 syslogSink
-	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 4259}, {Kind: Step, Target: 4262}}},                             // 4261 syslogSink
-	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 631}}},                                                          // 4262 syslogSink
-	{Rule: 316, Edges: []Edge{{Kind: Accept, Target: 4265, Set: 342}}},                                             // 4263 noAckMode
-	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 4266, Callee: 192}}},                                            // 4264 noAckMode
-	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 4264}, {Kind: Step, Target: 4266}}},                             // 4265 noAckMode
-	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 633}}},                                                          // 4266 noAckMode
-	{Rule: 317, Edges: []Edge{{Kind: Accept, Target: 4269, Set: 281}}},                                             // 4267 ackMode
-	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 4270, Callee: 194}}},                                            // 4268 ackMode
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4268}, {Kind: Step, Target: 4270}}},                             // 4269 ackMode
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4272}}},                                                         // 4270 ackMode
-	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 4273, Callee: 193}}},                                            // 4271 ackMode
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4271}, {Kind: Step, Target: 4273}}},                             // 4272 ackMode
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4275}}},                                                         // 4273 ackMode
-	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 4276, Callee: 192}}},                                            // 4274 ackMode
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4274}, {Kind: Step, Target: 4276}}},                             // 4275 ackMode
-	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 635}}},                                                          // 4276 ackMode
-	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 4280, Callee: 316}}},                                            // 4277 brokerMode
-	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 4280, Callee: 317}}},                                            // 4278 brokerMode
-	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 4277}, {Kind: Step, Target: 4278}}},                             // 4279 brokerMode
-	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 637}}},                                                          // 4280 brokerMode
-	{Rule: 319, Edges: []Edge{{Kind: Accept, Target: 4282, Set: 340}}},                                             // 4281 mqttSinkMode
-	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 4285, Callee: 159}}},                                            // 4282 mqttSinkMode
-	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 4286, Callee: 192}}},                                            // 4283 mqttSinkMode
-	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 4286, Callee: 317}}},                                            // 4284 mqttSinkMode
-	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 4283}, {Kind: Step, Target: 4284}, {Kind: Step, Target: 4286}}}, // 4285 mqttSinkMode
-	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 639}}},                                                          // 4286 mqttSinkMode
-	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4291, Callee: 316}}},                                            // 4287 natsSinkMode
-	{Rule: 320, Edges: []Edge{{Kind: Accept, Target: 4289, Set: 359}}},                                             // 4288 natsSinkMode
-	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4291, Callee: 317}}},                                            // 4289 natsSinkMode
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4287}, {Kind: Step, Target: 4288}}},                             // 4290 natsSinkMode
-	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 641}}},                                                          // 4291 natsSinkMode
-	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4298, Callee: 322}}},                                            // 4292 rowSink
-	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4298, Callee: 323}}},                                            // 4293 rowSink
-	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4298, Callee: 324}}},                                            // 4294 rowSink
-	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4298, Callee: 325}}},                                            // 4295 rowSink
-	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4298, Callee: 326}}},                                            // 4296 rowSink
-	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 4292}, {Kind: Step, Target: 4293}, {Kind: Step, Target: 4294}, {Kind: Step, Target: 4295}, {Kind: Step, Target: 4296}}}, // 4297 rowSink
-	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 643}}},                                                                                      // 4298 rowSink
-	{Rule: 322, Edges: []Edge{{Kind: Accept, Target: 4300, Set: 153}}},                                                                         // 4299 clickhouseSink
-	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 4301, Callee: 356}}},                                                                        // 4300 clickhouseSink
-	{Rule: 322, Edges: []Edge{{Kind: Accept, Target: 4302, Set: 360}}},                                                                         // 4301 clickhouseSink
-	{Rule: 322, Edges: []Edge{{Kind: Accept, Target: 4303, Set: 28}}},                                                                          // 4302 clickhouseSink
-	{Rule: 322, Edges: []Edge{{Kind: Accept, Target: 4304, Set: 361}}},                                                                         // 4303 clickhouseSink
-	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 4306, Callee: 164}}},                                                                        // 4304 clickhouseSink
-	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 4307, Callee: 328}}},                                                                        // 4305 clickhouseSink
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 4305}, {Kind: Step, Target: 4307}}},                                                         // 4306 clickhouseSink
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 4309}}},                                                                                     // 4307 clickhouseSink
-	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 4310, Callee: 331}}},                                                                        // 4308 clickhouseSink
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 4308}, {Kind: Step, Target: 4310}}},                                                         // 4309 clickhouseSink
-	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 645}}},                                                                                      // 4310 clickhouseSink
-	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4312, Set: 154}}},                                                                         // 4311 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4313, Callee: 356}}},                                                                        // 4312 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4314, Set: 360}}},                                                                         // 4313 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4315, Set: 28}}},                                                                          // 4314 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4316, Set: 361}}},                                                                         // 4315 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4318, Callee: 164}}},                                                                        // 4316 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4319, Callee: 328}}},                                                                        // 4317 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4317}, {Kind: Step, Target: 4319}}},                                                         // 4318 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4326}}},                                                                                     // 4319 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4321, Set: 32}}},                                                                          // 4320 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4323, Set: 362}}},                                                                         // 4321 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4324, Callee: 330}}},                                                                        // 4322 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4322}, {Kind: Step, Target: 4324}}},                                                         // 4323 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4325}}},                                                                                     // 4324 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4327, Callee: 327}}},                                                                        // 4325 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4320}, {Kind: Step, Target: 4327}}},                                                         // 4326 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4329}}},                                                                                     // 4327 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4330, Callee: 331}}},                                                                        // 4328 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4328}, {Kind: Step, Target: 4330}}},                                                         // 4329 postgresSink
-	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 647}}},                                                                                      // 4330 postgresSink
-	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4332, Set: 155}}},                                                                         // 4331 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 4333, Callee: 356}}},                                                                        // 4332 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4334, Set: 360}}},                                                                         // 4333 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4335, Set: 28}}},                                                                          // 4334 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4336, Set: 361}}},                                                                         // 4335 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 4338, Callee: 164}}},                                                                        // 4336 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 4339, Callee: 328}}},                                                                        // 4337 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4337}, {Kind: Step, Target: 4339}}},                                                         // 4338 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4343}}},                                                                                     // 4339 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4341, Set: 32}}},                                                                          // 4340 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4342, Set: 362}}},                                                                         // 4341 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 4344, Callee: 327}}},                                                                        // 4342 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4340}, {Kind: Step, Target: 4344}}},                                                         // 4343 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4346}}},                                                                                     // 4344 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 4347, Callee: 331}}},                                                                        // 4345 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4345}, {Kind: Step, Target: 4347}}},                                                         // 4346 mysqlSink
-	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 649}}},                                                                                      // 4347 mysqlSink
-	{Rule: 325, Edges: []Edge{{Kind: Accept, Target: 4349, Set: 156}}},                                                                         // 4348 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4350, Callee: 356}}},                                                                        // 4349 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Accept, Target: 4351, Set: 360}}},                                                                         // 4350 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Accept, Target: 4352, Set: 28}}},                                                                          // 4351 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Accept, Target: 4353, Set: 363}}},                                                                         // 4352 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4355, Callee: 164}}},                                                                        // 4353 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4356, Callee: 328}}},                                                                        // 4354 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4354}, {Kind: Step, Target: 4356}}},                                                         // 4355 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4362}}},                                                                                     // 4356 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Accept, Target: 4358, Set: 32}}},                                                                          // 4357 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Accept, Target: 4359, Set: 362}}},                                                                         // 4358 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4360, Callee: 330}}},                                                                        // 4359 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4361, Callee: 327}}},                                                                        // 4360 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4363}}},                                                                                     // 4361 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4357}, {Kind: Step, Target: 4363}}},                                                         // 4362 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4365}}},                                                                                     // 4363 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4366, Callee: 331}}},                                                                        // 4364 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4364}, {Kind: Step, Target: 4366}}},                                                         // 4365 mongodbSink
-	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 651}}},                                                                                      // 4366 mongodbSink
-	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4368, Set: 364}}},                                                                         // 4367 icebergSink
-	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4369, Set: 32}}},                                                                          // 4368 icebergSink
-	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4370, Set: 365}}},                                                                         // 4369 icebergSink
-	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4371, Callee: 356}}},                                                                        // 4370 icebergSink
-	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4372, Set: 361}}},                                                                         // 4371 icebergSink
-	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4374, Callee: 164}}},                                                                        // 4372 icebergSink
-	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4375, Callee: 328}}},                                                                        // 4373 icebergSink
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4373}, {Kind: Step, Target: 4375}}},                                                         // 4374 icebergSink
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4376}}},                                                                                     // 4375 icebergSink
-	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4377, Set: 366}}},                                                                         // 4376 icebergSink
-	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4378, Set: 20}}},                                                                          // 4377 icebergSink
-	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4379, Set: 367}}},                                                                         // 4378 icebergSink
-	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4380, Callee: 356}}},                                                                        // 4379 icebergSink
-	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4381, Callee: 332}}},                                                                        // 4380 icebergSink
-	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 653}}},                                                                                      // 4381 icebergSink
-	{Rule: 327, Edges: []Edge{{Kind: Accept, Target: 4383, Set: 368}}},                                                                         // 4382 conflictAction
-	{Rule: 327, Edges: []Edge{{Kind: Accept, Target: 4384, Set: 369}}},                                                                         // 4383 conflictAction
-	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 655}}},                                                                                      // 4384 conflictAction
-	{Rule: 328, Edges: []Edge{{Kind: Accept, Target: 4386, Set: 324}}},                                                                         // 4385 valuesMap
-	{Rule: 328, Edges: []Edge{{Kind: Accept, Target: 4387, Set: 260}}},                                                                         // 4386 valuesMap
-	{Rule: 328, Edges: []Edge{{Kind: Call, Target: 4392, Callee: 329}}},                                                                        // 4387 valuesMap
-	{Rule: 328, Edges: []Edge{{Kind: Accept, Target: 4389, Set: 41}}},                                                                          // 4388 valuesMap
-	{Rule: 328, Edges: []Edge{{Kind: Call, Target: 4391, Callee: 329}}},                                                                        // 4389 valuesMap
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4388}}},                                                                                     // 4390 valuesMap
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4394}}},                                                                                     // 4391 valuesMap
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4390}, {Kind: Step, Target: 4393}}},                                                         // 4392 valuesMap
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4396}}},                                                                                     // 4393 valuesMap
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4392}}},                                                                                     // 4394 valuesMap
-	{Rule: 328, Edges: []Edge{{Kind: Accept, Target: 4397, Set: 41}}},                                                                          // 4395 valuesMap
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4395}, {Kind: Step, Target: 4397}}},                                                         // 4396 valuesMap
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4398}}},                                                                                     // 4397 valuesMap
-	{Rule: 328, Edges: []Edge{{Kind: Accept, Target: 4399, Set: 261}}},                                                                         // 4398 valuesMap
-	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 657}}},                                                                                      // 4399 valuesMap
-	{Rule: 329, Edges: []Edge{{Kind: Accept, Target: 4401, Set: 20}}},                                                                          // 4400 valueItem
-	{Rule: 329, Edges: []Edge{{Kind: Accept, Target: 4402, Set: 194}}},                                                                         // 4401 valueItem
-	{Rule: 329, Edges: []Edge{{Kind: Call, Target: 4403, Callee: 134}}},                                                                        // 4402 valueItem
-	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 659}}},                                                                                      // 4403 valueItem
-	{Rule: 330, Edges: []Edge{{Kind: Accept, Target: 4405, Set: 40}}},                                                                          // 4404 conflictTarget
-	{Rule: 330, Edges: []Edge{{Kind: Accept, Target: 4410, Set: 20}}},                                                                          // 4405 conflictTarget
-	{Rule: 330, Edges: []Edge{{Kind: Accept, Target: 4407, Set: 41}}},                                                                          // 4406 conflictTarget
-	{Rule: 330, Edges: []Edge{{Kind: Accept, Target: 4409, Set: 20}}},                                                                          // 4407 conflictTarget
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4406}}},                                                                                     // 4408 conflictTarget
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4412}}},                                                                                     // 4409 conflictTarget
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4408}, {Kind: Step, Target: 4411}}},                                                         // 4410 conflictTarget
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4414}}},                                                                                     // 4411 conflictTarget
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4410}}},                                                                                     // 4412 conflictTarget
-	{Rule: 330, Edges: []Edge{{Kind: Accept, Target: 4415, Set: 41}}},                                                                          // 4413 conflictTarget
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4413}, {Kind: Step, Target: 4415}}},                                                         // 4414 conflictTarget
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4416}}},                                                                                     // 4415 conflictTarget
-	{Rule: 330, Edges: []Edge{{Kind: Accept, Target: 4417, Set: 42}}},                                                                          // 4416 conflictTarget
-	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 661}}},                                                                                      // 4417 conflictTarget
-	{Rule: 331, Edges: []Edge{{Kind: Accept, Target: 4419, Set: 6}}},                                                                           // 4418 maxBatch
-	{Rule: 331, Edges: []Edge{{Kind: Accept, Target: 4420, Set: 85}}},                                                                          // 4419 maxBatch
-	{Rule: 331, Edges: []Edge{{Kind: Accept, Target: 4421, Set: 170}}},                                                                         // 4420 maxBatch
-	{Rule: 331, Edges: []Edge{{Kind: Call, Target: 4422, Callee: 158}}},                                                                        // 4421 maxBatch
-	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 663}}},                                                                                      // 4422 maxBatch
-	{Rule: 332, Edges: []Edge{{Kind: Accept, Target: 4424, Set: 211}}},                                                                         // 4423 commitPolicy
-	{Rule: 332, Edges: []Edge{{Kind: Accept, Target: 4425, Set: 277}}},                                                                         // 4424 commitPolicy
-	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 4426, Callee: 160}}},                                                                        // 4425 commitPolicy
-	{Rule: 332, Edges: []Edge{{Kind: Accept, Target: 4427, Set: 85}}},                                                                          // 4426 commitPolicy
-	{Rule: 332, Edges: []Edge{{Kind: Accept, Target: 4428, Set: 263}}},                                                                         // 4427 commitPolicy
-	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 4429, Callee: 162}}},                                                                        // 4428 commitPolicy
-	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 665}}},                                                                                      // 4429 commitPolicy
-	{Rule: 333, Edges: []Edge{{Kind: Accept, Target: 4431, Set: 109}}},                                                                         // 4430 httpSink
-	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4433, Callee: 356}}},                                                                        // 4431 httpSink
-	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4434, Callee: 334}}},                                                                        // 4432 httpSink
-	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4432}, {Kind: Step, Target: 4434}}},                                                         // 4433 httpSink
-	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4435}}},                                                                                     // 4434 httpSink
-	{Rule: 333, Edges: []Edge{{Kind: Accept, Target: 4436, Set: 62}}},                                                                          // 4435 httpSink
-	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4439, Callee: 134}}},                                                                        // 4436 httpSink
-	{Rule: 333, Edges: []Edge{{Kind: Accept, Target: 4438, Set: 60}}},                                                                          // 4437 httpSink
-	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4440, Callee: 335}}},                                                                        // 4438 httpSink
-	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4437}, {Kind: Step, Target: 4440}}},                                                         // 4439 httpSink
-	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 667}}},                                                                                      // 4440 httpSink
-	{Rule: 334, Edges: []Edge{{Kind: Accept, Target: 4442, Set: 370}}},                                                                         // 4441 method
-	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4443, Callee: 134}}},                                                                        // 4442 method
-	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 669}}},                                                                                      // 4443 method
-	{Rule: 335, Edges: []Edge{{Kind: Accept, Target: 4446, Set: 281}}},                                                                         // 4444 requestMode
-	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4447, Callee: 192}}},                                                                        // 4445 requestMode
-	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4445}, {Kind: Step, Target: 4447}}},                                                         // 4446 requestMode
-	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 671}}},                                                                                      // 4447 requestMode
-	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4449, Set: 106}}},                                                                         // 4448 clientSink
-	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4450, Set: 39}}},                                                                          // 4449 clientSink
-	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4452, Callee: 350}}},                                                                        // 4450 clientSink
-	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4453, Callee: 285}}},                                                                        // 4451 clientSink
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4451}, {Kind: Step, Target: 4453}}},                                                         // 4452 clientSink
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4456}}},                                                                                     // 4453 clientSink
-	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4455, Set: 60}}},                                                                          // 4454 clientSink
-	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4457, Callee: 317}}},                                                                        // 4455 clientSink
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4454}, {Kind: Step, Target: 4457}}},                                                         // 4456 clientSink
-	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 673}}},                                                                                      // 4457 clientSink
-	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4459, Set: 170}}},                                                                         // 4458 clientBatch
-	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4460, Set: 85}}},                                                                          // 4459 clientBatch
-	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4461, Set: 304}}},                                                                         // 4460 clientBatch
-	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4462, Callee: 158}}},                                                                        // 4461 clientBatch
-	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4463, Set: 85}}},                                                                          // 4462 clientBatch
-	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4464, Set: 263}}},                                                                         // 4463 clientBatch
-	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4465, Callee: 162}}},                                                                        // 4464 clientBatch
-	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 675}}},                                                                                      // 4465 clientBatch
-	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4467, Set: 177}}},                                                                         // 4466 alterEmitter
-	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4468, Callee: 372}}},                                                                        // 4467 alterEmitter
-	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4473, Callee: 339}}},                                                                        // 4468 alterEmitter
-	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4470, Set: 41}}},                                                                          // 4469 alterEmitter
-	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4472, Callee: 339}}},                                                                        // 4470 alterEmitter
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4469}}},                                                                                     // 4471 alterEmitter
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4475}}},                                                                                     // 4472 alterEmitter
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4471}, {Kind: Step, Target: 4474}}},                                                         // 4473 alterEmitter
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4477}}},                                                                                     // 4474 alterEmitter
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4473}}},                                                                                     // 4475 alterEmitter
-	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4478, Set: 371}}},                                                                         // 4476 alterEmitter
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4476}, {Kind: Step, Target: 4478}}},                                                         // 4477 alterEmitter
-	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 677}}},                                                                                      // 4478 alterEmitter
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4509, Callee: 214}}},                                                                        // 4479 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4481, Set: 16}}},                                                                          // 4480 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4490, Set: 28}}},                                                                          // 4481 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4491, Callee: 302}}},                                                                        // 4482 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4486, Callee: 321}}},                                                                        // 4483 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4485, Set: 60}}},                                                                          // 4484 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4487, Callee: 335}}},                                                                        // 4485 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4484}, {Kind: Step, Target: 4487}}},                                                         // 4486 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4491}}},                                                                                     // 4487 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4491, Callee: 333}}},                                                                        // 4488 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4491, Callee: 336}}},                                                                        // 4489 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4482}, {Kind: Step, Target: 4483}, {Kind: Step, Target: 4488}, {Kind: Step, Target: 4489}}}, // 4490 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4509}}},                                                                                     // 4491 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4493, Set: 16}}},                                                                          // 4492 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4494, Set: 60}}},                                                                          // 4493 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4509, Callee: 340}}},                                                                        // 4494 emitterOperation
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3720}}},                                                         // 3703 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3705, Callee: 57}}},                                             // 3704 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3706, Set: 40}}},                                              // 3705 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3711, Callee: 263}}},                                            // 3706 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3708, Set: 41}}},                                              // 3707 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Call, Target: 3710, Callee: 263}}},                                            // 3708 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3707}}},                                                         // 3709 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3713}}},                                                         // 3710 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3709}, {Kind: Step, Target: 3712}}},                             // 3711 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3715}}},                                                         // 3712 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3711}}},                                                         // 3713 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3716, Set: 41}}},                                              // 3714 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3714}, {Kind: Step, Target: 3716}}},                             // 3715 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3717}}},                                                         // 3716 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Accept, Target: 3718, Set: 42}}},                                              // 3717 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3720}}},                                                         // 3718 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 3684}, {Kind: Step, Target: 3686}, {Kind: Step, Target: 3704}}}, // 3719 decoding
+	{Rule: 261, Edges: []Edge{{Kind: Step, Target: 523}}},                                                          // 3720 decoding
+	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3722, Callee: 348}}},                                            // 3721 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3726, Callee: 32}}},                                             // 3722 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3725, Callee: 264}}},                                            // 3723 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3723}}},                                                         // 3724 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3728}}},                                                         // 3725 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3724}, {Kind: Step, Target: 3727}}},                             // 3726 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3736}}},                                                         // 3727 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3726}}},                                                         // 3728 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3733, Callee: 40}}},                                             // 3729 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Call, Target: 3732, Callee: 264}}},                                            // 3730 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3730}}},                                                         // 3731 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3735}}},                                                         // 3732 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3731}, {Kind: Step, Target: 3734}}},                             // 3733 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3737}}},                                                         // 3734 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3733}}},                                                         // 3735 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 3729}, {Kind: Step, Target: 3737}}},                             // 3736 placedField
+	{Rule: 262, Edges: []Edge{{Kind: Step, Target: 525}}},                                                          // 3737 placedField
+	{Rule: 263, Edges: []Edge{{Kind: Call, Target: 3739, Callee: 348}}},                                            // 3738 decodedField
+	{Rule: 263, Edges: []Edge{{Kind: Call, Target: 3743, Callee: 32}}},                                             // 3739 decodedField
+	{Rule: 263, Edges: []Edge{{Kind: Call, Target: 3742, Callee: 264}}},                                            // 3740 decodedField
+	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 3740}}},                                                         // 3741 decodedField
+	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 3745}}},                                                         // 3742 decodedField
+	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 3741}, {Kind: Step, Target: 3744}}},                             // 3743 decodedField
+	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 527}}},                                                          // 3744 decodedField
+	{Rule: 263, Edges: []Edge{{Kind: Step, Target: 3743}}},                                                         // 3745 decodedField
+	{Rule: 264, Edges: []Edge{{Kind: Accept, Target: 3751, Set: 43}}},                                              // 3746 fieldOption
+	{Rule: 264, Edges: []Edge{{Kind: Accept, Target: 3751, Set: 44}}},                                              // 3747 fieldOption
+	{Rule: 264, Edges: []Edge{{Kind: Accept, Target: 3749, Set: 88}}},                                              // 3748 fieldOption
+	{Rule: 264, Edges: []Edge{{Kind: Call, Target: 3751, Callee: 64}}},                                             // 3749 fieldOption
+	{Rule: 264, Edges: []Edge{{Kind: Step, Target: 3746}, {Kind: Step, Target: 3747}, {Kind: Step, Target: 3748}}}, // 3750 fieldOption
+	{Rule: 264, Edges: []Edge{{Kind: Step, Target: 529}}},                                                          // 3751 fieldOption
+	{Rule: 265, Edges: []Edge{{Kind: Accept, Target: 3756, Set: 138}}},                                             // 3752 timestamp
+	{Rule: 265, Edges: []Edge{{Kind: Accept, Target: 3757, Set: 19}}},                                              // 3753 timestamp
+	{Rule: 265, Edges: []Edge{{Kind: Accept, Target: 3755, Set: 18}}},                                              // 3754 timestamp
+	{Rule: 265, Edges: []Edge{{Kind: Call, Target: 3757, Callee: 349}}},                                            // 3755 timestamp
+	{Rule: 265, Edges: []Edge{{Kind: Step, Target: 3753}, {Kind: Step, Target: 3754}}},                             // 3756 timestamp
+	{Rule: 265, Edges: []Edge{{Kind: Step, Target: 531}}},                                                          // 3757 timestamp
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 267}}},                                            // 3758 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 270}}},                                            // 3759 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 271}}},                                            // 3760 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 274}}},                                            // 3761 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 275}}},                                            // 3762 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 276}}},                                            // 3763 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 277}}},                                            // 3764 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 278}}},                                            // 3765 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 279}}},                                            // 3766 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 280}}},                                            // 3767 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 281}}},                                            // 3768 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 282}}},                                            // 3769 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Call, Target: 3772, Callee: 283}}},                                            // 3770 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 3758}, {Kind: Step, Target: 3759}, {Kind: Step, Target: 3760}, {Kind: Step, Target: 3761}, {Kind: Step, Target: 3762}, {Kind: Step, Target: 3763}, {Kind: Step, Target: 3764}, {Kind: Step, Target: 3765}, {Kind: Step, Target: 3766}, {Kind: Step, Target: 3767}, {Kind: Step, Target: 3768}, {Kind: Step, Target: 3769}, {Kind: Step, Target: 3770}}}, // 3771 ingestSource
+	{Rule: 266, Edges: []Edge{{Kind: Step, Target: 533}}},                                                                                      // 3772 ingestSource
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3774, Set: 139}}},                                                                         // 3773 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3775, Callee: 356}}},                                                                        // 3774 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3776, Set: 331}}},                                                                         // 3775 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3777, Callee: 164}}},                                                                        // 3776 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3778, Set: 301}}},                                                                         // 3777 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3779, Set: 137}}},                                                                         // 3778 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3781, Callee: 269}}},                                                                        // 3779 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3782, Callee: 286}}},                                                                        // 3780 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3780}, {Kind: Step, Target: 3782}}},                                                         // 3781 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3784}}},                                                                                     // 3782 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3785, Callee: 268}}},                                                                        // 3783 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3783}, {Kind: Step, Target: 3785}}},                                                         // 3784 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3788}}},                                                                                     // 3785 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Accept, Target: 3787, Set: 60}}},                                                                          // 3786 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Call, Target: 3789, Callee: 287}}},                                                                        // 3787 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 3786}, {Kind: Step, Target: 3789}}},                                                         // 3788 kafkaSource
+	{Rule: 267, Edges: []Edge{{Kind: Step, Target: 535}}},                                                                                      // 3789 kafkaSource
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3791, Set: 32}}},                                                                          // 3790 tombstoneRule
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3792, Set: 332}}},                                                                         // 3791 tombstoneRule
+	{Rule: 268, Edges: []Edge{{Kind: Accept, Target: 3793, Set: 333}}},                                                                         // 3792 tombstoneRule
+	{Rule: 268, Edges: []Edge{{Kind: Step, Target: 537}}},                                                                                      // 3793 tombstoneRule
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3795, Set: 334}}},                                                                         // 3794 kafkaOffset
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3796, Set: 303}}},                                                                         // 3795 kafkaOffset
+	{Rule: 269, Edges: []Edge{{Kind: Call, Target: 3799, Callee: 164}}},                                                                        // 3796 kafkaOffset
+	{Rule: 269, Edges: []Edge{{Kind: Accept, Target: 3799, Set: 4}}},                                                                           // 3797 kafkaOffset
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 3794}, {Kind: Step, Target: 3797}}},                                                         // 3798 kafkaOffset
+	{Rule: 269, Edges: []Edge{{Kind: Step, Target: 539}}},                                                                                      // 3799 kafkaOffset
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3801, Set: 140}}},                                                                         // 3800 natsSource
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3802, Callee: 356}}},                                                                        // 3801 natsSource
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3803, Set: 335}}},                                                                         // 3802 natsSource
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3804, Callee: 164}}},                                                                        // 3803 natsSource
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3805, Set: 336}}},                                                                         // 3804 natsSource
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3806, Set: 303}}},                                                                         // 3805 natsSource
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3808, Callee: 164}}},                                                                        // 3806 natsSource
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3809, Callee: 286}}},                                                                        // 3807 natsSource
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3807}, {Kind: Step, Target: 3809}}},                                                         // 3808 natsSource
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3812}}},                                                                                     // 3809 natsSource
+	{Rule: 270, Edges: []Edge{{Kind: Accept, Target: 3811, Set: 60}}},                                                                          // 3810 natsSource
+	{Rule: 270, Edges: []Edge{{Kind: Call, Target: 3813, Callee: 293}}},                                                                        // 3811 natsSource
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 3810}, {Kind: Step, Target: 3813}}},                                                         // 3812 natsSource
+	{Rule: 270, Edges: []Edge{{Kind: Step, Target: 541}}},                                                                                      // 3813 natsSource
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3815, Set: 108}}},                                                                         // 3814 endpointSource
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3818, Callee: 358}}},                                                                        // 3815 endpointSource
+	{Rule: 271, Edges: []Edge{{Kind: Accept, Target: 3817, Set: 60}}},                                                                          // 3816 endpointSource
+	{Rule: 271, Edges: []Edge{{Kind: Call, Target: 3819, Callee: 273}}},                                                                        // 3817 endpointSource
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 3816}, {Kind: Step, Target: 3819}}},                                                         // 3818 endpointSource
+	{Rule: 271, Edges: []Edge{{Kind: Step, Target: 543}}},                                                                                      // 3819 endpointSource
+	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3821, Set: 108}}},                                                                         // 3820 pathSource
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3824, Callee: 76}}},                                                                         // 3821 pathSource
+	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3823, Set: 32}}},                                                                          // 3822 pathSource
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3825, Callee: 357}}},                                                                        // 3823 pathSource
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3822}, {Kind: Step, Target: 3825}}},                                                         // 3824 pathSource
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3827}}},                                                                                     // 3825 pathSource
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3828, Callee: 73}}},                                                                         // 3826 pathSource
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3826}, {Kind: Step, Target: 3828}}},                                                         // 3827 pathSource
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3831}}},                                                                                     // 3828 pathSource
+	{Rule: 272, Edges: []Edge{{Kind: Accept, Target: 3830, Set: 60}}},                                                                          // 3829 pathSource
+	{Rule: 272, Edges: []Edge{{Kind: Call, Target: 3832, Callee: 273}}},                                                                        // 3830 pathSource
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 3829}, {Kind: Step, Target: 3832}}},                                                         // 3831 pathSource
+	{Rule: 272, Edges: []Edge{{Kind: Step, Target: 545}}},                                                                                      // 3832 pathSource
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3842, Callee: 293}}},                                                                        // 3833 endpointMode
+	{Rule: 273, Edges: []Edge{{Kind: Accept, Target: 3836, Set: 284}}},                                                                         // 3834 endpointMode
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3837, Callee: 195}}},                                                                        // 3835 endpointMode
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3835}, {Kind: Step, Target: 3837}}},                                                         // 3836 endpointMode
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3839}}},                                                                                     // 3837 endpointMode
+	{Rule: 273, Edges: []Edge{{Kind: Call, Target: 3840, Callee: 193}}},                                                                        // 3838 endpointMode
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3838}, {Kind: Step, Target: 3840}}},                                                         // 3839 endpointMode
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3842}}},                                                                                     // 3840 endpointMode
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 3833}, {Kind: Step, Target: 3834}}},                                                         // 3841 endpointMode
+	{Rule: 273, Edges: []Edge{{Kind: Step, Target: 547}}},                                                                                      // 3842 endpointMode
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3844, Set: 109}}},                                                                         // 3843 httpSource
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3845, Callee: 356}}},                                                                        // 3844 httpSource
+	{Rule: 274, Edges: []Edge{{Kind: Accept, Target: 3846, Set: 337}}},                                                                         // 3845 httpSource
+	{Rule: 274, Edges: []Edge{{Kind: Call, Target: 3847, Callee: 160}}},                                                                        // 3846 httpSource
+	{Rule: 274, Edges: []Edge{{Kind: Step, Target: 549}}},                                                                                      // 3847 httpSource
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3849, Set: 143}}},                                                                         // 3848 prometheusSource
+	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3850, Callee: 356}}},                                                                        // 3849 prometheusSource
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3851, Set: 338}}},                                                                         // 3850 prometheusSource
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3852, Set: 20}}},                                                                          // 3851 prometheusSource
+	{Rule: 275, Edges: []Edge{{Kind: Accept, Target: 3853, Set: 337}}},                                                                         // 3852 prometheusSource
+	{Rule: 275, Edges: []Edge{{Kind: Call, Target: 3854, Callee: 160}}},                                                                        // 3853 prometheusSource
+	{Rule: 275, Edges: []Edge{{Kind: Step, Target: 551}}},                                                                                      // 3854 prometheusSource
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3856, Set: 141}}},                                                                         // 3855 pulsarSource
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3857, Callee: 356}}},                                                                        // 3856 pulsarSource
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3858, Set: 331}}},                                                                         // 3857 pulsarSource
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3859, Callee: 164}}},                                                                        // 3858 pulsarSource
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3860, Set: 168}}},                                                                         // 3859 pulsarSource
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3862, Callee: 164}}},                                                                        // 3860 pulsarSource
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3863, Callee: 286}}},                                                                        // 3861 pulsarSource
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3861}, {Kind: Step, Target: 3863}}},                                                         // 3862 pulsarSource
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3866}}},                                                                                     // 3863 pulsarSource
+	{Rule: 276, Edges: []Edge{{Kind: Accept, Target: 3865, Set: 60}}},                                                                          // 3864 pulsarSource
+	{Rule: 276, Edges: []Edge{{Kind: Call, Target: 3867, Callee: 287}}},                                                                        // 3865 pulsarSource
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 3864}, {Kind: Step, Target: 3867}}},                                                         // 3866 pulsarSource
+	{Rule: 276, Edges: []Edge{{Kind: Step, Target: 553}}},                                                                                      // 3867 pulsarSource
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3869, Set: 144}}},                                                                         // 3868 rabbitmqSource
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3870, Callee: 356}}},                                                                        // 3869 rabbitmqSource
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3871, Set: 336}}},                                                                         // 3870 rabbitmqSource
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3873, Callee: 164}}},                                                                        // 3871 rabbitmqSource
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3874, Callee: 286}}},                                                                        // 3872 rabbitmqSource
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3872}, {Kind: Step, Target: 3874}}},                                                         // 3873 rabbitmqSource
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3877}}},                                                                                     // 3874 rabbitmqSource
+	{Rule: 277, Edges: []Edge{{Kind: Accept, Target: 3876, Set: 60}}},                                                                          // 3875 rabbitmqSource
+	{Rule: 277, Edges: []Edge{{Kind: Call, Target: 3878, Callee: 291}}},                                                                        // 3876 rabbitmqSource
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 3875}, {Kind: Step, Target: 3878}}},                                                         // 3877 rabbitmqSource
+	{Rule: 277, Edges: []Edge{{Kind: Step, Target: 555}}},                                                                                      // 3878 rabbitmqSource
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3880, Set: 148}}},                                                                         // 3879 sqsSource
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3881, Callee: 356}}},                                                                        // 3880 sqsSource
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3882, Set: 336}}},                                                                         // 3881 sqsSource
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3884, Callee: 164}}},                                                                        // 3882 sqsSource
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3885, Callee: 286}}},                                                                        // 3883 sqsSource
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3883}, {Kind: Step, Target: 3885}}},                                                         // 3884 sqsSource
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3888}}},                                                                                     // 3885 sqsSource
+	{Rule: 278, Edges: []Edge{{Kind: Accept, Target: 3887, Set: 60}}},                                                                          // 3886 sqsSource
+	{Rule: 278, Edges: []Edge{{Kind: Call, Target: 3889, Callee: 291}}},                                                                        // 3887 sqsSource
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 3886}, {Kind: Step, Target: 3889}}},                                                         // 3888 sqsSource
+	{Rule: 278, Edges: []Edge{{Kind: Step, Target: 557}}},                                                                                      // 3889 sqsSource
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3891, Set: 145}}},                                                                         // 3890 redisSource
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3892, Set: 339}}},                                                                         // 3891 redisSource
+	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3893, Callee: 356}}},                                                                        // 3892 redisSource
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3894, Set: 340}}},                                                                         // 3893 redisSource
+	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3897, Callee: 164}}},                                                                        // 3894 redisSource
+	{Rule: 279, Edges: []Edge{{Kind: Accept, Target: 3896, Set: 60}}},                                                                          // 3895 redisSource
+	{Rule: 279, Edges: []Edge{{Kind: Call, Target: 3898, Callee: 293}}},                                                                        // 3896 redisSource
+	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 3895}, {Kind: Step, Target: 3898}}},                                                         // 3897 redisSource
+	{Rule: 279, Edges: []Edge{{Kind: Step, Target: 559}}},                                                                                      // 3898 redisSource
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3900, Set: 146}}},                                                                         // 3899 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3901, Callee: 356}}},                                                                        // 3900 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3902, Set: 331}}},                                                                         // 3901 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3904, Callee: 164}}},                                                                        // 3902 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3905, Callee: 286}}},                                                                        // 3903 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3903}, {Kind: Step, Target: 3905}}},                                                         // 3904 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3926}}},                                                                                     // 3905 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3907, Set: 341}}},                                                                         // 3906 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3909, Set: 342}}},                                                                         // 3907 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3906}, {Kind: Step, Target: 3909}}},                                                         // 3908 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3912}}},                                                                                     // 3909 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3911, Set: 343}}},                                                                         // 3910 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3913, Callee: 159}}},                                                                        // 3911 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3910}, {Kind: Step, Target: 3913}}},                                                         // 3912 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3916}}},                                                                                     // 3913 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3915, Set: 60}}},                                                                          // 3914 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3917, Callee: 288}}},                                                                        // 3915 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3914}, {Kind: Step, Target: 3917}}},                                                         // 3916 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3927}}},                                                                                     // 3917 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3919, Set: 341}}},                                                                         // 3918 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3922, Set: 344}}},                                                                         // 3919 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3921, Set: 343}}},                                                                         // 3920 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3923, Callee: 159}}},                                                                        // 3921 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3920}, {Kind: Step, Target: 3923}}},                                                         // 3922 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3924}}},                                                                                     // 3923 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Accept, Target: 3925, Set: 60}}},                                                                          // 3924 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Call, Target: 3927, Callee: 288}}},                                                                        // 3925 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 3908}, {Kind: Step, Target: 3918}}},                                                         // 3926 mqttSource
+	{Rule: 280, Edges: []Edge{{Kind: Step, Target: 561}}},                                                                                      // 3927 mqttSource
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3929, Set: 147}}},                                                                         // 3928 zeromqSource
+	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3932, Callee: 356}}},                                                                        // 3929 zeromqSource
+	{Rule: 281, Edges: []Edge{{Kind: Accept, Target: 3931, Set: 60}}},                                                                          // 3930 zeromqSource
+	{Rule: 281, Edges: []Edge{{Kind: Call, Target: 3933, Callee: 293}}},                                                                        // 3931 zeromqSource
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 3930}, {Kind: Step, Target: 3933}}},                                                         // 3932 zeromqSource
+	{Rule: 281, Edges: []Edge{{Kind: Step, Target: 563}}},                                                                                      // 3933 zeromqSource
+	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3935, Set: 110}}},                                                                         // 3934 websocketsSource
+	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3938, Callee: 356}}},                                                                        // 3935 websocketsSource
+	{Rule: 282, Edges: []Edge{{Kind: Accept, Target: 3937, Set: 60}}},                                                                          // 3936 websocketsSource
+	{Rule: 282, Edges: []Edge{{Kind: Call, Target: 3939, Callee: 293}}},                                                                        // 3937 websocketsSource
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 3936}, {Kind: Step, Target: 3939}}},                                                         // 3938 websocketsSource
+	{Rule: 282, Edges: []Edge{{Kind: Step, Target: 565}}},                                                                                      // 3939 websocketsSource
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3941, Set: 74}}},                                                                          // 3940 syslogSource
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3944, Callee: 356}}},                                                                        // 3941 syslogSource
+	{Rule: 283, Edges: []Edge{{Kind: Accept, Target: 3943, Set: 60}}},                                                                          // 3942 syslogSource
+	{Rule: 283, Edges: []Edge{{Kind: Call, Target: 3945, Callee: 293}}},                                                                        // 3943 syslogSource
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 3942}, {Kind: Step, Target: 3945}}},                                                         // 3944 syslogSource
+	{Rule: 283, Edges: []Edge{{Kind: Step, Target: 567}}},                                                                                      // 3945 syslogSource
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3947, Set: 106}}},                                                                         // 3946 clientSource
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3948, Set: 39}}},                                                                          // 3947 clientSource
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3950, Callee: 350}}},                                                                        // 3948 clientSource
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3951, Callee: 285}}},                                                                        // 3949 clientSource
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3949}, {Kind: Step, Target: 3951}}},                                                         // 3950 clientSource
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3954}}},                                                                                     // 3951 clientSource
+	{Rule: 284, Edges: []Edge{{Kind: Accept, Target: 3953, Set: 60}}},                                                                          // 3952 clientSource
+	{Rule: 284, Edges: []Edge{{Kind: Call, Target: 3955, Callee: 317}}},                                                                        // 3953 clientSource
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 3952}, {Kind: Step, Target: 3955}}},                                                         // 3954 clientSource
+	{Rule: 284, Edges: []Edge{{Kind: Step, Target: 569}}},                                                                                      // 3955 clientSource
+	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3957, Set: 10}}},                                                                          // 3956 requiredUsers
+	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3958, Set: 25}}},                                                                          // 3957 requiredUsers
+	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3963, Callee: 378}}},                                                                        // 3958 requiredUsers
+	{Rule: 285, Edges: []Edge{{Kind: Accept, Target: 3960, Set: 41}}},                                                                          // 3959 requiredUsers
+	{Rule: 285, Edges: []Edge{{Kind: Call, Target: 3962, Callee: 378}}},                                                                        // 3960 requiredUsers
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3959}}},                                                                                     // 3961 requiredUsers
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3965}}},                                                                                     // 3962 requiredUsers
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3961}, {Kind: Step, Target: 3964}}},                                                         // 3963 requiredUsers
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 571}}},                                                                                      // 3964 requiredUsers
+	{Rule: 285, Edges: []Edge{{Kind: Step, Target: 3963}}},                                                                                     // 3965 requiredUsers
+	{Rule: 286, Edges: []Edge{{Kind: Accept, Target: 3967, Set: 129}}},                                                                         // 3966 instances
+	{Rule: 286, Edges: []Edge{{Kind: Call, Target: 3968, Callee: 158}}},                                                                        // 3967 instances
+	{Rule: 286, Edges: []Edge{{Kind: Step, Target: 573}}},                                                                                      // 3968 instances
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3973, Callee: 289}}},                                                                        // 3969 logMode
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3973, Callee: 291}}},                                                                        // 3970 logMode
+	{Rule: 287, Edges: []Edge{{Kind: Call, Target: 3973, Callee: 292}}},                                                                        // 3971 logMode
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 3969}, {Kind: Step, Target: 3970}, {Kind: Step, Target: 3971}}},                             // 3972 logMode
+	{Rule: 287, Edges: []Edge{{Kind: Step, Target: 575}}},                                                                                      // 3973 logMode
+	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3977, Callee: 287}}},                                                                        // 3974 mqttMode
+	{Rule: 288, Edges: []Edge{{Kind: Call, Target: 3977, Callee: 293}}},                                                                        // 3975 mqttMode
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 3974}, {Kind: Step, Target: 3975}}},                                                         // 3976 mqttMode
+	{Rule: 288, Edges: []Edge{{Kind: Step, Target: 577}}},                                                                                      // 3977 mqttMode
+	{Rule: 289, Edges: []Edge{{Kind: Accept, Target: 3980, Set: 284}}},                                                                         // 3978 ackParallel
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3981, Callee: 195}}},                                                                        // 3979 ackParallel
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3979}, {Kind: Step, Target: 3981}}},                                                         // 3980 ackParallel
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3983}}},                                                                                     // 3981 ackParallel
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3984, Callee: 290}}},                                                                        // 3982 ackParallel
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3982}, {Kind: Step, Target: 3984}}},                                                         // 3983 ackParallel
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3986}}},                                                                                     // 3984 ackParallel
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3987, Callee: 193}}},                                                                        // 3985 ackParallel
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3985}, {Kind: Step, Target: 3987}}},                                                         // 3986 ackParallel
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3989}}},                                                                                     // 3987 ackParallel
+	{Rule: 289, Edges: []Edge{{Kind: Call, Target: 3990, Callee: 192}}},                                                                        // 3988 ackParallel
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 3988}, {Kind: Step, Target: 3990}}},                                                         // 3989 ackParallel
+	{Rule: 289, Edges: []Edge{{Kind: Step, Target: 579}}},                                                                                      // 3990 ackParallel
+	{Rule: 290, Edges: []Edge{{Kind: Accept, Target: 3992, Set: 170}}},                                                                         // 3991 batchTimeout
+	{Rule: 290, Edges: []Edge{{Kind: Accept, Target: 3993, Set: 118}}},                                                                         // 3992 batchTimeout
+	{Rule: 290, Edges: []Edge{{Kind: Call, Target: 3994, Callee: 160}}},                                                                        // 3993 batchTimeout
+	{Rule: 290, Edges: []Edge{{Kind: Step, Target: 581}}},                                                                                      // 3994 batchTimeout
+	{Rule: 291, Edges: []Edge{{Kind: Accept, Target: 3996, Set: 284}}},                                                                         // 3995 ackSequential
+	{Rule: 291, Edges: []Edge{{Kind: Accept, Target: 3998, Set: 285}}},                                                                         // 3996 ackSequential
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 3999, Callee: 193}}},                                                                        // 3997 ackSequential
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 3997}, {Kind: Step, Target: 3999}}},                                                         // 3998 ackSequential
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 4001}}},                                                                                     // 3999 ackSequential
+	{Rule: 291, Edges: []Edge{{Kind: Call, Target: 4002, Callee: 192}}},                                                                        // 4000 ackSequential
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 4000}, {Kind: Step, Target: 4002}}},                                                         // 4001 ackSequential
+	{Rule: 291, Edges: []Edge{{Kind: Step, Target: 583}}},                                                                                      // 4002 ackSequential
+	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 4004, Set: 345}}},                                                                         // 4003 noAckParallel
+	{Rule: 292, Edges: []Edge{{Kind: Accept, Target: 4005, Set: 286}}},                                                                         // 4004 noAckParallel
+	{Rule: 292, Edges: []Edge{{Kind: Step, Target: 585}}},                                                                                      // 4005 noAckParallel
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 4007, Set: 345}}},                                                                         // 4006 noAckSequential
+	{Rule: 293, Edges: []Edge{{Kind: Accept, Target: 4008, Set: 285}}},                                                                         // 4007 noAckSequential
+	{Rule: 293, Edges: []Edge{{Kind: Step, Target: 587}}},                                                                                      // 4008 noAckSequential
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 4010, Set: 32}}},                                                                          // 4009 quiesce
+	{Rule: 294, Edges: []Edge{{Kind: Accept, Target: 4011, Set: 346}}},                                                                         // 4010 quiesce
+	{Rule: 294, Edges: []Edge{{Kind: Call, Target: 4012, Callee: 295}}},                                                                        // 4011 quiesce
+	{Rule: 294, Edges: []Edge{{Kind: Step, Target: 589}}},                                                                                      // 4012 quiesce
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4030, Set: 347}}},                                                                         // 4013 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4015, Set: 348}}},                                                                         // 4014 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4016, Set: 85}}},                                                                          // 4015 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4017, Set: 266}}},                                                                         // 4016 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 4022, Callee: 162}}},                                                                        // 4017 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4019, Set: 32}}},                                                                          // 4018 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4020, Set: 349}}},                                                                         // 4019 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4021, Set: 52}}},                                                                          // 4020 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4023, Set: 350}}},                                                                         // 4021 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 4018}, {Kind: Step, Target: 4023}}},                                                         // 4022 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 4030}}},                                                                                     // 4023 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4030, Set: 52}}},                                                                          // 4024 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4026, Set: 351}}},                                                                         // 4025 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4027, Set: 282}}},                                                                         // 4026 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Accept, Target: 4028, Set: 352}}},                                                                         // 4027 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Call, Target: 4030, Callee: 160}}},                                                                        // 4028 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 4013}, {Kind: Step, Target: 4014}, {Kind: Step, Target: 4024}, {Kind: Step, Target: 4025}}}, // 4029 quiesceMode
+	{Rule: 295, Edges: []Edge{{Kind: Step, Target: 591}}},                                                                                      // 4030 quiesceMode
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4032, Set: 353}}},                                                                         // 4031 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4051, Set: 331}}},                                                                         // 4032 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4034, Set: 354}}},                                                                         // 4033 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4051, Set: 336}}},                                                                         // 4034 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4036, Set: 145}}},                                                                         // 4035 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4051, Set: 340}}},                                                                         // 4036 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4038, Set: 140}}},                                                                         // 4037 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4051, Set: 335}}},                                                                         // 4038 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4040, Set: 143}}},                                                                         // 4039 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4051, Set: 338}}},                                                                         // 4040 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4042, Set: 147}}},                                                                         // 4041 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4051, Set: 355}}},                                                                         // 4042 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4044, Set: 109}}},                                                                         // 4043 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4051, Set: 356}}},                                                                         // 4044 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4046, Set: 110}}},                                                                         // 4045 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4051, Set: 357}}},                                                                         // 4046 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4048, Set: 74}}},                                                                          // 4047 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4051, Set: 358}}},                                                                         // 4048 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Accept, Target: 4051, Set: 106}}},                                                                         // 4049 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 4031}, {Kind: Step, Target: 4033}, {Kind: Step, Target: 4035}, {Kind: Step, Target: 4037}, {Kind: Step, Target: 4039}, {Kind: Step, Target: 4041}, {Kind: Step, Target: 4043}, {Kind: Step, Target: 4045}, {Kind: Step, Target: 4047}, {Kind: Step, Target: 4049}}}, // 4050 ingestorEntity
+	{Rule: 296, Edges: []Edge{{Kind: Step, Target: 593}}},                                                          // 4051 ingestorEntity
+	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 4054, Callee: 296}}},                                            // 4052 alterIngestor
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4052}, {Kind: Step, Target: 4054}}},                             // 4053 alterIngestor
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4055}}},                                                         // 4054 alterIngestor
+	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 4056, Set: 173}}},                                             // 4055 alterIngestor
+	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 4057, Callee: 362}}},                                            // 4056 alterIngestor
+	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 4062, Callee: 298}}},                                            // 4057 alterIngestor
+	{Rule: 297, Edges: []Edge{{Kind: Accept, Target: 4059, Set: 41}}},                                              // 4058 alterIngestor
+	{Rule: 297, Edges: []Edge{{Kind: Call, Target: 4061, Callee: 298}}},                                            // 4059 alterIngestor
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4058}}},                                                         // 4060 alterIngestor
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4064}}},                                                         // 4061 alterIngestor
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4060}, {Kind: Step, Target: 4063}}},                             // 4062 alterIngestor
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 595}}},                                                          // 4063 alterIngestor
+	{Rule: 297, Edges: []Edge{{Kind: Step, Target: 4062}}},                                                         // 4064 alterIngestor
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4066, Set: 16}}},                                              // 4065 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4069, Set: 30}}},                                              // 4066 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4070, Callee: 266}}},                                            // 4067 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4070, Callee: 284}}},                                            // 4068 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4067}, {Kind: Step, Target: 4068}}},                             // 4069 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4104}}},                                                         // 4070 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4072, Set: 16}}},                                              // 4071 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4073, Set: 329}}},                                             // 4072 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4074, Set: 72}}},                                              // 4073 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4104, Callee: 354}}},                                            // 4074 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4076, Set: 16}}},                                              // 4075 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4104, Callee: 265}}},                                            // 4076 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4078, Set: 52}}},                                              // 4077 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4104, Set: 138}}},                                             // 4078 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4080, Set: 16}}},                                              // 4079 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4081, Set: 267}}},                                             // 4080 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4104, Callee: 178}}},                                            // 4081 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4083, Set: 52}}},                                              // 4082 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4084, Set: 267}}},                                             // 4083 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4104, Set: 196}}},                                             // 4084 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4086, Set: 293}}},                                             // 4085 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4087, Set: 294}}},                                             // 4086 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4104, Callee: 208}}},                                            // 4087 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4089, Set: 52}}},                                              // 4088 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4090, Set: 294}}},                                             // 4089 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4091, Set: 28}}},                                              // 4090 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4104, Callee: 361}}},                                            // 4091 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4093, Set: 16}}},                                              // 4092 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4094, Set: 290}}},                                             // 4093 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4098, Set: 287}}},                                             // 4094 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4099, Set: 288}}},                                             // 4095 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4099, Set: 289}}},                                             // 4096 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4099, Callee: 259}}},                                            // 4097 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4095}, {Kind: Step, Target: 4096}, {Kind: Step, Target: 4097}}}, // 4098 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4104}}},                                                         // 4099 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4101, Set: 16}}},                                              // 4100 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Accept, Target: 4102, Set: 346}}},                                             // 4101 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Call, Target: 4104, Callee: 295}}},                                            // 4102 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 4065}, {Kind: Step, Target: 4071}, {Kind: Step, Target: 4075}, {Kind: Step, Target: 4077}, {Kind: Step, Target: 4079}, {Kind: Step, Target: 4082}, {Kind: Step, Target: 4085}, {Kind: Step, Target: 4088}, {Kind: Step, Target: 4092}, {Kind: Step, Target: 4100}}}, // 4103 ingestorOperation
+	{Rule: 298, Edges: []Edge{{Kind: Step, Target: 597}}},                                                                                      // 4104 ingestorOperation
+	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 4106, Set: 177}}},                                                                         // 4105 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4107, Callee: 346}}},                                                                        // 4106 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 4108, Set: 30}}},                                                                          // 4107 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4112, Callee: 174}}},                                                                        // 4108 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4111, Callee: 180}}},                                                                        // 4109 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4109}}},                                                                                     // 4110 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4114}}},                                                                                     // 4111 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4110}, {Kind: Step, Target: 4113}}},                                                         // 4112 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4115}}},                                                                                     // 4113 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4112}}},                                                                                     // 4114 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Accept, Target: 4116, Set: 28}}},                                                                          // 4115 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4118, Callee: 300}}},                                                                        // 4116 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4119, Callee: 191}}},                                                                        // 4117 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4117}, {Kind: Step, Target: 4119}}},                                                         // 4118 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4121}}},                                                                                     // 4119 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4122, Callee: 196}}},                                                                        // 4120 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4120}, {Kind: Step, Target: 4122}}},                                                         // 4121 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4124}}},                                                                                     // 4122 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Call, Target: 4125, Callee: 198}}},                                                                        // 4123 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 4123}, {Kind: Step, Target: 4125}}},                                                         // 4124 createEmitter
+	{Rule: 299, Edges: []Edge{{Kind: Step, Target: 599}}},                                                                                      // 4125 createEmitter
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4127, Callee: 302}}},                                                                        // 4126 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4128, Callee: 301}}},                                                                        // 4127 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4129, Callee: 183}}},                                                                        // 4128 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4153}}},                                                                                     // 4129 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4133, Callee: 321}}},                                                                        // 4130 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 4132, Set: 60}}},                                                                          // 4131 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4134, Callee: 335}}},                                                                        // 4132 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4131}, {Kind: Step, Target: 4134}}},                                                         // 4133 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4136}}},                                                                                     // 4134 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4137, Callee: 178}}},                                                                        // 4135 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4135}, {Kind: Step, Target: 4137}}},                                                         // 4136 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4153}}},                                                                                     // 4137 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4142, Callee: 333}}},                                                                        // 4138 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4143, Callee: 301}}},                                                                        // 4139 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 4141, Set: 77}}},                                                                          // 4140 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Accept, Target: 4143, Set: 359}}},                                                                         // 4141 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4139}, {Kind: Step, Target: 4140}}},                                                         // 4142 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4144}}},                                                                                     // 4143 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4146, Callee: 183}}},                                                                        // 4144 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4147, Callee: 337}}},                                                                        // 4145 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4145}, {Kind: Step, Target: 4147}}},                                                         // 4146 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4153}}},                                                                                     // 4147 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4149, Callee: 336}}},                                                                        // 4148 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4150, Callee: 183}}},                                                                        // 4149 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Call, Target: 4151, Callee: 337}}},                                                                        // 4150 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4153}}},                                                                                     // 4151 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 4126}, {Kind: Step, Target: 4130}, {Kind: Step, Target: 4138}, {Kind: Step, Target: 4148}}}, // 4152 emitTarget
+	{Rule: 300, Edges: []Edge{{Kind: Step, Target: 601}}},                                                                                      // 4153 emitTarget
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 4162, Set: 87}}},                                                                          // 4154 emitEncoding
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 4156, Set: 72}}},                                                                          // 4155 emitEncoding
+	{Rule: 301, Edges: []Edge{{Kind: Call, Target: 4163, Callee: 354}}},                                                                        // 4156 emitEncoding
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 4160, Set: 67}}},                                                                          // 4157 emitEncoding
+	{Rule: 301, Edges: []Edge{{Kind: Accept, Target: 4159, Set: 63}}},                                                                          // 4158 emitEncoding
+	{Rule: 301, Edges: []Edge{{Kind: Call, Target: 4161, Callee: 349}}},                                                                        // 4159 emitEncoding
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4158}, {Kind: Step, Target: 4161}}},                                                         // 4160 emitEncoding
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4163}}},                                                                                     // 4161 emitEncoding
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 4155}, {Kind: Step, Target: 4157}}},                                                         // 4162 emitEncoding
+	{Rule: 301, Edges: []Edge{{Kind: Step, Target: 603}}},                                                                                      // 4163 emitEncoding
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4175, Callee: 303}}},                                                                        // 4164 codecSink
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4175, Callee: 304}}},                                                                        // 4165 codecSink
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4175, Callee: 305}}},                                                                        // 4166 codecSink
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4175, Callee: 306}}},                                                                        // 4167 codecSink
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4175, Callee: 307}}},                                                                        // 4168 codecSink
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4175, Callee: 308}}},                                                                        // 4169 codecSink
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4175, Callee: 309}}},                                                                        // 4170 codecSink
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4175, Callee: 310}}},                                                                        // 4171 codecSink
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4175, Callee: 314}}},                                                                        // 4172 codecSink
+	{Rule: 302, Edges: []Edge{{Kind: Call, Target: 4175, Callee: 315}}},                                                                        // 4173 codecSink
+	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 4164}, {Kind: Step, Target: 4165}, {Kind: Step, Target: 4166}, {Kind: Step, Target: 4167}, {Kind: Step, Target: 4168}, {Kind: Step, Target: 4169}, {Kind: Step, Target: 4170}, {Kind: Step, Target: 4171}, {Kind: Step, Target: 4172}, {Kind: Step, Target: 4173}}}, // 4174 codecSink
+	{Rule: 302, Edges: []Edge{{Kind: Step, Target: 605}}},                                                          // 4175 codecSink
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 4177, Set: 139}}},                                             // 4176 kafkaSink
+	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 4178, Callee: 356}}},                                            // 4177 kafkaSink
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 4179, Set: 331}}},                                             // 4178 kafkaSink
+	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 4182, Callee: 164}}},                                            // 4179 kafkaSink
+	{Rule: 303, Edges: []Edge{{Kind: Accept, Target: 4181, Set: 60}}},                                              // 4180 kafkaSink
+	{Rule: 303, Edges: []Edge{{Kind: Call, Target: 4183, Callee: 318}}},                                            // 4181 kafkaSink
+	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 4180}, {Kind: Step, Target: 4183}}},                             // 4182 kafkaSink
+	{Rule: 303, Edges: []Edge{{Kind: Step, Target: 607}}},                                                          // 4183 kafkaSink
+	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 4185, Set: 140}}},                                             // 4184 natsSink
+	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 4186, Callee: 356}}},                                            // 4185 natsSink
+	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 4187, Set: 335}}},                                             // 4186 natsSink
+	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 4188, Callee: 164}}},                                            // 4187 natsSink
+	{Rule: 304, Edges: []Edge{{Kind: Accept, Target: 4189, Set: 60}}},                                              // 4188 natsSink
+	{Rule: 304, Edges: []Edge{{Kind: Call, Target: 4190, Callee: 320}}},                                            // 4189 natsSink
+	{Rule: 304, Edges: []Edge{{Kind: Step, Target: 609}}},                                                          // 4190 natsSink
+	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 4192, Set: 141}}},                                             // 4191 pulsarSink
+	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 4193, Callee: 356}}},                                            // 4192 pulsarSink
+	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 4194, Set: 331}}},                                             // 4193 pulsarSink
+	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 4197, Callee: 164}}},                                            // 4194 pulsarSink
+	{Rule: 305, Edges: []Edge{{Kind: Accept, Target: 4196, Set: 60}}},                                              // 4195 pulsarSink
+	{Rule: 305, Edges: []Edge{{Kind: Call, Target: 4198, Callee: 318}}},                                            // 4196 pulsarSink
+	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 4195}, {Kind: Step, Target: 4198}}},                             // 4197 pulsarSink
+	{Rule: 305, Edges: []Edge{{Kind: Step, Target: 611}}},                                                          // 4198 pulsarSink
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4200, Set: 144}}},                                             // 4199 rabbitmqSink
+	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 4201, Callee: 356}}},                                            // 4200 rabbitmqSink
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4202, Set: 336}}},                                             // 4201 rabbitmqSink
+	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 4205, Callee: 164}}},                                            // 4202 rabbitmqSink
+	{Rule: 306, Edges: []Edge{{Kind: Accept, Target: 4204, Set: 60}}},                                              // 4203 rabbitmqSink
+	{Rule: 306, Edges: []Edge{{Kind: Call, Target: 4206, Callee: 318}}},                                            // 4204 rabbitmqSink
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 4203}, {Kind: Step, Target: 4206}}},                             // 4205 rabbitmqSink
+	{Rule: 306, Edges: []Edge{{Kind: Step, Target: 613}}},                                                          // 4206 rabbitmqSink
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4208, Set: 145}}},                                             // 4207 redisSink
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4209, Set: 339}}},                                             // 4208 redisSink
+	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 4210, Callee: 356}}},                                            // 4209 redisSink
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4211, Set: 340}}},                                             // 4210 redisSink
+	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 4214, Callee: 164}}},                                            // 4211 redisSink
+	{Rule: 307, Edges: []Edge{{Kind: Accept, Target: 4213, Set: 60}}},                                              // 4212 redisSink
+	{Rule: 307, Edges: []Edge{{Kind: Call, Target: 4215, Callee: 316}}},                                            // 4213 redisSink
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 4212}, {Kind: Step, Target: 4215}}},                             // 4214 redisSink
+	{Rule: 307, Edges: []Edge{{Kind: Step, Target: 615}}},                                                          // 4215 redisSink
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 4217, Set: 146}}},                                             // 4216 mqttSink
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 4218, Callee: 356}}},                                            // 4217 mqttSink
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 4219, Set: 331}}},                                             // 4218 mqttSink
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 4222, Callee: 164}}},                                            // 4219 mqttSink
+	{Rule: 308, Edges: []Edge{{Kind: Accept, Target: 4221, Set: 60}}},                                              // 4220 mqttSink
+	{Rule: 308, Edges: []Edge{{Kind: Call, Target: 4223, Callee: 319}}},                                            // 4221 mqttSink
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 4220}, {Kind: Step, Target: 4223}}},                             // 4222 mqttSink
+	{Rule: 308, Edges: []Edge{{Kind: Step, Target: 617}}},                                                          // 4223 mqttSink
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4225, Set: 147}}},                                             // 4224 zeromqSink
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4228, Callee: 356}}},                                            // 4225 zeromqSink
+	{Rule: 309, Edges: []Edge{{Kind: Accept, Target: 4227, Set: 60}}},                                              // 4226 zeromqSink
+	{Rule: 309, Edges: []Edge{{Kind: Call, Target: 4229, Callee: 316}}},                                            // 4227 zeromqSink
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 4226}, {Kind: Step, Target: 4229}}},                             // 4228 zeromqSink
+	{Rule: 309, Edges: []Edge{{Kind: Step, Target: 619}}},                                                          // 4229 zeromqSink
+	{Rule: 310, Edges: []Edge{{Kind: Accept, Target: 4231, Set: 148}}},                                             // 4230 sqsSink
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4232, Callee: 356}}},                                            // 4231 sqsSink
+	{Rule: 310, Edges: []Edge{{Kind: Accept, Target: 4233, Set: 336}}},                                             // 4232 sqsSink
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4235, Callee: 313}}},                                            // 4233 sqsSink
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4236, Callee: 311}}},                                            // 4234 sqsSink
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4234}, {Kind: Step, Target: 4236}}},                             // 4235 sqsSink
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 4237}}},                                                         // 4236 sqsSink
+	{Rule: 310, Edges: []Edge{{Kind: Accept, Target: 4238, Set: 60}}},                                              // 4237 sqsSink
+	{Rule: 310, Edges: []Edge{{Kind: Call, Target: 4239, Callee: 312}}},                                            // 4238 sqsSink
+	{Rule: 310, Edges: []Edge{{Kind: Step, Target: 621}}},                                                          // 4239 sqsSink
+	{Rule: 311, Edges: []Edge{{Kind: Accept, Target: 4241, Set: 360}}},                                             // 4240 fifoGroup
+	{Rule: 311, Edges: []Edge{{Kind: Accept, Target: 4245, Set: 303}}},                                             // 4241 fifoGroup
+	{Rule: 311, Edges: []Edge{{Kind: Accept, Target: 4243, Set: 30}}},                                              // 4242 fifoGroup
+	{Rule: 311, Edges: []Edge{{Kind: Accept, Target: 4246, Set: 127}}},                                             // 4243 fifoGroup
+	{Rule: 311, Edges: []Edge{{Kind: Call, Target: 4246, Callee: 134}}},                                            // 4244 fifoGroup
+	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 4242}, {Kind: Step, Target: 4244}}},                             // 4245 fifoGroup
+	{Rule: 311, Edges: []Edge{{Kind: Step, Target: 623}}},                                                          // 4246 fifoGroup
+	{Rule: 312, Edges: []Edge{{Kind: Accept, Target: 4249, Set: 361}}},                                             // 4247 sqsSinkMode
+	{Rule: 312, Edges: []Edge{{Kind: Call, Target: 4250, Callee: 192}}},                                            // 4248 sqsSinkMode
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 4248}, {Kind: Step, Target: 4250}}},                             // 4249 sqsSinkMode
+	{Rule: 312, Edges: []Edge{{Kind: Step, Target: 625}}},                                                          // 4250 sqsSinkMode
+	{Rule: 313, Edges: []Edge{{Kind: Call, Target: 4256, Callee: 170}}},                                            // 4251 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4253, Set: 261}}},                                             // 4252 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Call, Target: 4255, Callee: 170}}},                                            // 4253 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4252}}},                                                         // 4254 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4258}}},                                                         // 4255 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4254}, {Kind: Step, Target: 4257}}},                             // 4256 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4261}}},                                                         // 4257 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4256}}},                                                         // 4258 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4260, Set: 250}}},                                             // 4259 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4262, Set: 360}}},                                             // 4260 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4259}, {Kind: Step, Target: 4262}}},                             // 4261 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4265}}},                                                         // 4262 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Accept, Target: 4265, Set: 20}}},                                              // 4263 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 4251}, {Kind: Step, Target: 4263}}},                             // 4264 sqsQueue
+	{Rule: 313, Edges: []Edge{{Kind: Step, Target: 627}}},                                                          // 4265 sqsQueue
+	{Rule: 314, Edges: []Edge{{Kind: Accept, Target: 4267, Set: 142}}},                                             // 4266 sentrySink
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4270, Callee: 356}}},                                            // 4267 sentrySink
+	{Rule: 314, Edges: []Edge{{Kind: Accept, Target: 4269, Set: 60}}},                                              // 4268 sentrySink
+	{Rule: 314, Edges: []Edge{{Kind: Call, Target: 4271, Callee: 335}}},                                            // 4269 sentrySink
+	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 4268}, {Kind: Step, Target: 4271}}},                             // 4270 sentrySink
+	{Rule: 314, Edges: []Edge{{Kind: Step, Target: 629}}},                                                          // 4271 sentrySink
+	{Rule: 315, Edges: []Edge{{Kind: Accept, Target: 4273, Set: 74}}},                                              // 4272 syslogSink
+	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 4276, Callee: 356}}},                                            // 4273 syslogSink
+	{Rule: 315, Edges: []Edge{{Kind: Accept, Target: 4275, Set: 60}}},                                              // 4274 syslogSink
+	{Rule: 315, Edges: []Edge{{Kind: Call, Target: 4277, Callee: 316}}},                                            // 4275 syslogSink
+	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 4274}, {Kind: Step, Target: 4277}}},                             // 4276 syslogSink
+	{Rule: 315, Edges: []Edge{{Kind: Step, Target: 631}}},                                                          // 4277 syslogSink
+	{Rule: 316, Edges: []Edge{{Kind: Accept, Target: 4280, Set: 345}}},                                             // 4278 noAckMode
+	{Rule: 316, Edges: []Edge{{Kind: Call, Target: 4281, Callee: 192}}},                                            // 4279 noAckMode
+	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 4279}, {Kind: Step, Target: 4281}}},                             // 4280 noAckMode
+	{Rule: 316, Edges: []Edge{{Kind: Step, Target: 633}}},                                                          // 4281 noAckMode
+	{Rule: 317, Edges: []Edge{{Kind: Accept, Target: 4284, Set: 284}}},                                             // 4282 ackMode
+	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 4285, Callee: 194}}},                                            // 4283 ackMode
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4283}, {Kind: Step, Target: 4285}}},                             // 4284 ackMode
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4287}}},                                                         // 4285 ackMode
+	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 4288, Callee: 193}}},                                            // 4286 ackMode
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4286}, {Kind: Step, Target: 4288}}},                             // 4287 ackMode
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4290}}},                                                         // 4288 ackMode
+	{Rule: 317, Edges: []Edge{{Kind: Call, Target: 4291, Callee: 192}}},                                            // 4289 ackMode
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 4289}, {Kind: Step, Target: 4291}}},                             // 4290 ackMode
+	{Rule: 317, Edges: []Edge{{Kind: Step, Target: 635}}},                                                          // 4291 ackMode
+	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 4295, Callee: 316}}},                                            // 4292 brokerMode
+	{Rule: 318, Edges: []Edge{{Kind: Call, Target: 4295, Callee: 317}}},                                            // 4293 brokerMode
+	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 4292}, {Kind: Step, Target: 4293}}},                             // 4294 brokerMode
+	{Rule: 318, Edges: []Edge{{Kind: Step, Target: 637}}},                                                          // 4295 brokerMode
+	{Rule: 319, Edges: []Edge{{Kind: Accept, Target: 4297, Set: 343}}},                                             // 4296 mqttSinkMode
+	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 4300, Callee: 159}}},                                            // 4297 mqttSinkMode
+	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 4301, Callee: 192}}},                                            // 4298 mqttSinkMode
+	{Rule: 319, Edges: []Edge{{Kind: Call, Target: 4301, Callee: 317}}},                                            // 4299 mqttSinkMode
+	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 4298}, {Kind: Step, Target: 4299}, {Kind: Step, Target: 4301}}}, // 4300 mqttSinkMode
+	{Rule: 319, Edges: []Edge{{Kind: Step, Target: 639}}},                                                          // 4301 mqttSinkMode
+	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4306, Callee: 316}}},                                            // 4302 natsSinkMode
+	{Rule: 320, Edges: []Edge{{Kind: Accept, Target: 4304, Set: 362}}},                                             // 4303 natsSinkMode
+	{Rule: 320, Edges: []Edge{{Kind: Call, Target: 4306, Callee: 317}}},                                            // 4304 natsSinkMode
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 4302}, {Kind: Step, Target: 4303}}},                             // 4305 natsSinkMode
+	{Rule: 320, Edges: []Edge{{Kind: Step, Target: 641}}},                                                          // 4306 natsSinkMode
+	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4313, Callee: 322}}},                                            // 4307 rowSink
+	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4313, Callee: 323}}},                                            // 4308 rowSink
+	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4313, Callee: 324}}},                                            // 4309 rowSink
+	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4313, Callee: 325}}},                                            // 4310 rowSink
+	{Rule: 321, Edges: []Edge{{Kind: Call, Target: 4313, Callee: 326}}},                                            // 4311 rowSink
+	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 4307}, {Kind: Step, Target: 4308}, {Kind: Step, Target: 4309}, {Kind: Step, Target: 4310}, {Kind: Step, Target: 4311}}}, // 4312 rowSink
+	{Rule: 321, Edges: []Edge{{Kind: Step, Target: 643}}},                                                                                      // 4313 rowSink
+	{Rule: 322, Edges: []Edge{{Kind: Accept, Target: 4315, Set: 153}}},                                                                         // 4314 clickhouseSink
+	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 4316, Callee: 356}}},                                                                        // 4315 clickhouseSink
+	{Rule: 322, Edges: []Edge{{Kind: Accept, Target: 4317, Set: 363}}},                                                                         // 4316 clickhouseSink
+	{Rule: 322, Edges: []Edge{{Kind: Accept, Target: 4318, Set: 28}}},                                                                          // 4317 clickhouseSink
+	{Rule: 322, Edges: []Edge{{Kind: Accept, Target: 4319, Set: 364}}},                                                                         // 4318 clickhouseSink
+	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 4321, Callee: 164}}},                                                                        // 4319 clickhouseSink
+	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 4322, Callee: 328}}},                                                                        // 4320 clickhouseSink
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 4320}, {Kind: Step, Target: 4322}}},                                                         // 4321 clickhouseSink
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 4324}}},                                                                                     // 4322 clickhouseSink
+	{Rule: 322, Edges: []Edge{{Kind: Call, Target: 4325, Callee: 331}}},                                                                        // 4323 clickhouseSink
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 4323}, {Kind: Step, Target: 4325}}},                                                         // 4324 clickhouseSink
+	{Rule: 322, Edges: []Edge{{Kind: Step, Target: 645}}},                                                                                      // 4325 clickhouseSink
+	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4327, Set: 154}}},                                                                         // 4326 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4328, Callee: 356}}},                                                                        // 4327 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4329, Set: 363}}},                                                                         // 4328 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4330, Set: 28}}},                                                                          // 4329 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4331, Set: 364}}},                                                                         // 4330 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4333, Callee: 164}}},                                                                        // 4331 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4334, Callee: 328}}},                                                                        // 4332 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4332}, {Kind: Step, Target: 4334}}},                                                         // 4333 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4341}}},                                                                                     // 4334 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4336, Set: 32}}},                                                                          // 4335 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Accept, Target: 4338, Set: 365}}},                                                                         // 4336 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4339, Callee: 330}}},                                                                        // 4337 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4337}, {Kind: Step, Target: 4339}}},                                                         // 4338 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4340}}},                                                                                     // 4339 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4342, Callee: 327}}},                                                                        // 4340 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4335}, {Kind: Step, Target: 4342}}},                                                         // 4341 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4344}}},                                                                                     // 4342 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Call, Target: 4345, Callee: 331}}},                                                                        // 4343 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 4343}, {Kind: Step, Target: 4345}}},                                                         // 4344 postgresSink
+	{Rule: 323, Edges: []Edge{{Kind: Step, Target: 647}}},                                                                                      // 4345 postgresSink
+	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4347, Set: 155}}},                                                                         // 4346 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 4348, Callee: 356}}},                                                                        // 4347 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4349, Set: 363}}},                                                                         // 4348 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4350, Set: 28}}},                                                                          // 4349 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4351, Set: 364}}},                                                                         // 4350 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 4353, Callee: 164}}},                                                                        // 4351 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 4354, Callee: 328}}},                                                                        // 4352 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4352}, {Kind: Step, Target: 4354}}},                                                         // 4353 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4358}}},                                                                                     // 4354 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4356, Set: 32}}},                                                                          // 4355 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Accept, Target: 4357, Set: 365}}},                                                                         // 4356 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 4359, Callee: 327}}},                                                                        // 4357 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4355}, {Kind: Step, Target: 4359}}},                                                         // 4358 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4361}}},                                                                                     // 4359 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Call, Target: 4362, Callee: 331}}},                                                                        // 4360 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 4360}, {Kind: Step, Target: 4362}}},                                                         // 4361 mysqlSink
+	{Rule: 324, Edges: []Edge{{Kind: Step, Target: 649}}},                                                                                      // 4362 mysqlSink
+	{Rule: 325, Edges: []Edge{{Kind: Accept, Target: 4364, Set: 156}}},                                                                         // 4363 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4365, Callee: 356}}},                                                                        // 4364 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Accept, Target: 4366, Set: 363}}},                                                                         // 4365 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Accept, Target: 4367, Set: 28}}},                                                                          // 4366 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Accept, Target: 4368, Set: 366}}},                                                                         // 4367 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4370, Callee: 164}}},                                                                        // 4368 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4371, Callee: 328}}},                                                                        // 4369 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4369}, {Kind: Step, Target: 4371}}},                                                         // 4370 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4377}}},                                                                                     // 4371 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Accept, Target: 4373, Set: 32}}},                                                                          // 4372 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Accept, Target: 4374, Set: 365}}},                                                                         // 4373 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4375, Callee: 330}}},                                                                        // 4374 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4376, Callee: 327}}},                                                                        // 4375 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4378}}},                                                                                     // 4376 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4372}, {Kind: Step, Target: 4378}}},                                                         // 4377 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4380}}},                                                                                     // 4378 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Call, Target: 4381, Callee: 331}}},                                                                        // 4379 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 4379}, {Kind: Step, Target: 4381}}},                                                         // 4380 mongodbSink
+	{Rule: 325, Edges: []Edge{{Kind: Step, Target: 651}}},                                                                                      // 4381 mongodbSink
+	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4383, Set: 367}}},                                                                         // 4382 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4384, Set: 32}}},                                                                          // 4383 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4385, Set: 368}}},                                                                         // 4384 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4386, Callee: 356}}},                                                                        // 4385 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4387, Set: 364}}},                                                                         // 4386 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4389, Callee: 164}}},                                                                        // 4387 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4390, Callee: 328}}},                                                                        // 4388 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4388}, {Kind: Step, Target: 4390}}},                                                         // 4389 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 4391}}},                                                                                     // 4390 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4392, Set: 369}}},                                                                         // 4391 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4393, Set: 20}}},                                                                          // 4392 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Accept, Target: 4394, Set: 370}}},                                                                         // 4393 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4395, Callee: 356}}},                                                                        // 4394 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Call, Target: 4396, Callee: 332}}},                                                                        // 4395 icebergSink
+	{Rule: 326, Edges: []Edge{{Kind: Step, Target: 653}}},                                                                                      // 4396 icebergSink
+	{Rule: 327, Edges: []Edge{{Kind: Accept, Target: 4398, Set: 371}}},                                                                         // 4397 conflictAction
+	{Rule: 327, Edges: []Edge{{Kind: Accept, Target: 4399, Set: 372}}},                                                                         // 4398 conflictAction
+	{Rule: 327, Edges: []Edge{{Kind: Step, Target: 655}}},                                                                                      // 4399 conflictAction
+	{Rule: 328, Edges: []Edge{{Kind: Accept, Target: 4401, Set: 327}}},                                                                         // 4400 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Accept, Target: 4402, Set: 263}}},                                                                         // 4401 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Call, Target: 4407, Callee: 329}}},                                                                        // 4402 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Accept, Target: 4404, Set: 41}}},                                                                          // 4403 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Call, Target: 4406, Callee: 329}}},                                                                        // 4404 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4403}}},                                                                                     // 4405 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4409}}},                                                                                     // 4406 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4405}, {Kind: Step, Target: 4408}}},                                                         // 4407 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4411}}},                                                                                     // 4408 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4407}}},                                                                                     // 4409 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Accept, Target: 4412, Set: 41}}},                                                                          // 4410 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4410}, {Kind: Step, Target: 4412}}},                                                         // 4411 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 4413}}},                                                                                     // 4412 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Accept, Target: 4414, Set: 264}}},                                                                         // 4413 valuesMap
+	{Rule: 328, Edges: []Edge{{Kind: Step, Target: 657}}},                                                                                      // 4414 valuesMap
+	{Rule: 329, Edges: []Edge{{Kind: Accept, Target: 4416, Set: 20}}},                                                                          // 4415 valueItem
+	{Rule: 329, Edges: []Edge{{Kind: Accept, Target: 4417, Set: 197}}},                                                                         // 4416 valueItem
+	{Rule: 329, Edges: []Edge{{Kind: Call, Target: 4418, Callee: 134}}},                                                                        // 4417 valueItem
+	{Rule: 329, Edges: []Edge{{Kind: Step, Target: 659}}},                                                                                      // 4418 valueItem
+	{Rule: 330, Edges: []Edge{{Kind: Accept, Target: 4420, Set: 40}}},                                                                          // 4419 conflictTarget
+	{Rule: 330, Edges: []Edge{{Kind: Accept, Target: 4425, Set: 20}}},                                                                          // 4420 conflictTarget
+	{Rule: 330, Edges: []Edge{{Kind: Accept, Target: 4422, Set: 41}}},                                                                          // 4421 conflictTarget
+	{Rule: 330, Edges: []Edge{{Kind: Accept, Target: 4424, Set: 20}}},                                                                          // 4422 conflictTarget
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4421}}},                                                                                     // 4423 conflictTarget
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4427}}},                                                                                     // 4424 conflictTarget
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4423}, {Kind: Step, Target: 4426}}},                                                         // 4425 conflictTarget
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4429}}},                                                                                     // 4426 conflictTarget
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4425}}},                                                                                     // 4427 conflictTarget
+	{Rule: 330, Edges: []Edge{{Kind: Accept, Target: 4430, Set: 41}}},                                                                          // 4428 conflictTarget
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4428}, {Kind: Step, Target: 4430}}},                                                         // 4429 conflictTarget
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 4431}}},                                                                                     // 4430 conflictTarget
+	{Rule: 330, Edges: []Edge{{Kind: Accept, Target: 4432, Set: 42}}},                                                                          // 4431 conflictTarget
+	{Rule: 330, Edges: []Edge{{Kind: Step, Target: 661}}},                                                                                      // 4432 conflictTarget
+	{Rule: 331, Edges: []Edge{{Kind: Accept, Target: 4434, Set: 6}}},                                                                           // 4433 maxBatch
+	{Rule: 331, Edges: []Edge{{Kind: Accept, Target: 4435, Set: 85}}},                                                                          // 4434 maxBatch
+	{Rule: 331, Edges: []Edge{{Kind: Accept, Target: 4436, Set: 170}}},                                                                         // 4435 maxBatch
+	{Rule: 331, Edges: []Edge{{Kind: Call, Target: 4437, Callee: 158}}},                                                                        // 4436 maxBatch
+	{Rule: 331, Edges: []Edge{{Kind: Step, Target: 663}}},                                                                                      // 4437 maxBatch
+	{Rule: 332, Edges: []Edge{{Kind: Accept, Target: 4439, Set: 214}}},                                                                         // 4438 commitPolicy
+	{Rule: 332, Edges: []Edge{{Kind: Accept, Target: 4440, Set: 280}}},                                                                         // 4439 commitPolicy
+	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 4441, Callee: 160}}},                                                                        // 4440 commitPolicy
+	{Rule: 332, Edges: []Edge{{Kind: Accept, Target: 4442, Set: 85}}},                                                                          // 4441 commitPolicy
+	{Rule: 332, Edges: []Edge{{Kind: Accept, Target: 4443, Set: 266}}},                                                                         // 4442 commitPolicy
+	{Rule: 332, Edges: []Edge{{Kind: Call, Target: 4444, Callee: 162}}},                                                                        // 4443 commitPolicy
+	{Rule: 332, Edges: []Edge{{Kind: Step, Target: 665}}},                                                                                      // 4444 commitPolicy
+	{Rule: 333, Edges: []Edge{{Kind: Accept, Target: 4446, Set: 109}}},                                                                         // 4445 httpSink
+	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4448, Callee: 356}}},                                                                        // 4446 httpSink
+	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4449, Callee: 334}}},                                                                        // 4447 httpSink
+	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4447}, {Kind: Step, Target: 4449}}},                                                         // 4448 httpSink
+	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4450}}},                                                                                     // 4449 httpSink
+	{Rule: 333, Edges: []Edge{{Kind: Accept, Target: 4451, Set: 62}}},                                                                          // 4450 httpSink
+	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4454, Callee: 134}}},                                                                        // 4451 httpSink
+	{Rule: 333, Edges: []Edge{{Kind: Accept, Target: 4453, Set: 60}}},                                                                          // 4452 httpSink
+	{Rule: 333, Edges: []Edge{{Kind: Call, Target: 4455, Callee: 335}}},                                                                        // 4453 httpSink
+	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 4452}, {Kind: Step, Target: 4455}}},                                                         // 4454 httpSink
+	{Rule: 333, Edges: []Edge{{Kind: Step, Target: 667}}},                                                                                      // 4455 httpSink
+	{Rule: 334, Edges: []Edge{{Kind: Accept, Target: 4457, Set: 373}}},                                                                         // 4456 method
+	{Rule: 334, Edges: []Edge{{Kind: Call, Target: 4458, Callee: 134}}},                                                                        // 4457 method
+	{Rule: 334, Edges: []Edge{{Kind: Step, Target: 669}}},                                                                                      // 4458 method
+	{Rule: 335, Edges: []Edge{{Kind: Accept, Target: 4461, Set: 284}}},                                                                         // 4459 requestMode
+	{Rule: 335, Edges: []Edge{{Kind: Call, Target: 4462, Callee: 192}}},                                                                        // 4460 requestMode
+	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 4460}, {Kind: Step, Target: 4462}}},                                                         // 4461 requestMode
+	{Rule: 335, Edges: []Edge{{Kind: Step, Target: 671}}},                                                                                      // 4462 requestMode
+	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4464, Set: 106}}},                                                                         // 4463 clientSink
+	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4465, Set: 39}}},                                                                          // 4464 clientSink
+	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4467, Callee: 350}}},                                                                        // 4465 clientSink
+	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4468, Callee: 285}}},                                                                        // 4466 clientSink
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4466}, {Kind: Step, Target: 4468}}},                                                         // 4467 clientSink
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4471}}},                                                                                     // 4468 clientSink
+	{Rule: 336, Edges: []Edge{{Kind: Accept, Target: 4470, Set: 60}}},                                                                          // 4469 clientSink
+	{Rule: 336, Edges: []Edge{{Kind: Call, Target: 4472, Callee: 317}}},                                                                        // 4470 clientSink
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 4469}, {Kind: Step, Target: 4472}}},                                                         // 4471 clientSink
+	{Rule: 336, Edges: []Edge{{Kind: Step, Target: 673}}},                                                                                      // 4472 clientSink
+	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4474, Set: 170}}},                                                                         // 4473 clientBatch
+	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4475, Set: 85}}},                                                                          // 4474 clientBatch
+	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4476, Set: 307}}},                                                                         // 4475 clientBatch
+	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4477, Callee: 158}}},                                                                        // 4476 clientBatch
+	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4478, Set: 85}}},                                                                          // 4477 clientBatch
+	{Rule: 337, Edges: []Edge{{Kind: Accept, Target: 4479, Set: 266}}},                                                                         // 4478 clientBatch
+	{Rule: 337, Edges: []Edge{{Kind: Call, Target: 4480, Callee: 162}}},                                                                        // 4479 clientBatch
+	{Rule: 337, Edges: []Edge{{Kind: Step, Target: 675}}},                                                                                      // 4480 clientBatch
+	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4482, Set: 177}}},                                                                         // 4481 alterEmitter
+	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4483, Callee: 372}}},                                                                        // 4482 alterEmitter
+	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4488, Callee: 339}}},                                                                        // 4483 alterEmitter
+	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4485, Set: 41}}},                                                                          // 4484 alterEmitter
+	{Rule: 338, Edges: []Edge{{Kind: Call, Target: 4487, Callee: 339}}},                                                                        // 4485 alterEmitter
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4484}}},                                                                                     // 4486 alterEmitter
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4490}}},                                                                                     // 4487 alterEmitter
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4486}, {Kind: Step, Target: 4489}}},                                                         // 4488 alterEmitter
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4492}}},                                                                                     // 4489 alterEmitter
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4488}}},                                                                                     // 4490 alterEmitter
+	{Rule: 338, Edges: []Edge{{Kind: Accept, Target: 4493, Set: 374}}},                                                                         // 4491 alterEmitter
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 4491}, {Kind: Step, Target: 4493}}},                                                         // 4492 alterEmitter
+	{Rule: 338, Edges: []Edge{{Kind: Step, Target: 677}}},                                                                                      // 4493 alterEmitter
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4524, Callee: 214}}},                                                                        // 4494 emitterOperation
 	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4496, Set: 16}}},                                                                          // 4495 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4497, Set: 106}}},                                                                         // 4496 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4509, Callee: 356}}},                                                                        // 4497 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4499, Set: 16}}},                                                                          // 4498 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4500, Set: 87}}},                                                                          // 4499 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4501, Set: 72}}},                                                                          // 4500 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4509, Callee: 354}}},                                                                        // 4501 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4503, Set: 52}}},                                                                          // 4502 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4509, Set: 87}}},                                                                          // 4503 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4505, Set: 16}}},                                                                          // 4504 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4509, Callee: 191}}},                                                                        // 4505 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4507, Set: 16}}},                                                                          // 4506 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4509, Callee: 332}}},                                                                        // 4507 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4479}, {Kind: Step, Target: 4480}, {Kind: Step, Target: 4492}, {Kind: Step, Target: 4495}, {Kind: Step, Target: 4498}, {Kind: Step, Target: 4502}, {Kind: Step, Target: 4504}, {Kind: Step, Target: 4506}}}, // 4508 emitterOperation
-	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 679}}},                                                                                      // 4509 emitterOperation
-	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4516, Callee: 318}}},                                                                        // 4510 anySinkMode
-	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4516, Callee: 319}}},                                                                        // 4511 anySinkMode
-	{Rule: 340, Edges: []Edge{{Kind: Accept, Target: 4513, Set: 359}}},                                                                         // 4512 anySinkMode
-	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4516, Callee: 317}}},                                                                        // 4513 anySinkMode
-	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4516, Callee: 312}}},                                                                        // 4514 anySinkMode
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4510}, {Kind: Step, Target: 4511}, {Kind: Step, Target: 4512}, {Kind: Step, Target: 4514}}}, // 4515 anySinkMode
-	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 681}}},                                                                                      // 4516 anySinkMode
-	{Rule: 341, Edges: []Edge{{Kind: Refuse, Target: 4518, Set: 372}}},                                                                         // 4517 word
-	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 683}}},                                                                                      // 4518 word
-	{Rule: 342, Edges: []Edge{{Kind: Refuse, Target: 4520, Set: 372}}},                                                                         // 4519 name
-	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 685}}},                                                                                      // 4520 name
-	{Rule: 343, Edges: []Edge{{Kind: Refuse, Target: 4522, Set: 373}}},                                                                         // 4521 relayName
-	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 687}}},                                                                                      // 4522 relayName
-	{Rule: 344, Edges: []Edge{{Kind: Refuse, Target: 4524, Set: 374}}},                                                                         // 4523 ident
-	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 689}}},                                                                                      // 4524 ident
-	{Rule: 345, Edges: []Edge{{Kind: Refuse, Target: 4526, Set: 375}}},                                                                         // 4525 instantWord
-	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 691}}},                                                                                      // 4526 instantWord
-	{Rule: 346, Edges: []Edge{{Kind: Call, Target: 4528, Callee: 342}}},                                                                        // 4527 freshName
-	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 693}}},                                                                                      // 4528 freshName
-	{Rule: 347, Edges: []Edge{{Kind: Call, Target: 4530, Callee: 343}}},                                                                        // 4529 freshRelay
-	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 695}}},                                                                                      // 4530 freshRelay
-	{Rule: 348, Edges: []Edge{{Kind: Call, Target: 4532, Callee: 342}}},                                                                        // 4531 freshField
-	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 697}}},                                                                                      // 4532 freshField
-	{Rule: 349, Edges: []Edge{{Kind: Call, Target: 4534, Callee: 342}}},                                                                        // 4533 field
-	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 699}}},                                                                                      // 4534 field
-	{Rule: 350, Edges: []Edge{{Kind: Call, Target: 4536, Callee: 342}}},                                                                        // 4535 schemaRef
-	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 701}}},                                                                                      // 4536 schemaRef
-	{Rule: 351, Edges: []Edge{{Kind: Call, Target: 4538, Callee: 342}}},                                                                        // 4537 jsonWireSchemaRef
-	{Rule: 351, Edges: []Edge{{Kind: Step, Target: 703}}},                                                                                      // 4538 jsonWireSchemaRef
-	{Rule: 352, Edges: []Edge{{Kind: Call, Target: 4540, Callee: 342}}},                                                                        // 4539 cborWireSchemaRef
-	{Rule: 352, Edges: []Edge{{Kind: Step, Target: 705}}},                                                                                      // 4540 cborWireSchemaRef
-	{Rule: 353, Edges: []Edge{{Kind: Call, Target: 4542, Callee: 342}}},                                                                        // 4541 avroWireSchemaRef
-	{Rule: 353, Edges: []Edge{{Kind: Step, Target: 707}}},                                                                                      // 4542 avroWireSchemaRef
-	{Rule: 354, Edges: []Edge{{Kind: Call, Target: 4544, Callee: 342}}},                                                                        // 4543 codecRef
-	{Rule: 354, Edges: []Edge{{Kind: Step, Target: 709}}},                                                                                      // 4544 codecRef
-	{Rule: 355, Edges: []Edge{{Kind: Call, Target: 4546, Callee: 342}}},                                                                        // 4545 resourceRef
-	{Rule: 355, Edges: []Edge{{Kind: Step, Target: 711}}},                                                                                      // 4546 resourceRef
-	{Rule: 356, Edges: []Edge{{Kind: Call, Target: 4548, Callee: 342}}},                                                                        // 4547 clientRef
-	{Rule: 356, Edges: []Edge{{Kind: Step, Target: 713}}},                                                                                      // 4548 clientRef
-	{Rule: 357, Edges: []Edge{{Kind: Call, Target: 4550, Callee: 342}}},                                                                        // 4549 vhostRef
-	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 715}}},                                                                                      // 4550 vhostRef
-	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4552, Callee: 342}}},                                                                        // 4551 endpointRef
-	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 717}}},                                                                                      // 4552 endpointRef
-	{Rule: 359, Edges: []Edge{{Kind: Call, Target: 4554, Callee: 342}}},                                                                        // 4553 signalingRef
-	{Rule: 359, Edges: []Edge{{Kind: Step, Target: 719}}},                                                                                      // 4554 signalingRef
-	{Rule: 360, Edges: []Edge{{Kind: Call, Target: 4556, Callee: 342}}},                                                                        // 4555 branchRef
-	{Rule: 360, Edges: []Edge{{Kind: Step, Target: 721}}},                                                                                      // 4556 branchRef
-	{Rule: 361, Edges: []Edge{{Kind: Call, Target: 4558, Callee: 343}}},                                                                        // 4557 relayRef
-	{Rule: 361, Edges: []Edge{{Kind: Step, Target: 723}}},                                                                                      // 4558 relayRef
-	{Rule: 362, Edges: []Edge{{Kind: Call, Target: 4560, Callee: 342}}},                                                                        // 4559 ingestorRef
-	{Rule: 362, Edges: []Edge{{Kind: Step, Target: 725}}},                                                                                      // 4560 ingestorRef
-	{Rule: 363, Edges: []Edge{{Kind: Call, Target: 4562, Callee: 342}}},                                                                        // 4561 reingestorRef
-	{Rule: 363, Edges: []Edge{{Kind: Step, Target: 727}}},                                                                                      // 4562 reingestorRef
-	{Rule: 364, Edges: []Edge{{Kind: Call, Target: 4564, Callee: 342}}},                                                                        // 4563 junctionRef
-	{Rule: 364, Edges: []Edge{{Kind: Step, Target: 729}}},                                                                                      // 4564 junctionRef
-	{Rule: 365, Edges: []Edge{{Kind: Call, Target: 4566, Callee: 342}}},                                                                        // 4565 deduplicatorRef
-	{Rule: 365, Edges: []Edge{{Kind: Step, Target: 731}}},                                                                                      // 4566 deduplicatorRef
-	{Rule: 366, Edges: []Edge{{Kind: Call, Target: 4568, Callee: 342}}},                                                                        // 4567 reordererRef
-	{Rule: 366, Edges: []Edge{{Kind: Step, Target: 733}}},                                                                                      // 4568 reordererRef
-	{Rule: 367, Edges: []Edge{{Kind: Call, Target: 4570, Callee: 342}}},                                                                        // 4569 windowRef
-	{Rule: 367, Edges: []Edge{{Kind: Step, Target: 735}}},                                                                                      // 4570 windowRef
-	{Rule: 368, Edges: []Edge{{Kind: Call, Target: 4572, Callee: 342}}},                                                                        // 4571 correlatorRef
-	{Rule: 368, Edges: []Edge{{Kind: Step, Target: 737}}},                                                                                      // 4572 correlatorRef
-	{Rule: 369, Edges: []Edge{{Kind: Call, Target: 4574, Callee: 342}}},                                                                        // 4573 inferencerRef
-	{Rule: 369, Edges: []Edge{{Kind: Step, Target: 739}}},                                                                                      // 4574 inferencerRef
-	{Rule: 370, Edges: []Edge{{Kind: Call, Target: 4576, Callee: 342}}},                                                                        // 4575 wasmRef
-	{Rule: 370, Edges: []Edge{{Kind: Step, Target: 741}}},                                                                                      // 4576 wasmRef
-	{Rule: 371, Edges: []Edge{{Kind: Call, Target: 4578, Callee: 342}}},                                                                        // 4577 generatorRef
-	{Rule: 371, Edges: []Edge{{Kind: Step, Target: 743}}},                                                                                      // 4578 generatorRef
-	{Rule: 372, Edges: []Edge{{Kind: Call, Target: 4580, Callee: 342}}},                                                                        // 4579 emitterRef
-	{Rule: 372, Edges: []Edge{{Kind: Step, Target: 745}}},                                                                                      // 4580 emitterRef
-	{Rule: 373, Edges: []Edge{{Kind: Call, Target: 4582, Callee: 342}}},                                                                        // 4581 placementRef
-	{Rule: 373, Edges: []Edge{{Kind: Step, Target: 747}}},                                                                                      // 4582 placementRef
-	{Rule: 374, Edges: []Edge{{Kind: Call, Target: 4584, Callee: 342}}},                                                                        // 4583 hashMapRef
-	{Rule: 374, Edges: []Edge{{Kind: Step, Target: 749}}},                                                                                      // 4584 hashMapRef
-	{Rule: 375, Edges: []Edge{{Kind: Call, Target: 4586, Callee: 342}}},                                                                        // 4585 udfRef
-	{Rule: 375, Edges: []Edge{{Kind: Step, Target: 751}}},                                                                                      // 4586 udfRef
-	{Rule: 376, Edges: []Edge{{Kind: Call, Target: 4588, Callee: 342}}},                                                                        // 4587 nodeMember
-	{Rule: 376, Edges: []Edge{{Kind: Step, Target: 753}}},                                                                                      // 4588 nodeMember
-	{Rule: 377, Edges: []Edge{{Kind: Call, Target: 4590, Callee: 342}}},                                                                        // 4589 domainRef
-	{Rule: 377, Edges: []Edge{{Kind: Step, Target: 755}}},                                                                                      // 4590 domainRef
-	{Rule: 378, Edges: []Edge{{Kind: Call, Target: 4592, Callee: 342}}},                                                                        // 4591 userRef
-	{Rule: 378, Edges: []Edge{{Kind: Step, Target: 757}}},                                                                                      // 4592 userRef
-	{Rule: 379, Edges: []Edge{{Kind: Call, Target: 4594, Callee: 342}}},                                                                        // 4593 tokenRef
-	{Rule: 379, Edges: []Edge{{Kind: Step, Target: 759}}},                                                                                      // 4594 tokenRef
-	{Rule: 380, Edges: []Edge{{Kind: Call, Target: 4596, Callee: 342}}},                                                                        // 4595 subscriptionRef
-	{Rule: 380, Edges: []Edge{{Kind: Step, Target: 761}}},                                                                                      // 4596 subscriptionRef
-	{Rule: 381, Edges: []Edge{{Kind: Call, Target: 4598, Callee: 168}}},                                                                        // 4597 nodeRef
-	{Rule: 381, Edges: []Edge{{Kind: Step, Target: 763}}},                                                                                      // 4598 nodeRef
-	{Rule: 381}, // 4599 nodeRef
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4505, Set: 28}}},                                                                          // 4496 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4506, Callee: 302}}},                                                                        // 4497 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4501, Callee: 321}}},                                                                        // 4498 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4500, Set: 60}}},                                                                          // 4499 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4502, Callee: 335}}},                                                                        // 4500 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4499}, {Kind: Step, Target: 4502}}},                                                         // 4501 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4506}}},                                                                                     // 4502 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4506, Callee: 333}}},                                                                        // 4503 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4506, Callee: 336}}},                                                                        // 4504 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4497}, {Kind: Step, Target: 4498}, {Kind: Step, Target: 4503}, {Kind: Step, Target: 4504}}}, // 4505 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4524}}},                                                                                     // 4506 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4508, Set: 16}}},                                                                          // 4507 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4509, Set: 60}}},                                                                          // 4508 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4524, Callee: 340}}},                                                                        // 4509 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4511, Set: 16}}},                                                                          // 4510 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4512, Set: 106}}},                                                                         // 4511 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4524, Callee: 356}}},                                                                        // 4512 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4514, Set: 16}}},                                                                          // 4513 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4515, Set: 87}}},                                                                          // 4514 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4516, Set: 72}}},                                                                          // 4515 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4524, Callee: 354}}},                                                                        // 4516 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4518, Set: 52}}},                                                                          // 4517 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4524, Set: 87}}},                                                                          // 4518 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4520, Set: 16}}},                                                                          // 4519 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4524, Callee: 191}}},                                                                        // 4520 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Accept, Target: 4522, Set: 16}}},                                                                          // 4521 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Call, Target: 4524, Callee: 332}}},                                                                        // 4522 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 4494}, {Kind: Step, Target: 4495}, {Kind: Step, Target: 4507}, {Kind: Step, Target: 4510}, {Kind: Step, Target: 4513}, {Kind: Step, Target: 4517}, {Kind: Step, Target: 4519}, {Kind: Step, Target: 4521}}}, // 4523 emitterOperation
+	{Rule: 339, Edges: []Edge{{Kind: Step, Target: 679}}},                                                                                      // 4524 emitterOperation
+	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4531, Callee: 318}}},                                                                        // 4525 anySinkMode
+	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4531, Callee: 319}}},                                                                        // 4526 anySinkMode
+	{Rule: 340, Edges: []Edge{{Kind: Accept, Target: 4528, Set: 362}}},                                                                         // 4527 anySinkMode
+	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4531, Callee: 317}}},                                                                        // 4528 anySinkMode
+	{Rule: 340, Edges: []Edge{{Kind: Call, Target: 4531, Callee: 312}}},                                                                        // 4529 anySinkMode
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 4525}, {Kind: Step, Target: 4526}, {Kind: Step, Target: 4527}, {Kind: Step, Target: 4529}}}, // 4530 anySinkMode
+	{Rule: 340, Edges: []Edge{{Kind: Step, Target: 681}}},                                                                                      // 4531 anySinkMode
+	{Rule: 341, Edges: []Edge{{Kind: Refuse, Target: 4533, Set: 375}}},                                                                         // 4532 word
+	{Rule: 341, Edges: []Edge{{Kind: Step, Target: 683}}},                                                                                      // 4533 word
+	{Rule: 342, Edges: []Edge{{Kind: Refuse, Target: 4535, Set: 375}}},                                                                         // 4534 name
+	{Rule: 342, Edges: []Edge{{Kind: Step, Target: 685}}},                                                                                      // 4535 name
+	{Rule: 343, Edges: []Edge{{Kind: Refuse, Target: 4537, Set: 376}}},                                                                         // 4536 relayName
+	{Rule: 343, Edges: []Edge{{Kind: Step, Target: 687}}},                                                                                      // 4537 relayName
+	{Rule: 344, Edges: []Edge{{Kind: Refuse, Target: 4539, Set: 377}}},                                                                         // 4538 ident
+	{Rule: 344, Edges: []Edge{{Kind: Step, Target: 689}}},                                                                                      // 4539 ident
+	{Rule: 345, Edges: []Edge{{Kind: Refuse, Target: 4541, Set: 378}}},                                                                         // 4540 instantWord
+	{Rule: 345, Edges: []Edge{{Kind: Step, Target: 691}}},                                                                                      // 4541 instantWord
+	{Rule: 346, Edges: []Edge{{Kind: Call, Target: 4543, Callee: 342}}},                                                                        // 4542 freshName
+	{Rule: 346, Edges: []Edge{{Kind: Step, Target: 693}}},                                                                                      // 4543 freshName
+	{Rule: 347, Edges: []Edge{{Kind: Call, Target: 4545, Callee: 343}}},                                                                        // 4544 freshRelay
+	{Rule: 347, Edges: []Edge{{Kind: Step, Target: 695}}},                                                                                      // 4545 freshRelay
+	{Rule: 348, Edges: []Edge{{Kind: Call, Target: 4547, Callee: 342}}},                                                                        // 4546 freshField
+	{Rule: 348, Edges: []Edge{{Kind: Step, Target: 697}}},                                                                                      // 4547 freshField
+	{Rule: 349, Edges: []Edge{{Kind: Call, Target: 4549, Callee: 342}}},                                                                        // 4548 field
+	{Rule: 349, Edges: []Edge{{Kind: Step, Target: 699}}},                                                                                      // 4549 field
+	{Rule: 350, Edges: []Edge{{Kind: Call, Target: 4551, Callee: 342}}},                                                                        // 4550 schemaRef
+	{Rule: 350, Edges: []Edge{{Kind: Step, Target: 701}}},                                                                                      // 4551 schemaRef
+	{Rule: 351, Edges: []Edge{{Kind: Call, Target: 4553, Callee: 342}}},                                                                        // 4552 jsonWireSchemaRef
+	{Rule: 351, Edges: []Edge{{Kind: Step, Target: 703}}},                                                                                      // 4553 jsonWireSchemaRef
+	{Rule: 352, Edges: []Edge{{Kind: Call, Target: 4555, Callee: 342}}},                                                                        // 4554 cborWireSchemaRef
+	{Rule: 352, Edges: []Edge{{Kind: Step, Target: 705}}},                                                                                      // 4555 cborWireSchemaRef
+	{Rule: 353, Edges: []Edge{{Kind: Call, Target: 4557, Callee: 342}}},                                                                        // 4556 avroWireSchemaRef
+	{Rule: 353, Edges: []Edge{{Kind: Step, Target: 707}}},                                                                                      // 4557 avroWireSchemaRef
+	{Rule: 354, Edges: []Edge{{Kind: Call, Target: 4559, Callee: 342}}},                                                                        // 4558 codecRef
+	{Rule: 354, Edges: []Edge{{Kind: Step, Target: 709}}},                                                                                      // 4559 codecRef
+	{Rule: 355, Edges: []Edge{{Kind: Call, Target: 4561, Callee: 342}}},                                                                        // 4560 resourceRef
+	{Rule: 355, Edges: []Edge{{Kind: Step, Target: 711}}},                                                                                      // 4561 resourceRef
+	{Rule: 356, Edges: []Edge{{Kind: Call, Target: 4563, Callee: 342}}},                                                                        // 4562 clientRef
+	{Rule: 356, Edges: []Edge{{Kind: Step, Target: 713}}},                                                                                      // 4563 clientRef
+	{Rule: 357, Edges: []Edge{{Kind: Call, Target: 4565, Callee: 342}}},                                                                        // 4564 vhostRef
+	{Rule: 357, Edges: []Edge{{Kind: Step, Target: 715}}},                                                                                      // 4565 vhostRef
+	{Rule: 358, Edges: []Edge{{Kind: Call, Target: 4567, Callee: 342}}},                                                                        // 4566 endpointRef
+	{Rule: 358, Edges: []Edge{{Kind: Step, Target: 717}}},                                                                                      // 4567 endpointRef
+	{Rule: 359, Edges: []Edge{{Kind: Call, Target: 4569, Callee: 342}}},                                                                        // 4568 signalingRef
+	{Rule: 359, Edges: []Edge{{Kind: Step, Target: 719}}},                                                                                      // 4569 signalingRef
+	{Rule: 360, Edges: []Edge{{Kind: Call, Target: 4571, Callee: 342}}},                                                                        // 4570 branchRef
+	{Rule: 360, Edges: []Edge{{Kind: Step, Target: 721}}},                                                                                      // 4571 branchRef
+	{Rule: 361, Edges: []Edge{{Kind: Call, Target: 4573, Callee: 343}}},                                                                        // 4572 relayRef
+	{Rule: 361, Edges: []Edge{{Kind: Step, Target: 723}}},                                                                                      // 4573 relayRef
+	{Rule: 362, Edges: []Edge{{Kind: Call, Target: 4575, Callee: 342}}},                                                                        // 4574 ingestorRef
+	{Rule: 362, Edges: []Edge{{Kind: Step, Target: 725}}},                                                                                      // 4575 ingestorRef
+	{Rule: 363, Edges: []Edge{{Kind: Call, Target: 4577, Callee: 342}}},                                                                        // 4576 reingestorRef
+	{Rule: 363, Edges: []Edge{{Kind: Step, Target: 727}}},                                                                                      // 4577 reingestorRef
+	{Rule: 364, Edges: []Edge{{Kind: Call, Target: 4579, Callee: 342}}},                                                                        // 4578 junctionRef
+	{Rule: 364, Edges: []Edge{{Kind: Step, Target: 729}}},                                                                                      // 4579 junctionRef
+	{Rule: 365, Edges: []Edge{{Kind: Call, Target: 4581, Callee: 342}}},                                                                        // 4580 deduplicatorRef
+	{Rule: 365, Edges: []Edge{{Kind: Step, Target: 731}}},                                                                                      // 4581 deduplicatorRef
+	{Rule: 366, Edges: []Edge{{Kind: Call, Target: 4583, Callee: 342}}},                                                                        // 4582 reordererRef
+	{Rule: 366, Edges: []Edge{{Kind: Step, Target: 733}}},                                                                                      // 4583 reordererRef
+	{Rule: 367, Edges: []Edge{{Kind: Call, Target: 4585, Callee: 342}}},                                                                        // 4584 windowRef
+	{Rule: 367, Edges: []Edge{{Kind: Step, Target: 735}}},                                                                                      // 4585 windowRef
+	{Rule: 368, Edges: []Edge{{Kind: Call, Target: 4587, Callee: 342}}},                                                                        // 4586 correlatorRef
+	{Rule: 368, Edges: []Edge{{Kind: Step, Target: 737}}},                                                                                      // 4587 correlatorRef
+	{Rule: 369, Edges: []Edge{{Kind: Call, Target: 4589, Callee: 342}}},                                                                        // 4588 inferencerRef
+	{Rule: 369, Edges: []Edge{{Kind: Step, Target: 739}}},                                                                                      // 4589 inferencerRef
+	{Rule: 370, Edges: []Edge{{Kind: Call, Target: 4591, Callee: 342}}},                                                                        // 4590 wasmRef
+	{Rule: 370, Edges: []Edge{{Kind: Step, Target: 741}}},                                                                                      // 4591 wasmRef
+	{Rule: 371, Edges: []Edge{{Kind: Call, Target: 4593, Callee: 342}}},                                                                        // 4592 generatorRef
+	{Rule: 371, Edges: []Edge{{Kind: Step, Target: 743}}},                                                                                      // 4593 generatorRef
+	{Rule: 372, Edges: []Edge{{Kind: Call, Target: 4595, Callee: 342}}},                                                                        // 4594 emitterRef
+	{Rule: 372, Edges: []Edge{{Kind: Step, Target: 745}}},                                                                                      // 4595 emitterRef
+	{Rule: 373, Edges: []Edge{{Kind: Call, Target: 4597, Callee: 342}}},                                                                        // 4596 placementRef
+	{Rule: 373, Edges: []Edge{{Kind: Step, Target: 747}}},                                                                                      // 4597 placementRef
+	{Rule: 374, Edges: []Edge{{Kind: Call, Target: 4599, Callee: 342}}},                                                                        // 4598 hashMapRef
+	{Rule: 374, Edges: []Edge{{Kind: Step, Target: 749}}},                                                                                      // 4599 hashMapRef
+	{Rule: 375, Edges: []Edge{{Kind: Call, Target: 4601, Callee: 342}}},                                                                        // 4600 udfRef
+	{Rule: 375, Edges: []Edge{{Kind: Step, Target: 751}}},                                                                                      // 4601 udfRef
+	{Rule: 376, Edges: []Edge{{Kind: Call, Target: 4603, Callee: 342}}},                                                                        // 4602 nodeMember
+	{Rule: 376, Edges: []Edge{{Kind: Step, Target: 753}}},                                                                                      // 4603 nodeMember
+	{Rule: 377, Edges: []Edge{{Kind: Call, Target: 4605, Callee: 342}}},                                                                        // 4604 domainRef
+	{Rule: 377, Edges: []Edge{{Kind: Step, Target: 755}}},                                                                                      // 4605 domainRef
+	{Rule: 378, Edges: []Edge{{Kind: Call, Target: 4607, Callee: 342}}},                                                                        // 4606 userRef
+	{Rule: 378, Edges: []Edge{{Kind: Step, Target: 757}}},                                                                                      // 4607 userRef
+	{Rule: 379, Edges: []Edge{{Kind: Call, Target: 4609, Callee: 342}}},                                                                        // 4608 tokenRef
+	{Rule: 379, Edges: []Edge{{Kind: Step, Target: 759}}},                                                                                      // 4609 tokenRef
+	{Rule: 380, Edges: []Edge{{Kind: Call, Target: 4611, Callee: 342}}},                                                                        // 4610 subscriptionRef
+	{Rule: 380, Edges: []Edge{{Kind: Step, Target: 761}}},                                                                                      // 4611 subscriptionRef
+	{Rule: 381, Edges: []Edge{{Kind: Call, Target: 4613, Callee: 168}}},                                                                        // 4612 nodeRef
+	{Rule: 381, Edges: []Edge{{Kind: Step, Target: 763}}},                                                                                      // 4613 nodeRef
+	{Rule: 381}, // 4614 nodeRef
 }

@@ -329,6 +329,9 @@ type ShowStatementVisitor[R any] interface {
 	VisitCreate(IShowStatementContext) R
 	VisitShowCreateDomain(IShowCreateDomainContext) R
 	VisitModels(IShowStatementContext) R
+	VisitGraph(IShowStatementContext) R
+	VisitTraffic(IShowStatementContext) R
+	VisitErrors(IShowStatementContext) R
 	VisitClusterStatus(IShowStatementContext) R
 	VisitTransactions(IShowStatementContext) R
 	VisitPlacements(IShowStatementContext) R
@@ -349,6 +352,12 @@ func VisitShowStatement[R any](tree IShowStatementContext, visitor ShowStatement
 		return visitor.VisitShowCreateDomain(tree.ShowCreateDomain())
 	case hasToken(tree, NsplParserMODELS):
 		return visitor.VisitModels(tree)
+	case hasToken(tree, NsplParserGRAPH):
+		return visitor.VisitGraph(tree)
+	case hasToken(tree, NsplParserTRAFFIC):
+		return visitor.VisitTraffic(tree)
+	case hasToken(tree, NsplParserERRORS):
+		return visitor.VisitErrors(tree)
 	case hasToken(tree, NsplParserCLUSTER) && hasToken(tree, NsplParserSTATUS):
 		return visitor.VisitClusterStatus(tree)
 	case hasToken(tree, NsplParserTRANSACTIONS):

@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "14c584882b1f21abdff7fd7a54f1503075f04125eda95e7fe408657e18dd08a1"
+const Fingerprint = "4dc55062a4c6d15779eba31d83913c576cb9e736ad9ab4d6fc9df3adc84b881a"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"

@@ -500,6 +500,46 @@ func (p *packer) packCloseHandle(x *CloseHandle) flatbuffers.UOffsetT {
 }
 
 // Unpack copies the table into a value.
+func (v EditView) Unpack() Edit {
+	var x Edit
+	x.Message = v.Message()
+	x.Domain = v.Domain()
+	return x
+}
+
+func (p *packer) packEdit(x *Edit) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldMessage := p.text(x.Message, true)
+	fieldDomain := p.text(x.Domain, false)
+	p.StartObject(2)
+	p.PrependUOffsetTSlot(0, fieldMessage, 0)
+	p.PrependUOffsetTSlot(1, fieldDomain, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v PlanView) Unpack() Plan {
+	var x Plan
+	x.Text = v.Text()
+	x.Domain = v.Domain()
+	return x
+}
+
+func (p *packer) packPlan(x *Plan) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldText := p.text(x.Text, true)
+	fieldDomain := p.text(x.Domain, false)
+	p.StartObject(2)
+	p.PrependUOffsetTSlot(0, fieldText, 0)
+	p.PrependUOffsetTSlot(1, fieldDomain, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
 func (v RequestView) Unpack() Request {
 	var x Request
 	x.ID = v.ID()
@@ -555,6 +595,12 @@ func (v RequestView) Unpack() Request {
 		x.Action = &value
 	case ActionTagCloseHandle:
 		value := v.ActionCloseHandle().Unpack()
+		x.Action = &value
+	case ActionTagEdit:
+		value := v.ActionEdit().Unpack()
+		x.Action = &value
+	case ActionTagPlan:
+		value := v.ActionPlan().Unpack()
 		x.Action = &value
 	}
 	return x
@@ -1432,6 +1478,28 @@ func (p *packer) packHandleEnded(x *HandleEnded) flatbuffers.UOffsetT {
 }
 
 // Unpack copies the table into a value.
+func (v EditedView) Unpack() Edited {
+	var x Edited
+	if n := v.MessagesLen(); n > 0 {
+		x.Messages = make([]string, n)
+		for i := range x.Messages {
+			x.Messages[i] = v.Messages(i)
+		}
+	}
+	return x
+}
+
+func (p *packer) packEdited(x *Edited) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldMessages := p.vector(len(x.Messages), false, func(i int) flatbuffers.UOffsetT { return p.text(x.Messages[i], true) })
+	p.StartObject(1)
+	p.PrependUOffsetTSlot(0, fieldMessages, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
 func (v EventView) Unpack() Event {
 	var x Event
 	x.Request = v.Request()
@@ -1487,6 +1555,9 @@ func (v EventView) Unpack() Event {
 		x.Report = &value
 	case ReportTagHandleEnded:
 		value := v.ReportHandleEnded().Unpack()
+		x.Report = &value
+	case ReportTagEdited:
+		value := v.ReportEdited().Unpack()
 		x.Report = &value
 	}
 	return x
@@ -1632,6 +1703,20 @@ func (u *packedAction) CloseHandle(x *CloseHandle) {
 	u.tag, u.offset = ActionTagCloseHandle, u.packer.packCloseHandle(x)
 }
 
+func (u *packedAction) Edit(x *Edit) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("Edit", "")
+	}
+	u.tag, u.offset = ActionTagEdit, u.packer.packEdit(x)
+}
+
+func (u *packedAction) Plan(x *Plan) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("Plan", "")
+	}
+	u.tag, u.offset = ActionTagPlan, u.packer.packPlan(x)
+}
+
 // packedReport packs one variant.
 type packedReport struct {
 	EveryReport
@@ -1727,6 +1812,13 @@ func (u *packedReport) HandleEnded(x *HandleEnded) {
 		u.packer.refuse("HandleEnded", "")
 	}
 	u.tag, u.offset = ReportTagHandleEnded, u.packer.packHandleEnded(x)
+}
+
+func (u *packedReport) Edited(x *Edited) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("Edited", "")
+	}
+	u.tag, u.offset = ReportTagEdited, u.packer.packEdited(x)
 }
 
 // packedBody packs one variant.

@@ -25,8 +25,8 @@
 // Conversation. The first frame of the client is an Authenticate request and the server answers
 // Welcome, or Refused and the end of the stream. After that requests may be pipelined. The
 // commands of one session (Execute, BeginUpload, UploadPart, EndUpload) run in the order they
-// arrive. Its inspections (Complete, SelectDomain, ListDomains) are answered while a command
-// waits; Credit, Cancel and Close take effect at once. Every command and every inspection gets
+// arrive. Its inspections (Complete, SelectDomain, ListDomains, Edit, Plan) are answered while a
+// command waits; Credit, Cancel and Close take effect at once. Every command and every inspection gets
 // exactly one answering event.
 //
 // Handles. A producer submits batches to a client ingestor, and a consumer takes those of a client
@@ -51,8 +51,8 @@ const Identifier = "NVXS"
 // Fingerprint is the wire-contract fingerprint: the BLAKE3 digest of the schema without its
 // comments and layout. Peers with another fingerprint do not understand each other.
 var Fingerprint = [32]byte{
-	0xa2, 0x0a, 0xb4, 0xc2, 0x9d, 0xc4, 0xbe, 0x4f,
-	0x0f, 0xc5, 0x41, 0x18, 0xe1, 0xe2, 0x39, 0x57,
-	0xf9, 0x85, 0x53, 0x13, 0x17, 0x15, 0x26, 0xf9,
-	0xee, 0x42, 0xf4, 0x4a, 0x52, 0x31, 0xf1, 0x91,
+	0x36, 0xa8, 0xb2, 0x3a, 0xa9, 0x37, 0x75, 0x0c,
+	0x2d, 0x83, 0x78, 0x8d, 0x65, 0xbf, 0x2b, 0x33,
+	0x1d, 0x1e, 0xb4, 0xd5, 0x84, 0x19, 0x7b, 0x9a,
+	0x89, 0x4a, 0xf9, 0xce, 0x17, 0x7d, 0x9b, 0xcd,
 }

@@ -278,6 +278,46 @@ type CloseHandle struct {
 	Handle uint64
 }
 
+// Edit: Gives the language server of the session one message. Answered by Edited, or by Result on failure.
+// The server keeps one document of at most 1 MiB, and reads no files.
+type Edit struct {
+	// One message of the language server protocol as JSON, without headers. It may hold credentials.
+	// At most 4194304 bytes.
+	Message string
+	// The domain that the document describes; empty when none is selected.
+	// At most 1024 bytes.
+	Domain string
+}
+
+// String hides the content, which holds a secret.
+func (x Edit) String() string { return "Edit{<masked>}" }
+
+// GoString hides the content, which holds a secret.
+func (x Edit) GoString() string { return "Edit{<masked>}" }
+
+// LogValue hides the content, which holds a secret.
+func (x Edit) LogValue() slog.Value { return slog.StringValue("Edit{<masked>}") }
+
+// Plan: Asks what `nervix-cli apply` would do with a text, and changes nothing. It needs the right of SHOW
+// CREATE DOMAIN. Answered by Result, whose document is a Plan; its failures have spans in the text.
+type Plan struct {
+	// The text of one domain, at most 1 MiB. It may hold credentials.
+	// At most 4194304 bytes.
+	Text string
+	// The domain; empty when the text names it.
+	// At most 1024 bytes.
+	Domain string
+}
+
+// String hides the content, which holds a secret.
+func (x Plan) String() string { return "Plan{<masked>}" }
+
+// GoString hides the content, which holds a secret.
+func (x Plan) GoString() string { return "Plan{<masked>}" }
+
+// LogValue hides the content, which holds a secret.
+func (x Plan) LogValue() slog.Value { return slog.StringValue("Plan{<masked>}") }
+
 // Request: A frame of the client.
 type Request struct {
 	// Chosen by the client, unique among its unanswered requests; events answer with it. 0 is
@@ -332,7 +372,7 @@ type SessionLimits struct {
 	FrameBytes uint64
 	// Commands that may wait or run at once.
 	Commands uint32
-	// Complete, SelectDomain, ListDomains, OpenProducer and OpenConsumer requests that may wait or run at once.
+	// Complete, SelectDomain, ListDomains, Edit, Plan, OpenProducer and OpenConsumer requests that may wait or run at once.
 	Inspections uint32
 	// Subscriptions that may be open at once.
 	Subscriptions uint32
@@ -728,6 +768,22 @@ type HandleEnded struct {
 	Failure *Failure
 }
 
+// Edited: Answers Edit.
+type Edited struct {
+	// The response to a request, and then the diagnostics that are due, each as JSON. There may be none.
+	// At most 16 elements.
+	Messages []string
+}
+
+// String hides the content, which holds a secret.
+func (x Edited) String() string { return "Edited{<masked>}" }
+
+// GoString hides the content, which holds a secret.
+func (x Edited) GoString() string { return "Edited{<masked>}" }
+
+// LogValue hides the content, which holds a secret.
+func (x Edited) LogValue() slog.Value { return slog.StringValue("Edited{<masked>}") }
+
 // Event: A frame of the server.
 type Event struct {
 	// Id of the request that caused or is answered by this event; 0 when there is none. Welcome
@@ -790,6 +846,10 @@ const (
 	ActionTagSettle ActionTag = 16
 	// ActionTagCloseHandle is the tag of *CloseHandle.
 	ActionTagCloseHandle ActionTag = 17
+	// ActionTagEdit is the tag of *Edit.
+	ActionTagEdit ActionTag = 18
+	// ActionTagPlan is the tag of *Plan.
+	ActionTagPlan ActionTag = 19
 )
 
 // ActionVisitor has one method for every variant that Action had in release 1.
@@ -840,6 +900,10 @@ type FullActionVisitor interface {
 	Settle(*Settle)
 	// CloseHandle receives a *CloseHandle.
 	CloseHandle(*CloseHandle)
+	// Edit receives a *Edit.
+	Edit(*Edit)
+	// Plan receives a *Plan.
+	Plan(*Plan)
 }
 
 // VisitAction calls the visitor's method for the variant. The value must not be nil.
@@ -903,6 +967,18 @@ func (x *CloseHandle) visitAction(visitor ActionVisitor) {
 	}
 }
 
+func (x *Edit) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.Edit(x)
+	}
+}
+
+func (x *Plan) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.Plan(x)
+	}
+}
+
 // Report: What a server reports.
 // It is implemented by pointers to its variants only.
 type Report interface {
@@ -950,6 +1026,8 @@ const (
 	ReportTagSettled ReportTag = 16
 	// ReportTagHandleEnded is the tag of *HandleEnded.
 	ReportTagHandleEnded ReportTag = 17
+	// ReportTagEdited is the tag of *Edited.
+	ReportTagEdited ReportTag = 18
 )
 
 // ReportVisitor has one method for every variant that Report had in release 1.
@@ -1000,6 +1078,8 @@ type FullReportVisitor interface {
 	Settled(*Settled)
 	// HandleEnded receives a *HandleEnded.
 	HandleEnded(*HandleEnded)
+	// Edited receives a *Edited.
+	Edited(*Edited)
 }
 
 // VisitReport calls the visitor's method for the variant. The value must not be nil.
@@ -1064,6 +1144,12 @@ func (x *Settled) visitReport(visitor ReportVisitor) {
 func (x *HandleEnded) visitReport(visitor ReportVisitor) {
 	if full, is := visitor.(FullReportVisitor); is {
 		full.HandleEnded(x)
+	}
+}
+
+func (x *Edited) visitReport(visitor ReportVisitor) {
+	if full, is := visitor.(FullReportVisitor); is {
+		full.Edited(x)
 	}
 }
 

@@ -284,6 +284,28 @@ func verifyCloseHandle(v *verifier, at, depth int) error {
 	return v.scalar(t, 0, "handle", 8)
 }
 
+func verifyEdit(v *verifier, at, depth int) error {
+	t, err := v.table("Edit", at, depth, 2)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "message", 4194304, true); err != nil {
+		return err
+	}
+	return v.text(t, 1, "domain", 1024, false)
+}
+
+func verifyPlan(v *verifier, at, depth int) error {
+	t, err := v.table("Plan", at, depth, 2)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "text", 4194304, true); err != nil {
+		return err
+	}
+	return v.text(t, 1, "domain", 1024, false)
+}
+
 func verifyRequest(v *verifier, at, depth int) error {
 	t, err := v.table("Request", at, depth, 3)
 	if err != nil {
@@ -292,7 +314,7 @@ func verifyRequest(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 0, "id", 8); err != nil {
 		return err
 	}
-	actionTag, actionAt, err := v.union(t, 1, "action", 17, true)
+	actionTag, actionAt, err := v.union(t, 1, "action", 19, true)
 	if err != nil {
 		return err
 	}
@@ -364,6 +386,14 @@ func verifyRequest(v *verifier, at, depth int) error {
 		}
 	case ActionTagCloseHandle:
 		if err := verifyCloseHandle(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagEdit:
+		if err := verifyEdit(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagPlan:
+		if err := verifyPlan(v, actionAt, t.depth-1); err != nil {
 			return err
 		}
 	}
@@ -896,6 +926,14 @@ func verifyHandleEnded(v *verifier, at, depth int) error {
 	return v.child(t, 2, "failure", false, verifyFailure)
 }
 
+func verifyEdited(v *verifier, at, depth int) error {
+	t, err := v.table("Edited", at, depth, 1)
+	if err != nil {
+		return err
+	}
+	return v.texts(t, 0, "messages", 16, false)
+}
+
 func verifyEvent(v *verifier, at, depth int) error {
 	t, err := v.table("Event", at, depth, 3)
 	if err != nil {
@@ -904,7 +942,7 @@ func verifyEvent(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 0, "request", 8); err != nil {
 		return err
 	}
-	reportTag, reportAt, err := v.union(t, 1, "report", 17, true)
+	reportTag, reportAt, err := v.union(t, 1, "report", 18, true)
 	if err != nil {
 		return err
 	}
@@ -976,6 +1014,10 @@ func verifyEvent(v *verifier, at, depth int) error {
 		}
 	case ReportTagHandleEnded:
 		if err := verifyHandleEnded(v, reportAt, t.depth-1); err != nil {
+			return err
+		}
+	case ReportTagEdited:
+		if err := verifyEdited(v, reportAt, t.depth-1); err != nil {
 			return err
 		}
 	}

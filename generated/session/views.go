@@ -269,6 +269,24 @@ type CloseHandleView struct{ at view }
 // Handle: Handle number from Opened.
 func (v CloseHandleView) Handle() uint64 { return v.at.GetUint64Slot(4, 0) }
 
+// EditView reads a Edit of a verified frame.
+type EditView struct{ at view }
+
+// Message: One message of the language server protocol as JSON, without headers. It may hold credentials.
+func (v EditView) Message() string { return v.at.text(0) }
+
+// Domain: The domain that the document describes; empty when none is selected.
+func (v EditView) Domain() string { return v.at.text(1) }
+
+// PlanView reads a Plan of a verified frame.
+type PlanView struct{ at view }
+
+// Text: The text of one domain, at most 1 MiB. It may hold credentials.
+func (v PlanView) Text() string { return v.at.text(0) }
+
+// Domain: The domain; empty when the text names it.
+func (v PlanView) Domain() string { return v.at.text(1) }
+
 // RequestView reads a Request of a verified frame.
 type RequestView struct{ at view }
 
@@ -382,6 +400,18 @@ func (v RequestView) ActionCloseHandle() CloseHandleView {
 	return CloseHandleView{child}
 }
 
+// ActionEdit reads the variant *Edit.
+func (v RequestView) ActionEdit() EditView {
+	child, _ := v.at.child(2)
+	return EditView{child}
+}
+
+// ActionPlan reads the variant *Plan.
+func (v RequestView) ActionPlan() PlanView {
+	child, _ := v.at.child(2)
+	return PlanView{child}
+}
+
 // FailureFieldView reads a FailureField of a verified frame.
 type FailureFieldView struct{ at view }
 
@@ -438,7 +468,7 @@ func (v SessionLimitsView) FrameBytes() uint64 { return v.at.GetUint64Slot(4, 0)
 // Commands: Commands that may wait or run at once.
 func (v SessionLimitsView) Commands() uint32 { return v.at.GetUint32Slot(6, 0) }
 
-// Inspections: Complete, SelectDomain, ListDomains, OpenProducer and OpenConsumer requests that may wait or run at once.
+// Inspections: Complete, SelectDomain, ListDomains, Edit, Plan, OpenProducer and OpenConsumer requests that may wait or run at once.
 func (v SessionLimitsView) Inspections() uint32 { return v.at.GetUint32Slot(8, 0) }
 
 // Subscriptions: Subscriptions that may be open at once.
@@ -951,6 +981,16 @@ func (v HandleEndedView) Failure() (FailureView, bool) {
 	return FailureView{child}, ok
 }
 
+// EditedView reads a Edited of a verified frame.
+type EditedView struct{ at view }
+
+// Messages: The response to a request, and then the diagnostics that are due, each as JSON. There may be none.
+// The index must be below MessagesLen.
+func (v EditedView) Messages(i int) string { return v.at.textAt(0, i) }
+
+// MessagesLen is the number of elements of Messages.
+func (v EditedView) MessagesLen() int { return v.at.count(0) }
+
 // EventView reads a Event of a verified frame.
 type EventView struct{ at view }
 
@@ -1062,6 +1102,12 @@ func (v EventView) ReportSettled() SettledView {
 func (v EventView) ReportHandleEnded() HandleEndedView {
 	child, _ := v.at.child(2)
 	return HandleEndedView{child}
+}
+
+// ReportEdited reads the variant *Edited.
+func (v EventView) ReportEdited() EditedView {
+	child, _ := v.at.child(2)
+	return EditedView{child}
 }
 
 // FrameView reads a Frame of a verified frame.

@@ -1235,6 +1235,33 @@ func (v *DescribeRebalance) Clone() *DescribeRebalance {
 	return &c
 }
 
+// Clone copies the record deeply; nil gives nil.
+func (v *ShowGraph) Clone() *ShowGraph {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ShowTraffic) Clone() *ShowTraffic {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ShowErrors) Clone() *ShowErrors {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
 // CloneWrittenMode copies a value of the union deeply; nil gives nil.
 func CloneWrittenMode(value WrittenMode) WrittenMode {
 	switch v := value.(type) {
@@ -1488,6 +1515,12 @@ func CloneStatement(value Statement) Statement {
 	case *Rebalance:
 		return v.Clone()
 	case *DescribeRebalance:
+		return v.Clone()
+	case *ShowGraph:
+		return v.Clone()
+	case *ShowTraffic:
+		return v.Clone()
+	case *ShowErrors:
 		return v.Clone()
 	}
 	return nil

@@ -1551,9 +1551,19 @@ func (v *ShowState) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *ShowClusterStatus) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 0)
+	if v.Format != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ShowClusterStatus) Encode() ([]byte, error) {
-	return canonical.Encode("ShowClusterStatus", statementwire.NewRootShowClusterStatus, v.ToWire)
+	return canonical.Encode("ShowClusterStatus", canonical.Root[statementwire.ShowClusterStatus](v.WireSize()), v.ToWire)
 }
 
 // DecodeShowClusterStatus reads canonical bytes and refuses any others with a *canonical.Error.
@@ -2413,6 +2423,63 @@ func DecodeDescribeRebalance(data []byte) (*DescribeRebalance, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *DescribeRebalance) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ShowGraph) Encode() ([]byte, error) {
+	return canonical.Encode("ShowGraph", statementwire.NewRootShowGraph, v.ToWire)
+}
+
+// DecodeShowGraph reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeShowGraph(data []byte) (*ShowGraph, error) {
+	v := new(ShowGraph)
+	if err := canonical.Decode("ShowGraph", data, statementwire.ReadRootShowGraph, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ShowGraph) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ShowTraffic) Encode() ([]byte, error) {
+	return canonical.Encode("ShowTraffic", statementwire.NewRootShowTraffic, v.ToWire)
+}
+
+// DecodeShowTraffic reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeShowTraffic(data []byte) (*ShowTraffic, error) {
+	v := new(ShowTraffic)
+	if err := canonical.Decode("ShowTraffic", data, statementwire.ReadRootShowTraffic, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ShowTraffic) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ShowErrors) Encode() ([]byte, error) {
+	return canonical.Encode("ShowErrors", statementwire.NewRootShowErrors, v.ToWire)
+}
+
+// DecodeShowErrors reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeShowErrors(data []byte) (*ShowErrors, error) {
+	v := new(ShowErrors)
+	if err := canonical.Decode("ShowErrors", data, statementwire.ReadRootShowErrors, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ShowErrors) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

@@ -1126,6 +1126,33 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*statement.DescribeRebalance).Equal,
 		})
 	})
+	t.Run("ShowGraph", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowGraph]{
+			Clone:  (*statement.ShowGraph).Clone,
+			Decode: statement.DecodeShowGraph,
+			Draw:   statementtest.ShowGraph(),
+			Encode: (*statement.ShowGraph).Encode,
+			Equal:  (*statement.ShowGraph).Equal,
+		})
+	})
+	t.Run("ShowTraffic", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowTraffic]{
+			Clone:  (*statement.ShowTraffic).Clone,
+			Decode: statement.DecodeShowTraffic,
+			Draw:   statementtest.ShowTraffic(),
+			Encode: (*statement.ShowTraffic).Encode,
+			Equal:  (*statement.ShowTraffic).Equal,
+		})
+	})
+	t.Run("ShowErrors", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowErrors]{
+			Clone:  (*statement.ShowErrors).Clone,
+			Decode: statement.DecodeShowErrors,
+			Draw:   statementtest.ShowErrors(),
+			Encode: (*statement.ShowErrors).Encode,
+			Equal:  (*statement.ShowErrors).Equal,
+		})
+	})
 	t.Run("WrittenMode", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[statement.WrittenMode]{
 			Clone:  statement.CloneWrittenMode,

@@ -704,7 +704,7 @@ func (a *ShowClusterStatus) Equal(b *ShowClusterStatus) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return true
+	return a.Format == b.Format
 }
 
 // Equal compares all fields deeply.
@@ -1112,6 +1112,30 @@ func (a *DescribeRebalance) Equal(b *DescribeRebalance) bool {
 	return a.Domain == b.Domain
 }
 
+// Equal compares all fields deeply.
+func (a *ShowGraph) Equal(b *ShowGraph) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Format == b.Format
+}
+
+// Equal compares all fields deeply.
+func (a *ShowTraffic) Equal(b *ShowTraffic) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Format == b.Format
+}
+
+// Equal compares all fields deeply.
+func (a *ShowErrors) Equal(b *ShowErrors) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Format == b.Format
+}
+
 // EqualWrittenMode compares two values of the union deeply; nil equals nil alone.
 func EqualWrittenMode(a, b WrittenMode) bool {
 	switch x := a.(type) {
@@ -1480,6 +1504,15 @@ func EqualStatement(a, b Statement) bool {
 		return same && x.Equal(y)
 	case *DescribeRebalance:
 		y, same := b.(*DescribeRebalance)
+		return same && x.Equal(y)
+	case *ShowGraph:
+		y, same := b.(*ShowGraph)
+		return same && x.Equal(y)
+	case *ShowTraffic:
+		y, same := b.(*ShowTraffic)
+		return same && x.Equal(y)
+	case *ShowErrors:
+		y, same := b.(*ShowErrors)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

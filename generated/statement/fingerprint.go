@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "459cbfdc552220eb3d9d9e70d9571ccd69701b30809d47fde13d7bbfc9b48e17"
+const Fingerprint = "7ea3a78b15caf3ed0101ab3c3c8e546e3286705f3ff643c18b22dc3d7f68dc57"

@@ -1070,7 +1070,10 @@ func (s *ShowState) Subject() (kind, name string) {
 }
 
 // ShowClusterStatus: Shows the cluster with the schedules that the user may read.
-type ShowClusterStatus struct{}
+type ShowClusterStatus struct {
+	// Format: Form of the answer.
+	Format Format
+}
 
 // Class tells how this statement is admitted and routed.
 func (s *ShowClusterStatus) Class() Class {
@@ -2862,5 +2865,131 @@ func (s *DescribeRebalance) BesideTransaction() bool {
 
 // Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
 func (s *DescribeRebalance) Subject() (kind, name string) {
+	return "", ""
+}
+
+// ShowGraph: Shows the committed parts of the selected domain and what connects them.
+type ShowGraph struct {
+	// Format: Form of the answer.
+	Format Format
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *ShowGraph) Class() Class {
+	return ClassRead
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *ShowGraph) NeedsDomain() bool {
+	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowGraph) NeedsRight() Right {
+	return RightRead
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *ShowGraph) Form() string {
+	return "SHOW GRAPH"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *ShowGraph) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowGraph) BesideTransaction() bool {
+	return true
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowGraph) Subject() (kind, name string) {
+	return "", ""
+}
+
+// ShowTraffic: Shows what its parts have done and what holds them up.
+type ShowTraffic struct {
+	// Format: Form of the answer.
+	Format Format
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *ShowTraffic) Class() Class {
+	return ClassRead
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *ShowTraffic) NeedsDomain() bool {
+	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowTraffic) NeedsRight() Right {
+	return RightRead
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *ShowTraffic) Form() string {
+	return "SHOW TRAFFIC"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *ShowTraffic) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowTraffic) BesideTransaction() bool {
+	return true
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowTraffic) Subject() (kind, name string) {
+	return "", ""
+}
+
+// ShowErrors: Lists its latest failures.
+type ShowErrors struct {
+	// Format: Form of the answer.
+	Format Format
+}
+
+// Class tells how this statement is admitted and routed.
+func (s *ShowErrors) Class() Class {
+	return ClassRead
+}
+
+// NeedsDomain tells whether the session must have selected a domain.
+func (s *ShowErrors) NeedsDomain() bool {
+	return true
+}
+
+// NeedsRight returns the right that it needs: on the selected domain if it needs one, else on the
+// cluster.
+func (s *ShowErrors) NeedsRight() Right {
+	return RightRead
+}
+
+// Form names this statement by its keywords, without anything that it holds.
+func (s *ShowErrors) Form() string {
+	return "SHOW ERRORS"
+}
+
+// Leaves tells what later statements may depend on.
+func (s *ShowErrors) Leaves() Legacy {
+	return LeavesNothing
+}
+
+// BesideTransaction tells whether it is answered while a transaction is open.
+func (s *ShowErrors) BesideTransaction() bool {
+	return true
+}
+
+// Subject returns what it is about, or empty strings. The kind is spelled as in the spec.
+func (s *ShowErrors) Subject() (kind, name string) {
 	return "", ""
 }

@@ -371,6 +371,9 @@ func (*DropDomain) isStatement()          {}
 func (*DropResource) isStatement()        {}
 func (*Rebalance) isStatement()           {}
 func (*DescribeRebalance) isStatement()   {}
+func (*ShowGraph) isStatement()           {}
+func (*ShowTraffic) isStatement()         {}
+func (*ShowErrors) isStatement()          {}
 
 // StatementVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -430,6 +433,9 @@ type StatementVisitor[R any] interface {
 	VisitDropResource(*DropResource) R
 	VisitRebalance(*Rebalance) R
 	VisitDescribeRebalance(*DescribeRebalance) R
+	VisitShowGraph(*ShowGraph) R
+	VisitShowTraffic(*ShowTraffic) R
+	VisitShowErrors(*ShowErrors) R
 }
 
 // VisitStatement calls the method of the value's variant; value must not be nil.
@@ -545,6 +551,12 @@ func VisitStatement[R any](value Statement, visitor StatementVisitor[R]) R {
 		return visitor.VisitRebalance(v)
 	case *DescribeRebalance:
 		return visitor.VisitDescribeRebalance(v)
+	case *ShowGraph:
+		return visitor.VisitShowGraph(v)
+	case *ShowTraffic:
+		return visitor.VisitShowTraffic(v)
+	case *ShowErrors:
+		return visitor.VisitShowErrors(v)
 	}
 	panic("statement: nil Statement")
 }
@@ -737,6 +749,9 @@ func (*ShowTokens) isReadStatement()         {}
 func (*ShowModels) isReadStatement()         {}
 func (*ShowCreateDomain) isReadStatement()   {}
 func (*DescribeRebalance) isReadStatement()  {}
+func (*ShowGraph) isReadStatement()          {}
+func (*ShowTraffic) isReadStatement()        {}
+func (*ShowErrors) isReadStatement()         {}
 
 // ReadStatementVisitor has one method per variant, so that a new variant fails to compile until
 // every visitor deals with it.
@@ -758,6 +773,9 @@ type ReadStatementVisitor[R any] interface {
 	VisitShowModels(*ShowModels) R
 	VisitShowCreateDomain(*ShowCreateDomain) R
 	VisitDescribeRebalance(*DescribeRebalance) R
+	VisitShowGraph(*ShowGraph) R
+	VisitShowTraffic(*ShowTraffic) R
+	VisitShowErrors(*ShowErrors) R
 }
 
 // VisitReadStatement calls the method of the value's variant; value must not be nil.
@@ -797,6 +815,12 @@ func VisitReadStatement[R any](value ReadStatement, visitor ReadStatementVisitor
 		return visitor.VisitShowCreateDomain(v)
 	case *DescribeRebalance:
 		return visitor.VisitDescribeRebalance(v)
+	case *ShowGraph:
+		return visitor.VisitShowGraph(v)
+	case *ShowTraffic:
+		return visitor.VisitShowTraffic(v)
+	case *ShowErrors:
+		return visitor.VisitShowErrors(v)
 	}
 	panic("statement: nil ReadStatement")
 }
@@ -1046,5 +1070,8 @@ func All() []Statement {
 		&DropResource{},
 		&Rebalance{},
 		&DescribeRebalance{},
+		&ShowGraph{},
+		&ShowTraffic{},
+		&ShowErrors{},
 	}
 }

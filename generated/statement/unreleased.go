@@ -226,6 +226,15 @@ func (v *ResetState) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *ShowClusterStatus) Unreleased() string {
+	if v.Format != 0 {
+		return "ShowClusterStatus.Format"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *DescribeModel) Unreleased() string {
 	for i := range v.Bindings {
 		if name := v.Bindings[i].Unreleased(); name != "" {
@@ -328,6 +337,8 @@ func UnreleasedStatement(v Statement) string {
 		return v.Unreleased()
 	case *ResetState:
 		return v.Unreleased()
+	case *ShowClusterStatus:
+		return v.Unreleased()
 	case *DescribeModel:
 		return v.Unreleased()
 	case *Lookup:
@@ -338,6 +349,12 @@ func UnreleasedStatement(v Statement) string {
 		return "REBALANCE"
 	case *DescribeRebalance:
 		return "DESCRIBE REBALANCE"
+	case *ShowGraph:
+		return "SHOW GRAPH"
+	case *ShowTraffic:
+		return "SHOW TRAFFIC"
+	case *ShowErrors:
+		return "SHOW ERRORS"
 	}
 	return ""
 }

@@ -931,10 +931,16 @@ func (v *ShowState) FromWire(w statementwire.ShowState, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
-func (*ShowClusterStatus) ToWire(w statementwire.ShowClusterStatus, e *canonical.Encoder) {}
+func (v *ShowClusterStatus) ToWire(w statementwire.ShowClusterStatus, e *canonical.Encoder) {
+	if v.Format != 0 {
+		canonical.PutEnum(e, "format", v.Format, w.SetFormat)
+	}
+}
 
 // FromWire reads the wire form of the record.
-func (*ShowClusterStatus) FromWire(w statementwire.ShowClusterStatus, d *canonical.Decoder) {}
+func (v *ShowClusterStatus) FromWire(w statementwire.ShowClusterStatus, d *canonical.Decoder) {
+	v.Format = canonical.Enum[Format](d, "format", w.Format())
+}
 
 // ToWire fills the wire form of the record.
 func (*ShowPlacements) ToWire(w statementwire.ShowPlacements, e *canonical.Encoder) {}
@@ -1435,6 +1441,36 @@ func (v *DescribeRebalance) FromWire(w statementwire.DescribeRebalance, d *canon
 	v.Domain = d.Text("domain", w.Domain)
 }
 
+// ToWire fills the wire form of the record.
+func (v *ShowGraph) ToWire(w statementwire.ShowGraph, e *canonical.Encoder) {
+	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ShowGraph) FromWire(w statementwire.ShowGraph, d *canonical.Decoder) {
+	v.Format = canonical.Enum[Format](d, "format", w.Format())
+}
+
+// ToWire fills the wire form of the record.
+func (v *ShowTraffic) ToWire(w statementwire.ShowTraffic, e *canonical.Encoder) {
+	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ShowTraffic) FromWire(w statementwire.ShowTraffic, d *canonical.Decoder) {
+	v.Format = canonical.Enum[Format](d, "format", w.Format())
+}
+
+// ToWire fills the wire form of the record.
+func (v *ShowErrors) ToWire(w statementwire.ShowErrors, e *canonical.Encoder) {
+	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ShowErrors) FromWire(w statementwire.ShowErrors, d *canonical.Decoder) {
+	v.Format = canonical.Enum[Format](d, "format", w.Format())
+}
+
 // WrittenModeToWire fills the wire form of the union.
 func WrittenModeToWire(value WrittenMode, w statementwire.WrittenMode, e *canonical.Encoder) {
 	switch v := value.(type) {
@@ -1875,7 +1911,7 @@ func StatementToWire(value Statement, w statementwire.Statement, e *canonical.En
 	case *ShowState:
 		canonical.PutVariant(e, w.NewShowState, v.ToWire)
 	case *ShowClusterStatus:
-		canonical.PutVariant(e, w.NewShowClusterStatus, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetShowClusterStatus), v.ToWire)
 	case *ShowPlacements:
 		canonical.PutVariant(e, w.NewShowPlacements, v.ToWire)
 	case *ShowUDFs:
@@ -1956,6 +1992,12 @@ func StatementToWire(value Statement, w statementwire.Statement, e *canonical.En
 		canonical.PutVariant(e, w.NewRebalance, v.ToWire)
 	case *DescribeRebalance:
 		canonical.PutVariant(e, w.NewDescribeRebalance, v.ToWire)
+	case *ShowGraph:
+		canonical.PutVariant(e, w.NewShowGraph, v.ToWire)
+	case *ShowTraffic:
+		canonical.PutVariant(e, w.NewShowTraffic, v.ToWire)
+	case *ShowErrors:
+		canonical.PutVariant(e, w.NewShowErrors, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2183,6 +2225,18 @@ func StatementFromWire(w statementwire.Statement, d *canonical.Decoder) Statemen
 	case statementwire.Statement_Which_describeRebalance:
 		v := new(DescribeRebalance)
 		canonical.Variant(d, w.DescribeRebalance, v.FromWire)
+		return v
+	case statementwire.Statement_Which_showGraph:
+		v := new(ShowGraph)
+		canonical.Variant(d, w.ShowGraph, v.FromWire)
+		return v
+	case statementwire.Statement_Which_showTraffic:
+		v := new(ShowTraffic)
+		canonical.Variant(d, w.ShowTraffic, v.FromWire)
+		return v
+	case statementwire.Statement_Which_showErrors:
+		v := new(ShowErrors)
+		canonical.Variant(d, w.ShowErrors, v.FromWire)
 		return v
 	}
 	d.Missing()

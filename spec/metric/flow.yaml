@@ -30,3 +30,4 @@ families:
   - {name: state_saves_total, type: counter, label_set: DomainOutcome, doc: "Writes of node state to the store of the node, summaries aside"}
   - {name: state_saved_bytes_total, type: counter, label_set: Domain, doc: "Bytes of node state that were written, summaries aside"}
   - {name: state_save_seconds, type: histogram, label_set: Domain, buckets: [0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1, 5, 30], doc: "Time from the capture of node state until it is durable"}
+  - {name: task_seconds_total, type: watched, label_set: Time, doc: "Time that a step has spent in each state, a wait under way included"}

@@ -31,6 +31,7 @@ labels:
   - {name: crew, doc: "Workers of the interconnect that encode and decode."}
   - {name: way, values: [inbound, outbound], doc: "Whether the other node began, or this one."}
   - {name: node, doc: "The cluster node at the other end."}
+  - {name: state, values: [idle, working, relay, sink, gate, state], doc: "What a step does: nothing, its work, or wait for a full relay, for its sink, at a gate that a change has closed, or for its state to come from another node."}
 label_sets:
   - {name: Channel, labels: [domain, relay, node], doc: "The batches of one relay on their way to another cluster node."}
   - {name: Reason, labels: [reason], doc: "Failed connections by reason."}
@@ -59,3 +60,4 @@ label_sets:
   - {name: Level, labels: [level], doc: "Changes by quiesce level."}
   - {name: Queue, labels: [queue, domain, owner], doc: "One bounded queue."}
   - {name: Holding, labels: [holding], doc: "Memory that is held for one purpose."}
+  - {name: Time, labels: [domain, target_kind, target, state], doc: "One step and one way to spend its time."}

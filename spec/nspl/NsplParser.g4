@@ -368,7 +368,10 @@ showStatement
       ( CREATE modelRef
       | showCreateDomain
       | MODELS
-      | CLUSTER STATUS
+      | GRAPH formatSelector?
+      | TRAFFIC formatSelector?
+      | ERRORS formatSelector?
+      | CLUSTER STATUS formatSelector?
       | TRANSACTIONS
       | PLACEMENTS
       | UDFS

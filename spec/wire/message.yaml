@@ -58,6 +58,22 @@ enums:
       - {name: MEETING, doc: It waits at the barrier.}
       - {name: DONE, doc: "It has ended, with or without faults."}
       - {name: STALE, doc: The nodes did not see the same state of the domain. Nothing was done.}
+  - name: Topic
+    doc: What a reading is asked for. A node of release 2 knows only the first.
+    values:
+      - {name: DESCRIPTION, doc: What DESCRIBE and SHOW CLUSTER STATUS print.}
+      - {name: TRAFFIC, doc: "Totals in place of flows, with activities and branches."}
+      - {name: ERRORS, doc: The latest errors.}
+      - {name: VITALS, doc: "Without a domain, the vitals beside the troubles."}
+  - name: Occupation
+    doc: What a task spends time on.
+    values:
+      - {name: IDLE, doc: Nothing.}
+      - {name: WORKING, doc: Its rows and its state.}
+      - {name: RELAY, doc: Waiting for room in a relay.}
+      - {name: SINK, doc: Waiting for its sink.}
+      - {name: GATE, doc: Waiting at a closed gate.}
+      - {name: STATE, doc: Waiting for its state.}
 structs:
   - name: Hello
     doc: Binds a connection. The fingerprint travels in a header, because it must be compared before anything is decoded.
@@ -296,6 +312,7 @@ structs:
     doc: Names a domain.
     fields:
       - {name: Domain, type: string, doc: The domain.}
+      - {name: Topic, type: Topic, doc: Only for a reading.}
   - name: Moves
     doc: Tells how much a domain has moved on a node.
     fields:
@@ -391,7 +408,9 @@ structs:
     fields:
       - {name: Relay, type: string, doc: The other end.}
       - {name: Sent, type: bool, doc: The direction.}
-      - {name: Flow, type: bytes, doc: A checkpoint.Flow.}
+      - {name: Flow, type: bytes, doc: A checkpoint.Flow; empty for the topic TRAFFIC.}
+      - {name: Rows, type: u64, doc: Only for that topic.}
+      - {name: Bytes, type: u64, doc: Likewise.}
   - name: NodeReading
     doc: What one node of a graph has done on a cluster node.
     fields:
@@ -403,6 +422,7 @@ structs:
       - {name: Pressed, type: bool, doc: Memory pressure pauses it.}
       - {name: Edges, type: "[]EdgeReading", doc: Its traffic.}
       - {name: Waiting, type: u64, doc: "The rows that it has not passed on yet, those in its state aside. 0 from and for a node of release 2."}
+      - {name: Activity, type: "?Activity", doc: "For the topic TRAFFIC, of a step that runs on the node, and of a relay."}
   - name: Wait
     doc: A batch that waits for its admission on another node, or for room on this one.
     fields:
@@ -433,6 +453,10 @@ structs:
       - {name: Viewers, type: "[]Viewer", doc: The slow subscriptions.}
       - {name: Absent, type: string, doc: Why the domain is not up there; empty when it is.}
       - {name: Troubles, type: "[]Trouble", doc: "Failing connections, long pauses, and rows that wait or are stranded. Release 2 tells them only when no domain was named."}
+      - {name: Topic, type: Topic, doc: The one that is answered.}
+      - {name: Branches, type: "[]BranchReading", doc: For TRAFFIC.}
+      - {name: Errors, type: "[]ErrorReading", doc: For ERRORS.}
+      - {name: Vitals, type: "?Vitals", doc: For VITALS.}
   - name: Notice
     doc: A runtime event for sessions.
     fields:
@@ -606,6 +630,59 @@ structs:
     doc: How far the leader has come.
     fields:
       - {name: Index, type: u64, doc: The last entry that it has applied.}
+  - name: Activity
+    doc: What a step or relay is doing on a cluster node.
+    fields:
+      - {name: Times, type: "[]TimeReading", doc: Empty for a relay.}
+      - {name: Queues, type: "[]QueueReading", doc: The inputs of a step.}
+      - {name: Holds, type: "[]string", doc: "What holds an ingestor, as the label hold names it."}
+      - {name: Lacks, type: "[]string", doc: The relays whose state rows wait for.}
+      - {name: Connection, type: "?ConnectionReading", doc: Absent until a source or sink has tried.}
+      - {name: Unattended, type: bool, doc: A client emitter has rows and no consumer.}
+      - {name: Stalled, type: string, doc: Why its state takes no rows; empty when it does.}
+      - {name: Subscribed, type: u64, doc: "Of a relay: the batches in the fullest queue of a BLOCKING subscription."}
+  - name: TimeReading
+    doc: The time of a task in one occupation.
+    fields:
+      - {name: Occupation, type: Occupation, doc: What it did.}
+      - {name: Relay, type: string, doc: The full relay; empty for other occupations.}
+      - {name: Total, type: i64, doc: Nanoseconds since its start.}
+      - {name: Recent, type: i64, doc: Those of the last one to two seconds.}
+  - name: QueueReading
+    doc: One input of a step.
+    fields:
+      - {name: Relay, type: string, doc: The relay.}
+      - {name: Batches, type: u64, doc: Those that wait.}
+  - name: ConnectionReading
+    doc: The link of a step to its external system.
+    fields:
+      - {name: Fault, type: "?Fault", doc: Absent while it works.}
+      - {name: NextTry, type: "?i64", doc: Nanoseconds until then; absent when that is not known.}
+  - name: BranchReading
+    doc: A declared branch on a cluster node.
+    fields:
+      - {name: Name, type: string, doc: Its name.}
+      - {name: Live, type: u64, doc: Its concrete branches.}
+  - name: ErrorReading
+    doc: Equal events of one step.
+    fields:
+      - {name: Kind, type: u8, doc: The revision.NodeKind of the step.}
+      - {name: Name, type: string, doc: The step; empty for an event of the domain.}
+      - {name: Event, type: string, doc: A report.Kind.}
+      - {name: Severity, type: u8, doc: As in package report.}
+      - {name: Fault, type: Fault, doc: "Code, text and hint."}
+      - {name: Relay, type: string, doc: The target of the failing route.}
+      - {name: Count, type: u64, doc: The events.}
+      - {name: Rows, type: u64, doc: Their rows.}
+      - {name: First, type: i64, doc: Unix nanoseconds.}
+      - {name: Last, type: i64, doc: Likewise.}
+  - name: Vitals
+    doc: How a cluster node is.
+    fields:
+      - {name: Version, type: string, doc: That of its program.}
+      - {name: Applied, type: u64, doc: The last entry of the log that it has applied.}
+      - {name: Memory, type: u64, doc: The bytes that it uses.}
+      - {name: MemoryLimit, type: u64, doc: Those that it may use.}
 unions:
   - name: ClientWord
     doc: What the two ends of a link say about a handle.

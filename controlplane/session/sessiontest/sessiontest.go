@@ -116,6 +116,14 @@ func (c *conversation) Complete(ctx context.Context, text string, cursor int, do
 	return c.handler.OnComplete(ctx, text, cursor, domain)
 }
 
+func (c *conversation) Edit(context.Context, string, string) (wire.Edited, error) {
+	return wire.Edited{}, nil
+}
+
+func (c *conversation) Plan(context.Context, string, string) (wire.Result, error) {
+	return wire.Result{}, nil
+}
+
 func (c *conversation) SelectDomain(ctx context.Context, domain string) (wire.Result, error) {
 	if c.handler.OnSelectDomain == nil {
 		return wire.Result{}, nil

@@ -705,6 +705,7 @@ func Subject() *rapid.Generator[*message.Subject] {
 func DrawSubject(t *rapid.T, _ int) *message.Subject {
 	return &message.Subject{
 		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Topic:  message.Topic(rapid.Uint8Range(0, 3).Draw(t, "Topic")),
 	}
 }
 
@@ -955,6 +956,8 @@ func DrawEdgeReading(t *rapid.T, _ int) *message.EdgeReading {
 		Relay: canonicaltest.Text().Draw(t, "Relay"),
 		Sent:  rapid.Bool().Draw(t, "Sent"),
 		Flow:  rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "Flow"),
+		Rows:  rapid.Uint64().Draw(t, "Rows"),
+		Bytes: rapid.Uint64().Draw(t, "Bytes"),
 	}
 }
 
@@ -978,6 +981,9 @@ func DrawNodeReading(t *rapid.T, depth int) *message.NodeReading {
 			return *DrawEdgeReading(t, depth-1)
 		}),
 		Waiting: rapid.Uint64().Draw(t, "Waiting"),
+		Activity: canonicaltest.Maybe(t, "Activity", depth > 0, func() *message.Activity {
+			return DrawActivity(t, depth-1)
+		}),
 	}
 }
 
@@ -1055,6 +1061,16 @@ func DrawReadings(t *rapid.T, depth int) *message.Readings {
 		Absent: canonicaltest.Text().Draw(t, "Absent"),
 		Troubles: canonicaltest.List(t, "Troubles", 0, max(0, min(3, depth)), func() message.Trouble {
 			return *DrawTrouble(t, depth-1)
+		}),
+		Topic: message.Topic(rapid.Uint8Range(0, 3).Draw(t, "Topic")),
+		Branches: canonicaltest.List(t, "Branches", 0, max(0, min(3, depth)), func() message.BranchReading {
+			return *DrawBranchReading(t, depth-1)
+		}),
+		Errors: canonicaltest.List(t, "Errors", 0, max(0, min(3, depth)), func() message.ErrorReading {
+			return *DrawErrorReading(t, depth-1)
+		}),
+		Vitals: canonicaltest.Maybe(t, "Vitals", depth > 0, func() *message.Vitals {
+			return DrawVitals(t, depth-1)
 		}),
 	}
 }
@@ -1519,6 +1535,143 @@ func Applied() *rapid.Generator[*message.Applied] {
 func DrawApplied(t *rapid.T, _ int) *message.Applied {
 	return &message.Applied{
 		Index: rapid.Uint64().Draw(t, "Index"),
+	}
+}
+
+// Activity draws values of any shape.
+func Activity() *rapid.Generator[*message.Activity] {
+	return rapid.Custom(func(t *rapid.T) *message.Activity {
+		return DrawActivity(t, canonicaltest.Depth)
+	})
+}
+
+// DrawActivity draws a value that nests freely for depth levels.
+func DrawActivity(t *rapid.T, depth int) *message.Activity {
+	return &message.Activity{
+		Times: canonicaltest.List(t, "Times", 0, max(0, min(3, depth)), func() message.TimeReading {
+			return *DrawTimeReading(t, depth-1)
+		}),
+		Queues: canonicaltest.List(t, "Queues", 0, max(0, min(3, depth)), func() message.QueueReading {
+			return *DrawQueueReading(t, depth-1)
+		}),
+		Holds: canonicaltest.List(t, "Holds", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Holds")
+		}),
+		Lacks: canonicaltest.List(t, "Lacks", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Lacks")
+		}),
+		Connection: canonicaltest.Maybe(t, "Connection", depth > 0, func() *message.ConnectionReading {
+			return DrawConnectionReading(t, depth-1)
+		}),
+		Unattended: rapid.Bool().Draw(t, "Unattended"),
+		Stalled:    canonicaltest.Text().Draw(t, "Stalled"),
+		Subscribed: rapid.Uint64().Draw(t, "Subscribed"),
+	}
+}
+
+// TimeReading draws values of any shape.
+func TimeReading() *rapid.Generator[*message.TimeReading] {
+	return rapid.Custom(func(t *rapid.T) *message.TimeReading {
+		return DrawTimeReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawTimeReading draws a value that nests freely for depth levels.
+func DrawTimeReading(t *rapid.T, _ int) *message.TimeReading {
+	return &message.TimeReading{
+		Occupation: message.Occupation(rapid.Uint8Range(0, 5).Draw(t, "Occupation")),
+		Relay:      canonicaltest.Text().Draw(t, "Relay"),
+		Total:      rapid.Int64().Draw(t, "Total"),
+		Recent:     rapid.Int64().Draw(t, "Recent"),
+	}
+}
+
+// QueueReading draws values of any shape.
+func QueueReading() *rapid.Generator[*message.QueueReading] {
+	return rapid.Custom(func(t *rapid.T) *message.QueueReading {
+		return DrawQueueReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawQueueReading draws a value that nests freely for depth levels.
+func DrawQueueReading(t *rapid.T, _ int) *message.QueueReading {
+	return &message.QueueReading{
+		Relay:   canonicaltest.Text().Draw(t, "Relay"),
+		Batches: rapid.Uint64().Draw(t, "Batches"),
+	}
+}
+
+// ConnectionReading draws values of any shape.
+func ConnectionReading() *rapid.Generator[*message.ConnectionReading] {
+	return rapid.Custom(func(t *rapid.T) *message.ConnectionReading {
+		return DrawConnectionReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawConnectionReading draws a value that nests freely for depth levels.
+func DrawConnectionReading(t *rapid.T, depth int) *message.ConnectionReading {
+	return &message.ConnectionReading{
+		Fault: canonicaltest.Maybe(t, "Fault", depth > 0, func() *message.Fault {
+			return DrawFault(t, depth-1)
+		}),
+		NextTry: canonicaltest.Pointer(t, "NextTry", true, func() int64 {
+			return rapid.Int64().Draw(t, "NextTry")
+		}),
+	}
+}
+
+// BranchReading draws values of any shape.
+func BranchReading() *rapid.Generator[*message.BranchReading] {
+	return rapid.Custom(func(t *rapid.T) *message.BranchReading {
+		return DrawBranchReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawBranchReading draws a value that nests freely for depth levels.
+func DrawBranchReading(t *rapid.T, _ int) *message.BranchReading {
+	return &message.BranchReading{
+		Name: canonicaltest.Text().Draw(t, "Name"),
+		Live: rapid.Uint64().Draw(t, "Live"),
+	}
+}
+
+// ErrorReading draws values of any shape.
+func ErrorReading() *rapid.Generator[*message.ErrorReading] {
+	return rapid.Custom(func(t *rapid.T) *message.ErrorReading {
+		return DrawErrorReading(t, canonicaltest.Depth)
+	})
+}
+
+// DrawErrorReading draws a value that nests freely for depth levels.
+func DrawErrorReading(t *rapid.T, depth int) *message.ErrorReading {
+	return &message.ErrorReading{
+		Kind:     rapid.Uint8().Draw(t, "Kind"),
+		Name:     canonicaltest.Text().Draw(t, "Name"),
+		Event:    canonicaltest.Text().Draw(t, "Event"),
+		Severity: rapid.Uint8().Draw(t, "Severity"),
+		Fault:    *DrawFault(t, depth-1),
+		Relay:    canonicaltest.Text().Draw(t, "Relay"),
+		Count:    rapid.Uint64().Draw(t, "Count"),
+		Rows:     rapid.Uint64().Draw(t, "Rows"),
+		First:    rapid.Int64().Draw(t, "First"),
+		Last:     rapid.Int64().Draw(t, "Last"),
+	}
+}
+
+// Vitals draws values of any shape.
+func Vitals() *rapid.Generator[*message.Vitals] {
+	return rapid.Custom(func(t *rapid.T) *message.Vitals {
+		return DrawVitals(t, canonicaltest.Depth)
+	})
+}
+
+// DrawVitals draws a value that nests freely for depth levels.
+func DrawVitals(t *rapid.T, _ int) *message.Vitals {
+	return &message.Vitals{
+		Version:     canonicaltest.Text().Draw(t, "Version"),
+		Applied:     rapid.Uint64().Draw(t, "Applied"),
+		Memory:      rapid.Uint64().Draw(t, "Memory"),
+		MemoryLimit: rapid.Uint64().Draw(t, "MemoryLimit"),
 	}
 }
 

@@ -101,6 +101,34 @@ enum Stage {
   # The nodes did not see the same state of the domain. Nothing was done.
 }
 
+enum Topic {
+  # What a reading is asked for. A node of release 2 knows only the first.
+  description @0;
+  # What DESCRIBE and SHOW CLUSTER STATUS print.
+  traffic @1;
+  # Totals in place of flows, with activities and branches.
+  errors @2;
+  # The latest errors.
+  vitals @3;
+  # Without a domain, the vitals beside the troubles.
+}
+
+enum Occupation {
+  # What a task spends time on.
+  idle @0;
+  # Nothing.
+  working @1;
+  # Its rows and its state.
+  relay @2;
+  # Waiting for room in a relay.
+  sink @3;
+  # Waiting for its sink.
+  gate @4;
+  # Waiting at a closed gate.
+  state @5;
+  # Waiting for its state.
+}
+
 struct Hello {
   # Binds a connection. The fingerprint travels in a header, because it must be compared before
   # anything is decoded.
@@ -490,6 +518,8 @@ struct Subject {
   # Names a domain.
   domain @0 :Text;
   # The domain.
+  topic @1 :Topic;
+  # Only for a reading.
 }
 
 struct Moves {
@@ -655,7 +685,11 @@ struct EdgeReading {
   sent @1 :Bool;
   # The direction.
   flow @2 :Data;
-  # A checkpoint.Flow.
+  # A checkpoint.Flow; empty for the topic TRAFFIC.
+  rows @3 :UInt64;
+  # Only for that topic.
+  bytes @4 :UInt64;
+  # Likewise.
 }
 
 struct NodeReading {
@@ -677,6 +711,8 @@ struct NodeReading {
   waiting @7 :UInt64;
   # The rows that it has not passed on yet, those in its state aside. 0 from and for a node of
   # release 2.
+  activity @8 :Activity;
+  # For the topic TRAFFIC, of a step that runs on the node, and of a relay.
 }
 
 struct Wait {
@@ -730,6 +766,14 @@ struct Readings {
   troubles @4 :List(Trouble);
   # Failing connections, long pauses, and rows that wait or are stranded. Release 2 tells them only
   # when no domain was named.
+  topic @5 :Topic;
+  # The one that is answered.
+  branches @6 :List(BranchReading);
+  # For TRAFFIC.
+  errors @7 :List(ErrorReading);
+  # For ERRORS.
+  vitals @8 :Vitals;
+  # For VITALS.
 }
 
 struct Notice {
@@ -1022,6 +1066,100 @@ struct Applied {
   # How far the leader has come.
   index @0 :UInt64;
   # The last entry that it has applied.
+}
+
+struct Activity {
+  # What a step or relay is doing on a cluster node.
+  times @0 :List(TimeReading);
+  # Empty for a relay.
+  queues @1 :List(QueueReading);
+  # The inputs of a step.
+  holds @2 :List(Text);
+  # What holds an ingestor, as the label hold names it.
+  lacks @3 :List(Text);
+  # The relays whose state rows wait for.
+  connection @4 :ConnectionReading;
+  # Absent until a source or sink has tried.
+  unattended @5 :Bool;
+  # A client emitter has rows and no consumer.
+  stalled @6 :Text;
+  # Why its state takes no rows; empty when it does.
+  subscribed @7 :UInt64;
+  # Of a relay: the batches in the fullest queue of a BLOCKING subscription.
+}
+
+struct TimeReading {
+  # The time of a task in one occupation.
+  occupation @0 :Occupation;
+  # What it did.
+  relay @1 :Text;
+  # The full relay; empty for other occupations.
+  total @2 :Int64;
+  # Nanoseconds since its start.
+  recent @3 :Int64;
+  # Those of the last one to two seconds.
+}
+
+struct QueueReading {
+  # One input of a step.
+  relay @0 :Text;
+  # The relay.
+  batches @1 :UInt64;
+  # Those that wait.
+}
+
+struct ConnectionReading {
+  # The link of a step to its external system.
+  fault @0 :Fault;
+  # Absent while it works.
+  nextTryPresent @1 :Bool;
+  # Whether nextTry has a value.
+  nextTry @2 :Int64;
+  # Nanoseconds until then; absent when that is not known.
+}
+
+struct BranchReading {
+  # A declared branch on a cluster node.
+  name @0 :Text;
+  # Its name.
+  live @1 :UInt64;
+  # Its concrete branches.
+}
+
+struct ErrorReading {
+  # Equal events of one step.
+  kind @0 :UInt8;
+  # The revision.NodeKind of the step.
+  name @1 :Text;
+  # The step; empty for an event of the domain.
+  event @2 :Text;
+  # A report.Kind.
+  severity @3 :UInt8;
+  # As in package report.
+  fault @4 :Fault;
+  # Code, text and hint.
+  relay @5 :Text;
+  # The target of the failing route.
+  count @6 :UInt64;
+  # The events.
+  rows @7 :UInt64;
+  # Their rows.
+  first @8 :Int64;
+  # Unix nanoseconds.
+  last @9 :Int64;
+  # Likewise.
+}
+
+struct Vitals {
+  # How a cluster node is.
+  version @0 :Text;
+  # That of its program.
+  applied @1 :UInt64;
+  # The last entry of the log that it has applied.
+  memory @2 :UInt64;
+  # The bytes that it uses.
+  memoryLimit @3 :UInt64;
+  # Those that it may use.
 }
 
 struct ClientWord {

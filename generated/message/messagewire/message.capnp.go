@@ -406,6 +406,124 @@ func NewStage_List(s *capnp.Segment, sz int32) (Stage_List, error) {
 	return capnp.NewEnumList[Stage](s, sz)
 }
 
+type Topic uint16
+
+// Topic_TypeID is the unique identifier for the type Topic.
+const Topic_TypeID = 0xcd501c2847be705c
+
+// Values of Topic.
+const (
+	Topic_description Topic = 0
+	Topic_traffic     Topic = 1
+	Topic_errors      Topic = 2
+	Topic_vitals      Topic = 3
+)
+
+// String returns the enum's constant name.
+func (c Topic) String() string {
+	switch c {
+	case Topic_description:
+		return "description"
+	case Topic_traffic:
+		return "traffic"
+	case Topic_errors:
+		return "errors"
+	case Topic_vitals:
+		return "vitals"
+
+	default:
+		return ""
+	}
+}
+
+// TopicFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func TopicFromString(c string) Topic {
+	switch c {
+	case "description":
+		return Topic_description
+	case "traffic":
+		return Topic_traffic
+	case "errors":
+		return Topic_errors
+	case "vitals":
+		return Topic_vitals
+
+	default:
+		return 0
+	}
+}
+
+type Topic_List = capnp.EnumList[Topic]
+
+func NewTopic_List(s *capnp.Segment, sz int32) (Topic_List, error) {
+	return capnp.NewEnumList[Topic](s, sz)
+}
+
+type Occupation uint16
+
+// Occupation_TypeID is the unique identifier for the type Occupation.
+const Occupation_TypeID = 0x9fd7c7b05fa9591c
+
+// Values of Occupation.
+const (
+	Occupation_idle    Occupation = 0
+	Occupation_working Occupation = 1
+	Occupation_relay   Occupation = 2
+	Occupation_sink    Occupation = 3
+	Occupation_gate    Occupation = 4
+	Occupation_state   Occupation = 5
+)
+
+// String returns the enum's constant name.
+func (c Occupation) String() string {
+	switch c {
+	case Occupation_idle:
+		return "idle"
+	case Occupation_working:
+		return "working"
+	case Occupation_relay:
+		return "relay"
+	case Occupation_sink:
+		return "sink"
+	case Occupation_gate:
+		return "gate"
+	case Occupation_state:
+		return "state"
+
+	default:
+		return ""
+	}
+}
+
+// OccupationFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func OccupationFromString(c string) Occupation {
+	switch c {
+	case "idle":
+		return Occupation_idle
+	case "working":
+		return Occupation_working
+	case "relay":
+		return Occupation_relay
+	case "sink":
+		return Occupation_sink
+	case "gate":
+		return Occupation_gate
+	case "state":
+		return Occupation_state
+
+	default:
+		return 0
+	}
+}
+
+type Occupation_List = capnp.EnumList[Occupation]
+
+func NewOccupation_List(s *capnp.Segment, sz int32) (Occupation_List, error) {
+	return capnp.NewEnumList[Occupation](s, sz)
+}
+
 type Hello capnp.Struct
 
 // Hello_TypeID is the unique identifier for the type Hello.
@@ -4142,12 +4260,12 @@ type Subject capnp.Struct
 const Subject_TypeID = 0xf682353fca61cd37
 
 func NewSubject(s *capnp.Segment) (Subject, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
 	return Subject(st), err
 }
 
 func NewRootSubject(s *capnp.Segment) (Subject, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
 	return Subject(st), err
 }
 
@@ -4196,12 +4314,20 @@ func (s Subject) SetDomain(v string) error {
 	return capnp.Struct(s).SetText(0, v)
 }
 
+func (s Subject) Topic() Topic {
+	return Topic(capnp.Struct(s).Uint16(0))
+}
+
+func (s Subject) SetTopic(v Topic) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
 // Subject_List is a list of Subject.
 type Subject_List = capnp.StructList[Subject]
 
 // NewSubject creates a new list of Subject.
 func NewSubject_List(s *capnp.Segment, sz int32) (Subject_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
 	return capnp.StructList[Subject](l), err
 }
 
@@ -5466,12 +5592,12 @@ type EdgeReading capnp.Struct
 const EdgeReading_TypeID = 0xe2f73e8ae9ffe5b3
 
 func NewEdgeReading(s *capnp.Segment) (EdgeReading, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2})
 	return EdgeReading(st), err
 }
 
 func NewRootEdgeReading(s *capnp.Segment) (EdgeReading, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2})
 	return EdgeReading(st), err
 }
 
@@ -5541,12 +5667,28 @@ func (s EdgeReading) SetFlow(v []byte) error {
 	return capnp.Struct(s).SetData(1, v)
 }
 
+func (s EdgeReading) Rows() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s EdgeReading) SetRows(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s EdgeReading) Bytes() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s EdgeReading) SetBytes(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
+
 // EdgeReading_List is a list of EdgeReading.
 type EdgeReading_List = capnp.StructList[EdgeReading]
 
 // NewEdgeReading creates a new list of EdgeReading.
 func NewEdgeReading_List(s *capnp.Segment, sz int32) (EdgeReading_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2}, sz)
 	return capnp.StructList[EdgeReading](l), err
 }
 
@@ -5556,12 +5698,12 @@ type NodeReading capnp.Struct
 const NodeReading_TypeID = 0xbf6f453623c33575
 
 func NewNodeReading(s *capnp.Segment) (NodeReading, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 40, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 40, PointerCount: 3})
 	return NodeReading(st), err
 }
 
 func NewRootNodeReading(s *capnp.Segment) (NodeReading, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 40, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 40, PointerCount: 3})
 	return NodeReading(st), err
 }
 
@@ -5681,12 +5823,36 @@ func (s NodeReading) SetWaiting(v uint64) {
 	capnp.Struct(s).SetUint64(32, v)
 }
 
+func (s NodeReading) Activity() (Activity, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Activity(p.Struct()), err
+}
+
+func (s NodeReading) HasActivity() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s NodeReading) SetActivity(v Activity) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewActivity sets the activity field to a newly
+// allocated Activity struct, preferring placement in s's segment.
+func (s NodeReading) NewActivity() (Activity, error) {
+	ss, err := NewActivity(capnp.Struct(s).Segment())
+	if err != nil {
+		return Activity{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // NodeReading_List is a list of NodeReading.
 type NodeReading_List = capnp.StructList[NodeReading]
 
 // NewNodeReading creates a new list of NodeReading.
 func NewNodeReading_List(s *capnp.Segment, sz int32) (NodeReading_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 40, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 40, PointerCount: 3}, sz)
 	return capnp.StructList[NodeReading](l), err
 }
 
@@ -6069,12 +6235,12 @@ type Readings capnp.Struct
 const Readings_TypeID = 0xfe658ae0915dfab9
 
 func NewReadings(s *capnp.Segment) (Readings, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 8})
 	return Readings(st), err
 }
 
 func NewRootReadings(s *capnp.Segment) (Readings, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 8})
 	return Readings(st), err
 }
 
@@ -6215,13 +6381,90 @@ func (s Readings) NewTroubles(n int32) (Trouble_List, error) {
 	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
 	return l, err
 }
+func (s Readings) Topic() Topic {
+	return Topic(capnp.Struct(s).Uint16(0))
+}
+
+func (s Readings) SetTopic(v Topic) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+func (s Readings) Branches() (BranchReading_List, error) {
+	p, err := capnp.Struct(s).Ptr(5)
+	return BranchReading_List(p.List()), err
+}
+
+func (s Readings) HasBranches() bool {
+	return capnp.Struct(s).HasPtr(5)
+}
+
+func (s Readings) SetBranches(v BranchReading_List) error {
+	return capnp.Struct(s).SetPtr(5, v.ToPtr())
+}
+
+// NewBranches sets the branches field to a newly
+// allocated BranchReading_List, preferring placement in s's segment.
+func (s Readings) NewBranches(n int32) (BranchReading_List, error) {
+	l, err := NewBranchReading_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return BranchReading_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(5, l.ToPtr())
+	return l, err
+}
+func (s Readings) Errors() (ErrorReading_List, error) {
+	p, err := capnp.Struct(s).Ptr(6)
+	return ErrorReading_List(p.List()), err
+}
+
+func (s Readings) HasErrors() bool {
+	return capnp.Struct(s).HasPtr(6)
+}
+
+func (s Readings) SetErrors(v ErrorReading_List) error {
+	return capnp.Struct(s).SetPtr(6, v.ToPtr())
+}
+
+// NewErrors sets the errors field to a newly
+// allocated ErrorReading_List, preferring placement in s's segment.
+func (s Readings) NewErrors(n int32) (ErrorReading_List, error) {
+	l, err := NewErrorReading_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return ErrorReading_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(6, l.ToPtr())
+	return l, err
+}
+func (s Readings) Vitals() (Vitals, error) {
+	p, err := capnp.Struct(s).Ptr(7)
+	return Vitals(p.Struct()), err
+}
+
+func (s Readings) HasVitals() bool {
+	return capnp.Struct(s).HasPtr(7)
+}
+
+func (s Readings) SetVitals(v Vitals) error {
+	return capnp.Struct(s).SetPtr(7, capnp.Struct(v).ToPtr())
+}
+
+// NewVitals sets the vitals field to a newly
+// allocated Vitals struct, preferring placement in s's segment.
+func (s Readings) NewVitals() (Vitals, error) {
+	ss, err := NewVitals(capnp.Struct(s).Segment())
+	if err != nil {
+		return Vitals{}, err
+	}
+	err = capnp.Struct(s).SetPtr(7, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
 
 // Readings_List is a list of Readings.
 type Readings_List = capnp.StructList[Readings]
 
 // NewReadings creates a new list of Readings.
 func NewReadings_List(s *capnp.Segment, sz int32) (Readings_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 5}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 8}, sz)
 	return capnp.StructList[Readings](l), err
 }
 
@@ -8768,6 +9011,815 @@ type Applied_List = capnp.StructList[Applied]
 func NewApplied_List(s *capnp.Segment, sz int32) (Applied_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
 	return capnp.StructList[Applied](l), err
+}
+
+type Activity capnp.Struct
+
+// Activity_TypeID is the unique identifier for the type Activity.
+const Activity_TypeID = 0x851e49e2f66fb46d
+
+func NewActivity(s *capnp.Segment) (Activity, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 6})
+	return Activity(st), err
+}
+
+func NewRootActivity(s *capnp.Segment) (Activity, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 6})
+	return Activity(st), err
+}
+
+func ReadRootActivity(msg *capnp.Message) (Activity, error) {
+	root, err := msg.Root()
+	return Activity(root.Struct()), err
+}
+
+func (s Activity) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Activity) DecodeFromPtr(p capnp.Ptr) Activity {
+	return Activity(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Activity) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Activity) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Activity) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Activity) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Activity) Times() (TimeReading_List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return TimeReading_List(p.List()), err
+}
+
+func (s Activity) HasTimes() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Activity) SetTimes(v TimeReading_List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewTimes sets the times field to a newly
+// allocated TimeReading_List, preferring placement in s's segment.
+func (s Activity) NewTimes(n int32) (TimeReading_List, error) {
+	l, err := NewTimeReading_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return TimeReading_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+func (s Activity) Queues() (QueueReading_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return QueueReading_List(p.List()), err
+}
+
+func (s Activity) HasQueues() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Activity) SetQueues(v QueueReading_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewQueues sets the queues field to a newly
+// allocated QueueReading_List, preferring placement in s's segment.
+func (s Activity) NewQueues(n int32) (QueueReading_List, error) {
+	l, err := NewQueueReading_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return QueueReading_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s Activity) Holds() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Activity) HasHolds() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Activity) SetHolds(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewHolds sets the holds field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Activity) NewHolds(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+func (s Activity) Lacks() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Activity) HasLacks() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Activity) SetLacks(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewLacks sets the lacks field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Activity) NewLacks(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
+func (s Activity) Connection() (ConnectionReading, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return ConnectionReading(p.Struct()), err
+}
+
+func (s Activity) HasConnection() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s Activity) SetConnection(v ConnectionReading) error {
+	return capnp.Struct(s).SetPtr(4, capnp.Struct(v).ToPtr())
+}
+
+// NewConnection sets the connection field to a newly
+// allocated ConnectionReading struct, preferring placement in s's segment.
+func (s Activity) NewConnection() (ConnectionReading, error) {
+	ss, err := NewConnectionReading(capnp.Struct(s).Segment())
+	if err != nil {
+		return ConnectionReading{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Activity) Unattended() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s Activity) SetUnattended(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s Activity) Stalled() (string, error) {
+	p, err := capnp.Struct(s).Ptr(5)
+	return p.Text(), err
+}
+
+func (s Activity) HasStalled() bool {
+	return capnp.Struct(s).HasPtr(5)
+}
+
+func (s Activity) StalledBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(5)
+	return p.TextBytes(), err
+}
+
+func (s Activity) SetStalled(v string) error {
+	return capnp.Struct(s).SetText(5, v)
+}
+
+func (s Activity) Subscribed() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Activity) SetSubscribed(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// Activity_List is a list of Activity.
+type Activity_List = capnp.StructList[Activity]
+
+// NewActivity creates a new list of Activity.
+func NewActivity_List(s *capnp.Segment, sz int32) (Activity_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 6}, sz)
+	return capnp.StructList[Activity](l), err
+}
+
+type TimeReading capnp.Struct
+
+// TimeReading_TypeID is the unique identifier for the type TimeReading.
+const TimeReading_TypeID = 0x8bb2063a222c4fe9
+
+func NewTimeReading(s *capnp.Segment) (TimeReading, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1})
+	return TimeReading(st), err
+}
+
+func NewRootTimeReading(s *capnp.Segment) (TimeReading, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1})
+	return TimeReading(st), err
+}
+
+func ReadRootTimeReading(msg *capnp.Message) (TimeReading, error) {
+	root, err := msg.Root()
+	return TimeReading(root.Struct()), err
+}
+
+func (s TimeReading) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (TimeReading) DecodeFromPtr(p capnp.Ptr) TimeReading {
+	return TimeReading(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s TimeReading) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s TimeReading) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s TimeReading) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s TimeReading) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s TimeReading) Occupation() Occupation {
+	return Occupation(capnp.Struct(s).Uint16(0))
+}
+
+func (s TimeReading) SetOccupation(v Occupation) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+func (s TimeReading) Relay() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s TimeReading) HasRelay() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s TimeReading) RelayBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s TimeReading) SetRelay(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s TimeReading) Total() int64 {
+	return int64(capnp.Struct(s).Uint64(8))
+}
+
+func (s TimeReading) SetTotal(v int64) {
+	capnp.Struct(s).SetUint64(8, uint64(v))
+}
+
+func (s TimeReading) Recent() int64 {
+	return int64(capnp.Struct(s).Uint64(16))
+}
+
+func (s TimeReading) SetRecent(v int64) {
+	capnp.Struct(s).SetUint64(16, uint64(v))
+}
+
+// TimeReading_List is a list of TimeReading.
+type TimeReading_List = capnp.StructList[TimeReading]
+
+// NewTimeReading creates a new list of TimeReading.
+func NewTimeReading_List(s *capnp.Segment, sz int32) (TimeReading_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1}, sz)
+	return capnp.StructList[TimeReading](l), err
+}
+
+type QueueReading capnp.Struct
+
+// QueueReading_TypeID is the unique identifier for the type QueueReading.
+const QueueReading_TypeID = 0xa57464d044cca464
+
+func NewQueueReading(s *capnp.Segment) (QueueReading, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return QueueReading(st), err
+}
+
+func NewRootQueueReading(s *capnp.Segment) (QueueReading, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return QueueReading(st), err
+}
+
+func ReadRootQueueReading(msg *capnp.Message) (QueueReading, error) {
+	root, err := msg.Root()
+	return QueueReading(root.Struct()), err
+}
+
+func (s QueueReading) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (QueueReading) DecodeFromPtr(p capnp.Ptr) QueueReading {
+	return QueueReading(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s QueueReading) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s QueueReading) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s QueueReading) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s QueueReading) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s QueueReading) Relay() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s QueueReading) HasRelay() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s QueueReading) RelayBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s QueueReading) SetRelay(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s QueueReading) Batches() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s QueueReading) SetBatches(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// QueueReading_List is a list of QueueReading.
+type QueueReading_List = capnp.StructList[QueueReading]
+
+// NewQueueReading creates a new list of QueueReading.
+func NewQueueReading_List(s *capnp.Segment, sz int32) (QueueReading_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[QueueReading](l), err
+}
+
+type ConnectionReading capnp.Struct
+
+// ConnectionReading_TypeID is the unique identifier for the type ConnectionReading.
+const ConnectionReading_TypeID = 0x9cab28df951f9828
+
+func NewConnectionReading(s *capnp.Segment) (ConnectionReading, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return ConnectionReading(st), err
+}
+
+func NewRootConnectionReading(s *capnp.Segment) (ConnectionReading, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return ConnectionReading(st), err
+}
+
+func ReadRootConnectionReading(msg *capnp.Message) (ConnectionReading, error) {
+	root, err := msg.Root()
+	return ConnectionReading(root.Struct()), err
+}
+
+func (s ConnectionReading) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ConnectionReading) DecodeFromPtr(p capnp.Ptr) ConnectionReading {
+	return ConnectionReading(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ConnectionReading) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ConnectionReading) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ConnectionReading) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ConnectionReading) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ConnectionReading) Fault() (Fault, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Fault(p.Struct()), err
+}
+
+func (s ConnectionReading) HasFault() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ConnectionReading) SetFault(v Fault) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewFault sets the fault field to a newly
+// allocated Fault struct, preferring placement in s's segment.
+func (s ConnectionReading) NewFault() (Fault, error) {
+	ss, err := NewFault(capnp.Struct(s).Segment())
+	if err != nil {
+		return Fault{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ConnectionReading) NextTryPresent() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s ConnectionReading) SetNextTryPresent(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s ConnectionReading) NextTry() int64 {
+	return int64(capnp.Struct(s).Uint64(8))
+}
+
+func (s ConnectionReading) SetNextTry(v int64) {
+	capnp.Struct(s).SetUint64(8, uint64(v))
+}
+
+// ConnectionReading_List is a list of ConnectionReading.
+type ConnectionReading_List = capnp.StructList[ConnectionReading]
+
+// NewConnectionReading creates a new list of ConnectionReading.
+func NewConnectionReading_List(s *capnp.Segment, sz int32) (ConnectionReading_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[ConnectionReading](l), err
+}
+
+type BranchReading capnp.Struct
+
+// BranchReading_TypeID is the unique identifier for the type BranchReading.
+const BranchReading_TypeID = 0xae4629005d845bd1
+
+func NewBranchReading(s *capnp.Segment) (BranchReading, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return BranchReading(st), err
+}
+
+func NewRootBranchReading(s *capnp.Segment) (BranchReading, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return BranchReading(st), err
+}
+
+func ReadRootBranchReading(msg *capnp.Message) (BranchReading, error) {
+	root, err := msg.Root()
+	return BranchReading(root.Struct()), err
+}
+
+func (s BranchReading) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (BranchReading) DecodeFromPtr(p capnp.Ptr) BranchReading {
+	return BranchReading(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s BranchReading) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s BranchReading) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s BranchReading) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s BranchReading) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s BranchReading) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s BranchReading) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s BranchReading) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s BranchReading) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s BranchReading) Live() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s BranchReading) SetLive(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// BranchReading_List is a list of BranchReading.
+type BranchReading_List = capnp.StructList[BranchReading]
+
+// NewBranchReading creates a new list of BranchReading.
+func NewBranchReading_List(s *capnp.Segment, sz int32) (BranchReading_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[BranchReading](l), err
+}
+
+type ErrorReading capnp.Struct
+
+// ErrorReading_TypeID is the unique identifier for the type ErrorReading.
+const ErrorReading_TypeID = 0xccc306457a094978
+
+func NewErrorReading(s *capnp.Segment) (ErrorReading, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 40, PointerCount: 4})
+	return ErrorReading(st), err
+}
+
+func NewRootErrorReading(s *capnp.Segment) (ErrorReading, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 40, PointerCount: 4})
+	return ErrorReading(st), err
+}
+
+func ReadRootErrorReading(msg *capnp.Message) (ErrorReading, error) {
+	root, err := msg.Root()
+	return ErrorReading(root.Struct()), err
+}
+
+func (s ErrorReading) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ErrorReading) DecodeFromPtr(p capnp.Ptr) ErrorReading {
+	return ErrorReading(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ErrorReading) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ErrorReading) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ErrorReading) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ErrorReading) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ErrorReading) Kind() uint8 {
+	return capnp.Struct(s).Uint8(0)
+}
+
+func (s ErrorReading) SetKind(v uint8) {
+	capnp.Struct(s).SetUint8(0, v)
+}
+
+func (s ErrorReading) Name() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s ErrorReading) HasName() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ErrorReading) NameBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s ErrorReading) SetName(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s ErrorReading) Event() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s ErrorReading) HasEvent() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s ErrorReading) EventBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s ErrorReading) SetEvent(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s ErrorReading) Severity() uint8 {
+	return capnp.Struct(s).Uint8(1)
+}
+
+func (s ErrorReading) SetSeverity(v uint8) {
+	capnp.Struct(s).SetUint8(1, v)
+}
+
+func (s ErrorReading) Fault() (Fault, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Fault(p.Struct()), err
+}
+
+func (s ErrorReading) HasFault() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s ErrorReading) SetFault(v Fault) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewFault sets the fault field to a newly
+// allocated Fault struct, preferring placement in s's segment.
+func (s ErrorReading) NewFault() (Fault, error) {
+	ss, err := NewFault(capnp.Struct(s).Segment())
+	if err != nil {
+		return Fault{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ErrorReading) Relay() (string, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.Text(), err
+}
+
+func (s ErrorReading) HasRelay() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s ErrorReading) RelayBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.TextBytes(), err
+}
+
+func (s ErrorReading) SetRelay(v string) error {
+	return capnp.Struct(s).SetText(3, v)
+}
+
+func (s ErrorReading) Count() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s ErrorReading) SetCount(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s ErrorReading) Rows() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s ErrorReading) SetRows(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
+
+func (s ErrorReading) First() int64 {
+	return int64(capnp.Struct(s).Uint64(24))
+}
+
+func (s ErrorReading) SetFirst(v int64) {
+	capnp.Struct(s).SetUint64(24, uint64(v))
+}
+
+func (s ErrorReading) Last() int64 {
+	return int64(capnp.Struct(s).Uint64(32))
+}
+
+func (s ErrorReading) SetLast(v int64) {
+	capnp.Struct(s).SetUint64(32, uint64(v))
+}
+
+// ErrorReading_List is a list of ErrorReading.
+type ErrorReading_List = capnp.StructList[ErrorReading]
+
+// NewErrorReading creates a new list of ErrorReading.
+func NewErrorReading_List(s *capnp.Segment, sz int32) (ErrorReading_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 40, PointerCount: 4}, sz)
+	return capnp.StructList[ErrorReading](l), err
+}
+
+type Vitals capnp.Struct
+
+// Vitals_TypeID is the unique identifier for the type Vitals.
+const Vitals_TypeID = 0x811ed5dc4df3d1a1
+
+func NewVitals(s *capnp.Segment) (Vitals, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1})
+	return Vitals(st), err
+}
+
+func NewRootVitals(s *capnp.Segment) (Vitals, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1})
+	return Vitals(st), err
+}
+
+func ReadRootVitals(msg *capnp.Message) (Vitals, error) {
+	root, err := msg.Root()
+	return Vitals(root.Struct()), err
+}
+
+func (s Vitals) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Vitals) DecodeFromPtr(p capnp.Ptr) Vitals {
+	return Vitals(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Vitals) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Vitals) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Vitals) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Vitals) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Vitals) Version() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Vitals) HasVersion() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Vitals) VersionBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Vitals) SetVersion(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Vitals) Applied() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Vitals) SetApplied(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Vitals) Memory() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Vitals) SetMemory(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s Vitals) MemoryLimit() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s Vitals) SetMemoryLimit(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
+
+// Vitals_List is a list of Vitals.
+type Vitals_List = capnp.StructList[Vitals]
+
+// NewVitals creates a new list of Vitals.
+func NewVitals_List(s *capnp.Segment, sz int32) (Vitals_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 1}, sz)
+	return capnp.StructList[Vitals](l), err
 }
 
 type ClientWord capnp.Struct

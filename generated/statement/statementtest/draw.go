@@ -1188,14 +1188,18 @@ func DrawShowState(t *rapid.T, _ int) *statement.ShowState {
 	}
 }
 
-// ShowClusterStatus gives the only value there is.
+// ShowClusterStatus draws values of any shape.
 func ShowClusterStatus() *rapid.Generator[*statement.ShowClusterStatus] {
-	return rapid.Just(&statement.ShowClusterStatus{})
+	return rapid.Custom(func(t *rapid.T) *statement.ShowClusterStatus {
+		return DrawShowClusterStatus(t, canonicaltest.Depth)
+	})
 }
 
-// DrawShowClusterStatus gives the only value there is.
-func DrawShowClusterStatus(*rapid.T, int) *statement.ShowClusterStatus {
-	return &statement.ShowClusterStatus{}
+// DrawShowClusterStatus draws a value that nests freely for depth levels.
+func DrawShowClusterStatus(t *rapid.T, _ int) *statement.ShowClusterStatus {
+	return &statement.ShowClusterStatus{
+		Format: statement.Format(rapid.Uint8Range(0, 1).Draw(t, "Format")),
+	}
 }
 
 // ShowPlacements gives the only value there is.
@@ -1829,6 +1833,48 @@ func DrawDescribeRebalance(t *rapid.T, _ int) *statement.DescribeRebalance {
 	}
 }
 
+// ShowGraph draws values of any shape.
+func ShowGraph() *rapid.Generator[*statement.ShowGraph] {
+	return rapid.Custom(func(t *rapid.T) *statement.ShowGraph {
+		return DrawShowGraph(t, canonicaltest.Depth)
+	})
+}
+
+// DrawShowGraph draws a value that nests freely for depth levels.
+func DrawShowGraph(t *rapid.T, _ int) *statement.ShowGraph {
+	return &statement.ShowGraph{
+		Format: statement.Format(rapid.Uint8Range(0, 1).Draw(t, "Format")),
+	}
+}
+
+// ShowTraffic draws values of any shape.
+func ShowTraffic() *rapid.Generator[*statement.ShowTraffic] {
+	return rapid.Custom(func(t *rapid.T) *statement.ShowTraffic {
+		return DrawShowTraffic(t, canonicaltest.Depth)
+	})
+}
+
+// DrawShowTraffic draws a value that nests freely for depth levels.
+func DrawShowTraffic(t *rapid.T, _ int) *statement.ShowTraffic {
+	return &statement.ShowTraffic{
+		Format: statement.Format(rapid.Uint8Range(0, 1).Draw(t, "Format")),
+	}
+}
+
+// ShowErrors draws values of any shape.
+func ShowErrors() *rapid.Generator[*statement.ShowErrors] {
+	return rapid.Custom(func(t *rapid.T) *statement.ShowErrors {
+		return DrawShowErrors(t, canonicaltest.Depth)
+	})
+}
+
+// DrawShowErrors draws a value that nests freely for depth levels.
+func DrawShowErrors(t *rapid.T, _ int) *statement.ShowErrors {
+	return &statement.ShowErrors{
+		Format: statement.Format(rapid.Uint8Range(0, 1).Draw(t, "Format")),
+	}
+}
+
 // WrittenMode draws values of any shape.
 func WrittenMode() *rapid.Generator[statement.WrittenMode] {
 	return rapid.Custom(func(t *rapid.T) statement.WrittenMode {
@@ -2009,9 +2055,9 @@ func Statement() *rapid.Generator[statement.Statement] {
 
 // DrawStatement draws a value that nests freely for depth levels.
 func DrawStatement(t *rapid.T, depth int) statement.Statement {
-	variants := 55
+	variants := 58
 	if depth <= 0 {
-		variants = 43
+		variants = 46
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Statement") {
 	case 0:
@@ -2101,26 +2147,32 @@ func DrawStatement(t *rapid.T, depth int) statement.Statement {
 	case 42:
 		return DrawDescribeRebalance(t, depth-1)
 	case 43:
-		return DrawCreateModel(t, depth-1)
+		return DrawShowGraph(t, depth-1)
 	case 44:
-		return DrawAlterModel(t, depth-1)
+		return DrawShowTraffic(t, depth-1)
 	case 45:
-		return DrawDropModel(t, depth-1)
+		return DrawShowErrors(t, depth-1)
 	case 46:
-		return DrawResetState(t, depth-1)
+		return DrawCreateModel(t, depth-1)
 	case 47:
-		return DrawShowCreate(t, depth-1)
+		return DrawAlterModel(t, depth-1)
 	case 48:
-		return DrawDescribeModel(t, depth-1)
+		return DrawDropModel(t, depth-1)
 	case 49:
-		return DrawDescribeRelocation(t, depth-1)
+		return DrawResetState(t, depth-1)
 	case 50:
-		return DrawLookup(t, depth-1)
+		return DrawShowCreate(t, depth-1)
 	case 51:
-		return DrawRelocate(t, depth-1)
+		return DrawDescribeModel(t, depth-1)
 	case 52:
-		return DrawGrantRight(t, depth-1)
+		return DrawDescribeRelocation(t, depth-1)
 	case 53:
+		return DrawLookup(t, depth-1)
+	case 54:
+		return DrawRelocate(t, depth-1)
+	case 55:
+		return DrawGrantRight(t, depth-1)
+	case 56:
 		return DrawRevokeRight(t, depth-1)
 	default:
 		return DrawCreateToken(t, depth-1)

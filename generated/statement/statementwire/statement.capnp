@@ -689,6 +689,8 @@ struct ShowState {
 
 struct ShowClusterStatus {
   # Shows the cluster with the schedules that the user may read.
+  format @0 :Format;
+  # Form of the answer.
 }
 
 struct ShowPlacements {
@@ -1021,6 +1023,24 @@ struct DescribeRebalance {
   # The domain whose steps may move; empty for all.
 }
 
+struct ShowGraph {
+  # Shows the committed parts of the selected domain and what connects them.
+  format @0 :Format;
+  # Form of the answer.
+}
+
+struct ShowTraffic {
+  # Shows what its parts have done and what holds them up.
+  format @0 :Format;
+  # Form of the answer.
+}
+
+struct ShowErrors {
+  # Lists its latest failures.
+  format @0 :Format;
+  # Form of the answer.
+}
+
 struct WrittenMode {
   # A publishing mode as SET MODE writes it.
   union {
@@ -1165,5 +1185,8 @@ struct Statement {
     dropResource @53 :DropResource;
     rebalance @54 :Rebalance;
     describeRebalance @55 :DescribeRebalance;
+    showGraph @56 :ShowGraph;
+    showTraffic @57 :ShowTraffic;
+    showErrors @58 :ShowErrors;
   }
 }

@@ -6679,12 +6679,12 @@ type ShowClusterStatus capnp.Struct
 const ShowClusterStatus_TypeID = 0xbd7f5ecb8320998f
 
 func NewShowClusterStatus(s *capnp.Segment) (ShowClusterStatus, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
 	return ShowClusterStatus(st), err
 }
 
 func NewRootShowClusterStatus(s *capnp.Segment) (ShowClusterStatus, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
 	return ShowClusterStatus(st), err
 }
 
@@ -6715,13 +6715,20 @@ func (s ShowClusterStatus) Message() *capnp.Message {
 func (s ShowClusterStatus) Segment() *capnp.Segment {
 	return capnp.Struct(s).Segment()
 }
+func (s ShowClusterStatus) Format() Format {
+	return Format(capnp.Struct(s).Uint16(0))
+}
+
+func (s ShowClusterStatus) SetFormat(v Format) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
 
 // ShowClusterStatus_List is a list of ShowClusterStatus.
 type ShowClusterStatus_List = capnp.StructList[ShowClusterStatus]
 
 // NewShowClusterStatus creates a new list of ShowClusterStatus.
 func NewShowClusterStatus_List(s *capnp.Segment, sz int32) (ShowClusterStatus_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 0}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
 	return capnp.StructList[ShowClusterStatus](l), err
 }
 
@@ -10208,6 +10215,183 @@ func NewDescribeRebalance_List(s *capnp.Segment, sz int32) (DescribeRebalance_Li
 	return capnp.StructList[DescribeRebalance](l), err
 }
 
+type ShowGraph capnp.Struct
+
+// ShowGraph_TypeID is the unique identifier for the type ShowGraph.
+const ShowGraph_TypeID = 0xa0a6fdb29fbb6b86
+
+func NewShowGraph(s *capnp.Segment) (ShowGraph, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ShowGraph(st), err
+}
+
+func NewRootShowGraph(s *capnp.Segment) (ShowGraph, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ShowGraph(st), err
+}
+
+func ReadRootShowGraph(msg *capnp.Message) (ShowGraph, error) {
+	root, err := msg.Root()
+	return ShowGraph(root.Struct()), err
+}
+
+func (s ShowGraph) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ShowGraph) DecodeFromPtr(p capnp.Ptr) ShowGraph {
+	return ShowGraph(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ShowGraph) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ShowGraph) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ShowGraph) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ShowGraph) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ShowGraph) Format() Format {
+	return Format(capnp.Struct(s).Uint16(0))
+}
+
+func (s ShowGraph) SetFormat(v Format) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+// ShowGraph_List is a list of ShowGraph.
+type ShowGraph_List = capnp.StructList[ShowGraph]
+
+// NewShowGraph creates a new list of ShowGraph.
+func NewShowGraph_List(s *capnp.Segment, sz int32) (ShowGraph_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[ShowGraph](l), err
+}
+
+type ShowTraffic capnp.Struct
+
+// ShowTraffic_TypeID is the unique identifier for the type ShowTraffic.
+const ShowTraffic_TypeID = 0xfe3f63c07a47db2c
+
+func NewShowTraffic(s *capnp.Segment) (ShowTraffic, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ShowTraffic(st), err
+}
+
+func NewRootShowTraffic(s *capnp.Segment) (ShowTraffic, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ShowTraffic(st), err
+}
+
+func ReadRootShowTraffic(msg *capnp.Message) (ShowTraffic, error) {
+	root, err := msg.Root()
+	return ShowTraffic(root.Struct()), err
+}
+
+func (s ShowTraffic) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ShowTraffic) DecodeFromPtr(p capnp.Ptr) ShowTraffic {
+	return ShowTraffic(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ShowTraffic) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ShowTraffic) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ShowTraffic) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ShowTraffic) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ShowTraffic) Format() Format {
+	return Format(capnp.Struct(s).Uint16(0))
+}
+
+func (s ShowTraffic) SetFormat(v Format) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+// ShowTraffic_List is a list of ShowTraffic.
+type ShowTraffic_List = capnp.StructList[ShowTraffic]
+
+// NewShowTraffic creates a new list of ShowTraffic.
+func NewShowTraffic_List(s *capnp.Segment, sz int32) (ShowTraffic_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[ShowTraffic](l), err
+}
+
+type ShowErrors capnp.Struct
+
+// ShowErrors_TypeID is the unique identifier for the type ShowErrors.
+const ShowErrors_TypeID = 0xc12751f111730a9e
+
+func NewShowErrors(s *capnp.Segment) (ShowErrors, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ShowErrors(st), err
+}
+
+func NewRootShowErrors(s *capnp.Segment) (ShowErrors, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ShowErrors(st), err
+}
+
+func ReadRootShowErrors(msg *capnp.Message) (ShowErrors, error) {
+	root, err := msg.Root()
+	return ShowErrors(root.Struct()), err
+}
+
+func (s ShowErrors) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ShowErrors) DecodeFromPtr(p capnp.Ptr) ShowErrors {
+	return ShowErrors(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ShowErrors) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ShowErrors) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ShowErrors) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ShowErrors) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ShowErrors) Format() Format {
+	return Format(capnp.Struct(s).Uint16(0))
+}
+
+func (s ShowErrors) SetFormat(v Format) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+// ShowErrors_List is a list of ShowErrors.
+type ShowErrors_List = capnp.StructList[ShowErrors]
+
+// NewShowErrors creates a new list of ShowErrors.
+func NewShowErrors_List(s *capnp.Segment, sz int32) (ShowErrors_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[ShowErrors](l), err
+}
+
 type WrittenMode capnp.Struct
 type WrittenMode_Which uint16
 
@@ -12593,10 +12777,13 @@ const (
 	Statement_Which_dropResource        Statement_Which = 53
 	Statement_Which_rebalance           Statement_Which = 54
 	Statement_Which_describeRebalance   Statement_Which = 55
+	Statement_Which_showGraph           Statement_Which = 56
+	Statement_Which_showTraffic         Statement_Which = 57
+	Statement_Which_showErrors          Statement_Which = 58
 )
 
 func (w Statement_Which) String() string {
-	const s = "nonecreateModelalterModeldropModelrebindResourcecreateDomainalterDomaincreateUserstartDomainstopDomaincreateResourceuploadResourceresetStateshowCreateshowStateshowClusterStatusshowPlacementsshowUdFsshowTransactionsdescribeDomaindescribeModeldescribeResourcedescribeTransactiondescribeRelocationlookupcordonNodeuncordonNodedrainNodedropNoderelocatebegincommitrevertattachTransactioncreateSubscriptiondeleteSubscriptionuseDomainlistDomainsbackuprestoredescribeBackupalterUserdropUsergrantRightrevokeRightcreateTokendropTokenshowUsersshowGrantsshowTokensshowModelsshowCreateDomaindropDomaindropResourcerebalancedescribeRebalance"
+	const s = "nonecreateModelalterModeldropModelrebindResourcecreateDomainalterDomaincreateUserstartDomainstopDomaincreateResourceuploadResourceresetStateshowCreateshowStateshowClusterStatusshowPlacementsshowUdFsshowTransactionsdescribeDomaindescribeModeldescribeResourcedescribeTransactiondescribeRelocationlookupcordonNodeuncordonNodedrainNodedropNoderelocatebegincommitrevertattachTransactioncreateSubscriptiondeleteSubscriptionuseDomainlistDomainsbackuprestoredescribeBackupalterUserdropUsergrantRightrevokeRightcreateTokendropTokenshowUsersshowGrantsshowTokensshowModelsshowCreateDomaindropDomaindropResourcerebalancedescribeRebalanceshowGraphshowTrafficshowErrors"
 	switch w {
 	case Statement_Which_none:
 		return s[0:4]
@@ -12710,6 +12897,12 @@ func (w Statement_Which) String() string {
 		return s[599:608]
 	case Statement_Which_describeRebalance:
 		return s[608:625]
+	case Statement_Which_showGraph:
+		return s[625:634]
+	case Statement_Which_showTraffic:
+		return s[634:645]
+	case Statement_Which_showErrors:
+		return s[645:655]
 
 	}
 	return "Statement_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -14519,6 +14712,102 @@ func (s Statement) NewDescribeRebalance() (DescribeRebalance, error) {
 	ss, err := NewDescribeRebalance(capnp.Struct(s).Segment())
 	if err != nil {
 		return DescribeRebalance{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) ShowGraph() (ShowGraph, error) {
+	if capnp.Struct(s).Uint16(0) != 56 {
+		panic("Which() != showGraph")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ShowGraph(p.Struct()), err
+}
+
+func (s Statement) HasShowGraph() bool {
+	if capnp.Struct(s).Uint16(0) != 56 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetShowGraph(v ShowGraph) error {
+	capnp.Struct(s).SetUint16(0, 56)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewShowGraph sets the showGraph field to a newly
+// allocated ShowGraph struct, preferring placement in s's segment.
+func (s Statement) NewShowGraph() (ShowGraph, error) {
+	capnp.Struct(s).SetUint16(0, 56)
+	ss, err := NewShowGraph(capnp.Struct(s).Segment())
+	if err != nil {
+		return ShowGraph{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) ShowTraffic() (ShowTraffic, error) {
+	if capnp.Struct(s).Uint16(0) != 57 {
+		panic("Which() != showTraffic")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ShowTraffic(p.Struct()), err
+}
+
+func (s Statement) HasShowTraffic() bool {
+	if capnp.Struct(s).Uint16(0) != 57 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetShowTraffic(v ShowTraffic) error {
+	capnp.Struct(s).SetUint16(0, 57)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewShowTraffic sets the showTraffic field to a newly
+// allocated ShowTraffic struct, preferring placement in s's segment.
+func (s Statement) NewShowTraffic() (ShowTraffic, error) {
+	capnp.Struct(s).SetUint16(0, 57)
+	ss, err := NewShowTraffic(capnp.Struct(s).Segment())
+	if err != nil {
+		return ShowTraffic{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Statement) ShowErrors() (ShowErrors, error) {
+	if capnp.Struct(s).Uint16(0) != 58 {
+		panic("Which() != showErrors")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ShowErrors(p.Struct()), err
+}
+
+func (s Statement) HasShowErrors() bool {
+	if capnp.Struct(s).Uint16(0) != 58 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Statement) SetShowErrors(v ShowErrors) error {
+	capnp.Struct(s).SetUint16(0, 58)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewShowErrors sets the showErrors field to a newly
+// allocated ShowErrors struct, preferring placement in s's segment.
+func (s Statement) NewShowErrors() (ShowErrors, error) {
+	capnp.Struct(s).SetUint16(0, 58)
+	ss, err := NewShowErrors(capnp.Struct(s).Segment())
+	if err != nil {
+		return ShowErrors{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -9,7 +9,7 @@ import enum
 import typing
 
 IDENTIFIER = b"NVXS"
-FINGERPRINT = bytes.fromhex("a20ab4c29dc4be4f0fc54118e1e23957f9855313171526f9ee42f44a5231f191")
+FINGERPRINT = bytes.fromhex("36a8b23aa937750c2d83788d65bf2b331d1eb4d584197b9a894af9ce177d9bcd")
 
 
 class Slot(typing.NamedTuple):
@@ -470,7 +470,29 @@ class CloseHandle:
     """Handle number from Opened."""
 
 
-Action: typing.TypeAlias = Authenticate | Execute | Complete | SelectDomain | ListDomains | Credit | Cancel | Close | BeginUpload | UploadPart | EndUpload | Ping | OpenProducer | Submit | OpenConsumer | Settle | CloseHandle
+@dataclasses.dataclass(kw_only=True, slots=True)
+class Edit:
+    """Gives the language server of the session one message. Answered by Edited, or by Result on failure.
+    The server keeps one document of at most 1 MiB, and reads no files."""
+
+    message: str = dataclasses.field(repr=False)
+    """One message of the language server protocol as JSON, without headers. It may hold credentials."""
+    domain: str = dataclasses.field(default="")
+    """The domain that the document describes; empty when none is selected."""
+
+
+@dataclasses.dataclass(kw_only=True, slots=True)
+class Plan:
+    """Asks what `nervix-cli apply` would do with a text, and changes nothing. It needs the right of SHOW
+    CREATE DOMAIN. Answered by Result, whose document is a Plan; its failures have spans in the text."""
+
+    text: str = dataclasses.field(repr=False)
+    """The text of one domain, at most 1 MiB. It may hold credentials."""
+    domain: str = dataclasses.field(default="")
+    """The domain; empty when the text names it."""
+
+
+Action: typing.TypeAlias = Authenticate | Execute | Complete | SelectDomain | ListDomains | Credit | Cancel | Close | BeginUpload | UploadPart | EndUpload | Ping | OpenProducer | Submit | OpenConsumer | Settle | CloseHandle | Edit | Plan
 """What a client asks for."""
 
 
@@ -528,7 +550,7 @@ class SessionLimits:
     commands: int = dataclasses.field(default=0)
     """Commands that may wait or run at once."""
     inspections: int = dataclasses.field(default=0)
-    """Complete, SelectDomain, ListDomains, OpenProducer and OpenConsumer requests that may wait or run at once."""
+    """Complete, SelectDomain, ListDomains, Edit, Plan, OpenProducer and OpenConsumer requests that may wait or run at once."""
     subscriptions: int = dataclasses.field(default=0)
     """Subscriptions that may be open at once."""
     window: int = dataclasses.field(default=0)
@@ -914,7 +936,15 @@ class HandleEnded:
     """For RightLost and Violation."""
 
 
-Report: typing.TypeAlias = Welcome | Refused | Result | Completions | Domains | SubscriptionOpened | SubscriptionRows | SubscriptionClosed | Notice | Bye | Pong | Opened | Outcome | Admission | Output | Settled | HandleEnded
+@dataclasses.dataclass(kw_only=True, slots=True)
+class Edited:
+    """Answers Edit."""
+
+    messages: list[str] = dataclasses.field(default_factory=list, repr=False)
+    """The response to a request, and then the diagnostics that are due, each as JSON. There may be none."""
+
+
+Report: typing.TypeAlias = Welcome | Refused | Result | Completions | Domains | SubscriptionOpened | SubscriptionRows | SubscriptionClosed | Notice | Bye | Pong | Opened | Outcome | Admission | Output | Settled | HandleEnded | Edited
 """What a server reports."""
 
 
@@ -1038,6 +1068,14 @@ LAYOUTS: dict[type, list[Slot]] = {
     ],
     CloseHandle: [
         Slot("handle", "Q", False, False, None),
+    ],
+    Edit: [
+        Slot("message", str, False, True, 4194304),
+        Slot("domain", str, False, False, 1024),
+    ],
+    Plan: [
+        Slot("text", str, False, True, 4194304),
+        Slot("domain", str, False, False, 1024),
     ],
     Request: [
         Slot("id", "Q", False, False, None),
@@ -1227,6 +1265,9 @@ LAYOUTS: dict[type, list[Slot]] = {
         Slot("handle", "Q", False, False, None),
         Slot("reason", HandleEnd, False, False, None),
         Slot("failure", Failure, False, False, None),
+    ],
+    Edited: [
+        Slot("messages", str, True, False, 16),
     ],
     Event: [
         Slot("request", "Q", False, False, None),

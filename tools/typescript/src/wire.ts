@@ -1,6 +1,6 @@
 // Generated from generated/session by generate.mjs. DO NOT EDIT.
 
-export const fingerprint = 'a20ab4c29dc4be4f0fc54118e1e23957f9855313171526f9ee42f44a5231f191';
+export const fingerprint = '36a8b23aa937750c2d83788d65bf2b331d1eb4d584197b9a894af9ce177d9bcd';
 
 /** How a command ended for its waiter. Only Completed, Failed, PreviewRefused and Busy are terminal; the other dispositions leave the execution, or its absence, as it is. */
 export type Disposition =
@@ -303,6 +303,22 @@ export interface CloseHandle {
   handle: bigint;
 }
 
+/** Gives the language server of the session one message. Answered by Edited, or by Result on failure. The server keeps one document of at most 1 MiB, and reads no files. */
+export interface Edit {
+  /** One message of the language server protocol as JSON, without headers. It may hold credentials. */
+  message: string;
+  /** The domain that the document describes; empty when none is selected. */
+  domain: string;
+}
+
+/** Asks what `nervix-cli apply` would do with a text, and changes nothing. It needs the right of SHOW CREATE DOMAIN. Answered by Result, whose document is a Plan; its failures have spans in the text. */
+export interface Plan {
+  /** The text of one domain, at most 1 MiB. It may hold credentials. */
+  text: string;
+  /** The domain; empty when the text names it. */
+  domain: string;
+}
+
 /** What a client asks for. */
 export type Action =
   | ({ is: 'Authenticate' } & Authenticate)
@@ -321,7 +337,9 @@ export type Action =
   | ({ is: 'Submit' } & Submit)
   | ({ is: 'OpenConsumer' } & OpenConsumer)
   | ({ is: 'Settle' } & Settle)
-  | ({ is: 'CloseHandle' } & CloseHandle);
+  | ({ is: 'CloseHandle' } & CloseHandle)
+  | ({ is: 'Edit' } & Edit)
+  | ({ is: 'Plan' } & Plan);
 
 /** A frame of the client. */
 export interface Request {
@@ -367,7 +385,7 @@ export interface SessionLimits {
   frameBytes: bigint;
   /** Commands that may wait or run at once. */
   commands: number;
-  /** Complete, SelectDomain, ListDomains, OpenProducer and OpenConsumer requests that may wait or run at once. */
+  /** Complete, SelectDomain, ListDomains, Edit, Plan, OpenProducer and OpenConsumer requests that may wait or run at once. */
   inspections: number;
   /** Subscriptions that may be open at once. */
   subscriptions: number;
@@ -700,6 +718,12 @@ export interface HandleEnded {
   failure?: Failure;
 }
 
+/** Answers Edit. */
+export interface Edited {
+  /** The response to a request, and then the diagnostics that are due, each as JSON. There may be none. */
+  messages: string[];
+}
+
 /** What a server reports. */
 export type Report =
   | ({ is: 'Welcome' } & Welcome)
@@ -718,7 +742,8 @@ export type Report =
   | ({ is: 'Admission' } & Admission)
   | ({ is: 'Output' } & Output)
   | ({ is: 'Settled' } & Settled)
-  | ({ is: 'HandleEnded' } & HandleEnded);
+  | ({ is: 'HandleEnded' } & HandleEnded)
+  | ({ is: 'Edited' } & Edited);
 
 /** A frame of the server. */
 export interface Event {
@@ -757,8 +782,8 @@ export const enums: Record<string, string[]> = {
 };
 
 export const unions: Record<string, string[]> = {
-  Action: ['Authenticate', 'Execute', 'Complete', 'SelectDomain', 'ListDomains', 'Credit', 'Cancel', 'Close', 'BeginUpload', 'UploadPart', 'EndUpload', 'Ping', 'OpenProducer', 'Submit', 'OpenConsumer', 'Settle', 'CloseHandle'],
-  Report: ['Welcome', 'Refused', 'Result', 'Completions', 'Domains', 'SubscriptionOpened', 'SubscriptionRows', 'SubscriptionClosed', 'Notice', 'Bye', 'Pong', 'Opened', 'Outcome', 'Admission', 'Output', 'Settled', 'HandleEnded'],
+  Action: ['Authenticate', 'Execute', 'Complete', 'SelectDomain', 'ListDomains', 'Credit', 'Cancel', 'Close', 'BeginUpload', 'UploadPart', 'EndUpload', 'Ping', 'OpenProducer', 'Submit', 'OpenConsumer', 'Settle', 'CloseHandle', 'Edit', 'Plan'],
+  Report: ['Welcome', 'Refused', 'Result', 'Completions', 'Domains', 'SubscriptionOpened', 'SubscriptionRows', 'SubscriptionClosed', 'Notice', 'Bye', 'Pong', 'Opened', 'Outcome', 'Admission', 'Output', 'Settled', 'HandleEnded', 'Edited'],
   Body: ['Request', 'Event'],
 };
 
@@ -784,6 +809,8 @@ export const tables: Record<string, Record<string, string>> = {
   OpenConsumer: { domain: 'string', emitter: 'string', fields: '[HandleField]', contract: '[ubyte]', batches: 'uint', bytes: 'ulong' },
   Settle: { handle: 'ulong', attempt: 'ulong', verdict: 'Verdict', reason: 'string' },
   CloseHandle: { handle: 'ulong' },
+  Edit: { message: 'string', domain: 'string' },
+  Plan: { text: 'string', domain: 'string' },
   Request: { id: 'ulong', action: 'Action' },
   FailureField: { name: 'string', value: 'string' },
   Failure: { code: 'string', class: 'string', message: 'string', hint: 'string', path: 'string', spanStart: 'uint', spanEnd: 'uint', fields: '[FailureField]', causes: '[Failure]' },
@@ -814,6 +841,7 @@ export const tables: Record<string, Record<string, string>> = {
   Output: { handle: 'ulong', batch: 'ulong', attempt: 'ulong', tries: 'uint', relay: 'string', branch: '[ubyte]', rows: 'uint', unixNanos: 'long', arrow: '[ubyte]' },
   Settled: { settlement: 'Settlement' },
   HandleEnded: { handle: 'ulong', reason: 'HandleEnd', failure: 'Failure' },
+  Edited: { messages: '[string]' },
   Event: { request: 'ulong', report: 'Report' },
   Frame: { body: 'Body' },
 };
