@@ -21,6 +21,9 @@ func RenderExpr(expression model.Expression) string {
 // RenderSink writes a sink with its publishing mode as it stands in an emitter.
 func RenderSink(sink model.Sink) string { return model.VisitSink(sink, renderer{}) }
 
+// RenderQuiesce writes what follows ON QUIESCE.
+func RenderQuiesce(mode model.Quiesce) string { return model.VisitQuiesce(mode, renderer{}) }
+
 // RenderType writes a type; nested fixed arrays are flattened.
 func RenderType(t datatype.Type) string {
 	switch t.Kind {

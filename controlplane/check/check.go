@@ -27,6 +27,10 @@ type Options struct {
 	SyntaxOnly bool
 	// Connectors judge the clients of sources and sinks. Without them, any address and setting is taken.
 	Connectors connector.Checks
+	// Uploaded are resource versions that a server has already, whether or not the script uploads them.
+	Uploaded registry.Resources
+	// Masked tells that the CONFIG values of the script are hidden, so that they cannot be judged.
+	Masked bool
 }
 
 // Finding is one mistake of a script.
@@ -97,9 +101,20 @@ func (r *Checker) Graph() *registry.Graph {
 // Resources returns the resources of the selected domain with the number of their versions.
 func (r *Checker) Resources() registry.Resources {
 	if r.selected == nil {
-		return nil
+		return r.options.Uploaded
 	}
-	return r.selected.resources
+	return r.versions(r.selected)
+}
+
+func (r *Checker) versions(d *domain) registry.Resources {
+	if len(r.options.Uploaded) == 0 {
+		return d.resources
+	}
+	all := maps.Clone(d.resources)
+	for name, versions := range r.options.Uploaded {
+		all[name] = max(all[name], versions)
+	}
+	return all
 }
 
 // Domains lists the domains by name.

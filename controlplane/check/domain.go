@@ -170,10 +170,11 @@ func (r *Checker) judge(d *domain, run []entry) {
 
 // registry says how the models of a domain are judged.
 func (r *Checker) registry(d *domain) registry.Options {
-	return registry.Options{
-		DeriveQuiesce: r.options.DeriveQuiesce, Intakes: r.foreign(d), Resources: d.resources, Paced: d.paced,
-		ContentCheck: clientcheck.Checker{Connectors: r.options.Connectors},
+	options := registry.Options{DeriveQuiesce: r.options.DeriveQuiesce, Masked: r.options.Masked, Intakes: r.foreign(d), Resources: r.versions(d), Paced: d.paced}
+	if !r.options.Masked {
+		options.ContentCheck = clientcheck.Checker{Connectors: r.options.Connectors}
 	}
+	return options
 }
 
 // changes tells a statement that changes what others made.

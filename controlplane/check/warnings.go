@@ -52,7 +52,7 @@ func ModelWarnings(graph *registry.Graph, create *statement.CreateModel) error {
 		m = whole
 	}
 	all := unsetFields(graph, m)
-	if client, is := m.(*model.Client); is {
+	if client, is := m.(*model.Client); is && !registry.HasMask(m) {
 		for _, warning := range append(clientcheck.Warnings(m), clientcheck.Unread(graph, client)...) {
 			all = append(all, warning)
 		}

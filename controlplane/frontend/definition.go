@@ -5,8 +5,8 @@ import (
 
 	"nervix/controlplane/access"
 	"nervix/controlplane/inspect/definition"
+	"nervix/controlplane/state"
 	"nervix/generated/model"
-	wire "nervix/generated/session"
 	"nervix/generated/statement"
 )
 
@@ -27,7 +27,10 @@ func (i immediate) VisitShowCreateDomain(s *statement.ShowCreateDomain) answer {
 	if err != nil {
 		return answer{err: err}
 	}
-	name := cmp.Or(s.Name, i.domain)
-	lines, err := definition.Script(view, name, func(m model.Model) model.Model { return access.Visible(view, i.peer.User, name, m) })
-	return answer{wire.Result{Lines: lines}, err}
+	return linesOf(i.script(view, cmp.Or(s.Name, i.domain)))
+}
+
+// script returns the lines of SHOW CREATE DOMAIN as the user may see them.
+func (c *conversation) script(view *state.View, domain string) ([]string, error) {
+	return definition.Script(view, domain, func(m model.Model) model.Model { return access.Visible(view, c.peer.User, domain, m) })
 }

@@ -9,6 +9,7 @@ import (
 
 	"nervix/controlplane/command"
 	"nervix/controlplane/inspect"
+	"nervix/controlplane/lsp"
 	"nervix/controlplane/registry/bounds"
 	"nervix/controlplane/session"
 	"nervix/generated/failure"
@@ -34,6 +35,8 @@ type conversation struct {
 
 	// upload is the one that was begun and not ended; only commands touch it.
 	upload *upload
+	// editor is nil until the first Edit; only inspections touch it.
+	editor *lsp.Server
 }
 
 // closing bounds the revert of a transaction whose session closed cleanly.

@@ -25,6 +25,11 @@ func (p *parsers) enter(ctx context.Context, text string) (leave func(), err err
 	if len(text) < longText {
 		return func() {}, nil
 	}
+	return p.turn(ctx)
+}
+
+// turn is enter for a text of any size.
+func (p *parsers) turn(ctx context.Context) (leave func(), err error) {
 	p.once.Do(func() { p.turns = make(chan struct{}, longTurns) })
 	select {
 	case p.turns <- struct{}{}:

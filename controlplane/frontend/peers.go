@@ -77,12 +77,21 @@ func (s *Server) Serve() error {
 
 // survey asks the other nodes what they know of a domain, or without one for their troubles. One that does not answer is left out.
 func (s *Server) survey(ctx context.Context, domain string) []inspect.Reading {
+	return s.ask(ctx, message.Subject{Domain: domain})
+}
+
+// ask is survey for any topic. A node of release 2 is asked for what it knows, and its answer names that topic.
+func (s *Server) ask(ctx context.Context, subject message.Subject) []inspect.Reading {
 	nodes := s.Peers.answering()
 	readings := make([]inspect.Reading, len(nodes))
 	var asking sync.WaitGroup
 	for i, node := range nodes {
 		asking.Go(func() {
-			if answer, err := interconnect.Call(ctx, s.Peers.Hub, node, operation.DomainReadings, &message.Subject{Domain: domain}); err == nil {
+			answer, err := interconnect.Call(ctx, s.Peers.Hub, node, operation.DomainReadings, &subject)
+			if errors.Is(err, failure.CodeReleasePending) {
+				answer, err = interconnect.Call(ctx, s.Peers.Hub, node, operation.DomainReadings, &message.Subject{Domain: subject.Domain})
+			}
+			if err == nil {
 				readings[i] = inspect.Reading{Node: node, Readings: answer}
 			}
 		})
@@ -93,7 +102,7 @@ func (s *Server) survey(ctx context.Context, domain string) []inspect.Reading {
 
 func (s *Server) answerReadings(_ context.Context, from interconnect.Peer, subject *message.Subject) (answer *message.Readings, err error) {
 	if subject.Domain == "" {
-		return s.troubles(), nil
+		return s.troubles(subject.Topic), nil
 	}
 	answer = &message.Readings{}
 	for _, v := range s.slowViewers(subject.Domain) {
@@ -115,8 +124,11 @@ func (s *Server) answerReadings(_ context.Context, from interconnect.Peer, subje
 }
 
 // troubles returns what waits or fails on this node, of all domains.
-func (s *Server) troubles() *message.Readings {
-	all := &message.Readings{}
+func (s *Server) troubles(topic message.Topic) *message.Readings {
+	all := &message.Readings{Topic: topic}
+	if topic == message.TopicVitals {
+		all.Vitals = &message.Vitals{Version: s.Version, Applied: s.Cluster().Applied, Memory: uint64(s.Budget.Used()), MemoryLimit: uint64(s.Budget.Limit())}
+	}
 	for _, d := range s.Commands.View().Domains() {
 		if local := s.Host.Domain(d.Record.Name); local != nil {
 			all.Waits = append(all.Waits, local.Snapshot().Waits()...)

@@ -13,6 +13,7 @@ import (
 	"nervix/controlplane/resource/distribution"
 	"nervix/controlplane/transaction"
 	"nervix/generated/failure"
+	"nervix/generated/message"
 	"nervix/generated/model"
 	"nervix/generated/record"
 	wire "nervix/generated/session"
@@ -133,13 +134,21 @@ func (i immediate) VisitShowTransactions(*statement.ShowTransactions) answer {
 	return linesOf(lines, nil)
 }
 
-func (i immediate) VisitShowClusterStatus(*statement.ShowClusterStatus) answer {
+func (i immediate) VisitShowClusterStatus(s *statement.ShowClusterStatus) answer {
 	i.server.refresh(i.ctx) // It may fail: the status is needed most when there is no leader.
-	cluster := i.server.Cluster()
-	for _, reading := range append(i.server.survey(i.ctx, ""), inspect.Reading{Readings: i.server.troubles()}) {
+	topic := message.TopicDescription
+	if s.Format == statement.FormatJson {
+		topic = message.TopicVitals
+	}
+	readings := append(i.server.ask(i.ctx, message.Subject{Topic: topic}), inspect.Reading{Node: i.server.Peers.Self, Readings: i.server.troubles(topic)})
+	cluster, view := i.server.Cluster(), i.server.Commands.View()
+	for _, reading := range readings {
 		cluster.Waits, cluster.Troubles = append(cluster.Waits, reading.Waits...), append(cluster.Troubles, reading.Troubles...)
 	}
-	return linesOf(inspect.Status(cluster, i.server.Commands.View(), i.mayRead), nil)
+	if s.Format == statement.FormatJson {
+		return documented(inspect.StatusDocument(cluster, view, readings, i.mayRead), s.Format, nil)
+	}
+	return linesOf(inspect.Status(cluster, view, i.mayRead), nil)
 }
 
 func (i immediate) VisitShowCreate(s *statement.ShowCreate) answer {

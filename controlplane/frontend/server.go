@@ -13,7 +13,9 @@ import (
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/model"
+	"nervix/runtime/budget"
 	"nervix/runtime/clock"
+	"nervix/runtime/connector"
 	"nervix/runtime/execution"
 )
 
@@ -33,10 +35,16 @@ type Server struct {
 	Absent func(domain string) error
 	// Cluster gives what SHOW CLUSTER STATUS needs of consensus.
 	Cluster func() *inspect.Cluster
+	// Version is that of the program, and Checks judge the clients in a document that a session edits.
+	Version string
+	Checks  connector.Checks
+	// Budget tells how much memory the node uses.
+	Budget *budget.Budget
 	// Clock is the wall clock; nil means time.Now.
 	Clock func() time.Time
 
-	parsers parsers
+	// checks are apart from parsers, so that editors hold no command up.
+	parsers, checks parsers
 }
 
 // Authenticate implements session.Handler.

@@ -67,13 +67,18 @@ func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []st
 		lines = append(lines, fmt.Sprintf("- %s [%s] %s", m.Name, kind, orDash(m.Address)))
 	}
 	readable := slices.DeleteFunc(view.Domains(), func(d *state.Domain) bool { return !mayRead(d.Record.Name) })
-	warnings := slices.Concat(c.warnings(), c.cordons(view.Cordoned), c.lagging(view), c.draining(view), warningLines(c.Troubles, c.Waits, mayRead))
-	unread := warningLines(c.Troubles, c.Waits, func(domain string) bool { return !mayRead(domain) })
+	warnings, unread := c.readableWarnings(view, mayRead)
 	return slices.Concat(lines,
 		[]string{"[interconnect]"}, orLine(peers, "- (none)"),
 		[]string{"[domains]"}, DomainLines(view),
 		[]string{"[schedule]"}, linesOrNone(append(ScheduleLines(view, readable), Hidden("- ", len(view.Domains())-len(readable), "schedule(s)")...)),
-		[]string{"[warnings]"}, linesOrNone(append(warnings, Hidden("- ", len(unread), "warning(s)")...)))
+		[]string{"[warnings]"}, linesOrNone(append(warnings, Hidden("- ", unread, "warning(s)")...)))
+}
+
+// readableWarnings returns the warnings that the viewer may read, and the number of the others.
+func (c *Cluster) readableWarnings(view *state.View, mayRead func(domain string) bool) (lines []string, hidden int) {
+	lines = slices.Concat(c.warnings(), c.cordons(view.Cordoned), c.lagging(view), c.draining(view), warningLines(c.Troubles, c.Waits, mayRead))
+	return lines, len(warningLines(c.Troubles, c.Waits, func(domain string) bool { return !mayRead(domain) }))
 }
 
 // Hidden returns the line that stands for entries which the viewer may not read, so that they do not look absent.

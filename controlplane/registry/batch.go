@@ -88,10 +88,16 @@ func (b *batch) VisitCreateModel(s *statement.CreateModel) Outcome {
 // Mask stands for a CONFIG value that a user may not see.
 const Mask = "<masked>"
 
+// HasMask reports whether a model is a client with a hidden value.
+func HasMask(m model.Model) bool {
+	client, is := m.(*model.Client)
+	return is && slices.ContainsFunc(client.Config, func(entry model.ConfigEntry) bool { return entry.Value == Mask })
+}
+
 // refuseMasks keeps what SHOW CREATE has hidden from coming back as a value.
 func (b *batch) refuseMasks(m model.Model) {
 	client, is := m.(*model.Client)
-	if !is {
+	if !is || b.options.Masked {
 		return
 	}
 	for i, entry := range client.Config {

@@ -15,6 +15,8 @@ type Options struct {
 	// DeriveQuiesce gives ingestors without ON QUIESCE the clause that fits their source and
 	// stores it; without it they are refused.
 	DeriveQuiesce bool
+	// Masked takes Mask for a CONFIG value, in a graph that is only looked at.
+	Masked bool
 	// Provisional accepts what later statements of an open transaction may still repair: names of
 	// models that do not exist, and models that do not fit what the batch made of others (CP-107,
 	// CP-108). The last statement itself is judged as far as its references lead.

@@ -268,7 +268,7 @@ func (s *Server) assemble(password string) (err error) {
 
 	s.frontend = &frontend.Server{
 		Commands: s.commands, Agent: s.agent, Host: s.domains.Host, Notices: notices, Resources: s.resources, Cluster: s.status, Audit: c.commands.Audit,
-		Handles: handles,
+		Handles: handles, Version: s.program.Version, Checks: s.program.Checks, Budget: s.budget,
 	}
 	c.sessions.Version, c.sessions.Metrics, c.sessions.Budget = s.program.Version, s.metrics, s.budget
 	c.sessions.Token, c.sessions.Attempted = s.frontend.Token, s.frontend.Attempted

@@ -93,6 +93,9 @@ func New(config Config) *Budget {
 // Limit is the memory that the process may use, in bytes.
 func (b *Budget) Limit() int64 { return b.config.Limit }
 
+// Used is the memory that counts against the limit, in bytes.
+func (b *Budget) Used() int64 { return b.used(false) }
+
 // LimitCollector makes the collector of the process work harder near a limit, which the memory of guests lowers.
 func (b *Budget) LimitCollector(limit int64) {
 	b.collector.Store(limit)

@@ -10,9 +10,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"nervix/cmd/nervix-cli/apply"
+	"nervix/cmd/nervix-cli/applier"
 	"nervix/cmd/nervix-cli/output"
 	"nervix/cmd/nervix-cli/runner"
+	"nervix/cmd/nervix-cli/script"
+	"nervix/controlplane/apply"
 	"nervix/controlplane/client"
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
@@ -70,13 +72,15 @@ func (r *applying) run(ctx context.Context, paths []string) error {
 		return err
 	}
 	text := files.Text()
-	file, err := apply.Read(text, strings.ToLower(r.settings.Domain), files.Folder)
+	file, err := apply.Read(text, strings.ToLower(r.settings.Domain), func(directory string, offset int) string {
+		return script.Locate(directory, files.Folder(offset))
+	})
 	if err == nil {
 		r.settings.Domain = "" // It may not exist yet.
 		ctx, stop := r.Interruptible(ctx)
 		defer stop()
 		err = r.connected(ctx, func(ctx context.Context, c *client.Client, _ *runner.Runner) error {
-			return r.apply(ctx, &apply.Session{Client: c, Wait: r.settings.WaitTimeout}, file, func(warning failure.Projection) {
+			return r.apply(ctx, &applier.Session{Client: c, Wait: r.settings.WaitTimeout}, file, func(warning failure.Projection) {
 				r.warning(files, warning)
 			})
 		})
@@ -87,7 +91,7 @@ func (r *applying) run(ctx context.Context, paths []string) error {
 	return r.show(files, output.Because(text, err))
 }
 
-func (r *applying) apply(ctx context.Context, session *apply.Session, file *apply.File, warn func(failure.Projection)) error {
+func (r *applying) apply(ctx context.Context, session *applier.Session, file *apply.File, warn func(failure.Projection)) error {
 	plan, err := session.Plan(ctx, file)
 	if err != nil {
 		return err
@@ -103,10 +107,10 @@ func (r *applying) apply(ctx context.Context, session *apply.Session, file *appl
 		return err
 	}
 	if discards := plan.Difference.Discards; r.keepState && len(discards) > 0 {
-		return &failure.WouldDiscard{Steps: output.Joined(discards)}
+		return &failure.WouldDiscard{Steps: output.Discards(discards)}
 	}
 	if replaced := plan.Difference.Replaced; r.keepState && len(replaced) > 0 {
-		return &failure.WouldDiscard{Steps: "a column or argument of " + output.Joined(replaced)}
+		return &failure.WouldDiscard{Steps: "a column or argument of " + output.Names(replaced)}
 	}
 	if r.exitCode && len(plan.Difference.Changes) > 0 {
 		return exitDiffers
@@ -132,7 +136,7 @@ func (r *applying) apply(ctx context.Context, session *apply.Session, file *appl
 }
 
 // warn prints the warnings of a domain, which may be applied and do no work.
-func (r *applying) warn(ctx context.Context, session *apply.Session, domain string) {
+func (r *applying) warn(ctx context.Context, session *applier.Session, domain string) {
 	for _, text := range session.Warnings(ctx, domain) {
 		r.printer.Notice(wire.Notice{Severity: wire.SeverityWarning, UnixNanos: time.Now().UnixNano(), Domain: domain, Text: text})
 	}

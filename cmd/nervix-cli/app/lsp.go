@@ -6,7 +6,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"nervix/cmd/nervix-cli/lsp"
+	"nervix/cmd/connectors"
+	"nervix/controlplane/check"
+	"nervix/controlplane/lsp"
 	"nervix/generated/failure"
 )
 
@@ -30,7 +32,7 @@ func (a *application) lspCommand() *cobra.Command {
 
 // serveEditor runs the language server until the editor ends it.
 func (a *application) serveEditor(catalogue []string, derive bool) error {
-	options := lsp.Options{Version: a.Version, DeriveQuiesce: derive}
+	options := lsp.Options{Name: "nervix-cli", Version: a.Version, Check: check.Options{DeriveQuiesce: derive, Connectors: connectors.Checks()}}
 	for _, file := range catalogue {
 		text, err := a.read(file)
 		if err != nil {

@@ -5,10 +5,11 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"maps"
 	"slices"
 
-	"nervix/cmd/connectors"
 	"nervix/controlplane/check"
+	"nervix/generated/failure"
 )
 
 // maximumDocuments is how many documents may be open.
@@ -16,10 +17,13 @@ const maximumDocuments = 1000
 
 // Options says what a server knows besides the documents.
 type Options struct {
-	// Version is what the server calls itself.
-	Version string
-	// DeriveQuiesce is the setting of the server that the documents are for.
-	DeriveQuiesce bool
+	// Name and Version are what the server calls itself.
+	Name, Version string
+	// Check says how documents are judged.
+	Check check.Options
+	// OneDocument is the size in bytes of the only document that the server keeps; opening another closes it. 0 is for
+	// an editor on the same machine, which may open many.
+	OneDocument int
 	// Catalogue are scripts that say what exists already, with the locations they are found at.
 	Catalogue []Script
 }
@@ -34,16 +38,41 @@ type Server struct {
 	documents map[string]*document
 	// dirty are the documents whose diagnostics are not published yet, oldest first.
 	dirty []string
-	out   *bufio.Writer
+	// out has the messages that are not sent yet.
+	out [][]byte
 
 	initialized, ending bool
 }
 
 // New makes a server.
 func New(options Options) *Server {
-	s := &Server{options: options, documents: map[string]*document{}}
-	s.catalogue = newCatalogue(check.Options{DeriveQuiesce: options.DeriveQuiesce, Connectors: connectors.Checks()}, options.Catalogue)
-	return s
+	return &Server{options: options, documents: map[string]*document{}, catalogue: newCatalogue(options.Check, options.Catalogue)}
+}
+
+// Judge changes what the server knows of a domain. Open documents are judged anew if that differs.
+func (s *Server) Judge(options check.Options) {
+	known := s.options.Check
+	if known.DeriveQuiesce == options.DeriveQuiesce && known.Masked == options.Masked && maps.Equal(known.Uploaded, options.Uploaded) {
+		return
+	}
+	s.options.Check, s.catalogue = options, newCatalogue(options, s.options.Catalogue)
+	for uri, d := range s.documents {
+		d.judged = false
+		s.soil(uri)
+	}
+}
+
+// Handle takes one message without its header. It returns the response, if the message asks for one, and then the
+// diagnostics that are due.
+func (s *Server) Handle(body []byte) [][]byte {
+	s.take(body)
+	s.publish()
+	return s.sent()
+}
+
+func (s *Server) sent() (messages [][]byte) {
+	messages, s.out = s.out, nil
+	return messages
 }
 
 // Run talks with an editor until it says exit or its stream ends. Clean tells that it announced its
@@ -52,45 +81,43 @@ func New(options Options) *Server {
 // Diagnostics wait until no further message is at hand, so that only the last of many changes in a
 // row is judged.
 func (s *Server) Run(in io.Reader, out io.Writer) (clean bool, err error) {
-	from := bufio.NewReaderSize(in, 1<<16)
-	s.out = bufio.NewWriter(out)
+	from, to := bufio.NewReaderSize(in, 1<<16), bufio.NewWriter(out)
 	for {
-		m, err := readMessage(from)
-		var refused *refusal
+		body, err := readMessage(from)
 		switch {
-		case errors.As(err, &refused):
-			err = s.answer(json.RawMessage("null"), nil, refused)
 		case errors.Is(err, io.EOF):
 			return false, nil
 		case err != nil:
 			return false, err
-		case m.Method == "exit":
+		case s.take(body) == "exit":
 			return s.ending, nil
-		case m.Method != "":
-			err = s.handle(m)
+		case from.Buffered() == 0:
+			s.publish()
 		}
-		if err == nil && from.Buffered() == 0 {
-			err = s.publish()
+		for _, body := range s.sent() {
+			writeMessage(to, body)
 		}
-		if err == nil {
-			err = s.out.Flush()
-		}
-		if err != nil {
+		if err := to.Flush(); err != nil {
 			return false, err
 		}
 	}
 }
 
-// handle takes a request or notification. The error is that of the output.
-func (s *Server) handle(m *message) error {
-	if len(m.ID) == 0 {
-		if notify, known := notifications[m.Method]; known && s.initialized {
-			notify(s, m.Params)
-		}
-		return nil
+// take serves a request or notification, and returns its method.
+func (s *Server) take(body []byte) string {
+	var m message
+	switch {
+	case json.Unmarshal(body, &m) != nil:
+		s.answer(json.RawMessage("null"), nil, &refusal{codeParse, "the message is no JSON-RPC object"})
+		return ""
+	case m.Method == "" || m.Method == "exit":
+	case len(m.ID) > 0:
+		result, err := s.request(&m)
+		s.answer(m.ID, result, err)
+	case s.initialized && notifications[m.Method] != nil:
+		notifications[m.Method](s, m.Params)
 	}
-	result, err := s.request(m)
-	return s.answer(m.ID, result, err)
+	return m.Method
 }
 
 // request returns the result of a request, or the *refusal that it meets.
@@ -102,7 +129,7 @@ func (s *Server) request(m *message) (any, error) {
 		s.initialized = true
 		return map[string]any{
 			"capabilities": capabilities,
-			"serverInfo":   map[string]string{"name": "nervix-cli", "version": s.options.Version},
+			"serverInfo":   map[string]string{"name": s.options.Name, "version": s.options.Version},
 		}, nil
 	case !s.initialized:
 		return nil, &refusal{codeNotInitialized, "initialize comes first"}
@@ -133,34 +160,27 @@ var requests = map[string]func(*Server, json.RawMessage) (any, error){
 	"textDocument/formatting":     (*Server).formatting,
 }
 
-// answer writes a response.
-func (s *Server) answer(id json.RawMessage, result any, err error) error {
-	m := &message{ID: id}
-	var refused *refusal
-	if errors.As(err, &refused) {
-		m.Error = refused
-		return writeMessage(s.out, m)
+// answer adds a response.
+func (s *Server) answer(id json.RawMessage, result any, err error) {
+	if refused, is := errors.AsType[*refusal](err); is {
+		s.send(&message{ID: id, Error: refused})
+	} else {
+		s.send(&message{ID: id, Result: encoded(result)})
 	}
-	var fault error
-	if m.Result, fault = json.Marshal(result); fault != nil {
-		return fault
-	}
-	return writeMessage(s.out, m)
 }
 
-// notify writes a notification.
-func (s *Server) notify(method string, params any) error {
-	body, err := json.Marshal(params)
-	if err != nil {
-		return err
-	}
-	return writeMessage(s.out, &message{Method: method, Params: body})
+func (s *Server) send(m *message) {
+	m.Version = "2.0"
+	s.out = append(s.out, encoded(m))
 }
 
 func (s *Server) opened(params json.RawMessage) {
 	var p openParams
 	if json.Unmarshal(params, &p) != nil || len(s.documents) >= maximumDocuments {
 		return
+	}
+	if s.options.OneDocument > 0 {
+		clear(s.documents)
 	}
 	s.store(p.TextDocument.URI, p.TextDocument.Version, p.TextDocument.Text)
 }
@@ -186,7 +206,11 @@ func (s *Server) closed(params json.RawMessage) {
 }
 
 func (s *Server) store(uri string, version int, text string) {
-	s.documents[uri] = &document{uri: uri, version: version, text: text}
+	d := &document{uri: uri, version: version, text: text}
+	if limit := s.options.OneDocument; limit > 0 && len(text) > limit {
+		d.text, d.refused = "", &failure.DraftTooLarge{Size: uint64(len(text)), Limit: uint64(limit)}
+	}
+	s.documents[uri] = d
 	s.soil(uri)
 }
 
@@ -197,16 +221,13 @@ func (s *Server) soil(uri string) {
 }
 
 // publish sends the diagnostics that are due.
-func (s *Server) publish() error {
+func (s *Server) publish() {
 	for _, uri := range s.dirty {
 		params := diagnosticsParams{URI: uri, Diagnostics: []diagnostic{}}
 		if d := s.documents[uri]; d != nil {
 			params.Version, params.Diagnostics = d.version, d.diagnostics(s.catalogue)
 		}
-		if err := s.notify("textDocument/publishDiagnostics", params); err != nil {
-			return err
-		}
+		s.send(&message{Method: "textDocument/publishDiagnostics", Params: encoded(params)})
 	}
 	s.dirty = nil
-	return nil
 }

@@ -21,6 +21,8 @@ type document struct {
 	uri     string
 	version int
 	text    string
+	// refused tells why the text was not kept.
+	refused error
 	// lines are the offsets at which the lines begin.
 	lines []int
 
@@ -46,6 +48,9 @@ func (d *document) judge(c *catalogue) {
 		for _, mistake := range failure.Project(err) {
 			d.findings = append(d.findings, check.Finding{Failure: mistake})
 		}
+	}
+	for _, reason := range failure.Project(d.refused) {
+		d.findings = append(d.findings, check.Finding{Failure: reason})
 	}
 	d.index = newIndex(d.uri, masked)
 }

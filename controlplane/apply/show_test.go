@@ -5,10 +5,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"nervix/cmd/nervix-cli/output"
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/registrytest"
+	"nervix/generated/document"
 )
 
 func TestOffsetsAreStateThatAChangeDiscards(t *testing.T) {
@@ -32,10 +32,10 @@ CREATE INGESTOR `+name+` FROM KAFKA c TOPIC `+source+` MODE NO_ACK PARALLEL ON Q
 		"a group that stays": {group, "j", group, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			p, target := &Plan{present: &domain{graph: reading("i", c.from)}}, reading(c.name, c.to)
-			change := quiesce.Classify(p.present.graph, target, true)
+			p, target := &Plan{Present: &Domain{graph: reading("i", c.from)}}, reading(c.name, c.to)
+			change := quiesce.Classify(p.Present.graph, target, true)
 			if p.assess(target, change); c.discards {
-				require.Equal(t, "ingestor i", output.Joined(p.Difference.Discards))
+				require.Equal(t, document.List[document.Discard]{{Key: document.Key{Kind: "ingestor", Name: "i"}}}, p.Difference.Discards)
 			} else {
 				require.Empty(t, p.Difference.Discards)
 			}

@@ -16,7 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
 
-	"nervix/cmd/nervix-cli/lsp"
+	"nervix/controlplane/lsp"
 	"nervix/tools/harness/launch"
 )
 

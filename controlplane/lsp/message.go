@@ -48,9 +48,8 @@ func (r *refusal) Error() string { return r.Message }
 // errFraming is a stream that holds no messages. Nothing that follows can be understood.
 var errFraming = errors.New("the input is no sequence of language server messages")
 
-// readMessage reads the next message. The error is a *refusal for a message that is no JSON, after
-// which the next one can be read; otherwise it is io.EOF, errFraming or that of the stream.
-func readMessage(in *bufio.Reader) (*message, error) {
+// readMessage reads the next message. The error is io.EOF, errFraming or that of the stream.
+func readMessage(in *bufio.Reader) ([]byte, error) {
 	length, err := readHeader(in)
 	if err != nil {
 		return nil, err
@@ -62,11 +61,7 @@ func readMessage(in *bufio.Reader) (*message, error) {
 	if len(body) < length {
 		return nil, io.ErrUnexpectedEOF
 	}
-	var m message
-	if err := json.Unmarshal(body, &m); err != nil {
-		return nil, &refusal{codeParse, "the message is no JSON-RPC object"}
-	}
-	return &m, nil
+	return body, nil
 }
 
 // readHeader reads the lines before a message and returns the length of the message.
@@ -97,16 +92,13 @@ func readHeader(in *bufio.Reader) (length int, err error) {
 	}
 }
 
-// writeMessage writes a message.
-func writeMessage(out io.Writer, m *message) error {
-	m.Version = "2.0"
-	body, err := json.Marshal(m)
-	if err != nil {
-		return err
-	}
-	if _, err := fmt.Fprintf(out, "Content-Length: %d\r\n\r\n", len(body)); err != nil {
-		return err
-	}
-	_, err = out.Write(body)
-	return err
+// writeMessage writes a message with its header. The writer keeps an error for its Flush.
+func writeMessage(out *bufio.Writer, body []byte) {
+	_, _ = fmt.Fprintf(out, "Content-Length: %d\r\n\r\n%s", len(body), body)
+}
+
+// encoded returns the JSON of a type of the protocol, all of which have one.
+func encoded(value any) json.RawMessage {
+	body, _ := json.Marshal(value)
+	return body
 }

@@ -12,8 +12,10 @@ import (
 	"nervix/controlplane/inspect/definition"
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/violation"
+	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"
+	"nervix/grammar"
 )
 
 // numbering has, for each resource, the version on the server that holds the first, second… upload of the file.
@@ -33,10 +35,10 @@ func (n numbering) version(resource string, written uint64) uint64 {
 }
 
 // locate finds the uploads of a resource among the versions that it has, and returns the directories that are new.
-func (n numbering) locate(resource string, directories []string, contents map[string][][]byte) (fresh []string, _ error) {
+func (n numbering) locate(resource string, f *File, contents map[string][][]byte) (fresh []string, _ error) {
 	roots := slices.Clone(contents[resource])
-	for i, directory := range directories {
-		root, err := rootOf(directory, roots)
+	for i, directory := range f.uploads[resource] {
+		root, err := f.rootOf(directory, roots)
 		if err != nil {
 			return nil, err
 		}
@@ -59,9 +61,16 @@ func indexOf(roots [][]byte, root []byte) int {
 
 // rootOf returns the checksum of a directory. One that SHOW CREATE DOMAIN has named need not exist while the server
 // has its content.
-func rootOf(directory string, known [][]byte) ([]byte, error) {
-	if _, err := os.Stat(directory); errors.Is(err, fs.ErrNotExist) && indexOf(known, definition.Root(directory)) >= 0 {
-		return definition.Root(directory), nil
+func (f *File) rootOf(directory string, known [][]byte) ([]byte, error) {
+	named := definition.Root(directory)
+	if f.locate == nil {
+		if indexOf(known, named) < 0 {
+			return nil, &failure.NotApplicable{Reason: "it uploads '" + directory + "', and a server reads no files of its clients; upload the version first"}
+		}
+		return named, nil
+	}
+	if _, err := os.Stat(directory); errors.Is(err, fs.ErrNotExist) && indexOf(known, named) >= 0 {
+		return named, nil
 	}
 	files, err := fileset.Scan(directory, fileset.Limits{Files: math.MaxInt32, Bytes: math.MaxInt64})
 	if err != nil {
@@ -73,8 +82,10 @@ func rootOf(directory string, known [][]byte) ([]byte, error) {
 
 // graph returns the models of the file in the form in which the server would store them. They are judged as one
 // change, so that the order of the definitions does not matter.
-func (f *File) graph(prepared *domain, versions numbering) (*registry.Graph, error) {
+func (f *File) graph(prepared *Domain, versions numbering) (*registry.Candidate, error) {
 	options := registry.Options{DeriveQuiesce: true, Resources: registry.Resources{}, Paced: prepared.creation.Pace != nil}
+	// Who is not shown the values cannot commit, but may plan.
+	options.Masked = slices.ContainsFunc(prepared.graph.Models(), registry.HasMask)
 	for name, roots := range prepared.contents {
 		options.Resources[name] = uint64(len(roots))
 	}
@@ -92,7 +103,19 @@ func (f *File) graph(prepared *domain, versions numbering) (*registry.Graph, err
 		}
 		return nil, err
 	}
-	return candidate.Graph, nil
+	return candidate, nil
+}
+
+// makers returns the first statement that has led to each model.
+func (f *File) makers(outcomes []registry.Outcome) map[model.Key]*grammar.Parsed {
+	makers := map[model.Key]*grammar.Parsed{}
+	for i, outcome := range slices.Backward(outcomes) {
+		makers[outcome.Key] = &f.models[i]
+		for _, implied := range outcome.Implied {
+			makers[implied.Key] = &f.models[i]
+		}
+	}
+	return makers
 }
 
 // translated returns a statement with the versions of the server, and with the present values in place of masks.

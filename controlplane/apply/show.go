@@ -7,10 +7,11 @@ import (
 
 	"github.com/pmezard/go-difflib/difflib"
 
-	"nervix/cmd/nervix-cli/output"
+	"nervix/controlplane/inspect/diagram"
 	"nervix/controlplane/planner"
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
+	"nervix/generated/document"
 	"nervix/generated/model"
 	"nervix/grammar"
 	"nervix/grammar/format"
@@ -18,11 +19,11 @@ import (
 
 // assess notes what the change pauses and whose state it ends.
 func (p *Plan) assess(target *registry.Graph, change *quiesce.Result) {
-	d, base := &p.Difference, p.present.graph
+	d, base := &p.Difference, p.Present.graph
 	d.Level = change.Level.String()
 	for _, key := range change.Scope.Nodes {
 		if _, runs := base.Find(key); runs {
-			d.Paused = append(d.Paused, nameOf(key))
+			d.Paused = append(d.Paused, diagram.Key(key))
 		}
 	}
 	if change.Unchanged() {
@@ -33,27 +34,25 @@ func (p *Plan) assess(target *registry.Graph, change *quiesce.Result) {
 		before, _ := base.Find(key)
 		after, _ := target.Find(key)
 		if !continues || quiesce.EndsOffsets(before, after) || slices.Contains(change.Purged, key) && planner.HasState(base, key) {
-			d.Discards = append(d.Discards, output.Discard{Named: nameOf(key)})
+			d.Discards = append(d.Discards, document.Discard{Key: diagram.Key(key)})
 		} else if carry.Replaces {
-			d.Replaced = append(d.Replaced, nameOf(key))
+			d.Replaced = append(d.Replaced, diagram.Key(key))
 		}
-		at := slices.IndexFunc(d.Changes, func(c output.Change) bool { return nameOf(key) == output.Named{Kind: c.Kind, Name: c.Name} })
+		at := slices.IndexFunc(d.Changes, func(c document.Change) bool { return diagram.Key(key) == document.Key{Kind: c.Kind, Name: c.Name} })
 		if carry.AddsNulls() && at >= 0 {
 			d.Changes[at].Note = "open windows keep their rows, in which a new argument is null"
 		}
 	}
 }
 
-func nameOf(key model.Key) output.Named { return output.Named{Kind: key.Kind.Text(), Name: key.Name} }
-
 // changeOf compares the definitions of a model. One that is created or dropped has nil on one side.
-func changeOf(key model.Key, before, after model.Model) output.Change {
-	change := output.Change{Action: output.Replace, Kind: key.Kind.Text(), Name: key.Name}
+func changeOf(key model.Key, before, after model.Model) document.Change {
+	change := document.Change{Action: document.ActionReplace, Kind: key.Kind.Text(), Name: key.Name}
 	switch {
 	case before == nil:
-		change.Action = output.Create
+		change.Action = document.ActionCreate
 	case after == nil:
-		change.Action = output.Drop
+		change.Action = document.ActionDrop
 	}
 	from, to := linesOf(veiled(before, nil)), linesOf(veiled(after, before))
 	mark := func(sign string, lines []string) {

@@ -2,6 +2,8 @@ package apply
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
 	"maps"
 	"slices"
 
@@ -12,23 +14,26 @@ import (
 	"nervix/grammar"
 )
 
-// domain is a domain as a server has it.
-type domain struct {
+// Domain is a domain as a server has it.
+type Domain struct {
 	// creation is nil when the domain does not exist.
 	creation *statement.CreateDomain
 	running  bool
 	graph    *registry.Graph
 	// contents has the root checksums of the versions of each resource.
 	contents map[string][][]byte
+	// digest is that of the script.
+	digest string
 }
 
-// domainOf reads the script of SHOW CREATE DOMAIN. An empty one is a domain that does not exist.
-func domainOf(name, script string) (*domain, error) {
+// DomainOf reads the script of SHOW CREATE DOMAIN. An empty one is a domain that does not exist.
+func DomainOf(name, script string) (*Domain, error) {
 	request, err := grammar.Parse(script)
 	if err != nil {
 		return nil, err
 	}
-	d := &domain{contents: map[string][][]byte{}}
+	digest := sha256.Sum256([]byte(script))
+	d := &Domain{contents: map[string][][]byte{}, digest: hex.EncodeToString(digest[:])}
 	var models []model.Model
 	for _, parsed := range request.Statements {
 		switch s := parsed.Statement.(type) {
@@ -48,7 +53,11 @@ func domainOf(name, script string) (*domain, error) {
 	return d, err
 }
 
-func (d *domain) equal(other *domain) bool {
+// Name returns that of the domain.
+func (d *Domain) Name() string { return d.graph.Domain() }
+
+// Equal reports whether two domains have the same definitions, resources and lifecycle.
+func (d *Domain) Equal(other *Domain) bool {
 	if d.creation == nil || other.creation == nil {
 		return d.creation == other.creation
 	}

@@ -1,4 +1,4 @@
-package apply
+package applier
 
 import (
 	"cmp"
@@ -10,7 +10,9 @@ import (
 	"time"
 
 	"nervix/cmd/nervix-cli/output"
+	"nervix/controlplane/apply"
 	"nervix/controlplane/client"
+	"nervix/generated/document"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/session"
@@ -31,18 +33,18 @@ type Session struct {
 }
 
 // Plan computes the difference between a file and its domain. It changes nothing.
-func (s *Session) Plan(ctx context.Context, f *File) (*Plan, error) {
+func (s *Session) Plan(ctx context.Context, f *apply.File) (*apply.Plan, error) {
 	present, err := s.read(ctx, f.Domain)
 	if err != nil {
 		return nil, err
 	}
-	return newPlan(f, present)
+	return apply.NewPlan(f, present)
 }
 
 // Preview lets the server judge the transaction, and adds the rows that it would discard. A plan with preparations
 // cannot be queued yet, and stays as it is.
-func (s *Session) Preview(ctx context.Context, p *Plan) error {
-	if len(p.preparations) > 0 || len(p.transaction) == 0 {
+func (s *Session) Preview(ctx context.Context, p *apply.Plan) error {
+	if len(p.Preparations) > 0 || len(p.Transaction) == 0 {
 		return nil
 	}
 	if err := s.stage(ctx, p); err != nil {
@@ -52,26 +54,18 @@ func (s *Session) Preview(ctx context.Context, p *Plan) error {
 	if err != nil {
 		return err
 	}
-	var document struct {
-		Report struct {
-			Reason   string
-			Discards []struct {
-				Node output.Named
-				Rows int
-			}
-		}
-	}
-	if err := json.Unmarshal([]byte(described.Document), &document); err != nil {
+	var previewed document.Transaction
+	if err := json.Unmarshal([]byte(described.Document), &previewed); err != nil {
 		return err
 	}
-	if document.Report.Reason != "" {
-		return s.explained(ctx, p, &failure.NotApplicable{Reason: document.Report.Reason})
+	if previewed.Report.Reason != "" {
+		return s.explained(ctx, p, &failure.NotApplicable{Reason: previewed.Report.Reason})
 	}
 	d := &p.Difference
-	for _, counted := range document.Report.Discards {
-		at := slices.IndexFunc(d.Discards, func(known output.Discard) bool { return known.Named == counted.Node })
+	for _, counted := range previewed.Report.Discards {
+		at := slices.IndexFunc(d.Discards, func(known document.Discard) bool { return known.Key == counted.Node })
 		if at < 0 {
-			at, d.Discards = len(d.Discards), append(d.Discards, output.Discard{Named: counted.Node})
+			at, d.Discards = len(d.Discards), append(d.Discards, document.Discard{Key: counted.Node})
 		}
 		d.Discards[at].Rows = counted.Rows
 	}
@@ -80,8 +74,8 @@ func (s *Session) Preview(ctx context.Context, p *Plan) error {
 
 // Commit makes the preparations and commits the transaction. It fails with failure.DomainChanged unless the domain is
 // still the one that was compared.
-func (s *Session) Commit(ctx context.Context, p *Plan) error {
-	if err := s.prepare(ctx, p); err != nil || len(p.transaction) == 0 {
+func (s *Session) Commit(ctx context.Context, p *apply.Plan) error {
+	if err := s.prepare(ctx, p); err != nil || len(p.Transaction) == 0 {
 		return err
 	}
 	err := s.stage(ctx, p)
@@ -106,8 +100,8 @@ func (s *Session) Commit(ctx context.Context, p *Plan) error {
 
 // commit gets a preview from before it compares. The server refuses that preview after any later change, so that no
 // change goes unseen, and then names the current one.
-func (s *Session) commit(ctx context.Context, p *Plan, preview *session.PreviewIdentity) (current *session.PreviewIdentity, _ error) {
-	if err := s.unchanged(ctx, p.prepared); err != nil {
+func (s *Session) commit(ctx context.Context, p *apply.Plan, preview *session.PreviewIdentity) (current *session.PreviewIdentity, _ error) {
+	if err := s.unchanged(ctx, p.Prepared); err != nil {
 		return nil, err
 	}
 	const text = "COMMIT;"
@@ -138,14 +132,14 @@ func (s *Session) Warnings(ctx context.Context, domain string) (warnings []strin
 	return warnings
 }
 
-func (s *Session) prepare(ctx context.Context, p *Plan) error {
-	if len(p.preparations) == 0 {
+func (s *Session) prepare(ctx context.Context, p *apply.Plan) error {
+	if len(p.Preparations) == 0 {
 		return nil
 	}
-	if err := s.unchanged(ctx, p.present); err != nil {
+	if err := s.unchanged(ctx, p.Present); err != nil {
 		return err
 	}
-	for _, each := range p.preparations {
+	for _, each := range p.Preparations {
 		if _, creates := each.(*statement.CreateDomain); !creates {
 			if err := s.use(ctx, p.Difference.Domain); err != nil {
 				return err
@@ -159,14 +153,14 @@ func (s *Session) prepare(ctx context.Context, p *Plan) error {
 }
 
 // stage opens the transaction and queues its statements, once.
-func (s *Session) stage(ctx context.Context, p *Plan) error {
+func (s *Session) stage(ctx context.Context, p *apply.Plan) error {
 	if s.staged {
 		return nil
 	}
 	if err := s.use(ctx, p.Difference.Domain); err != nil {
 		return err
 	}
-	for _, each := range append([]statement.Statement{&statement.Begin{}}, p.transaction...) {
+	for _, each := range append([]statement.Statement{&statement.Begin{}}, p.Transaction...) {
 		if _, err := s.run(ctx, each); err != nil {
 			return s.explained(ctx, p, err)
 		}
@@ -176,31 +170,31 @@ func (s *Session) stage(ctx context.Context, p *Plan) error {
 }
 
 // explained returns failure.DomainChanged in place of a refusal that somebody else may have caused.
-func (s *Session) explained(ctx context.Context, p *Plan, refusal error) error {
-	if err := s.unchanged(ctx, p.prepared); errors.Is(err, failure.CodeDomainChanged) {
+func (s *Session) explained(ctx context.Context, p *apply.Plan, refusal error) error {
+	if err := s.unchanged(ctx, p.Prepared); errors.Is(err, failure.CodeDomainChanged) {
 		return err
 	}
 	return refusal
 }
 
-func (s *Session) unchanged(ctx context.Context, expected *domain) error {
-	name := expected.graph.Domain()
+func (s *Session) unchanged(ctx context.Context, expected *apply.Domain) error {
+	name := expected.Name()
 	present, err := s.read(ctx, name)
-	if err == nil && !present.equal(expected) {
+	if err == nil && !present.Equal(expected) {
 		return &failure.DomainChanged{Domain: name}
 	}
 	return err
 }
 
-func (s *Session) read(ctx context.Context, name string) (*domain, error) {
+func (s *Session) read(ctx context.Context, name string) (*apply.Domain, error) {
 	result, err := s.run(ctx, &statement.ShowCreateDomain{Name: name})
 	switch {
 	case errors.Is(err, failure.CodeUnknownDomain):
-		return domainOf(name, "")
+		return apply.DomainOf(name, "")
 	case err != nil:
 		return nil, err
 	}
-	return domainOf(name, strings.Join(result.Lines, "\n"))
+	return apply.DomainOf(name, strings.Join(result.Lines, "\n"))
 }
 
 func (s *Session) use(ctx context.Context, name string) error {

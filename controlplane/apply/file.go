@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"nervix/cmd/nervix-cli/script"
 	"nervix/controlplane/registry/bounds"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -20,6 +19,8 @@ type File struct {
 	// Skipped lists the forms of the statements that say nothing of the domain, each once.
 	Skipped []string
 
+	text   string
+	locate Locate
 	// The following are nil where the text is silent.
 	creation  *statement.CreateDomain
 	placement *model.PlacementPolicy
@@ -30,10 +31,18 @@ type File struct {
 	models  []grammar.Parsed
 }
 
-// Read reads a text. Selected is the domain of the command line, if it names one. Uploads are also looked for in the
-// folder of their offset. It fails like grammar.Parse, and with failure.NotApplicable or failure.NoSelectedDomain.
-func Read(text, selected string, folder func(offset int) string) (*File, error) {
-	request, err := grammar.Parse(text)
+// Locate returns where the directory lies that an upload at an offset of the text names.
+type Locate func(directory string, offset int) string
+
+// Read reads a text. Selected is the domain that the caller has chosen, if any. A server has no Locate: the text of its
+// client is bounded like a request, and no file is touched. It fails like grammar.Parse, and with failure.NotApplicable or
+// failure.NoSelectedDomain.
+func Read(text, selected string, locate Locate) (*File, error) {
+	parse := grammar.Parse
+	if locate == nil {
+		parse = grammar.ParseBounded
+	}
+	request, err := parse(text)
 	if err != nil {
 		return nil, err
 	}
@@ -41,9 +50,9 @@ func Read(text, selected string, folder func(offset int) string) (*File, error) 
 	if err != nil {
 		return nil, err
 	}
-	f := &File{Domain: selected, uploads: map[string][]string{}}
+	f := &File{Domain: selected, text: text, locate: locate, uploads: map[string][]string{}}
 	for _, parsed := range statements {
-		if err := f.take(parsed, folder(parsed.Start)); err != nil {
+		if err := f.take(parsed); err != nil {
 			parsed.Spans.Resolve(err)
 			return nil, err
 		}
@@ -98,7 +107,7 @@ func refused(at grammar.Parsed, reason string) error {
 	return &failure.NotApplicable{Reason: reason, Place: failure.AtSpan(at.Start, at.End)}
 }
 
-func (f *File) take(parsed grammar.Parsed, folder string) error {
+func (f *File) take(parsed grammar.Parsed) error {
 	if err := bounds.Check(parsed.Statement); err != nil {
 		return err
 	}
@@ -119,7 +128,11 @@ func (f *File) take(parsed grammar.Parsed, folder string) error {
 			f.uploads[s.Name] = nil
 		}
 	case *statement.UploadResource:
-		f.uploads[s.Name] = append(f.uploads[s.Name], script.Locate(s.Directory, folder))
+		directory := s.Directory
+		if f.locate != nil {
+			directory = f.locate(directory, parsed.Start)
+		}
+		f.uploads[s.Name] = append(f.uploads[s.Name], directory)
 	case *statement.DropResource:
 		delete(f.uploads, s.Name)
 	default:

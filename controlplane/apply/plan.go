@@ -1,0 +1,173 @@
+package apply
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"nervix/controlplane/check"
+	"nervix/controlplane/quiesce"
+	"nervix/controlplane/registry"
+	"nervix/generated/document"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/generated/statement"
+	"nervix/grammar"
+)
+
+// Plan leads from a domain to what a file describes.
+type Plan struct {
+	// Difference is what people and programs are shown.
+	Difference document.Difference
+	// Warnings have their places in the text of the file.
+	Warnings []failure.Projection
+
+	// Present is the domain that was compared, Prepared what the preparations make of it.
+	Present, Prepared *Domain
+	// Preparations are what no transaction can hold: the creation of the domain, and uploads with their resources. They
+	// touch nothing that exists.
+	Preparations, Transaction []statement.Statement
+
+	file   *File
+	target *registry.Graph
+	// makers has the statement that makes each model of the target.
+	makers map[model.Key]*grammar.Parsed
+}
+
+// NewPlan compares. It fails with the mistakes of the models, failure.UnknownDomain or failure.NotApplicable.
+func NewPlan(f *File, present *Domain) (*Plan, error) {
+	p := &Plan{
+		Difference: document.Difference{Domain: f.Domain, Skipped: f.Skipped}, Present: present, file: f,
+		Prepared: &Domain{creation: cmp.Or(present.creation, f.creation), running: present.running, graph: present.graph, contents: maps.Clone(present.contents)},
+	}
+	if err := p.planDomain(f); err != nil {
+		return nil, err
+	}
+	versions, err := p.planUploads(f)
+	if err != nil {
+		return nil, err
+	}
+	candidate, err := f.graph(p.Prepared, versions)
+	if err != nil {
+		return nil, err
+	}
+	target := candidate.Graph
+	p.target, p.makers = target, f.makers(candidate.Outcomes)
+	for _, parsed := range f.models {
+		if create, is := parsed.Statement.(*statement.CreateModel); is {
+			warnings := check.ModelWarnings(target, create)
+			if f.locate != nil {
+				warnings = errors.Join(warnings, tableWarnings(present.graph, target, create.Model, uploaded{f.uploads, versions}))
+			}
+			parsed.Spans.Resolve(warnings)
+			p.Warnings = append(p.Warnings, failure.Project(warnings)...)
+		}
+	}
+	change := quiesce.Classify(present.graph, target, present.running)
+	p.planModels(target, change)
+	p.planUnused(f, target)
+	p.assess(target, change)
+	p.planLifecycle(f.lifecycle)
+	return p, nil
+}
+
+func (p *Plan) planDomain(f *File) error {
+	has := p.Prepared.creation
+	switch {
+	case has == nil:
+		return &failure.UnknownDomain{Domain: f.Domain}
+	case p.Present.creation == nil:
+		p.Preparations = append(p.Preparations, &statement.CreateDomain{Name: f.Domain, Pace: has.Pace, Placement: has.Placement})
+		p.show(document.Change{Action: document.ActionCreate, Kind: "domain", Name: f.Domain})
+	case f.creation != nil && !samePace(f.creation.Pace, has.Pace):
+		return &failure.NotApplicable{Reason: fmt.Sprintf("domain '%s' has another pace, which only DROP DOMAIN and a new domain can change", f.Domain)}
+	}
+	if f.placement != nil && *f.placement != has.Placement {
+		p.Transaction = append(p.Transaction, &statement.AlterDomain{Placement: *f.placement})
+		p.show(document.Change{Action: document.ActionAlter, Kind: "domain", Name: f.Domain, Note: "placement " + f.placement.Text()})
+	}
+	return nil
+}
+
+// planUploads declares the resources of the file, and uploads the content that no version has.
+func (p *Plan) planUploads(f *File) (numbering, error) {
+	versions := numbering{}
+	for _, name := range slices.Sorted(maps.Keys(f.uploads)) {
+		if _, exists := p.Present.contents[name]; !exists {
+			p.show(document.Change{Action: document.ActionCreate, Kind: "resource", Name: name})
+			if len(f.uploads[name]) == 0 {
+				p.Transaction = append(p.Transaction, &statement.CreateResource{Name: name})
+				continue
+			}
+			p.Preparations = append(p.Preparations, &statement.CreateResource{Name: name})
+		}
+		fresh, err := versions.locate(name, f, p.Prepared.contents)
+		if err != nil {
+			return nil, err
+		}
+		for i, directory := range fresh {
+			p.Preparations = append(p.Preparations, &statement.UploadResource{Name: name, Directory: directory})
+			note := fmt.Sprintf("version %d from %s", len(p.Present.contents[name])+i+1, directory)
+			p.show(document.Change{Action: document.ActionUpload, Kind: "resource", Name: name, Note: note})
+		}
+	}
+	return versions, nil
+}
+
+// planModels orders the statements so that each can be queued: what goes before what it names, what comes behind it.
+// Only their sum is applied.
+func (p *Plan) planModels(target *registry.Graph, change *quiesce.Result) {
+	among := func(keys []model.Key, m model.Model) bool {
+		_, found := slices.BinarySearchFunc(keys, m.ModelKey(), registry.CompareKeys)
+		return found
+	}
+	for _, m := range slices.Backward(p.Present.graph.Ordered()) {
+		// Host names and paths are freed first, because two models may exchange theirs.
+		binds := m.ModelKind() == model.KindVhost || m.ModelKind() == model.KindEndpoint
+		if among(change.Dropped, m) || binds && among(change.Changed, m) {
+			p.Transaction = append(p.Transaction, &statement.DropModel{Key: m.ModelKey()})
+		}
+	}
+	for _, m := range target.Ordered() {
+		if before, existed := p.Present.graph.Find(m.ModelKey()); !existed || among(change.Changed, m) {
+			p.Transaction = append(p.Transaction, &statement.CreateModel{Model: m, OrReplace: existed})
+			p.show(changeOf(m.ModelKey(), before, m))
+		}
+	}
+	for _, key := range change.Dropped {
+		before, _ := p.Present.graph.Find(key)
+		p.show(changeOf(key, before, nil))
+	}
+}
+
+// planUnused drops the resources that the file neither declares nor uses.
+func (p *Plan) planUnused(f *File, target *registry.Graph) {
+	for _, name := range slices.Sorted(maps.Keys(p.Present.contents)) {
+		if _, declared := f.uploads[name]; !declared && target.Unused(name) == nil {
+			p.Transaction = append(p.Transaction, &statement.DropResource{Name: name})
+			note := fmt.Sprintf("with the files of %d version(s)", len(p.Present.contents[name]))
+			p.show(document.Change{Action: document.ActionDrop, Kind: "resource", Name: name, Note: note})
+		}
+	}
+}
+
+// planLifecycle starts last and stops first. A file that says neither leaves the domain as it is.
+func (p *Plan) planLifecycle(wanted statement.Statement) {
+	change := document.Change{Kind: "domain", Name: p.Difference.Domain}
+	switch _, starts := wanted.(*statement.StartDomain); {
+	case wanted == nil || starts == p.Present.running:
+		return
+	case starts:
+		change.Action, p.Transaction = document.ActionStart, append(p.Transaction, wanted)
+	default:
+		change.Action, p.Transaction = document.ActionStop, slices.Insert(p.Transaction, 0, wanted)
+		p.Difference.Level, p.Difference.Paused = model.LevelDomainPause.String(), nil
+	}
+	p.show(change)
+}
+
+func (p *Plan) show(change document.Change) {
+	p.Difference.Changes = append(p.Difference.Changes, change)
+}

@@ -1,0 +1,141 @@
+package diagram
+
+import (
+	"slices"
+	"strings"
+
+	"nervix/controlplane/registry"
+	"nervix/generated/connector"
+	"nervix/generated/document"
+	"nervix/generated/model"
+	"nervix/generated/record"
+	"nervix/grammar"
+)
+
+// Key names a model in a document.
+func Key(key model.Key) document.Key { return document.Key{Kind: key.Kind.Text(), Name: key.Name} }
+
+// Relay names a relay in a document.
+func Relay(name string) document.Key { return Key(model.Key{Kind: model.KindRelay, Name: name}) }
+
+// Of describes a graph. One without a schedule has no owners. Alone is the only live node, which a schedule does not name
+// as a listener. The caller adds revision and status.
+func Of(graph *registry.Graph, schedule []record.ScheduledNode, alone ...string) *document.Graph {
+	placed := make(map[model.Key]*record.ScheduledNode, len(schedule))
+	for i := range schedule {
+		placed[schedule[i].Key] = &schedule[i]
+	}
+	g := &document.Graph{Domain: graph.Domain()}
+	for _, m := range graph.Models() {
+		if branch, is := m.(*model.Branch); is {
+			g.Branches = append(g.Branches, branchOf(graph, branch))
+		}
+		if key := m.ModelKey(); key.Kind.IsNode() {
+			part := partOf(graph, m)
+			if at := placed[key]; at != nil {
+				part.Owners, part.Replicas = at.Listeners, at.Replicas
+				if at.Primary != "" {
+					part.Owners = []string{at.Primary}
+				} else if at.EveryNode && len(at.Listeners) == 0 {
+					part.Owners = alone
+				}
+			}
+			g.Parts, g.Edges = append(g.Parts, part), append(g.Edges, edgesOf(graph, key)...)
+		}
+	}
+	return g
+}
+
+func branchOf(graph *registry.Graph, m *model.Branch) document.Branch {
+	branch := document.Branch{Name: m.Name, TTL: m.TTL.Text, MaxInstances: m.MaxInstances}
+	if schema, exists := graph.Find(model.Key{Kind: model.KindSchema, Name: m.Schema}); exists {
+		for _, field := range schema.(*model.Schema).Fields {
+			branch.Fields = append(branch.Fields, field.Name)
+		}
+	}
+	return branch
+}
+
+func partOf(graph *registry.Graph, m model.Model) document.Part {
+	part := document.Part{Key: Key(m.ModelKey()), Uses: uses(graph, m, nil)}
+	within := func(branching model.Branching, detached bool) {
+		part.Branch, part.Detached = branching.Branch, detached
+	}
+	switch m := m.(type) {
+	case *model.Relay:
+		part.Branch, part.Schema, part.Capacity, part.Materialized = m.Branching.Branch, m.Schema, m.Capacity, m.Materialized
+	case *model.Ingestor:
+		part.Connector, part.OnQuiesce = connector.UseSource(m.Source).Name, onQuiesce(m)
+	case *model.Emitter:
+		part.Connector, part.Detached = connector.UseSink(m.Sink).Name, m.Detached
+	case *model.Reingestor:
+		part.Detached = m.Detached
+	case *model.Generator:
+		part.Branch = m.Branching.Branch
+	case *model.Junction:
+		within(m.Branching, m.Detached)
+	case *model.Deduplicator:
+		within(m.Branching, m.Detached)
+	case *model.Reorderer:
+		within(m.Branching, m.Detached)
+	case *model.WindowProcessor:
+		within(m.Branching, m.Detached)
+	case *model.Correlator:
+		within(m.Branching, m.Detached)
+	case *model.Inferencer:
+		within(m.Branching, m.Detached)
+	case *model.WASMProcessor:
+		within(m.Branching, m.Detached)
+	}
+	return part
+}
+
+func onQuiesce(m *model.Ingestor) *document.OnQuiesce {
+	if m.Quiesce == nil {
+		return nil
+	}
+	text := grammar.RenderQuiesce(m.Quiesce)
+	word, _, _ := strings.Cut(text, " ")
+	mode := document.QuiesceMode(word)
+	return &document.OnQuiesce{Mode: mode, Text: "ON QUIESCE " + text, MayDrop: mode == document.QuiesceModeDrop || mode == document.QuiesceModeBuffer}
+}
+
+// uses adds the definitions and resources that a model needs, directly or through others, each once.
+func uses(graph *registry.Graph, m model.Model, list []document.Use) []document.Use {
+	for _, bound := range registry.Bound(m) {
+		if use := (document.Use{Key: Key(model.Key{Kind: model.KindResource, Name: bound.Resource}), Version: bound.Version}); !slices.Contains(list, use) {
+			list = append(list, use)
+		}
+	}
+	for _, relation := range graph.Relations(m.ModelKey()) {
+		used, exists := graph.Find(relation.From)
+		if use := (document.Use{Key: Key(relation.From)}); exists && !relation.Carries() && !slices.Contains(list, use) {
+			list = uses(graph, used, append(list, use))
+		}
+	}
+	return list
+}
+
+var edgeKinds = map[record.EdgeKind]document.EdgeKind{
+	record.EdgeKindDelivery: document.EdgeKindRows, record.EdgeKindMessageError: document.EdgeKindError,
+	record.EdgeKindCorrelationTimeout: document.EdgeKindTimeout, record.EdgeKindState: document.EdgeKindState,
+}
+
+// edgesOf returns the edges of a step. Several routes to one relay are one edge.
+func edgesOf(graph *registry.Graph, step model.Key) (edges []document.Edge) {
+	for _, relation := range graph.Relations(step) {
+		if !relation.Carries() {
+			continue
+		}
+		edge := document.Edge{From: Key(relation.From), To: Key(relation.To), Kind: edgeKinds[relation.Kind]}
+		if relation.To.Kind == model.KindCorrelator && edge.Kind == document.EdgeKindRows {
+			if edge.Kind = document.EdgeKindRight; strings.HasPrefix(relation.Path, "left") {
+				edge.Kind = document.EdgeKindLeft
+			}
+		}
+		if !slices.Contains(edges, edge) {
+			edges = append(edges, edge)
+		}
+	}
+	return edges
+}
