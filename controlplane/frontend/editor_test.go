@@ -64,7 +64,7 @@ func diagnosed(t *testing.T, e editor, uri, text string) (codes []string) {
 	answers := e.edit(`{"jsonrpc":"2.0","id":1,"method":"initialize","params":{}}`)
 	require.Contains(t, answers[0], `"capabilities"`)
 	params, _ := json.Marshal(map[string]any{"textDocument": map[string]any{"uri": uri, "version": 1, "text": text}})
-	answers = e.edit(`{"jsonrpc":"2.0","method":"textDocument/didOpen","params":`+string(params)+`}`)
+	answers = e.edit(`{"jsonrpc":"2.0","method":"textDocument/didOpen","params":` + string(params) + `}`)
 	require.Len(t, answers, 1)
 	var published struct {
 		Params struct{ Diagnostics []struct{ Code string } }
@@ -130,7 +130,7 @@ func TestAPlanRefusesWhatAServerCannotDo(t *testing.T) {
 	files := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(files, "a"), nil, 0o600))
 	for _, directory := range []string{files, files + "/absent"} {
-		err := admins.plan("CREATE RESOURCE files; UPLOAD RESOURCE files VERSION '"+directory+"';").Err()
+		err := admins.plan("CREATE RESOURCE files; UPLOAD RESOURCE files VERSION '" + directory + "';").Err()
 		require.ErrorContains(t, err, "a server reads no files of its clients")
 	}
 	require.ErrorIs(t, admins.plan(strings.Repeat(" ", 1<<20+1)).Err(), failure.CodeDraftTooLarge)

@@ -1,12 +1,17 @@
 package frontend
 
 import (
+	"context"
 	"encoding/json"
+	"sync"
+	"time"
 
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/inspect/diagram"
+	"nervix/controlplane/inspect/traffic"
 	"nervix/controlplane/state"
 	"nervix/generated/document"
+	"nervix/generated/message"
 	wire "nervix/generated/session"
 	"nervix/generated/statement"
 )
@@ -21,8 +26,86 @@ func (i immediate) VisitShowGraph(s *statement.ShowGraph) answer {
 	return documented(graph, s.Format, inspect.GraphTable)
 }
 
-func (immediate) VisitShowTraffic(s *statement.ShowTraffic) answer { return misrouted(s) }
-func (immediate) VisitShowErrors(s *statement.ShowErrors) answer   { return misrouted(s) }
+func (i immediate) VisitShowTraffic(s *statement.ShowTraffic) answer {
+	view := i.server.Commands.View()
+	d, err := view.Domain(i.domain)
+	if err != nil {
+		return answer{err: err}
+	}
+	shown, err := i.server.traffic.of(i.ctx, graphVersion{i.domain, d.Record.Revision}, func(ctx context.Context) (*document.Traffic, error) {
+		graph, err := i.server.graph(view, i.domain)
+		if err != nil {
+			return nil, err
+		}
+		at := i.server.now()
+		return traffic.Of(graph, i.server.answers(ctx, i.domain, message.TopicTraffic), at), nil
+	})
+	if err != nil {
+		return answer{err: err}
+	}
+	return documented(shown, s.Format, inspect.TrafficTable)
+}
+
+func (i immediate) VisitShowErrors(s *statement.ShowErrors) answer {
+	if _, err := i.server.Commands.View().Domain(i.domain); err != nil {
+		return answer{err: err}
+	}
+	return documented(traffic.Errors(i.domain, i.server.answers(i.ctx, i.domain, message.TopicErrors)), s.Format, inspect.ErrorTable)
+}
+
+// answerPatience is how long a node may take before it counts as silent. The figures of the others age meanwhile.
+const answerPatience = time.Second
+
+// answers asks all members, this one included.
+func (s *Server) answers(ctx context.Context, domain string, topic message.Topic) traffic.Answers {
+	ctx, cancel := context.WithTimeout(ctx, answerPatience)
+	defer cancel()
+	subject, answers := message.Subject{Domain: domain, Topic: topic}, traffic.Answers{}
+	for _, node := range s.Peers.Others() {
+		answers[node.Name] = nil
+	}
+	answers[s.Peers.Self], _ = s.readings(subject) // Only flows can fail, and these topics have none.
+	for _, reading := range s.ask(ctx, subject) {
+		answers[reading.Node] = reading.Readings
+	}
+	return answers
+}
+
+// sharing is how long one reading of the traffic serves all askers.
+const sharing = 500 * time.Millisecond
+
+// graphVersion tells a graph from its successors, and from those of a namesake.
+type graphVersion struct {
+	domain   string
+	revision uint64
+}
+
+// sharedTraffic keeps many consoles from costing more than one. The zero value is ready.
+type sharedTraffic struct{ readings sync.Map }
+
+type sharedReading struct {
+	done    chan struct{}
+	traffic *document.Traffic
+	err     error
+}
+
+// of returns a reading that is under way or recent, or else makes one. That outlives the context, because others wait for it.
+func (s *sharedTraffic) of(ctx context.Context, graph graphVersion, read func(context.Context) (*document.Traffic, error)) (*document.Traffic, error) {
+	found, shared := s.readings.LoadOrStore(graph, &sharedReading{done: make(chan struct{})})
+	r := found.(*sharedReading)
+	if !shared {
+		began := time.Now()
+		r.traffic, r.err = read(context.WithoutCancel(ctx))
+		close(r.done)
+		time.AfterFunc(sharing-time.Since(began), func() { s.readings.Delete(graph) })
+	}
+	select {
+	case <-r.done:
+		return r.traffic, r.err
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+}
 
 func (s *Server) graph(view *state.View, domain string) (*document.Graph, error) {
 	d, err := view.Domain(domain)

@@ -100,22 +100,34 @@ func (s *Server) ask(ctx context.Context, subject message.Subject) []inspect.Rea
 	return slices.DeleteFunc(readings, func(r inspect.Reading) bool { return r.Readings == nil })
 }
 
-func (s *Server) answerReadings(_ context.Context, from interconnect.Peer, subject *message.Subject) (answer *message.Readings, err error) {
-	if subject.Domain == "" {
-		return s.troubles(subject.Topic), nil
-	}
-	answer = &message.Readings{}
-	for _, v := range s.slowViewers(subject.Domain) {
-		answer.Viewers = append(answer.Viewers, message.Viewer(v))
-	}
-	if local := s.Host.Domain(subject.Domain); local != nil {
-		answer.Waits, answer.Troubles = local.Snapshot().Waits(), s.Host.Troubles(subject.Domain)
-		answer.Nodes, err = local.Snapshot().Readings()
-	}
+func (s *Server) answerReadings(_ context.Context, from interconnect.Peer, subject *message.Subject) (*message.Readings, error) {
+	answer, err := s.readings(*subject)
 	if !from.SameBuild { // A node of release 2 would refuse the answer.
 		for i := range answer.Nodes {
 			answer.Nodes[i].Waiting = 0
 		}
+	}
+	return answer, err
+}
+
+// readings returns what this node knows of a subject.
+func (s *Server) readings(subject message.Subject) (answer *message.Readings, err error) {
+	if subject.Domain == "" {
+		return s.troubles(subject.Topic), nil
+	}
+	answer = &message.Readings{Topic: subject.Topic}
+	switch local := s.Host.Domain(subject.Domain); {
+	case subject.Topic == message.TopicErrors:
+		answer.Errors = s.Host.Errors(subject.Domain)
+	case local == nil:
+	case subject.Topic == message.TopicTraffic:
+		answer.Nodes, answer.Branches = local.Snapshot().Traffic()
+	default:
+		answer.Waits, answer.Troubles = local.Snapshot().Waits(), s.Host.Troubles(subject.Domain)
+		answer.Nodes, err = local.Snapshot().Readings()
+	}
+	for _, v := range s.slowViewers(subject.Domain) {
+		answer.Viewers = append(answer.Viewers, message.Viewer(v))
 	}
 	if fault := cmp.Or(s.Commands.Down(subject.Domain), s.Absent(subject.Domain)); fault != nil {
 		answer.Absent = state.Failure(state.Faults(fault)).Error()

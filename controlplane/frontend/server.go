@@ -45,6 +45,7 @@ type Server struct {
 
 	// checks are apart from parsers, so that editors hold no command up.
 	parsers, checks parsers
+	traffic         sharedTraffic
 }
 
 // Authenticate implements session.Handler.

@@ -1,8 +1,12 @@
 package inspect
 
 import (
+	"cmp"
+	"fmt"
 	"strings"
+	"time"
 
+	"nervix/controlplane/inspect/diagram"
 	"nervix/generated/document"
 	wire "nervix/generated/session"
 )
@@ -74,3 +78,81 @@ func GraphTable(g *document.Graph) wire.Result {
 }
 
 func kindWord(key document.Key) string { return strings.ReplaceAll(key.Kind, " ", "_") }
+
+// TrafficTable is SHOW TRAFFIC for people: each step with its counters, and how it has spent about the last second.
+// A relay has a row only while it holds something up.
+func TrafficTable(d *document.Traffic) wire.Result {
+	notes := map[document.Key][]string{}
+	for _, cause := range d.Causes {
+		notes[cause.Part] = append(notes[cause.Part], cause.Text)
+	}
+	t := newTable("kind", "name", "in U64", "out U64", "errors U64", "queue", "retained U64", "time", "note")
+	for _, p := range d.Parts {
+		note := notes[p.Key]
+		if p.Key == diagram.Relay(p.Name) && note == nil {
+			continue
+		}
+		if len(p.Silent) > 0 {
+			note = append(note, "no answer from "+strings.Join(p.Silent, ", "))
+		}
+		if c := p.Connection; c != nil && !c.Ready && note == nil {
+			note = append(note, "it tries again: "+c.Error)
+		}
+		var in, out, failed, retained, queue string
+		if f := p.Figures; f != nil {
+			in, out, failed = fmt.Sprint(f.RowsIn), fmt.Sprint(f.RowsOut), fmt.Sprint(f.MessageErrors+f.GeneralErrors)
+			if f.RetainedRows > 0 {
+				retained = fmt.Sprint(f.RetainedRows)
+			}
+		}
+		if q := p.Queue; q != nil {
+			queue = fmt.Sprintf("%d/%d", q.Batches, q.Capacity)
+		}
+		t.add(kindWord(p.Key), p.Name, in, out, failed, queue, retained, timeText(p.Recent), strings.Join(note, "; "))
+	}
+	for _, absent := range d.Absent {
+		t.add("node", absent.Node, "", "", "", "", "", "", "the domain is not up: "+absent.Text)
+	}
+	for _, node := range d.Silent {
+		t.add("node", node, "", "", "", "", "", "", "no answer")
+	}
+	return t.result()
+}
+
+// timeText lists the shares that are worth a percent.
+func timeText(recent *document.Times) string {
+	if recent == nil {
+		return ""
+	}
+	var shares []string
+	add := func(what string, share float64) {
+		if share >= 0.005 {
+			shares = append(shares, fmt.Sprintf("%s %.0f%%", what, 100*share))
+		}
+	}
+	add("work", recent.Working)
+	for _, wait := range recent.Relays {
+		add("relay "+wait.Relay, wait.Time)
+	}
+	add("sink", recent.Sink)
+	add("gate", recent.Gate)
+	add("state", recent.State)
+	return cmp.Or(strings.Join(shares, ", "), "idle")
+}
+
+// ErrorTable is SHOW ERRORS for people.
+func ErrorTable(d *document.Errors) wire.Result {
+	instant := func(millis int64) string { return time.UnixMilli(millis).UTC().Format(time.RFC3339) }
+	t := newTable("last DATETIME", "first DATETIME", "count U64", "node", "part", "code", "text", "hint")
+	for _, e := range d.Errors {
+		part := ""
+		if e.Part != nil {
+			part = e.Part.Kind + " " + e.Part.Name
+		}
+		t.add(instant(e.LastUnixMillis), instant(e.FirstUnixMillis), fmt.Sprint(e.Count), e.Node, part, e.Code, e.Kind+": "+e.Text, e.Hint)
+	}
+	for _, node := range d.Silent {
+		t.add("", "", "", node, "", "", "no answer", "")
+	}
+	return t.result()
+}

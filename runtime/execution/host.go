@@ -101,12 +101,13 @@ func (c *Config) holdings(domain string) *holdings.Holdings {
 
 // Host owns the domains that are installed on this node.
 type Host struct {
-	config Config
-	alarm  clock.Alarm
-	pauses *pause.Table
-	mu     sync.Mutex
-	slots  map[string]*slot
-	closed bool
+	config  Config
+	alarm   clock.Alarm
+	pauses  *pause.Table
+	journal *report.Journal
+	mu      sync.Mutex
+	slots   map[string]*slot
+	closed  bool
 	// overdue ends when the time of Close is over, and with it the changes that still run.
 	overdue context.Context
 	abort   context.CancelFunc
@@ -146,8 +147,8 @@ func NewHost(config Config) *Host {
 	if config.Replicas == nil {
 		config.Replicas = replica.New(replica.Config{Store: config.Store})
 	}
-	h := &Host{config: config, slots: map[string]*slot{}}
-	h.config.alarm = &h.alarm
+	h := &Host{config: config, slots: map[string]*slot{}, journal: report.NewJournal(config.Reporter)}
+	h.config.alarm, h.config.Reporter = &h.alarm, h.journal
 	h.pauses = pause.NewTable(h.drain)
 	h.overdue, h.abort = context.WithCancel(context.Background())
 	config.Peers.host.Store(h)
@@ -362,10 +363,11 @@ func (h *Host) teardown(ctx context.Context, barrier pause.Barrier, s *slot) Out
 	return outcome
 }
 
-// Remove ends a dropped domain with its subscriptions, certificates, series and saved state.
+// Remove ends a dropped domain with its subscriptions, certificates, series, errors and saved state.
 func (h *Host) Remove(ctx context.Context, barrier pause.Barrier, domain string) error {
 	_, err := h.Prepare(ctx, barrier, &revision.ExecutionRevision{Domain: domain}, &revision.ExecutionDelta{Domain: domain, Change: &revision.Teardown{}})
 	h.config.Metrics.Forget(prometheus.Labels{"domain": domain})
+	h.journal.Forget(domain)
 	return err
 }
 

@@ -1,8 +1,11 @@
 package execution
 
 import (
+	"strings"
+
 	"github.com/prometheus/client_golang/prometheus"
 
+	"nervix/generated/message"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
@@ -67,6 +70,10 @@ func (d *Domain) watch(previous, s *Snapshot) {
 			labels := metric.QueueLabels{Queue: queue.Kind, Domain: domain, Owner: queue.Owner}
 			d.watches = append(d.watches, d.config.Metrics.QueueLength.Watch(labels, number(queue.Length)),
 				d.config.Metrics.QueueCapacity.Watch(labels, number(queue.Capacity)))
+		}
+		for o := message.Occupation(0); o.Valid(); o++ {
+			labels := metric.TimeLabels{Domain: domain, TargetKind: task.Identity().Kind.String(), Target: task.Identity().Name, State: strings.ToLower(o.String())}
+			d.watches = append(d.watches, d.config.Metrics.TaskSecondsTotal.Watch(labels, func() float64 { return task.Seconds(o) }))
 		}
 		for _, wait := range task.StateWaits() {
 			labels := metric.StateLabels{Domain: domain, TargetKind: task.Identity().Kind.String(), Target: task.Identity().Name, Relay: wait.Relay}

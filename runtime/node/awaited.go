@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync/atomic"
 
+	"nervix/generated/message"
 	"nervix/runtime/ack"
 )
 
@@ -33,6 +34,7 @@ func (t *Task) Resume() {
 func (t *Task) awaitState(ctx context.Context) bool {
 	for {
 		var asked *request
+		working := t.watch.Begin(message.OccupationState)
 		select {
 		case <-t.awaited.arrived:
 		case <-ctx.Done():
@@ -40,6 +42,7 @@ func (t *Task) awaitState(ctx context.Context) bool {
 		case req := <-t.requests:
 			asked = &req
 		}
+		t.watch.Resume(working)
 		if !t.Awaits() {
 			t.work.start()
 			if asked != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 
 	"nervix/generated/failure"
+	"nervix/generated/message"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
@@ -193,9 +194,9 @@ func (e *emitter) send(ctx, sending context.Context, b *batch.Batch, text []byte
 	var failed []failedRow
 	start, attributes := int32(0), e.attributes(b)
 	for row := range b.Rows {
-		message := connector.Message{Payload: text[start:ends[row]:ends[row]], Headers: e.written(b, row)}
+		record := connector.Message{Payload: text[start:ends[row]:ends[row]], Headers: e.written(b, row)}
 		if attributes != nil {
-			message.Attributes = &attributes[row]
+			record.Attributes = &attributes[row]
 		}
 		start = ends[row]
 		if len(broken) > 0 && broken[0].Row == row { // in row order
@@ -205,7 +206,7 @@ func (e *emitter) send(ctx, sending context.Context, b *batch.Batch, text []byte
 				continue
 			}
 		}
-		e.messages = append(e.messages, message)
+		e.messages = append(e.messages, record)
 		e.open = append(e.open, int32(row))
 	}
 	e.settle(ctx, sending, b, len(text), failed)
@@ -241,7 +242,9 @@ func (e *emitter) deliver(ctx, sending context.Context, b *batch.Batch) []failed
 		}
 		outcomes := e.outcomes[:len(messages)]
 		clear(outcomes)
+		working := e.task.watch.Begin(message.OccupationSink)
 		e.sink.Publish(sending, messages, outcomes)
+		e.task.watch.Resume(working)
 		if len(open) == b.Rows && !slices.ContainsFunc(outcomes, isFailure) {
 			// Common case: everything was confirmed at once.
 			b.Acks.Resolve(nil)
@@ -316,6 +319,7 @@ func (e *emitter) await(ctx context.Context, err error, backoff int64, count int
 		err, backoff = postponed.Cause, max(backoff, int64(postponed.For))
 	}
 	e.unready(err, time.Duration(backoff), count)
+	defer e.task.watch.Resume(e.task.watch.Begin(message.OccupationSink))
 	return clock.Sleep(ctx, time.Duration(backoff))
 }
 

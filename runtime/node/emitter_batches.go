@@ -11,6 +11,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 
 	"nervix/generated/failure"
+	"nervix/generated/message"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
@@ -260,9 +261,11 @@ func (e *emitter) awaitConsumers(ctx context.Context, while func() bool) {
 			return
 		}
 		e.task.measure()
+		working := e.task.watch.Begin(message.OccupationSink)
 		select {
 		case <-e.offers.wake:
 		case <-sending.Done():
 		}
+		e.task.watch.Resume(working)
 	}
 }

@@ -131,7 +131,7 @@ func (e *errorRoute) apply(ctx context.Context, r *rows, failed []failedRow, par
 // log reports a failed row and settles it.
 func (e *errorRoute) log(f *failedRow, reference, text string) {
 	e.task.report(report.Warning, report.Event{
-		Kind: report.MessageError, Relay: e.target, Code: report.CodeOf(f.cause), Reference: reference, Message: text, Rows: 1,
+		Kind: report.MessageError, Relay: e.target, Code: report.CodeOf(f.cause), Cause: f.cause, Reference: reference, Message: text, Rows: 1,
 	})
 	if f.final {
 		f.share.Resolve(nil)
@@ -250,7 +250,8 @@ func (t *Task) logRow(failed *program.RowError, share ack.Share) {
 	t.messageErrors.Add(1)
 	t.unrouted.of(failed.Operation.String()).Inc()
 	t.report(report.Warning, report.Event{
-		Kind: report.MessageError, Code: report.CodeOf(failed.Failure), Reference: reference(), Message: detail(failed.Operation.String(), failed.Failure), Rows: 1,
+		Kind: report.MessageError, Code: report.CodeOf(failed.Failure), Cause: failed.Failure, Reference: reference(),
+		Message: detail(failed.Operation.String(), failed.Failure), Rows: 1,
 	})
 	share.Resolve(unlessFinal(failed.Failure))
 }

@@ -164,7 +164,7 @@ func (g *guestProcessor) retry(v wasm.Verdict) {
 
 // tell reports rows that have failed, and counts those that no source delivers again.
 func (g *guestProcessor) tell(severity report.Severity, err error, rows, lost int) {
-	event := report.Event{Kind: report.GeneralError, Code: report.CodeOf(err), Message: textOf(err), Rows: rows}
+	event := report.Event{Kind: report.GeneralError, Code: report.CodeOf(err), Cause: err, Message: textOf(err), Rows: rows}
 	if g.task.env.Replayed {
 		lost = rows // a file is read once
 	}

@@ -130,5 +130,5 @@ func (t *Task) report(severity report.Severity, event report.Event) {
 
 // general reports a failure that is not tied to one row.
 func (t *Task) general(kind report.Kind, err error, rows int) {
-	t.report(report.Failure, report.Event{Kind: kind, Code: report.CodeOf(err), Message: textOf(err), Rows: rows})
+	t.report(report.Failure, report.Event{Kind: kind, Code: report.CodeOf(err), Cause: err, Message: textOf(err), Rows: rows})
 }

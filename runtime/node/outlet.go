@@ -48,7 +48,7 @@ type asked struct {
 func NewOutlet(env *Environment, port *forward.Port, c forward.Channel, skipsWait func() bool) *Outlet {
 	source := env.Relay(c.Relay)
 	o := &Outlet{Task: newChannelTask(env, c), Sender: port.NewSender(c, env.Shape(c.Relay), skipsWait), probes: map[uint64]*asked{}}
-	consumer := &relay.Consumer{Inbox: relay.NewInbox(source.Capacity, o.Task.notify), Attached: c.Role != message.RoleWatched}
+	consumer := &relay.Consumer{Inbox: relay.NewInbox(source.Capacity, o.Task.notify), Attached: !o.Task.forSubscribers, Subscribed: o.Task.forSubscribers}
 	if consumer.Attached {
 		consumer.Lost = o.countLost
 	}

@@ -202,6 +202,7 @@ func (o *output) publishPending(ctx context.Context, parts []*batch.Batch) {
 func (o *output) publish(ctx context.Context, b *batch.Batch) {
 	o.sent.count(b)
 	o.task.moves.Add(1)
+	o.task.watch.Toward(o.target.Name)
 	rows, acks := b.Rows, b.Acks // the relay takes the batch over
 	if err := o.target.Publish(ctx, b); err != nil {
 		o.task.loseUndelivered(ctx, acks.Unawaited(rows), err)

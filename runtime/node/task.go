@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"nervix/generated/failure"
+	"nervix/generated/message"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
@@ -18,6 +19,7 @@ import (
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
+	"nervix/runtime/stopwatch"
 	"nervix/runtime/watermark"
 )
 
@@ -80,6 +82,7 @@ type Task struct {
 	worked   int // what was taken from the backlog so far
 
 	accounts accounts
+	watch    *stopwatch.Watch
 	opened   bool
 	awaited  awaited
 
@@ -121,7 +124,7 @@ type request struct {
 const requestQueue = 16
 
 func newTask(env *Environment, identity revision.Identity) *Task {
-	t := &Task{env: env, identity: identity, clock: env.Clock, unrouted: newErrorCounter(env, identity, revision.ErrorActionLog)}
+	t := &Task{env: env, identity: identity, clock: env.Clock, watch: stopwatch.New(), unrouted: newErrorCounter(env, identity, revision.ErrorActionLog)}
 	t.notify, t.requests, t.ended = make(chan struct{}, 1), make(chan request, requestQueue), make(chan struct{})
 	t.upstream.Store(&upstream{hops: []hop{{task: t}}})
 	return t
@@ -348,6 +351,8 @@ func (t *Task) holds() (rows int, bytes int64) {
 
 func (t *Task) run(ctx context.Context) {
 	defer close(t.ended)
+	ctx = t.watch.In(ctx)
+	defer t.watch.Resume(t.watch.Begin(message.OccupationWorking))
 	timer := time.NewTimer(time.Hour)
 	defer timer.Stop()
 	if t.awaited.wanted && !t.awaitState(ctx) {
@@ -370,13 +375,17 @@ func (t *Task) run(ctx context.Context) {
 		wait := t.sleep()
 		timer.Reset(wait)
 		t.env.Alarm.Within(wait)
+		working := t.watch.Begin(t.resting())
 		select {
 		case <-ctx.Done():
 		case <-t.notify:
 		case <-timer.C:
 		case req := <-t.requests:
+			t.watch.Resume(working)
 			t.answer(ctx, req)
+			continue
 		}
+		t.watch.Resume(working)
 	}
 }
 

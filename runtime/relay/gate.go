@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync"
 
+	"nervix/generated/message"
 	"nervix/runtime/invariant"
 )
 
@@ -67,9 +68,7 @@ func (g *Gate) await(ctx context.Context, ready func() bool, enter func()) error
 		}
 		changed := g.changed
 		g.mu.Unlock()
-		select {
-		case <-changed:
-		case <-ctx.Done():
+		if !wait(ctx, message.OccupationGate, changed) {
 			return ctx.Err()
 		}
 	}

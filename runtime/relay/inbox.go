@@ -7,10 +7,12 @@ import (
 	"sync"
 
 	"nervix/generated/failure"
+	"nervix/generated/message"
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/budget"
 	"nervix/runtime/invariant"
+	"nervix/runtime/stopwatch"
 )
 
 // ErrClosed reports a batch that met an inbox whose consumer has ended.
@@ -85,13 +87,23 @@ func (i *Inbox) Put(ctx context.Context, b *batch.Batch) error {
 		}
 		space := i.space
 		i.mu.Unlock()
-		select {
-		case <-space:
-		case <-ctx.Done():
+		if !wait(ctx, message.OccupationRelay, space) {
 			if forced = context.Cause(ctx) == ErrNoWait; !forced {
 				return ctx.Err()
 			}
 		}
+	}
+}
+
+// wait reports whether a signal has come before the end of the context. The time counts on the watch of a task.
+func wait(ctx context.Context, as message.Occupation, signal <-chan struct{}) bool {
+	watch := stopwatch.From(ctx)
+	defer watch.Resume(watch.Begin(as))
+	select {
+	case <-signal:
+		return true
+	case <-ctx.Done():
+		return false
 	}
 }
 

@@ -59,6 +59,8 @@ type Consumer struct {
 	// Lost is set for a consumer that stands for another cluster node. It may end while batches are published, which
 	// keeps them from no other consumer. Lost is then told the rows that no source delivers again.
 	Lost func(rows int)
+	// Subscribed tells that the consumer is a subscription, or leads to those of another node.
+	Subscribed bool
 	// Dropping consumers lose batches while their inbox is full; Dropped counts those rows.
 	Dropping bool
 	Dropped  atomic.Uint64
@@ -129,6 +131,16 @@ func (r *Relay) Queued() int {
 		queued += consumer.Inbox.Len()
 	}
 	return queued
+}
+
+// Subscribed is the number of batches in the fullest queue of a subscription that publishers wait for.
+func (r *Relay) Subscribed() (batches int) {
+	for _, consumer := range *r.consumers.Load() {
+		if consumer.Subscribed && !consumer.Dropping {
+			batches = max(batches, consumer.Inbox.Len())
+		}
+	}
+	return batches
 }
 
 // Full returns a branch for which a publisher waits; nil when none waits, or the rows are unbranched.

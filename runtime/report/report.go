@@ -57,6 +57,8 @@ type Event struct {
 	Node     revision.Identity
 	Relay    string // target relay of the failing route; empty when none
 	Code     string // stable code of the cause
+	// Cause may have a hint; it is nil for most events.
+	Cause error
 	// Reference identifies a message error; a UUIDv7.
 	Reference string
 	Message   string

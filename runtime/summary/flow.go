@@ -104,6 +104,13 @@ func (f *Flow) Messages() uint64 {
 	return f.messages.total
 }
 
+// Totals returns the records and the bytes that have passed.
+func (f *Flow) Totals() (records, bytes uint64) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.messages.total, f.bytes.total
+}
+
 // Add takes in what another flow has measured so far.
 func (f *Flow) Add(other *Flow) {
 	f.mu.Lock()

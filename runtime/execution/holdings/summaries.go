@@ -13,6 +13,7 @@ import (
 
 	"nervix/generated/checkpoint"
 	"nervix/generated/failure"
+	"nervix/generated/message"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/relay"
@@ -106,6 +107,19 @@ func (s *Summaries) Traffic(node revision.Identity, host string) []Traffic {
 		return cmp.Compare(a.Relay, b.Relay)
 	})
 	return list
+}
+
+// Totals returns the rows and bytes of all edges where something has passed, by step.
+func (s *Summaries) Totals() map[revision.Identity][]message.EdgeReading {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	edges := map[revision.Identity][]message.EdgeReading{}
+	for of, flow := range s.flows {
+		if rows, bytes := flow.Totals(); rows > 0 {
+			edges[of.node] = append(edges[of.node], message.EdgeReading{Relay: of.relay, Sent: of.sent, Rows: rows, Bytes: bytes})
+		}
+	}
+	return edges
 }
 
 // prune forgets what a revision does not hold.

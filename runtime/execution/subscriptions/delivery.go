@@ -54,7 +54,7 @@ func (s *Subscription) attach(run *Run, source *relay.Relay, where *program.Filt
 		of: s, relay: source, clock: run.Clock, where: where, mask: columnar.NewMask(s.shape),
 		notify: make(chan struct{}, 1), skipWait: skipWait, ended: make(chan struct{}),
 	}
-	d.consumer = &relay.Consumer{Inbox: relay.NewInbox(source.Capacity, d.notify), Dropping: s.request.Dropping}
+	d.consumer = &relay.Consumer{Inbox: relay.NewInbox(source.Capacity, d.notify), Subscribed: true, Dropping: s.request.Dropping}
 	d.consumer.Inbox.Account = run.Budget.Open(metric.HoldingSessions, s.request.Domain, "subscription of "+source.Name)
 	d.consumer.Dropped.Store(s.Dropped())
 	last := make(chan struct{})
