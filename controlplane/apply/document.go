@@ -4,6 +4,7 @@ import (
 	"sort"
 
 	"nervix/controlplane/inspect/diagram"
+	"nervix/controlplane/registry"
 	"nervix/generated/document"
 	"nervix/generated/statement"
 	"nervix/grammar"
@@ -30,6 +31,25 @@ func (p *Plan) Document(revision uint64) *document.Plan {
 		}
 	}
 	return d
+}
+
+// Draft returns the graph of a file by itself. Whatever it takes from a server, such as resources and masked values, counts as there.
+func (f *File) Draft() (*document.Graph, error) {
+	options := registry.Options{DeriveQuiesce: true, Masked: true, Resources: registry.Resources{}, Paced: f.creation != nil && f.creation.Pace != nil}
+	statements := make([]statement.Statement, len(f.models))
+	for i, parsed := range f.models {
+		statements[i] = parsed.Statement
+		if create, is := parsed.Statement.(*statement.CreateModel); is {
+			for _, bound := range registry.Bound(create.Model) {
+				options.Resources[bound.Resource] = max(options.Resources[bound.Resource], bound.Version, uint64(len(f.uploads[bound.Resource])), 1)
+			}
+		}
+	}
+	candidate, err := f.judge(statements, options)
+	if err != nil {
+		return nil, err
+	}
+	return diagram.Of(candidate.Graph, nil), nil
 }
 
 func rendered(statements []statement.Statement) []string {

@@ -93,6 +93,11 @@ func (f *File) graph(prepared *Domain, versions numbering) (*registry.Candidate,
 	for i, parsed := range f.models {
 		statements[i] = translated(parsed.Statement, prepared.graph, versions)
 	}
+	return f.judge(statements, options)
+}
+
+// judge applies the model statements of the file, in the given form, to an empty domain.
+func (f *File) judge(statements []statement.Statement, options registry.Options) (*registry.Candidate, error) {
 	empty, _ := registry.NewGraph(f.Domain, nil)
 	candidate, err := empty.Apply(statements, options)
 	if err != nil {

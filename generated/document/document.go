@@ -70,7 +70,8 @@ const (
 	ReasonSubscriber Reason = "subscriber"
 	// ReasonNetwork: the batches of the relay wait on their way between two nodes.
 	ReasonNetwork Reason = "network"
-	// ReasonUnknown: its node does not answer, or runs a release that measures no times.
+	// ReasonUnknown: its node does not answer or runs a release that measures no times, or the waits
+	// form a cycle.
 	ReasonUnknown Reason = "unknown"
 )
 
@@ -163,7 +164,7 @@ type Part struct {
 	Materialized bool `json:"materialized,omitempty"`
 	// Detached: sources do not wait for the step.
 	Detached bool `json:"detached,omitempty"`
-	// Uses: the other definitions that it names, and the resources behind them.
+	// Uses: the definitions and resources that it needs, directly or through others; no relays.
 	Uses List[Use] `json:"uses"`
 }
 
@@ -245,8 +246,8 @@ type PartTraffic struct {
 	// Times: seconds since the step started, summed over its owners. Null for a relay, a step that
 	// does not run, and on a node of release 2.
 	Times *Times `json:"times"`
-	// Recent: the same as shares of the last one to two seconds, on the owner that was idle least.
-	// They add up to 1.
+	// Recent: the same as shares of about the last second, on the owner that was idle least. They add
+	// up to 1.
 	Recent *Times `json:"recent"`
 	// Connection: null until a source or sink has tried.
 	Connection *Connection `json:"connection"`
@@ -445,7 +446,7 @@ type Member struct {
 	Cordoned bool `json:"cordoned"`
 	// Draining: its parts are being moved away.
 	Draining bool `json:"draining"`
-	// Parts: the steps that it owns in all domains.
+	// Parts: the relays and steps that it owns in all domains. Endpoints belong to no node.
 	Parts int `json:"parts"`
 	// Version: that of its program. This and the following are null when it has not answered, or runs
 	// release 2.
@@ -503,7 +504,7 @@ type Span struct {
 // Place: the statement that makes a definition. A short statement makes several.
 type Place struct {
 	Key
-	// Span: the statement.
+	// Span: the statement, without its semicolon.
 	Span Span `json:"span"`
 }
 

@@ -978,7 +978,7 @@ type TimeReading struct {
 	Relay string
 	// Total: Nanoseconds since its start.
 	Total int64
-	// Recent: Those of the last one to two seconds.
+	// Recent: Those of about the last second.
 	Recent int64
 }
 

@@ -41,7 +41,7 @@ enums:
       - {name: memory_pressure, doc: Its node takes no records until memory is free.}
       - {name: subscriber, doc: A BLOCKING subscription of the relay reads too slowly.}
       - {name: network, doc: The batches of the relay wait on their way between two nodes.}
-      - {name: unknown, doc: "Its node does not answer, or runs a release that measures no times."}
+      - {name: unknown, doc: "Its node does not answer or runs a release that measures no times, or the waits form a cycle."}
   - name: Role
     doc: What a node is to the consensus.
     values:
@@ -93,7 +93,7 @@ objects:
       - {name: capacity, type: u64, omit: true, doc: "Of a relay: the batches that each consumer may queue for each concrete branch."}
       - {name: materialized, type: bool, omit: true, doc: The relay keeps its latest rows.}
       - {name: detached, type: bool, omit: true, doc: Sources do not wait for the step.}
-      - {name: uses, type: "[]Use", doc: "The other definitions that it names, and the resources behind them."}
+      - {name: uses, type: "[]Use", doc: "The definitions and resources that it needs, directly or through others; no relays."}
   - name: OnQuiesce
     doc: ON QUIESCE of an ingestor.
     fields:
@@ -140,7 +140,7 @@ objects:
       - {name: figures, type: "?Figures", doc: Null when no owner has answered.}
       - {name: queue, type: "?Queue", doc: "The fullest input of a step, or the fullest consumer of a relay. Null without one, and where that is not known."}
       - {name: times, type: "?Times", doc: "Seconds since the step started, summed over its owners. Null for a relay, a step that does not run, and on a node of release 2."}
-      - {name: recent, type: "?Times", doc: "The same as shares of the last one to two seconds, on the owner that was idle least. They add up to 1."}
+      - {name: recent, type: "?Times", doc: "The same as shares of about the last second, on the owner that was idle least. They add up to 1."}
       - {name: connection, type: "?Connection", doc: Null until a source or sink has tried.}
       - {name: held, type: "[]string", doc: "What keeps records out of an ingestor: entity_pause, domain_pause, handoff or memory_pressure."}
   - name: Figures
@@ -253,7 +253,7 @@ objects:
       - {name: silent_seconds, type: "?f64", doc: "For how long it has not; null when it does, or when that is not known."}
       - {name: cordoned, type: bool, doc: It gets no new parts.}
       - {name: draining, type: bool, doc: Its parts are being moved away.}
-      - {name: parts, type: int, doc: The steps that it owns in all domains.}
+      - {name: parts, type: int, doc: The relays and steps that it owns in all domains. Endpoints belong to no node.}
       - {name: version, type: "?string", doc: "That of its program. This and the following are null when it has not answered, or runs release 2."}
       - {name: lag, type: "?u64", doc: The entries of the log by which it is behind the node that has applied most.}
       - {name: memory_bytes, type: "?u64", doc: What it uses.}
@@ -286,7 +286,7 @@ objects:
     doc: The statement that makes a definition. A short statement makes several.
     with: Key
     fields:
-      - {name: span, type: Span, doc: The statement.}
+      - {name: span, type: Span, doc: "The statement, without its semicolon."}
   - name: Warning
     doc: A remark on the text.
     fields:

@@ -647,7 +647,7 @@ structs:
       - {name: Occupation, type: Occupation, doc: What it did.}
       - {name: Relay, type: string, doc: The full relay; empty for other occupations.}
       - {name: Total, type: i64, doc: Nanoseconds since its start.}
-      - {name: Recent, type: i64, doc: Those of the last one to two seconds.}
+      - {name: Recent, type: i64, doc: Those of about the last second.}
   - name: QueueReading
     doc: One input of a step.
     fields:

@@ -46,7 +46,7 @@ func (a *application) root() *cobra.Command {
 	root.AddCommand(a.subscribeCommand(), a.statusCommand(), a.clusterCommand(), a.checkCommand(), a.fmtCommand(), a.lspCommand(), a.versionCommand())
 	root.AddCommand(a.produceCommand(), a.consumeCommand())
 	root.AddCommand(a.explainCommand())
-	root.AddCommand(a.applyCommand())
+	root.AddCommand(a.applyCommand(), a.graphCommand())
 	root.AddCommand(a.replayCommand(), a.testCommand(), a.newCommand())
 	return root
 }

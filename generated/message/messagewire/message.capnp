@@ -1097,7 +1097,7 @@ struct TimeReading {
   total @2 :Int64;
   # Nanoseconds since its start.
   recent @3 :Int64;
-  # Those of the last one to two seconds.
+  # Those of about the last second.
 }
 
 struct QueueReading {

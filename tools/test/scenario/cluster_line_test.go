@@ -53,6 +53,8 @@ type outlet struct {
 	url string
 	// asked counts the requests that have begun.
 	asked atomic.Int64
+	// down breaks every request off.
+	down atomic.Bool
 
 	mu    sync.Mutex
 	lines map[string]int
@@ -76,7 +78,7 @@ func newOutlet(t *testing.T) *outlet {
 
 func (o *outlet) ServeHTTP(_ http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(r.Body)
-	if err != nil {
+	if err != nil || o.down.Load() {
 		panic(http.ErrAbortHandler)
 	}
 	o.mu.Lock()

@@ -55,6 +55,9 @@ func TestRollingUpgrade(t *testing.T) {
 		if upgraded < 2 {
 			c.showsRelease(n, 2)
 			c.refusesPipe(n, c.Nodes[1])
+			if upgraded == 0 { // later parts drain the older node
+				c.showsTrafficOfOlder(n, c.Nodes[1], "window processor", "total")
+			}
 			require.Contains(t, strings.Join(c.status(n).Sections["warnings"], "\n"), "are upgraded or dropped: ")
 			c.part(fmt.Sprintf("new%d_%s", upgraded+1, leading(c.settle())), alterationsLoseNoRow)
 			c.electOtherBuild()

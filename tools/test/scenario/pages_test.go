@@ -80,7 +80,7 @@ func follow(t *testing.T, page string) {
 	}
 	r := newReader(t)
 	r.startBrokers(page)
-	var graphs []string
+	var graphs, pictures []string
 	for _, b := range blocksOf(t, page) {
 		switch {
 		case b.language == "console":
@@ -88,6 +88,8 @@ func follow(t *testing.T, page string) {
 		case b.language == "output":
 			r.terminals[len(r.terminals)-1].shown += b.text
 			r.awaitTerminals()
+		case b.language == "mermaid":
+			pictures = append(pictures, b.text)
 		case b.language == "sh":
 			requireSetup(t, b.text)
 		case strings.HasPrefix(b.file, "tools/"):
@@ -100,10 +102,15 @@ func follow(t *testing.T, page string) {
 		case b.language == "text":
 			require.NotRegexp(t, examplePattern, b.text, "an example belongs in a block that is run")
 		default:
-			t.Fatalf("the block is neither a named file, nor console, output, sh or text:\n%s", b.text)
+			t.Fatalf("the block is neither a named file, nor console, output, sh, mermaid or text:\n%s", b.text)
 		}
 	}
 	r.awaitTerminals()
+	for _, picture := range pictures { // last, because a picture may stand before its file
+		command, drawn, _ := strings.Cut(picture, "\n")
+		require.Regexp(t, `^%% nervix-cli graph `, command, "a picture begins with the command that draws it")
+		r.console("$ " + strings.TrimPrefix(command, "%% ") + "\n" + drawn)
+	}
 	for _, table := range valuesPattern.FindAllStringSubmatch(page, -1) {
 		r.evaluate(table[1])
 	}

@@ -49,7 +49,7 @@ export type Reason =
   | 'subscriber'
   /** The batches of the relay wait on their way between two nodes. */
   | 'network'
-  /** Its node does not answer, or runs a release that measures no times. */
+  /** Its node does not answer or runs a release that measures no times, or the waits form a cycle. */
   | 'unknown';
 
 /** What a node is to the consensus. */
@@ -131,7 +131,7 @@ export interface Part extends Key {
   materialized?: boolean;
   /** Sources do not wait for the step. */
   detached?: boolean;
-  /** The other definitions that it names, and the resources behind them. */
+  /** The definitions and resources that it needs, directly or through others; no relays. */
   uses: Use[];
 }
 
@@ -207,7 +207,7 @@ export interface PartTraffic extends Key {
   queue: Queue | null;
   /** Seconds since the step started, summed over its owners. Null for a relay, a step that does not run, and on a node of release 2. */
   times: Times | null;
-  /** The same as shares of the last one to two seconds, on the owner that was idle least. They add up to 1. */
+  /** The same as shares of about the last second, on the owner that was idle least. They add up to 1. */
   recent: Times | null;
   /** Null until a source or sink has tried. */
   connection: Connection | null;
@@ -403,7 +403,7 @@ export interface Member {
   cordoned: boolean;
   /** Its parts are being moved away. */
   draining: boolean;
-  /** The steps that it owns in all domains. */
+  /** The relays and steps that it owns in all domains. Endpoints belong to no node. */
   parts: number;
   /** That of its program. This and the following are null when it has not answered, or runs release 2. */
   version: string | null;
@@ -457,7 +457,7 @@ export interface Span {
 
 /** The statement that makes a definition. A short statement makes several. */
 export interface Place extends Key {
-  /** The statement. */
+  /** The statement, without its semicolon. */
   span: Span;
 }
 
