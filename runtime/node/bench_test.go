@@ -156,6 +156,30 @@ func BenchmarkJunction(b *testing.B) {
 	}
 }
 
+// BenchmarkWakingJunction is the worst case for the times of a task: it sleeps before each batch, and does next to nothing with it.
+func BenchmarkWakingJunction(b *testing.B) {
+	env, _ := benchEnvironment(b)
+	task, err := NewProcessor(env, &revision.Node{Branch: revision.BranchContract{Branched: true}}, &revision.Processor{
+		Inputs: []revision.Input{{Relay: 0}}, Operation: &revision.Junction{}, Routes: []revision.Route{benchForward},
+	})
+	require.NoError(b, err)
+	arrived := make(chan struct{}, 1)
+	results := relay.NewInbox(env.Relays[1].Capacity, arrived)
+	env.Relays[1].Attach(&relay.Consumer{Inbox: results})
+	task.Attach()
+	task.Start()
+	defer task.Stop(ack.ErrStopped)
+	rows := benchOrders(env, 1)[0]
+	b.ReportAllocs()
+	for b.Loop() {
+		one := *rows
+		_ = env.Relays[0].Publish(b.Context(), &one)
+		for results.Take() == nil {
+			<-arrived
+		}
+	}
+}
+
 // BenchmarkDeduplicator sees every key once within MAX TIME; half of the batches expire.
 func BenchmarkDeduplicator(b *testing.B) {
 	for _, keys := range []int{1, benchKeys} {
