@@ -3,7 +3,7 @@
 // subscriptions. It decides who may open a producer or consumer, and on which node.
 //
 // It owns the classification of a request's statements, the places of failures in the submitted
-// text, the completion catalogue, and the bridge from relay rows and runtime events to a session.
+// text, the completion catalogue, the language server and the plans of an editing session, and the bridge from relay rows and runtime events to a session.
 // It changes no authoritative state itself and never decides the outcome of a command. Main types:
 // Server (session.Handler), Notices.
 package frontend

@@ -145,3 +145,15 @@ func TestAskersShareAReadingOfOneGraph(t *testing.T) {
 	must(t, c, "DROP RELAY c;")
 	require.Len(t, read().Parts, len(first.Parts)-1)
 }
+
+func TestTrafficCountsBranchesAndRetainedRows(t *testing.T) {
+	t.Parallel()
+	_, c := withLine(t, "CREATE BRANCH by_n (n I64) TTL 1h;", "CREATE REINGESTOR split FROM a INTO keyed INHERIT ALL BRANCHED BY by_n;",
+		"CREATE WINDOW PROCESSOR w FROM keyed WIDTH 9 MESSAGES STEP 9 MESSAGES INTO sums SET total = count(*);")
+	require.NoError(t, submit(t, producerOf(t, c, "entry"), `[{"n":1},{"n":2},{"n":1}]`).Wait(t.Context()))
+	require.EventuallyWithT(t, func(try *assert.CollectT) {
+		result := must(t, c, "SHOW TRAFFIC;")
+		require.Equal(try, document.List[document.BranchTraffic]{{Name: "by_n", Live: 2}}, decoded[document.Traffic](t, result).Branches)
+		require.Contains(try, result.Lines[len(result.Lines)-1], "kind=window_processor name=w in=3 out=0 errors=0 queue=0/1 retained=3 ")
+	}, 20*time.Second, 50*time.Millisecond)
+}

@@ -36,8 +36,12 @@ func newWorld() *world {
 	a, b, n1 := diagram.Relay("a"), diagram.Relay("b"), []string{"n1"}
 	w := &world{
 		graph: &document.Graph{Parts: []document.Part{
-			{Key: a, Owners: n1, Capacity: 4}, {Key: b, Owners: n1, Capacity: 4}, {Key: source, Owners: n1}, {Key: middle, Owners: n1},
-			{Key: other, Owners: n1}, {Key: sink, Owners: []string{"n2"}},
+			{Key: a, Owners: n1, Capacity: 4},
+			{Key: b, Owners: n1, Capacity: 4},
+			{Key: source, Owners: n1},
+			{Key: middle, Owners: n1},
+			{Key: other, Owners: n1},
+			{Key: sink, Owners: []string{"n2"}},
 		}},
 		source: &message.Activity{Times: spending(message.OccupationRelay, "a", 90)},
 		middle: &message.Activity{Times: spending(message.OccupationRelay, "b", 80), Queues: []message.QueueReading{{Relay: "a", Batches: 4}}},

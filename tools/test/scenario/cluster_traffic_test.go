@@ -84,6 +84,9 @@ func TestTrafficOfThreeNodes(t *testing.T) {
 	pour()
 	require.Less(t, time.UnixMilli(c.causes(s, "out node-3 slow_sink").UnixMillis).Sub(stalled), 3*time.Second)
 	c.causes(s, "out node-3 slow_sink 2")
+	_, page, err := fetch(c.ctx, "http://"+third.Observability+"/metrics")
+	c.must(err)
+	require.Greater(t, total(page, `nervix_task_seconds_total{domain="served",state="sink",target="out",target_kind="EMITTER"}`), 0.5)
 
 	altering := c.session(client.Config{})
 	altered := make(chan error, 1)
