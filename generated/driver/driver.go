@@ -188,7 +188,7 @@ func (uses) VisitKafkaSource(p *revision.KafkaSource) SourceUse {
 }
 
 var rabbitMQSource = Source{
-	Name: "RABBITMQ", Headers: true, Caseless: false, Instanced: true, Backlog: false,
+	Name: "RABBITMQ", Headers: true, Caseless: false, Instanced: true, Backlog: true,
 	Modes:   []string{"ACK SEQUENTIAL"},
 	Quiesce: []string{"SUSPEND"},
 }

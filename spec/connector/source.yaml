@@ -1,7 +1,7 @@
 # What ingestors may declare per source. One entry per variant of model.Source.
 #   runs          the server has a driver, and revision.Source has a variant of the same name
 #   endpoint      records arrive at the intake listener, through the endpoint in this field
-#   backlog       the system neither delivers again nor waits, so unadmitted records pass to the next source
+#   backlog       the connection, and records that the system does not deliver again, pass to the next source
 #   caseless      names of headers match in any capitals
 #   owns_offsets  a Go condition on the plan p under which the domain stores the positions
 quiesce:
@@ -63,6 +63,7 @@ sources:
   - variant: RabbitMQSource
     name: RABBITMQ
     runs: true
+    backlog: true
     doc: A RabbitMQ queue.
     clients: [{field: Client, type: RABBITMQ}]
     names: [{field: Queue, clause: QUEUE}]

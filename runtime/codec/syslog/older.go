@@ -2,14 +2,22 @@ package syslog
 
 import (
 	"bytes"
+	"slices"
+	"strings"
 	"time"
 	"unicode/utf8"
 
 	"nervix/runtime/text/instant"
 )
 
-// olderStamp is the layout of the time in RFC 3164, which has neither year nor zone.
-const olderStamp = "Jan _2 15:04:05"
+// olderStamps are the layouts of the time by their words. That of RFC 3164 has no year; devices put one in, or behind.
+var olderStamps = []struct {
+	words  int
+	layout string
+}{{4, "Jan _2 15:04:05 2006"}, {4, "Jan _2 2006 15:04:05"}, {3, "Jan _2 15:04:05"}}
+
+// zones are words behind a time that are no host. Several have more than one offset, so none is applied.
+var zones = strings.Fields("UTC GMT CET CEST EET EEST WET WEST BST MSK IST JST KST EST EDT CST CDT MST MDT PST PDT")
 
 // hasVersion reports whether a number and a blank follow, as in RFC 5424. A counter of Cisco ends in a colon instead.
 func (s scanner) hasVersion() bool {
@@ -22,7 +30,7 @@ func (s scanner) hasVersion() bool {
 // each part may be missing, and what fits no part is text.
 func (m *message) scanOlder(s *scanner) {
 	m.version = 0
-	if s.skip(' '); m.scanStamp(s) {
+	if s.skip(' '); !m.scanCounted(s) && m.scanStamp(s) {
 		before := *s
 		if host := s.name(); len(host) > 0 && !bytes.HasSuffix(host, []byte(":")) && !bytes.Contains(host, []byte("[")) && s.skip(' ') {
 			m.texts[hostname] = host
@@ -32,12 +40,35 @@ func (m *message) scanOlder(s *scanner) {
 	}
 	m.scanTag(s)
 	if m.texts[text] = s.data[s.at:]; !utf8.Valid(m.texts[text]) {
+		// Each byte that is no UTF-8 is a letter of Latin-1.
 		m.widened = m.widened[:0]
-		for _, latin1 := range m.texts[text] {
-			m.widened = utf8.AppendRune(m.widened, rune(latin1))
+		for rest := m.texts[text]; len(rest) > 0; {
+			letter, size := utf8.DecodeRune(rest)
+			if size == 1 {
+				letter = rune(rest[0])
+			}
+			m.widened, rest = utf8.AppendRune(m.widened, letter), rest[size:]
 		}
 		m.texts[text] = m.widened
 	}
+}
+
+// scanCounted reads the beginning that Cisco writes: "123: ", perhaps "host: ", and the time.
+func (m *message) scanCounted(s *scanner) bool {
+	start := s.at
+	if counter, is := bytes.CutSuffix(s.name(), []byte(":")); !is || len(bytes.Trim(counter, "0123456789")) > 0 || !s.skip(' ') {
+		s.at = start
+		return false
+	}
+	if start = s.at; m.scanStamp(s) {
+		return true
+	}
+	if host, is := bytes.CutSuffix(s.name(), []byte(":")); is && len(host) > 0 && s.skip(' ') && m.scanStamp(s) {
+		m.texts[hostname] = host
+	} else {
+		s.at = start
+	}
+	return true
 }
 
 // scanStamp reads a time of RFC 3339, or an older one. That counts as UTC, in the year that is nearest to now.
@@ -50,21 +81,31 @@ func (m *message) scanStamp(s *scanner) bool {
 			return true
 		}
 	}
-	// Month, day and time are three words, and a day of one digit has a further blank.
-	for range 2 {
-		for s.skip(' ') {
-		}
-		s.name()
-	}
-	at, err := time.Parse(olderStamp, string(s.data[start:s.at]))
-	if err != nil {
+	for _, form := range olderStamps {
 		s.at = start
-		return false
+		for range form.words {
+			for s.skip(' ') {
+			}
+			s.name()
+		}
+		// A star or a point before it tells of a clock that is not set.
+		at, err := time.Parse(form.layout, string(bytes.Trim(s.data[start:s.at], "*.:")))
+		if err != nil || form.words == 4 && (at.Year() < 1970 || at.Year() > 2200) {
+			continue
+		}
+		if form.words == 3 {
+			at = nearest(at, m.now())
+		}
+		s.skip(' ')
+		if end := s.at; !slices.Contains(zones, string(bytes.TrimSuffix(s.name(), []byte(":")))) || !s.skip(' ') {
+			s.at = end
+		}
+		m.stamp = instant.Append(m.stamp[:0], at.UnixNano())
+		m.texts[timestamp] = m.stamp
+		return true
 	}
-	s.skip(' ')
-	m.stamp = instant.Append(m.stamp[:0], nearest(at, m.now()).UnixNano())
-	m.texts[timestamp] = m.stamp
-	return true
+	s.at = start
+	return false
 }
 
 // nearest gives a time without a year the one that brings it nearest to now, so that December read in January is the last.

@@ -49,16 +49,20 @@ func TestTheOlderForm(t *testing.T) {
 	d := decoderOf(t, shape.SyslogRecord())
 	d.message.now = func() time.Time { return time.Date(2026, 1, 2, 0, 0, 0, 0, time.UTC) }
 	for payload, want := range map[string]string{
-		"<13>Jan  5 09:30:00 h app[7]: old":                "2026-01-05T09:30:00Z|h|app|7|old",
-		"<13>Jan 05 09:30:00.25 h postfix/smtpd[7]:old":    "2026-01-05T09:30:00.25Z|h|postfix/smtpd|7|old",
-		"<13>Dec 31 23:59:59 h su: last year":              "2025-12-31T23:59:59Z|h|su|(null)|last year",
-		"<13>Feb 29 00:00:00 h su: leap":                   "2024-02-29T00:00:00Z|h|su|(null)|leap",
-		"<13>Jan 5 09:30:00 cron[1]: no host":              "2026-01-05T09:30:00Z|(null)|cron|1|no host",
-		"<13>Jan  5 09:30:00 fe80::1 http://a is no tag":   "2026-01-05T09:30:00Z|fe80::1|(null)|(null)|http://a is no tag",
-		"<13>2026-03-01T10:00:00+01:00 h app: with a zone": "2026-03-01T09:00:00Z|h|app|(null)|with a zone",
-		"<13>app: M\xfcller":                               "(null)|(null)|app|(null)|Müller",
-		"<13>Jan 32 09:30:00 is no time":                   "(null)|(null)|(null)|(null)|Jan 32 09:30:00 is no time",
-		"<13>Jan  5 09:30:00 word":                         "2026-01-05T09:30:00Z|(null)|(null)|(null)|word",
+		"<13>Jan  5 09:30:00 h app[7]: old":                     "2026-01-05T09:30:00Z|h|app|7|old",
+		"<13>Jan 05 09:30:00.25 h postfix/smtpd[7]:old":         "2026-01-05T09:30:00.25Z|h|postfix/smtpd|7|old",
+		"<13>Dec 31 23:59:59 h su: last year":                   "2025-12-31T23:59:59Z|h|su|(null)|last year",
+		"<13>Feb 29 00:00:00 h su: leap":                        "2024-02-29T00:00:00Z|h|su|(null)|leap",
+		"<13>Jan 5 09:30:00 cron[1]: no host":                   "2026-01-05T09:30:00Z|(null)|cron|1|no host",
+		"<13>Jan  5 09:30:00 fe80::1 http://a is no tag":        "2026-01-05T09:30:00Z|fe80::1|(null)|(null)|http://a is no tag",
+		"<13>2026-03-01T10:00:00+01:00 h app: with a zone":      "2026-03-01T09:00:00Z|h|app|(null)|with a zone",
+		"<13>app: M\xfcller":                                    "(null)|(null)|app|(null)|Müller",
+		"<13>123: rtr1: *Mar  1 00:00:01.5 UTC: %LINK-3-UP: up": "2026-03-01T00:00:01.5Z|rtr1|%LINK-3-UP|(null)|up",
+		"<13>Dec 28 2024 08:10:01: %ASA-6-302013: built":        "2024-12-28T08:10:01Z|(null)|%ASA-6-302013|(null)|built",
+		"<13>Dec 28 08:10:01 2024 h app: a year":                "2024-12-28T08:10:01Z|h|app|(null)|a year",
+		"<13>Dec 28 08:10:01 CET h app: grün\xc3":               "2025-12-28T08:10:01Z|h|app|(null)|grünÃ",
+		"<13>Jan 32 09:30:00 is no time":                        "(null)|(null)|(null)|(null)|Jan 32 09:30:00 is no time",
+		"<13>Jan  5 09:30:00 word":                              "2026-01-05T09:30:00Z|(null)|(null)|(null)|word",
 	} {
 		require.NoError(t, d.Append([]byte(payload)), payload)
 		columns, _ := d.Finish()

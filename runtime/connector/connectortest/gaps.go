@@ -51,7 +51,7 @@ func (s *sourceTest) inheritedGap() {
 	stop()
 	s.start()
 	s.recovers()
-	if s.peer.Forget == nil {
+	if !s.peer.keeps() {
 		require.Len(s.t, s.heard.Gaps(), 1)
 	}
 }
@@ -65,13 +65,13 @@ func (s *sourceTest) resubscribed() {
 		stop := s.start()
 		s.send(strconv.Itoa(i))
 		eventually(s.t, "the record", func() bool { return slices.Contains(s.graph.Records(), strconv.Itoa(i)) })
-		if i == 2 && s.peer.Forget == nil {
+		if i == 2 && !s.peer.keeps() {
 			eventually(s.t, "a report of the gap", func() bool { return len(s.heard.Gaps()) > 0 })
 		}
 		s.config.Backlog.Continued.Store(continued)
 		stop()
 	}
-	if s.peer.Forget != nil {
+	if s.peer.keeps() {
 		require.Empty(s.t, s.heard.Gaps())
 	}
 }
@@ -99,7 +99,7 @@ func (s *sourceTest) changes(instances ...uint64) {
 		eventually(s.t, "the records", arrived)
 		stop()
 		require.ElementsMatch(s.t, sent, s.graph.Records(), "with %d instances", s.instances)
-		if s.peer.Forget != nil || s.peer.Keeps {
+		if s.peer.keeps() {
 			send()
 		}
 		if s.peer.Redefine != nil {

@@ -44,6 +44,8 @@ type SourcePeer struct {
 	Envelope int
 }
 
+func (p *SourcePeer) keeps() bool { return p.Keeps || p.Forget != nil }
+
 var sourceModes = map[string]revision.AckMode{
 	"":                  revision.AckModeNoAck, // a poll has no mode
 	"NO_ACK SEQUENTIAL": revision.AckModeNoAck,

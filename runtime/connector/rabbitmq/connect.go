@@ -29,6 +29,8 @@ const (
 	farewell = 2 * time.Second
 	// longestName is that of a queue or a header.
 	longestName = 255
+	// queueGone is the gap of a queue that was there.
+	queueGone = "the queue is gone, or its node of the broker is away; if it was deleted, was auto-delete or was not durable, the messages that it held are missing"
 )
 
 // protecting are the parameters of an address that it would be unsafe to go on without. Those of files would pass by the

@@ -129,6 +129,20 @@ func TestWhatIsParticularToTheBroker(t *testing.T) {
 			{Name: "n", Value: "1152921504606846976"}, {Name: "t", Value: "1970-01-01T00:00:00Z"},
 		}, e.Headers()[0])
 	})
+	t.Run("a queue that ends while the connection is lost is a gap on both sides", func(t *testing.T) {
+		q, proxy := b.Queue(t, nil), servertest.NewProxy(t, b.Address)
+		in, out := consume(t, "amqp://"+proxy.Address, q.Name, &connectortest.Graph{}), emit(t, address, q.Name, time.Minute)
+		require.NoError(t, out.publish(record("a"))[0])
+		await(t, func() bool { return len(in.Records()) > 0 })
+		proxy.Stop()
+		q.Delete()
+		proxy.Start()
+		await(t, func() bool { return len(in.Gaps()) == 1 })
+		for range 2 {
+			require.ErrorIs(t, out.publish(record("b"))[0], errNoQueue)
+		}
+		require.Len(t, out.Gaps(), 1)
+	})
 	t.Run("a stream is a warning", func(t *testing.T) {
 		q := b.Queue(t, amqp.Table{"x-queue-type": "stream"})
 		e := consume(t, address, q.Name, &connectortest.Graph{})

@@ -44,7 +44,9 @@ type sink struct {
 	blocked atomic.Bool
 	// proven is the largest body that the broker has taken. No handshake tells its limit, and a body above that closes the
 	// channel with all that is unconfirmed. So a larger one goes alone.
-	proven   int
+	proven int
+	// filled tells that the queue has taken a message, and that no gap has told of its end.
+	filled   bool
 	confirms []*amqp.DeferredConfirmation
 }
 
@@ -103,11 +105,15 @@ func (s *sink) send(ctx context.Context, messages []connector.Message, outcomes 
 		confirmed := s.confirms[i].Wait()
 		switch progress(); {
 		case len(s.returns) > 0: // It comes before its confirmation, and does not tell which message it is.
+			if s.filled {
+				s.filled = false
+				s.config.Notices.Gap(0, queueGone)
+			}
 			return errNoQueue
 		case !confirmed:
 			return errNack
 		}
-		s.proven = max(s.proven, len(messages[i].Payload))
+		s.proven, s.filled = max(s.proven, len(messages[i].Payload)), true
 		return nil
 	})
 	late := expired()

@@ -3,9 +3,11 @@ package rabbitmq
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	amqp "github.com/rabbitmq/amqp091-go"
@@ -21,6 +23,15 @@ type consumer struct {
 	*dialer
 	config connector.SourceConfig
 	queue  string
+	// consumed tells that the queue was there, and that no gap has told of its end.
+	consumed atomic.Bool
+}
+
+// subscription is what a successor must agree on to take the connections over. A queue may end with its last consumer.
+type subscription struct {
+	queue     string
+	instances uint64
+	headers   bool
 }
 
 // OpenSource opens the source of FROM RABBITMQ.
@@ -33,9 +44,10 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	if err != nil {
 		return nil, err
 	}
-	c := &consumer{d, config, plan.Queue}
+	c := &consumer{dialer: d, config: config, queue: plan.Queue}
 	return pushed.NewSource(config, pushed.Subscription{
-		Instances: int(plan.Instances), Keeps: true, Retry: connector.DefaultRetry, Startup: 2 * time.Second, Key: *plan, Receive: c.receive,
+		Instances: int(plan.Instances), Keeps: true, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
+		Key: subscription{plan.Queue, plan.Instances, config.Headers}, Receive: c.receive,
 	}), nil
 }
 
@@ -58,12 +70,16 @@ func (c *consumer) receive(ctx context.Context, instance int, inbox *pushed.Inbo
 		if err = l.Qos(1, 0, false); err == nil {
 			deliveries, err = l.Consume(c.queue, "", false, false, false, false, nil)
 		}
+		if refusal, is := errors.AsType[*amqp.Error](err); is && refusal.Code == amqp.NotFound {
+			c.missQueue()
+		}
 		return explain("the subscription", err)
 	})
 	if err != nil {
 		return err
 	}
 	defer l.close()
+	c.consumed.Store(true)
 	subscribed()
 	for {
 		var delivery amqp.Delivery
@@ -94,8 +110,14 @@ func (c *consumer) ended(l *line) error {
 	if reason := l.reason(); reason != nil {
 		return explain("to go on", reason)
 	}
-	c.config.Notices.Gap(0, "the queue was deleted, or its node has left the cluster of the broker; the messages of a deleted queue are missing")
+	c.missQueue()
 	return &failure.BrokerRefusal{Request: "to go on", Reason: "it has cancelled the consumer"}
+}
+
+func (c *consumer) missQueue() {
+	if c.consumed.Swap(false) {
+		c.config.Notices.Gap(0, queueGone)
+	}
 }
 
 func (c *consumer) message(delivery *amqp.Delivery, done settled) pushed.Message {

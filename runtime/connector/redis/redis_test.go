@@ -190,7 +190,8 @@ func TestAColonMakesTheFirstWordAUser(t *testing.T) {
 
 func TestAnEmitterLeavesAReplicaAndWarns(t *testing.T) {
 	t.Parallel()
-	former, next, notices := redistest.New(t), redistest.New(t), new(connectortest.Heard).Notices()
+	var heard connectortest.Heard
+	former, next, notices := redistest.New(t), redistest.New(t), heard.Notices()
 	next.Record("c")
 	opened, err := openSink(connector.SinkConfig{Client: client(former.URL()), Sink: &revision.RedisSink{Channel: "c"}, Notices: notices}, patience)
 	require.NoError(t, err)
@@ -209,4 +210,5 @@ func TestAnEmitterLeavesAReplicaAndWarns(t *testing.T) {
 	opened.(*sink).dialer.address = next.Address // the name has moved
 	require.Empty(t, publish("c"))
 	require.Equal(t, []string{"c"}, next.Recorded())
+	require.Len(t, heard.Gaps(), 1, "only the first connection had begun at a primary")
 }

@@ -35,6 +35,7 @@ type sink struct {
 	mu        sync.Mutex  // Publish and Close exclude each other
 	conn      *connection // nil without one
 	checked   time.Time
+	atPrimary bool // conn began at no replica
 	secretive bool // the server of conn does not tell its role
 	largest   int  // payload that the server of conn takes; 0 until it was asked
 }
@@ -76,15 +77,21 @@ func (s *sink) connect(ctx context.Context) (err error) {
 	if s.conn != nil && time.Since(s.checked) <= checkAge {
 		return nil
 	}
-	if s.conn != nil && (s.atReplica(ctx) || s.conn.Err() != nil) {
-		s.disconnect()
+	if s.conn != nil {
+		replica := s.atReplica(ctx)
+		if replica && s.atPrimary {
+			s.notices.Gap(0, "the server has become a replica; what was published there since has not reached the subscribers of the new primary")
+		}
+		if replica || s.conn.Err() != nil {
+			s.disconnect()
+		}
 	}
 	warning := ""
 	if s.conn == nil {
 		if s.conn, err = s.dialer.dial(ctx); err != nil {
 			return err
 		}
-		if s.atReplica(ctx) {
+		if s.atPrimary = !s.atReplica(ctx); !s.atPrimary {
 			warning = "the server is a replica; what is published there does not reach the subscribers of its primary"
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"net"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -44,6 +45,7 @@ type line struct {
 	// ended is closed once err tells why. It is nil for UDP.
 	ended chan struct{}
 	err   error
+	used  atomic.Bool
 }
 
 // OpenSink opens the sink of TO SYSLOG.
@@ -112,6 +114,7 @@ func (s *sink) write() error {
 		return nil
 	}
 	_ = s.line.SetWriteDeadline(time.Now().Add(silence)) // it fails only where the write does
+	s.line.used.Store(true)
 	_, err := s.line.Write(s.frames)
 	if s.frames = s.frames[:0]; s.network == "udp" && errors.Is(err, syscall.ECONNREFUSED) {
 		s.notices.Gap(0, "nothing listens at the address of the receiver; the datagrams before this answer are lost")
@@ -123,9 +126,6 @@ func (s *sink) connect(ctx context.Context) error {
 	if s.line != nil {
 		select {
 		case <-s.line.ended:
-			if !errors.Is(s.line.err, io.EOF) {
-				s.notices.Gap(0, "the connection to the receiver broke; what it had not read is lost")
-			}
 			s.disconnect()
 		default:
 			return nil
@@ -153,6 +153,9 @@ func (s *sink) connect(ctx context.Context) error {
 		defer close(l.ended)
 		for ignored := make([]byte, 64); l.err == nil; {
 			_, l.err = conn.Read(ignored)
+		}
+		if l.used.Load() && !errors.Is(l.err, io.EOF) && !errors.Is(l.err, net.ErrClosed) {
+			s.notices.Gap(0, "the connection to the receiver broke; what it had not read is lost")
 		}
 	}()
 	if s.tls != nil {

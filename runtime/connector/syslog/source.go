@@ -45,8 +45,8 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	if err != nil {
 		return nil, err
 	}
-	if p.tls != nil && p.tls.RootCAs != nil {
-		p.tls.ClientCAs, p.tls.ClientAuth, p.tls.VerifyConnection = p.tls.RootCAs, tls.RequireAndVerifyClientCert, nil
+	if p.tls != nil {
+		p.tls = renewing(config.Client, p.tls, config.Notices)
 	}
 	l := &listener{p, config.Notices, mostConnections}
 	subscription := pushed.Subscription{Instances: 1, Key: p.address, Receive: l.serveStreams}
@@ -54,6 +54,30 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 		subscription.Lossy, subscription.Receive = true, l.serveDatagrams
 	}
 	return pushed.NewSource(config, subscription), nil
+}
+
+// renewing returns the TLS of a listener. Its files may be replaced in place, so a handshake reads them again, at most once a second.
+func renewing(client *revision.Client, present *tls.Config, notices *connector.Notices) *tls.Config {
+	var mu sync.Mutex
+	var read time.Time
+	return &tls.Config{GetConfigForClient: func(*tls.ClientHelloInfo) (*tls.Config, error) {
+		mu.Lock()
+		defer mu.Unlock()
+		if time.Since(read) >= time.Second {
+			read = time.Now()
+			if p, err := peerOf(client, true); err != nil {
+				notices.Warn("certificate", "the listener keeps its former certificate: "+err.Error())
+			} else {
+				notices.Warn("certificate", "")
+				present = p.tls
+			}
+		}
+		serving := present.Clone()
+		if serving.RootCAs != nil {
+			serving.ClientCAs, serving.ClientAuth, serving.VerifyConnection = serving.RootCAs, tls.RequireAndVerifyClientCert, nil
+		}
+		return serving, nil
+	}}
 }
 
 // draining lets the reads of a socket go on behind the end of a context, for what was on its way.

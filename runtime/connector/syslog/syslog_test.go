@@ -3,6 +3,7 @@ package syslog
 import (
 	"bytes"
 	"context"
+	"crypto/tls"
 	"errors"
 	"io"
 	"net"
@@ -201,6 +202,18 @@ func TestAListenerThatEndsReadsWhatWasSent(t *testing.T) {
 	require.EqualValues(t, 1, l.heard.Gaps()[0].Records, "b was read, and only the half is missing")
 }
 
+func TestAResetIsToldBeforeTheNextRecord(t *testing.T) {
+	receiver, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	defer receiver.Close()
+	var heard connectortest.Heard
+	require.NoError(t, sender(t, client("tcp", receiver.Addr().String()), &heard)("unread")[0])
+	conn, err := receiver.Accept()
+	require.NoError(t, err)
+	require.NoError(t, errors.Join(conn.(*net.TCPConn).SetLinger(0), conn.Close()))
+	await(t, func() bool { return len(heard.Gaps()) == 1 })
+}
+
 func TestATakenPortIsTriedAgain(t *testing.T) {
 	c := client("tcp", free(t, "tcp"))
 	first, second := listen(t, c), listen(t, c)
@@ -222,6 +235,17 @@ func TestAnAuthorityMakesCertificatesOfSendersObligatory(t *testing.T) {
 	await(t, func() bool { return send("unknown")[0] != nil && len(l.heard.Warnings()) > 0 })
 	require.NoError(t, sender(t, both, new(connectortest.Heard))("known")[0])
 	l.expect(t, "known")
+
+	renewed, err := authority.Issue("127.0.0.1", "renewed.test")
+	require.NoError(t, err)
+	require.NoError(t, renewed.Write(files))
+	trusting, err := authority.Client()
+	require.NoError(t, err)
+	trusting.ServerName = "renewed.test"
+	require.Eventually(t, func() bool {
+		conn, err := tls.Dial("tcp", address, trusting)
+		return err == nil && conn.Close() == nil
+	}, connectortest.Patience, 100*time.Millisecond)
 
 	require.ErrorIs(t, CheckSource(client("tls", address), false), failure.CodeConnectorSettingMissing)
 	require.ErrorContains(t, CheckSink(client("tcp", address, "tls_ca_file", "a"), false), "must be tls")

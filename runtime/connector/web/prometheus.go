@@ -84,6 +84,8 @@ func (q *query) evaluate(ctx context.Context) (polled, time.Time, error) {
 	warning := ""
 	if len(result.Warnings) > 0 {
 		warning = "the result may be incomplete; the server warns: " + result.Warnings[0]
+	} else if result.IsPartial {
+		warning = "the server calls the result partial"
 	}
 	q.config.Notices.Warn("result", warning)
 	lines, err := result.lines()
@@ -93,6 +95,7 @@ func (q *query) evaluate(ctx context.Context) (polled, time.Time, error) {
 type queryResult struct {
 	Status, ErrorType, Error string
 	Warnings                 []string
+	IsPartial                bool // as VictoriaMetrics tells it
 	Data                     struct {
 		ResultType string
 		Result     json.RawMessage

@@ -111,6 +111,8 @@ func (s *sentry) send(ctx context.Context, payload []byte) (err error) {
 	limit := limitOf(answer)
 	s.limited = time.Now().Add(limit)
 	switch status := answer.StatusCode; {
+	case status/100 == 2 && isPage(answer):
+		return s.postponed(&failure.BrokerProtocol{Protocol: "the API of Sentry", Reason: "it answers with a web page, such as that of a login"}, 0)
 	case status/100 == 2:
 		return nil
 	case status == http.StatusBadRequest || status == http.StatusRequestEntityTooLarge:

@@ -81,13 +81,14 @@ func TestQueriesFollowTheClockOfTheDomain(t *testing.T) {
 	require.Contains(t, heard.Warnings()[0].Text, "a store is away")
 }
 
-func TestAPageOfAProxyIsNoEmptyResult(t *testing.T) {
+func TestAPageOfAProxyIsNoSuccess(t *testing.T) {
 	s := receive(t, func(w http.ResponseWriter, _ *http.Request, _ string) {
 		_, _ = io.WriteString(w, "<html>sign in</html>")
 	})
 	graph := ask(t, s.URL, "up", time.Hour, clock.Wall{}, new(connectortest.Heard))
 	await(t, func() bool { return graph.State() != nil })
 	require.ErrorContains(t, graph.State(), "its answer is no result")
+	require.Equal(t, "?", verdicts(reporter(t, s)("{}")))
 }
 
 func reporter(t *testing.T, s *receiver) func(events ...string) []error {

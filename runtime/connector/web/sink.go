@@ -173,7 +173,7 @@ func (s *sink) follow(ctx context.Context, request *http.Request) (*http.Respons
 	for left := mostRedirects; ; left-- {
 		answer, err := s.call(ctx, request)
 		// A gateway sends who is not logged in to a page that answers 200 to anything.
-		if err == nil && detour != nil && answer.StatusCode/100 == 2 && strings.Contains(strings.ToLower(answer.Header.Get("Content-Type")), "html") {
+		if err == nil && detour != nil && answer.StatusCode/100 == 2 && isPage(answer) {
 			s.notices.Warn("redirect", "307 leads to a web page, such as that of a login, so the records wait; if it does take them, name it in PATH")
 			return detour, nil
 		}

@@ -34,6 +34,10 @@ func (s *sink) repeats(answer *http.Response) bool {
 	return !blamesContent(status) && (s.plan.Fixed || !blamesTarget(status))
 }
 
+func isPage(answer *http.Response) bool {
+	return strings.Contains(strings.ToLower(answer.Header.Get("Content-Type")), "html")
+}
+
 // blamesTarget reports whether a status concerns the method or the path.
 func blamesTarget(status int) bool {
 	switch status {
