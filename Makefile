@@ -17,9 +17,9 @@ VERSION ?= $(shell ./tools/pack/version)
 build: ## Build the server and the command line client into bin/
 	go build -ldflags '-w -X main.version=$(VERSION)' -o $(BIN)/ ./cmd/...
 
-demo: build ## Send 20,000 flights through a running server and check every total
+demo: build ## Send 20,000 flights through a running server and check every total; DEMOFLAGS=-stay goes on for the web console
 	go build -o $(BIN)/nervix-demo ./tools/demo
-	$(BIN)/nervix-demo -bin $(BIN)
+	$(BIN)/nervix-demo -bin $(BIN) $(DEMOFLAGS)
 
 cluster-demo: build ## Send the flights through three nodes, kill one in the middle, and check every total; DEMOFLAGS='-kill windows'
 	go build -o $(BIN)/nervix-demo ./tools/demo
@@ -111,6 +111,14 @@ clientsuite: build $(BIN)/python ## Drive the libraries for Go, TypeScript and P
 	cd tools/typescript && { test -d node_modules || npm ci --ignore-scripts --no-audit --no-fund; } && npm run --silent build
 	TEST_PYTHON=$(abspath $(BIN))/python/bin/python $(TEST) -count=1 ./tools/clientsuite
 
+.PHONY: console console-load
+console console-load: export TEST_BINARIES := $(abspath $(BIN))
+console: build ## Drive the web console in Chromium against one node and three; CONSOLE_SCREENSHOTS=DIR keeps the screenshots. Needs `make toolchain`
+	go test -vet=off -tags=invariants,$(TAGS) -count=1 -timeout 15m ./tools/console -browser $(CONSOLEFLAGS)
+
+console-load: build ## Measure what an open console costs a server at full load, and watch its heap for ten minutes; needs Linux
+	go test -vet=off -tags=invariants,$(TAGS) -count=1 -timeout 30m -v -run TestUnderLoad ./tools/console -load 10m
+
 $(BIN)/duckdb:
 	micromamba create -q -y -p $(abspath $@) -c conda-forge duckdb-cli
 
@@ -121,11 +129,12 @@ CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd
 race: ## Run the packages with goroutines of their own under the race detector
 	CGO_ENABLED=1 $(TEST) -race $(addprefix ./,$(CONCURRENT))
 
-generate: ## Write generated/ and the frames of the libraries from spec/
+generate: ## Write generated/ and the frames of the libraries from spec/, and build the web console
 	go generate ./...
 
-toolchain: ## Install what generation needs below tools/toolchain, and check the rest
+toolchain: ## Install what generation needs below tools/toolchain and tools/console, and check the rest
 	cd tools/toolchain && npm ci --ignore-scripts --no-audit --no-fund
+	cd tools/console && npm ci --ignore-scripts --no-audit --no-fund
 	@command -v capnp >/dev/null || { echo "capnp is missing: apt-get install capnproto"; exit 1; }
 	@command -v python3 >/dev/null || { echo "python3 is missing: apt-get install python3"; exit 1; }
 

@@ -138,6 +138,7 @@ func greet(out io.Writer, settings *setting.Server, at server.Addresses) {
 	fmt.Fprintf(out, "nervix-server %s: node '%s' is ready\n\n", version, settings.NodeID)
 	for _, line := range []struct{ format, address string }{
 		{"  sessions       %s\n", at.Sessions},
+		{"  web console    %s\n", at.Console},
 		{"  HTTP endpoints http://%s\n", at.HTTP},
 		{"                 https://%s\n", at.HTTPS},
 		{"  observability  http://%s/metrics\n", at.Observability},

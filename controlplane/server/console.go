@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net"
 
+	"nervix/controlplane/console"
 	"nervix/controlplane/session"
 	"nervix/generated/setting"
 )
@@ -43,5 +44,23 @@ func onLoopback(l net.Listener) bool {
 
 func (s *Server) serveConsole() error {
 	host, _, _ := net.SplitHostPort(s.consoleEndpoint())
-	return s.sessions.ServeWeb(s.listeners.console, session.Web{Host: host, Origins: s.config.origins})
+	return s.sessions.ServeWeb(s.listeners.console, session.Web{Host: host, Origins: s.config.origins, Page: console.Handler{OpenUser: s.openUser}.Serve})
+}
+
+func (s *Server) openUser() string {
+	if u, exists := s.state.View().User(s.settings.SuperuserName); exists && u.Secret == nil {
+		return u.Name
+	}
+	return ""
+}
+
+// consoleURL returns where a browser finds the console; empty if there is none.
+func (s *Server) consoleURL() string {
+	switch {
+	case s.listeners.console == nil:
+		return ""
+	case s.config.sessions.TLS != nil:
+		return "https://" + s.consoleEndpoint() + console.Path
+	}
+	return "http://" + s.consoleEndpoint() + console.Path
 }

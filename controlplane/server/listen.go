@@ -35,7 +35,7 @@ func listen(at addresses, log *slog.Logger) (*listeners, error) {
 		bound, err := net.Listen("tcp", each.address)
 		if err != nil && each.to == &l.console && each.address == setting.NewServer().ConsoleListen {
 			// What starts several servers on one machine for an earlier release gives this listener no port of its own.
-			log.Info("the default of --console-listen is taken; this server has no sessions over WebSocket", "error", err)
+			log.Info("the default of --console-listen is taken; this server has no web console and no sessions over WebSocket", "error", err)
 			continue
 		}
 		if err != nil {

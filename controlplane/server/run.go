@@ -108,12 +108,16 @@ func (s *Server) openListeners(ctx, intake context.Context, start func(string, f
 }
 
 // Addresses are those on which a server listens. Each is empty for a listener that is off.
-type Addresses struct{ Sessions, HTTP, HTTPS, Observability, Interconnect string }
+type Addresses struct {
+	Sessions, HTTP, HTTPS, Observability, Interconnect string
+	// Console is a URL.
+	Console string
+}
 
 // announce logs that the node is ready, and returns its addresses.
 func (s *Server) announce() Addresses {
 	l := s.listeners
-	at := Addresses{address(l.session), address(l.intake), address(l.secure), address(l.observability), s.config.consensus.Self.Address}
+	at := Addresses{address(l.session), address(l.intake), address(l.secure), address(l.observability), s.config.consensus.Self.Address, s.consoleURL()}
 	s.log.Info("ready", "node", s.settings.NodeID, "sessions", at.Sessions, "intake", at.HTTP, "secure", at.HTTPS, "observability", at.Observability,
 		"console", address(l.console))
 	return at

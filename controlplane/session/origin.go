@@ -16,6 +16,9 @@ type Web struct {
 	Host string
 	// Origins are those of the pages that are heard beside the server's own, as ParseOrigin returns them.
 	Origins []string
+	// Page answers the requests for other paths than that of sessions; nil if there are none. Local tells that the client could log
+	// in without a password.
+	Page func(w http.ResponseWriter, r *http.Request, local bool)
 }
 
 // ParseOrigin returns an origin in the form that browsers send, and whether the text is one.

@@ -61,6 +61,11 @@ func (s *Server) serveRequest(w http.ResponseWriter, r *http.Request, web *Web) 
 	switch {
 	case !knownHost:
 		refuse(http.StatusForbidden, "the server does not answer to this name; use its IP address, or name it in --console-endpoint")
+	case r.URL.Path != frames.SocketPath && web.Page != nil:
+		// A connection that stayed open would keep its place among the strangers, and be cut when its requests add up to their bound.
+		w.Header().Set("Connection", "close")
+		peer, _ := conn.RemoteAddr().(*net.TCPAddr)
+		web.Page(w, r, loopback && peer.AddrPort().Addr().IsLoopback())
 	case r.URL.Path != frames.SocketPath:
 		http.NotFound(w, r)
 	case !heard:

@@ -1,7 +1,7 @@
 # The pages of the manual, in the order in which they are read.
 groups:
   - title: Begin here
-    pages: [installing, ideas, server, short, files, testing, changing, troubleshooting]
+    pages: [installing, ideas, server, console, short, files, testing, changing, troubleshooting]
   - title: The steps of a graph
     pages: [ingestor, relay, junction, deduplicator, reorderer, reingestor, window, correlator, generator, wasm, inferencer, emitter]
   - title: What steps use

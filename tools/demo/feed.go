@@ -55,6 +55,23 @@ func (f *feeder) send(ctx context.Context, data []byte, accepted func(int)) erro
 	return nil
 }
 
+// trickle posts the data again and again at 500 records a second, until the context ends. Each round is a year later, or
+// its flights would be repeats. Refusals are no failure: whoever watches may stop or change the graph.
+func (f *feeder) trickle(ctx context.Context, data []byte) {
+	tick := time.NewTicker(100 * time.Millisecond)
+	defer tick.Stop()
+	for round := 0; ; round++ {
+		for chunk := range chunks(bytes.ReplaceAll(data, []byte(`"2001-`), fmt.Appendf(nil, `"%d-`, 2002+round%200)), 50) {
+			select {
+			case <-ctx.Done():
+				return
+			case <-tick.C:
+				_ = f.post(ctx, chunk)
+			}
+		}
+	}
+}
+
 func (f *feeder) post(ctx context.Context, chunk []byte) error {
 	request, err := http.NewRequestWithContext(ctx, http.MethodPost, f.url, bytes.NewReader(chunk))
 	if err != nil {

@@ -35,21 +35,22 @@ func main() {
 	binaries := flag.String("bin", "bin", "directory of nervix-server and nervix-cli")
 	cluster := flag.Bool("cluster", false, "runs three nodes and kills one in the middle")
 	kill := flag.String("kill", "path", "whom -cluster kills: the owner of a part of the path without state, or that of the windows")
+	stay := flag.Bool("stay", false, "goes on sending flights after the check, to be watched in the web console, until it is interrupted")
 	flag.Parse()
 	part, known := victims[*kill]
 	if !known {
 		fmt.Fprintln(os.Stderr, "demo: -kill must be path or windows")
 		os.Exit(2)
 	}
-	show := run
-	if *cluster {
-		show = func(ctx context.Context, binaries string, out io.Writer, _ bool) error {
-			return runCluster(ctx, binaries, out, part)
-		}
-	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if err := show(ctx, *binaries, os.Stdout, term.IsTerminal(int(os.Stdout.Fd()))); err != nil {
+	var err error
+	if *cluster {
+		err = runCluster(ctx, *binaries, os.Stdout, part)
+	} else {
+		err = run(ctx, *binaries, os.Stdout, term.IsTerminal(int(os.Stdout.Fd())), *stay)
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, "demo:", err)
 		stop()
 		os.Exit(1)
@@ -57,7 +58,7 @@ func main() {
 }
 
 // run shows and checks everything.
-func run(ctx context.Context, binaries string, out io.Writer, terminal bool) (err error) {
+func run(ctx context.Context, binaries string, out io.Writer, terminal, stay bool) (err error) {
 	want, err := expect(data)
 	if err != nil {
 		return err
@@ -67,12 +68,17 @@ func run(ctx context.Context, binaries string, out io.Writer, terminal bool) (er
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(directory)) }()
-	s, err := launch.Start(ctx, filepath.Join(binaries, "nervix-server"), directory)
+	console, err := launch.FreeAddress()
+	if err != nil {
+		return err
+	}
+	s, err := launch.Start(ctx, filepath.Join(binaries, "nervix-server"), directory, "--console-listen", console)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, s.Stop()) }()
 	fmt.Fprintf(out, "server ready: sessions on %s, endpoints on http://%s\n", s.Session, s.HTTP)
+	fmt.Fprintf(out, "web console: http://%s/console/\n", console)
 	if err := apply(ctx, filepath.Join(binaries, "nervix-cli"), s.Session, directory, graph, out); err != nil {
 		return err
 	}
@@ -87,6 +93,15 @@ func run(ctx context.Context, binaries string, out io.Writer, terminal bool) (er
 		return fmt.Errorf("the totals differ from the plain computation:\n  %s", strings.Join(found[:min(len(found), 20)], "\n  "))
 	}
 	fmt.Fprintln(out, "every total agrees with the plain computation over the file")
+	if !stay {
+		fmt.Fprintln(out, "to watch the flights in the web console: make demo DEMOFLAGS=-stay")
+		return nil
+	}
+	fmt.Fprintf(out, "flights go on until Ctrl-C; watch them at http://%s/console/\n", console)
+	if err := apply(ctx, filepath.Join(binaries, "nervix-cli"), s.Session, directory, "USE flights; START;", io.Discard); err != nil {
+		return err
+	}
+	newFeeder(s.HTTP).trickle(ctx, data)
 	return nil
 }
 

@@ -1,6 +1,7 @@
 import { Commands, live, newReference, resultOf } from './commands.js';
 import { Consumer } from './consumer.js';
-import { failure, refusal } from './errors.js';
+import { failure, passing, refusal } from './errors.js';
+import type { Action } from './frame.js';
 import { type Handle, handleEnded, type HandleOptions } from './handle.js';
 import { Log, type ProducerOptions } from './log.js';
 import { Nodes } from './nodes.js';
@@ -13,9 +14,16 @@ import { listFiles, upload } from './upload.js';
 import type { WaitOptions } from './waiting.js';
 import type * as wire from './wire.js';
 
-export interface CommandOptions extends WaitOptions {
+export interface DomainOptions extends WaitOptions {
+  /** For this call alone; default the selected domain. */
+  domain?: string;
+}
+
+export interface CommandOptions extends DomainOptions {
   /** That of an earlier command with the same text and domain recovers its result. */
   reference?: string;
+  /** Is called before each repeat of a command whose outcome is not known. */
+  onUnknown?: () => void;
 }
 
 export interface ExecuteOptions extends CommandOptions, Pick<wire.Execute, 'expectedPreview' | 'expectedPosition'> {}
@@ -67,20 +75,20 @@ export class Client {
    * Runs NSPL text once, whatever redirects and reconnects that takes, and throws unless it completes. After an error
    * of the class OutcomeUnknown the command may still apply; `fields.Reference` of the error recovers its result.
    */
-  execute(text: string, { signal, reference, expectedPreview, expectedPosition }: ExecuteOptions = {}): Promise<Result> {
+  execute(text: string, { signal, domain, reference, onUnknown, expectedPreview, expectedPosition }: ExecuteOptions = {}): Promise<Result> {
     return this.commands.inTurn(signal, async (bound) => {
       if (!this.transaction) for (const deletion of this.postponed.splice(0)) deletion();
-      const action = { is: 'Execute', reference: reference ?? newReference(), text, domain: this.domain, expectedPreview, expectedPosition } as const;
+      const action = { is: 'Execute', reference: reference ?? newReference(), text, domain: domain ?? this.domain, expectedPreview, expectedPosition } as const;
       const result = await this.commands.persist(action.reference, reference !== undefined, bound, (session) => {
         this.opened = [];
         return resultOf(session, action, bound);
-      });
+      }, onUnknown);
       return { ...result, subscriptions: this.opened };
     });
   }
 
   /** Runs CREATE SUBSCRIPTION. */
-  async subscribe<T = Row>(text: string, options: WaitOptions = {}): Promise<Subscription<T>> {
+  async subscribe<T = Row>(text: string, options: DomainOptions = {}): Promise<Subscription<T>> {
     const subscription = (await this.execute(text, options)).subscriptions.at(-1);
     if (!subscription) throw new TypeError('the statement has run, but is no CREATE SUBSCRIPTION');
     return subscription as Subscription<T>;
@@ -104,11 +112,32 @@ export class Client {
     });
   }
 
+  /** What may follow at a place in a text. The cursor and the range of the answer count bytes of UTF-8. */
+  async complete(text: string, cursor: number, { signal, domain = this.domain }: DomainOptions = {}): Promise<wire.Completions> {
+    const answer = await this.inspect({ is: 'Complete', text, cursor, domain }, signal);
+    if (answer.is !== 'Completions') throw refusal(answer);
+    return answer;
+  }
+
+  /** Gives the language server of the session one message, and returns its answers. After a reconnect it knows nothing. */
+  async edit(message: string, { signal, domain = this.domain }: DomainOptions = {}): Promise<string[]> {
+    const answer = await this.inspect({ is: 'Edit', message, domain }, signal);
+    if (answer.is !== 'Edited') throw refusal(answer);
+    return answer.messages;
+  }
+
+  /** What `nervix-cli apply` would do with the text of a domain, as the document of the result. */
+  async plan(text: string, { signal, domain = this.domain }: DomainOptions = {}): Promise<wire.Result> {
+    const answer = await this.inspect({ is: 'Plan', text, domain }, signal);
+    if (answer.is !== 'Result' || answer.disposition !== 'Completed') throw refusal(answer);
+    return answer;
+  }
+
   /** The statement UPLOAD RESOURCE, for contents by their paths. */
-  upload(resource: string, contents: Record<string, Uint8Array>, { signal, reference }: CommandOptions = {}): Promise<wire.Result> {
+  upload(resource: string, contents: Record<string, Uint8Array>, { signal, domain, reference, onUnknown }: CommandOptions = {}): Promise<wire.Result> {
     return this.commands.inTurn(signal, async (bound) => {
-      const begin = { reference: reference ?? newReference(), domain: this.domain, resource, files: await listFiles(contents) };
-      return this.commands.persist(begin.reference, reference !== undefined, bound, (session) => upload(session, begin, contents, bound));
+      const begin = { reference: reference ?? newReference(), domain: domain ?? this.domain, resource, files: await listFiles(contents) };
+      return this.commands.persist(begin.reference, reference !== undefined, bound, (session) => upload(session, begin, contents, bound), onUnknown);
     });
   }
 
@@ -128,6 +157,16 @@ export class Client {
     this.commands.life.abort(failure('session_closed', 'the session is closed'));
     for (const handle of this.handles) handle.finish(handleEnded('Closed'));
     await this.commands.session.close(signal);
+  }
+
+  /** It waits for no command, unless the session must be opened again: only one call may do that. */
+  private async inspect(action: Action, signal?: AbortSignal): Promise<wire.Report> {
+    try {
+      return await this.commands.session.ask(action, signal);
+    } catch (error) {
+      if (!passing(error)) throw error;
+      return this.commands.inTurn(signal, (bound) => this.commands.inspect(action, bound));
+    }
   }
 
   private wishes({ domain = this.domain, fields, batches = 8, bytes = 8 << 20 }: HandleOptions) {

@@ -78,7 +78,7 @@ export class Commands {
    * Tries a command under its reference until its outcome is certain. Open tells that an earlier try may have been
    * admitted. From then on only an answer about the command itself is its outcome.
    */
-  async persist(reference: string, open: boolean, signal: AbortSignal, attempt: (session: Session) => Promise<Answer>): Promise<Answer> {
+  async persist(reference: string, open: boolean, signal: AbortSignal, attempt: (session: Session) => Promise<Answer>, onUnknown?: () => void): Promise<Answer> {
     const again = this.nodes.tries(signal);
     this.leaderlessSince = undefined;
     for (;;) {
@@ -100,7 +100,10 @@ export class Commands {
         open ||= answer.disposition === 'OutcomeUnknown';
         if (!repeat && !(open && unserved(error))) throw error;
       }
-      if ((answer || passing(error)) && (await again().catch(() => false))) continue;
+      if ((answer || passing(error)) && (await again().catch(() => false))) {
+        if (open && onUnknown) queueMicrotask(onUnknown); // What it throws must not end the command.
+        continue;
+      }
       if (lostTransaction.some((code) => has(error, code))) this.transaction = undefined;
       if (!open) throw signal.aborted ? signal.reason : error;
       throw signal.aborted

@@ -1,0 +1,86 @@
+import type { ClusterStatus, Member } from '../generated/documents';
+import { readDocument } from '../live/link';
+import { useRead } from '../live/useRead';
+import { AskButton, type Question } from '../shell/Ask';
+import { href } from '../shell/route';
+import { Meter } from '../ui/controls';
+import { counted, size, span, whole } from '../ui/format';
+import { Icon } from '../ui/Icon';
+import { Problem } from '../ui/Problem';
+
+const ofNode = (verb: string, node: string, explanation: string): Question =>
+  ({ title: `${verb} ${node}`, verb, needs: ['ADMIN'], danger: verb === 'Drain', explanation, statement: () => `${verb.toUpperCase()} NODE ${node};` });
+
+function quorum({ members, leader }: ClusterStatus): string {
+  const voters = members.filter(({ role }) => role !== 'learner');
+  const answering = voters.filter(({ health }) => health === 'ok').length;
+  const spare = answering - (Math.floor(voters.length / 2) + 1);
+  if (spare < 0) return `${answering} of ${voters.length} voters answer: nothing can be changed.`;
+  if (!leader) return 'No leader is known: changes wait for the election.';
+  return spare === 0 && answering < voters.length ? `${answering} of ${voters.length} voters answer: one more loss stops changes.` : '';
+}
+
+export function Cluster() {
+  const { value: status, error } = useRead('', () => readDocument<ClusterStatus>('SHOW CLUSTER STATUS'), 2000);
+  if (!status) return <div class="sheet"><h1>Cluster</h1>{error !== undefined && <Problem error={error} />}</div>;
+  const { members, domains, warnings, hidden_warnings: hidden } = status;
+  const tiles = {
+    'Nodes that answer': `${members.filter(({ health }) => health === 'ok').length} of ${members.length}`,
+    Leader: status.leader ?? 'none',
+    'Running domains': `${domains.filter((domain) => domain.status === 'Running').length} of ${domains.length}`,
+    Steps: whole(members.reduce((sum, { parts }) => sum + parts, 0)),
+  };
+  return (
+    <div class="sheet">
+      <div class="heading"><h1>Cluster {status.cluster}</h1><span class="quiet">as {status.self} sees it · term {status.term} · release {status.release}</span></div>
+      {[quorum(status), ...warnings].filter(Boolean).map((text) => <p class="note warn"><Icon name="warning" />{text}</p>)}
+      {hidden > 0 && <p class="note">{counted(hidden, 'warning')} of domains that you may not read.</p>}
+      <dl class="tiles">{Object.entries(tiles).map(([name, value]) => <div class="card"><dt>{name}</dt><dd>{value}</dd></div>)}</dl>
+      <table class="card" aria-label="Nodes">
+        <thead>
+          <tr><th>Node</th><th>Role</th><th>Health</th><th class="number">Lag</th><th>Memory</th><th class="number">Steps</th><th>Version</th><th><span class="unseen">Actions</span></th></tr>
+        </thead>
+        <tbody>{members.map((member) => <Node key={member.name} member={member} alone={members.length === 1} />)}</tbody>
+      </table>
+      {domains.length > 0 && (
+        <table class="card even" aria-label="Domains">
+          <thead><tr><th>Domain</th><th>Status</th><th>Pace</th></tr></thead>
+          <tbody>
+            {domains.map(({ name, status: state, pace }) => (
+              <tr key={name}>
+                <th scope="row"><a class="mono" href={href({ screen: 'graph', domain: name })}>{name}</a></th>
+                <td><span class={`badge ${{ Running: 'good', Paused: 'warn' }[state] ?? ''}`}>{state}</span></td>
+                <td>{pace.toLowerCase()}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+      <p class="quiet">The console holds <a href="licenses.txt">libraries of others</a>.</p>
+    </div>
+  );
+}
+
+function Node({ member, alone }: { member: Member; alone: boolean }) {
+  const { name, health, silent_seconds: silent, memory_bytes: used, memory_limit_bytes: limit } = member;
+  return (
+    <tr>
+      <th scope="row" title={member.address}><span class="mono">{name}</span></th>
+      <td>{member.role}</td>
+      <td class="chips">
+        <span class={`badge ${{ ok: 'good', silent: 'warn', unavailable: 'bad' }[health]}`}>{health}{silent ? ` ${span(silent * 1000)}` : ''}</span>
+        {member.draining ? <span class="badge warn">draining</span> : member.cordoned && <span class="badge warn">cordoned</span>}
+      </td>
+      <td class="number">{member.lag === null ? '–' : whole(member.lag)}</td>
+      <td>{used === null ? '–' : <>{limit ? <Meter share={used / limit} tone={used / limit > 0.8 ? 'warn' : ''} /> : null} <span class="quiet">{size(used)}{limit ? ` of ${size(limit)}` : ''}</span></>}</td>
+      <td class="number">{whole(member.parts)}</td>
+      <td class="mono">{member.version ?? '–'}</td>
+      <td class="actions">
+        {member.cordoned
+          ? <AskButton question={ofNode('Uncordon', name, 'It may get new parts again.')}>Uncordon…</AskButton>
+          : !alone && <AskButton question={ofNode('Cordon', name, 'It keeps its parts, and gets no new ones.')}>Cordon…</AskButton>}
+        {!alone && <AskButton question={ofNode('Drain', name, 'Its parts move to other nodes with their state, and pause for that.')}>Drain…</AskButton>}
+      </td>
+    </tr>
+  );
+}

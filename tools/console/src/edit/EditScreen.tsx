@@ -1,0 +1,149 @@
+import { setDiagnostics } from '@codemirror/lint';
+import { EditorView } from '@codemirror/view';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { idOf } from '../graph/shape';
+import { transaction } from '../live/link';
+import { lacks } from '../live/rights';
+import { connected, graph } from '../live/watch';
+import { indexOfByte } from '../nspl/text';
+import { change, review } from '../review/change';
+import { ChangeDrawing } from '../review/ChangeDrawing';
+import { plannedEffect } from '../review/effect';
+import { tell } from '../shell/Ask';
+import { route } from '../shell/route';
+import { Button, Empty } from '../ui/controls';
+import { counted } from '../ui/format';
+import { messageOf, Problem } from '../ui/Problem';
+import { save } from '../ui/save';
+import { Conflict } from './Conflict';
+import { definitions, type Draft, keepDraft, keptDraft } from './draft';
+import { assisting, reading, replaceText, reveal, watching } from './editor';
+import { laidOut } from './language';
+import { type Finding, useCheck } from './useCheck';
+
+const mostBytes = 1 << 20;
+
+/** The definitions that the server has, and the same laid out. */
+type Stored = Draft;
+
+async function load(domain: string): Promise<Stored> {
+  const base = await definitions(domain);
+  return { base, text: base ? await laidOut(domain, base).catch(() => base) : `CREATE DOMAIN ${domain};\n` };
+}
+
+export function EditScreen({ domain }: { domain: string }) {
+  const [stored, setStored] = useState<Stored>();
+  const [error, setError] = useState<unknown>();
+  const [draft, setDraft] = useState(() => keptDraft(domain));
+  useEffect(() => {
+    let wanted = true;
+    load(domain).then((fresh) => wanted && setStored(fresh), setError);
+    return () => void (wanted = false);
+  }, [graph.value?.revision, connected.value]);
+
+  if (!stored) return error === undefined ? null : <div class="sheet"><Problem error={error} /></div>;
+  function keep(next?: Draft) {
+    if (!keepDraft(domain, next)) tell('The browser has no room for the draft. Download it before you leave.');
+    setDraft(next);
+  }
+  if (draft && draft.base !== stored.base) {
+    return (
+      <Conflict
+        domain={domain} theirs={stored.text} mine={draft.text}
+        onText={(text) => keep({ base: draft.base, text })} onKeep={() => keep({ base: stored.base, text: draft.text })} onDiscard={() => keep()}
+      />
+    );
+  }
+  return <Editor domain={domain} draft={draft ?? stored} onText={(text) => keep(text === stored.text ? undefined : { base: stored.base, text })} onDiscard={draft && (() => keep())} />;
+}
+
+function Editor({ domain, draft: { base, text }, onText, onDiscard }: { domain: string; draft: Draft; onText(text: string): void; onDiscard?: () => void }) {
+  const [host, file] = [useRef<HTMLDivElement>(null), useRef<HTMLInputElement>(null)];
+  const view = useRef<EditorView>(undefined);
+  const latest = useRef(onText);
+  const sought = useRef(route.value.part);
+  latest.current = onText;
+  const barred = base ? lacks('CHANGE', domain) : lacks('ADMIN');
+  const check = useCheck(domain, text, base);
+  const { planned, findings } = check;
+  const effect = useMemo(() => planned && plannedEffect(graph.value, planned.plan), [planned, graph.value]);
+
+  useLayoutEffect(() => {
+    const root = host.current!.shadowRoot ?? host.current!.attachShadow({ mode: 'open' });
+    const extensions = [reading(`Text of ${domain}`, barred !== ''), assisting(domain), watching((typed) => latest.current(typed))];
+    view.current = new EditorView({ doc: text, parent: root, root, extensions });
+    return () => view.current!.destroy();
+  }, [barred]);
+  useLayoutEffect(() => replaceText(view.current!, text), [text]);
+  useEffect(() => {
+    if (check.text === view.current!.state.doc.toString()) view.current!.dispatch(setDiagnostics(view.current!.state, findings));
+    if (!planned) return;
+    show(sought.current);
+    sought.current = '';
+  }, [check]);
+
+  function show(id: string) {
+    const place = planned?.plan.places.find((each) => idOf(each) === id);
+    if (place) reveal(view.current!, indexOfByte(planned!.text, place.span.start));
+  }
+
+  async function format() {
+    const formatted = await laidOut(domain, text).catch((error) => void tell(messageOf(error)));
+    if (formatted !== undefined && view.current!.state.doc.toString() === text) onText(formatted);
+  }
+
+  async function open(chosen?: File) {
+    if (chosen && chosen.size > mostBytes) tell('The editor takes at most 1 MiB. Use nervix-cli apply.');
+    else if (chosen) onText((await chosen.text()).replace(/\r\n?/g, '\n'));
+    file.current!.value = '';
+  }
+
+  const current = planned?.text === text ? planned.plan : undefined;
+  const changes = current?.difference.changes.length;
+  const failed = check.text === text && !current;
+  const foreign = transaction.value && !change.value?.plan;
+  const unready = barred || (foreign && 'Commit or revert the open transaction first') || (failed ? 'Mend the problems first' : !current ? 'It is being checked' : changes ? '' : 'Nothing has changed');
+  return (
+    <>
+      <div class="toolbar">
+        <h1 class="mono">{domain}.nspl</h1>
+        <span role="status" aria-label="Draft" class={`badge ${failed ? 'bad' : changes ? 'accent' : ''}`}>{failed ? 'has errors' : !current ? 'checking…' : changes ? counted(changes, 'change') : 'no changes'}</span>
+        {changes ? <span class="quiet">{current.difference.quiesce_level === 'DYNAMIC' ? 'Nothing would pause.' : current.difference.quiesce_level === 'DOMAIN_PAUSE' ? 'The whole domain would pause.' : `${counted(current.difference.paused.length, 'part')} would pause.`}</span> : null}
+        {barred && <span class="quiet">Read-only. {barred}</span>}
+        <span class="spring" />
+        {onDiscard && <Button onClick={onDiscard}>Discard draft</Button>}
+        <Button barred={barred} onClick={() => void format()}>Format</Button>
+        <Button barred={barred} onClick={() => file.current!.click()}>Open…</Button>
+        <input ref={file} type="file" accept=".nspl,.sql,.txt" hidden onChange={(event) => void open(event.currentTarget.files?.[0])} />
+        <Button onClick={() => save(`${domain}.nspl`, text)}>Download</Button>
+        <Button class="primary" barred={unready} onClick={() => void review(domain, base, current!)}>Review</Button>
+      </div>
+      <div class="split editing">
+        <div class="pane">
+          <div class="editor" ref={host} />
+          {findings.length > 0 && <Findings text={check.text!} findings={findings} onPick={({ from }) => reveal(view.current!, from)} />}
+        </div>
+        <div class="pane draft">
+          {effect?.shape.parts.length ? <ChangeDrawing label="Graph of the draft" effect={effect} onSelect={show} /> : <Empty title="The draft has no graph yet"><p>It is drawn as soon as the text has a part and no error.</p></Empty>}
+        </div>
+      </div>
+    </>
+  );
+}
+
+function Findings({ text, findings, onPick }: { text: string; findings: Finding[]; onPick(finding: Finding): void }) {
+  return (
+    <ul class="findings" aria-label="Problems">
+      {findings.slice(0, 100).map((finding) => {
+        const lines = text.slice(0, finding.from).split('\n');
+        return (
+          <li>
+            <span class={`badge ${finding.severity === 'error' ? 'bad' : 'warn'}`}>{finding.severity}</span>
+            <button class="link mono" onClick={() => onPick(finding)}>{lines.length}:{lines.at(-1)!.length + 1}</button>
+            <span>{finding.message}</span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

@@ -1,0 +1,112 @@
+// Asks the server once a second while the page is seen. All screens draw from these signals.
+import { batch, computed, effect, signal } from '@preact/signals';
+import { NervixError, type wire } from 'nervix-client';
+import type { ClusterStatus, Errors, Graph, Traffic } from '../generated/documents';
+import { domain, go } from '../shell/route';
+import { commands, has, link, readDocument, signOut } from './link';
+import { Rates, type Reading } from './rates';
+import { grants, lacks, readGrants } from './rights';
+
+export const domains = signal<wire.Domain[]>();
+export const cluster = signal<ClusterStatus>();
+export const connected = signal(true);
+/** The node that the page reads from, and its version. */
+export const server = signal({ node: '', version: '' });
+
+// These are of the selected domain.
+export const graph = signal<Graph>();
+export const reading = signal<Reading>();
+export const errors = signal<Errors>();
+export const trouble = signal<unknown>();
+export let rates = new Rates();
+
+const now = signal(performance.now());
+const staleMillis = 3000;
+
+/** The age of the figures in milliseconds once they are too old to trust; else 0. */
+export const staleness = computed(() => {
+  const age = now.value - (reading.value?.arrived ?? Infinity);
+  return age > staleMillis ? age : 0;
+});
+
+export const selected = computed(() => domains.value?.find(({ name }) => name === domain.value));
+
+const periodMillis = 1000;
+/** Rights and the cluster are asked for in every so many rounds, and after each command. */
+const seldom = 4;
+
+function change<T>(target: { value: T; peek(): T }, fresh: T): void {
+  if (JSON.stringify(fresh) !== JSON.stringify(target.peek())) target.value = fresh;
+}
+
+/** A first visit prefers a domain that runs and has a graph. */
+async function choose(all: wire.Domain[]): Promise<string> {
+  const readable = all.filter(({ name }) => !lacks('READ', name)).sort((a, b) => Number(b.status === 'Running') - Number(a.status === 'Running'));
+  for (const { name } of readable.slice(0, 20)) if ((await readDocument<Graph>('SHOW GRAPH', name)).parts.length > 0) return name;
+  return (readable[0] ?? all[0]).name;
+}
+
+async function readDomain(name: string): Promise<void> {
+  const traffic = await readDocument<Traffic>('SHOW TRAFFIC', name);
+  const known = graph.peek();
+  const shape = known?.revision === traffic.revision && known.status === traffic.status ? known : await readDocument<Graph>('SHOW GRAPH', name);
+  if (name !== domain.peek()) return;
+  batch(() => ([graph.value, reading.value, trouble.value] = [shape, rates.take(traffic), undefined]));
+  const latest = await readDocument<Errors>('SHOW ERRORS', name);
+  if (name === domain.peek()) change(errors, latest);
+}
+
+function forget(): void {
+  rates = new Rates();
+  batch(() => (graph.value = reading.value = errors.value = trouble.value = undefined));
+}
+
+async function round(thorough: boolean): Promise<void> {
+  const { reader } = link.peek()!;
+  const all = await reader.domains({ signal: AbortSignal.timeout(15_000) });
+  connected.value = true;
+  change(server, { node: reader.welcome.node, version: reader.welcome.server });
+  if (!grants.peek()) await readGrants();
+  if (!domain.peek() && all.length > 0) {
+    const first = await choose(all);
+    if (!domain.peek()) go({ domain: first }, 'replaceState');
+  }
+  change(domains, all);
+  // Each denied request is a line of the audit log, so none is repeated.
+  if (!selected.peek() || lacks('READ', domain.peek())) forget();
+  else await readDomain(domain.peek()).catch((error) => (has(error, 'permission_denied') ? readGrants() : (trouble.value = error)));
+  if (!thorough) return;
+  change(cluster, await readDocument<ClusterStatus>('SHOW CLUSTER STATUS'));
+  await readGrants();
+}
+
+/** Runs until the user must sign in again. */
+export async function watch(): Promise<void> {
+  let wake: (() => void) | undefined;
+  let due = 0;
+  let urged = false;
+  const urge = () => {
+    [due, urged] = [0, true];
+    wake?.();
+  };
+  domain.subscribe(forget);
+  effect(() => void [domain.value, commands.value, urge()]);
+  document.addEventListener('visibilitychange', urge);
+  setInterval(() => (now.value = performance.now()), periodMillis / 2);
+  for (;;) {
+    const began = performance.now();
+    const thorough = due-- <= 0;
+    if (thorough) due = seldom - 1;
+    urged = false;
+    try {
+      if (!document.hidden) await round(thorough);
+    } catch (error) {
+      if (has(error, 'authentication_failed')) return signOut('The server no longer accepts this login.');
+      if (!(error instanceof NervixError) || has(error, 'connect_failed') || has(error, 'connection_lost')) connected.value = false;
+    }
+    await new Promise<void>((resolve) => {
+      wake = resolve;
+      setTimeout(resolve, urged ? 50 : periodMillis - (performance.now() - began));
+    });
+  }
+}

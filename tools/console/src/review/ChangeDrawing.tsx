@@ -1,0 +1,22 @@
+import { useMemo } from 'preact/hooks';
+import { Drawing, type PartLook } from '../graph/Drawing';
+import { around, idOf } from '../graph/shape';
+import type { Effect } from './effect';
+
+const flags = { new: { text: '+ new', tone: 'good' }, changed: { text: '~ changed', tone: 'accent' }, dropped: { text: '× dropped', tone: 'bad' } };
+
+export function ChangeDrawing({ label, effect, selected, onSelect }: { label: string; effect: Effect; selected?: string; onSelect(id: string): void }) {
+  const { marks, waiting, moving, closed, losses } = effect;
+  const shape = useMemo(() => around(effect.shape, [...marks.keys(), ...waiting]), [effect]);
+  function part({ id }: { id: string }): PartLook {
+    const mark = marks.get(id);
+    const loses = losses.some((loss) => idOf(loss) === id);
+    return {
+      tone: `${mark ?? (waiting.has(id) ? 'held' : '')} ${waiting.has(id) ? 'waits' : ''}`,
+      flag: mark && flags[mark],
+      caption: waiting.has(id) ? 'waits' : '',
+      aside: loses ? 'loses state' : moving.has(id) ? '→ moves' : '',
+    };
+  }
+  return <Drawing label={label} shape={shape} part={part} edge={({ id, to }) => ({ tone: marks.get(id), gate: closed.has(to) })} selected={selected} onSelect={onSelect} />;
+}

@@ -1,0 +1,174 @@
+// What a change pauses, moves and discards, drawn on the graph before COMMIT.
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import type { Change as Difference, Graph, QuiesceMode } from '../generated/documents';
+import { idOf } from '../graph/shape';
+import { transaction } from '../live/link';
+import type { Reading } from '../live/rates';
+import { lacks } from '../live/rights';
+import { reading } from '../live/watch';
+import { go } from '../shell/route';
+import { Button, Empty } from '../ui/controls';
+import { counted, short, span } from '../ui/format';
+import { Icon } from '../ui/Icon';
+import { Problem } from '../ui/Problem';
+import { adopt, type Change, change, commit, revert, underWay } from './change';
+import { ChangeDrawing } from './ChangeDrawing';
+import { type Effect, plannedEffect, reportedEffect } from './effect';
+
+const senders: Record<QuiesceMode, string> = {
+  SUSPEND: 'The source is not read, and keeps the records.',
+  REJECT: 'Senders are told to try again.',
+  BUFFER: 'Records wait in memory. A full buffer drops some.',
+  DROP: 'Records that come meanwhile are lost.',
+};
+
+export function Review() {
+  useEffect(() => void adopt(), [transaction.value?.id, transaction.value?.pending]);
+  if (change.value) return <Reviewed shown={change.value} />;
+  return <Empty title="Nothing to review"><p>Change the text in the editor, or type BEGIN at the prompt.</p></Empty>;
+}
+
+/** The rows a second that enter the waiting parts from outside. */
+function inflow({ shape, waiting }: Effect, figures?: Reading): number {
+  const ways = new Set(shape.edges.filter(({ from, to }) => (waiting.has(from) ? from.startsWith('ingestor.') : waiting.has(to))).map(({ from, to }) => `${from} ${to}`));
+  return [...ways].reduce((sum, way) => sum + (figures?.edges.get(way) ?? 0), 0);
+}
+
+function summary({ stage, millis = 0, before }: Change, effect: Effect, figures?: Reading): string {
+  const { size } = effect.waiting;
+  if (stage === 'committed') return size > 0 ? `Committed. ${counted(size, 'part')} waited for at most ${span(millis)}.` : `Committed in ${span(millis)}. Nothing paused.`;
+  if (size === 0) return 'Nothing pauses.';
+  const [rate, others] = [inflow(effect, figures), (before?.parts.length ?? size) - size];
+  return `${counted(size, 'part')} ${size === 1 ? 'waits' : 'wait'}${rate > 0 ? `, about ${short(rate)} rows/s` : ''}.${others > 0 ? ` ${counted(others, 'part')} ${others === 1 ? 'goes' : 'go'} on.` : ''}`;
+}
+
+function Reviewed({ shown }: { shown: Change }) {
+  const { domain, stage, plan, before, described, preview } = shown;
+  const effect = useMemo(() => (described ? reportedEffect(before, described.report, plan) : plan?.preparations.length ? plannedEffect(undefined, plan) : undefined), [described, plan]);
+  const [ticked, setTicked] = useState<string[]>([]);
+  const [selected, setSelected] = useState('');
+  useEffect(() => setTicked([]), [preview]);
+  const figures = reading.value?.traffic.domain === domain ? reading.value : undefined;
+  const reason = described?.report.complete === false ? described.report.reason : '';
+  const unready = lacks('CHANGE', domain) || (stage !== 'ready' ? 'It is not ready' : reason || (effect?.losses.some((loss) => !ticked.includes(idOf(loss))) ? 'Tick the state that is lost first' : ''));
+  const waits = { preparing: 'Asking the server what the change would do…', committing: 'Committing…', unknown: 'Outcome unknown. Asking again…', failed: 'The change has failed.' }[stage as string];
+
+  function leave() {
+    change.value = undefined;
+    go({ screen: 'graph', domain });
+  }
+
+  return (
+    <>
+      <div class="toolbar">
+        {effect && <span class={`badge ${effect.level === 'DYNAMIC' ? 'good' : 'warn'}`}>{effect.level}</span>}
+        <h1 class="spring"><span role="status" aria-label="Summary">{waits ?? (effect && summary(shown, effect, figures))}</span></h1>
+        {stage === 'committed' ? <Button class="primary" onClick={leave}>Show the graph</Button> : (
+          <>
+            <Button barred={underWay() ? 'Wait for the server' : ''} onClick={() => void revert()}>{stage === 'failed' ? 'Back' : 'Revert'}</Button>
+            <Button class="primary" barred={unready} onClick={() => void commit()}>Commit</Button>
+          </>
+        )}
+      </div>
+      <div class="split">
+        <div class="pane reviewing">
+          {shown.error !== undefined && <Problem error={shown.error} />}
+          {stage === 'unknown' && <p class="note warn banner"><Icon name="warning" />The connection to the leader was lost. The page repeats the commit under its reference, so it is applied at most once.</p>}
+          {shown.stale && <p class="note warn banner" role="alert"><Icon name="warning" />The cluster has changed since the preview, so nothing was committed. This is what the change would do now.</p>}
+          {reason && <p class="note bad banner" role="alert"><Icon name="warning" />{reason}</p>}
+          {effect && stage !== 'committed' && <Stuck effect={effect} figures={figures} />}
+          {effect && (effect.shape.parts.length > 0 ? <ChangeDrawing label="Graph of the change" effect={effect} selected={selected} onSelect={setSelected} /> : <Empty title="The domain has no parts" />)}
+          {effect && <Legend />}
+        </div>
+        {effect && (
+          <aside class="side steps" aria-label="What the change does">
+            <div class="body" tabIndex={0}>
+              <section>
+                <h2>State that is lost</h2>
+                {effect.losses.length === 0 && <p class="quiet">None.</p>}
+                {effect.losses.map((loss) => (
+                  <label class="note bad">
+                    <input type="checkbox" disabled={stage !== 'ready'} checked={stage === 'committed' || ticked.includes(idOf(loss))} onChange={({ currentTarget }) => setTicked(currentTarget.checked ? [...ticked, idOf(loss)] : ticked.filter((id) => id !== idOf(loss)))} />
+                    <span>Discard the state of {loss.kind} <code>{loss.name}</code>{loss.rows !== undefined && `: ${counted(loss.rows, 'retained row')}`}</span>
+                  </label>
+                ))}
+                {effect.incomplete.map(({ kind, name }) => <p class="note warn"><span>The rows of {kind} <code>{name}</code> stay, with null in the place of a saved value.</span></p>)}
+              </section>
+              <Held effect={effect} before={before} />
+              <Statements shown={shown} selected={selected} />
+              {plan && plan.difference.skipped.length > 0 && <p class="note warn">Not run: {plan.difference.skipped.join(', ')}.</p>}
+            </div>
+          </aside>
+        )}
+      </div>
+    </>
+  );
+}
+
+function Legend() {
+  return (
+    <ul class="legend" aria-label="Legend">
+      <li><span class="badge good">+ new</span><span class="badge accent">~ changed</span><span class="badge bad">× dropped</span></li>
+      <li><span class="swatch waiting" />waits</li>
+      <li><span class="swatch gate" />gate</li>
+      <li>→ moves to another node</li>
+    </ul>
+  );
+}
+
+/** A pause begins with a drain, which cannot end while a part passes nothing on. */
+function Stuck({ effect, figures }: { effect: Effect; figures?: Reading }) {
+  const slow = figures?.traffic.causes.filter(({ part, slows, reason }) => reason !== 'pause' && [part, ...slows].some((key) => effect.waiting.has(idOf(key)))).map(({ part }) => idOf(part));
+  const stuck = [...(figures?.parts ?? [])].filter(([id, rates]) => slow?.includes(id) || (effect.waiting.has(id) && rates.kind === 'emitter' && rates.connection?.ready === false));
+  return <>{stuck.map(([, { name }]) => <p class="note warn banner"><Icon name="warning" />{name} holds rows up now, so the drain may time out. Then the change is refused, and the old graph goes on.</p>)}</>;
+}
+
+function Held({ effect, before }: { effect: Effect; before?: Graph }) {
+  const held = before?.parts.filter((part) => part.on_quiesce && (effect.closed.has(idOf(part)) || effect.waiting.has(idOf(part)))) ?? [];
+  return held.length === 0 ? null : (
+    <section>
+      <h2>What senders meet</h2>
+      {held.map(({ name, on_quiesce: quiesce }) => (
+        <p class={quiesce!.may_drop ? 'note warn' : ''}>
+          {quiesce!.may_drop && <Icon name="warning" />}
+          <span><code>{name}</code> <span class="badge" title={quiesce!.text}>{quiesce!.mode}</span> {senders[quiesce!.mode]}</span>
+        </p>
+      ))}
+    </section>
+  );
+}
+
+function Statements({ shown: { plan, described, stage }, selected }: { shown: Change; selected: string }) {
+  const { operations = [], steps = [] } = described?.report ?? {};
+  const differenceOf = (summaryText: string) => plan?.difference.changes.find(({ kind, name }) => summaryText.toLowerCase().endsWith(` ${kind} ${name}`));
+  const entries = described
+    ? operations.map(({ summary: text, step, impact }) => ({
+      text, difference: differenceOf(text), outcome: steps.find(({ number }) => number === step)?.outcome,
+      pauses: impact.changed.some(({ level }) => level !== 'DYNAMIC'), aspects: [...new Set(impact.changed.map(({ aspect }) => aspect))].join(', '),
+      ids: [...impact.created, ...impact.changed, ...impact.dropped].map(idOf),
+    }))
+    : plan!.difference.changes.map((difference) =>
+      ({ text: `${`${difference.action} ${difference.kind}`.toUpperCase()} ${difference.name}`, difference, outcome: undefined, pauses: false, aspects: '', ids: [idOf(difference)] }));
+  useEffect(() => document.querySelector('.statements .selected')?.scrollIntoView({ block: 'nearest' }), [selected]);
+  return (
+    <section>
+      <h2>{counted(entries.length, 'statement')}</h2>
+      <ol class="statements">
+        {entries.map(({ text, difference, outcome, pauses, aspects, ids }) => (
+          <li class={ids.includes(selected) ? 'selected' : ''}>
+            <div class="heading">
+              <code>{text}</code>
+              {pauses && <span class="badge warn">pauses</span>}
+              {outcome === 'APPLIED' || stage === 'committed' ? <span class="badge good"><Icon name="check" />done</span> : outcome && outcome !== 'UNATTEMPTED' && <span class="badge">{outcome.toLowerCase()}</span>}
+            </div>
+            {difference?.diff ? <Diff difference={difference} /> : aspects && <p class="quiet">changes its {aspects}</p>}
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+function Diff({ difference: { diff = [] } }: { difference: Difference }) {
+  return <pre class="diff">{diff.map((line) => <span class={{ '+': 'added', '-': 'removed' }[line[0]]}>{line}</span>)}</pre>;
+}

@@ -1,0 +1,152 @@
+// The change under review, from BEGIN to the outcome of its COMMIT.
+import { signal } from '@preact/signals';
+import { type Client, NervixError, type wire } from 'nervix-client';
+import { record } from '../dock/transcript';
+import { definitions, keepDraft } from '../edit/draft';
+import type { Graph, Plan, Transaction } from '../generated/documents';
+import { command, has, link, readDocument, transaction } from '../live/link';
+import { go } from '../shell/route';
+
+export interface Change {
+  domain: string;
+  stage: 'preparing' | 'ready' | 'committing' | 'unknown' | 'committed' | 'failed';
+  /** Of a draft, with the definitions that it began with. A typed transaction has neither. */
+  plan?: Plan;
+  base?: string;
+  before?: Graph;
+  described?: Transaction;
+  preview?: wire.PreviewIdentity;
+  /** A commit was refused, because it would not have done what was shown. */
+  stale?: boolean;
+  error?: unknown;
+  millis?: number;
+}
+
+export const change = signal<Change>();
+
+const progressMillis = 400;
+
+const amend = (more: Partial<Change>) => void (change.value &&= { ...change.value, ...more });
+
+export const underWay = (): boolean => ['preparing', 'committing', 'unknown'].includes(change.value?.stage ?? '');
+
+async function send(text: string, domain: string): Promise<void> {
+  record({ domain, text, lines: (await command(text, domain)).lines });
+}
+
+async function revertOpen(): Promise<void> {
+  const open = transaction.peek();
+  // One that has expired is gone too.
+  if (open) await send('REVERT;', open.domain).catch((error) => transaction.peek() && Promise.reject(error));
+}
+
+async function attempt(work: () => Promise<void>): Promise<void> {
+  await work().catch((error) => amend({ stage: 'failed', error }));
+}
+
+/** The preview comes first and the comparison after it, so that the server refuses whatever changes later. */
+async function describe(domain: string, base?: string): Promise<Partial<Change>> {
+  const result = await command('DESCRIBE TRANSACTION FORMAT JSON;', domain);
+  const before = await readDocument<Graph>('SHOW GRAPH', domain);
+  if (base !== undefined && (await definitions(domain)) !== base) {
+    throw new NervixError({ code: 'domain_changed', class: 'State', message: `${domain} has changed since the draft began, so nothing is committed`, hint: 'the editor shows both versions' });
+  }
+  return { before, described: JSON.parse(result.document) as Transaction, preview: result.transaction?.preview };
+}
+
+const queue = (domain: string, plan: Plan) => send(['BEGIN;', ...plan.statements].join('\n'), domain);
+
+/** A new domain cannot be previewed: it is made only when the user commits. */
+export async function review(domain: string, base: string, plan: Plan): Promise<void> {
+  if (underWay()) return go({ screen: 'review' });
+  change.value = { domain, base, plan, stage: 'preparing' };
+  go({ screen: 'review' });
+  await attempt(async () => {
+    await revertOpen();
+    if (plan.preparations.length > 0) return amend({ stage: 'ready' });
+    await queue(domain, plan);
+    amend({ ...(await describe(domain, base)), stage: 'ready' });
+  });
+}
+
+/** Shows the open transaction as it is now, unless that is what is shown. */
+export async function adopt(): Promise<void> {
+  const [open, shown] = [transaction.peek(), change.peek()];
+  if (underWay()) return;
+  if (!open) return void (shown?.stage === 'ready' && shown.described && (change.value = undefined));
+  const status = shown?.described?.status;
+  if (status ? status.transaction === open.id && status.operations === Number(open.pending) : shown?.stage === 'failed') return;
+  change.value = { domain: open.domain, stage: 'preparing' };
+  await attempt(async () => amend({ ...(await describe(open.domain)), stage: 'ready' }));
+}
+
+export async function revert(): Promise<void> {
+  const { plan, domain } = change.peek()!;
+  amend({ stage: 'preparing' });
+  await attempt(async () => {
+    await revertOpen();
+    change.value = undefined;
+    go({ screen: plan ? 'edit' : 'graph', domain });
+  });
+}
+
+/** Repeats the reference for as long as the outcome is not known. */
+async function commitOnce(domain: string, expectedPreview?: wire.PreviewIdentity): Promise<string[]> {
+  const onUnknown = () => amend({ stage: 'unknown' });
+  for (let reference: string | undefined; ; ) {
+    try {
+      return (await command('COMMIT;', domain, { expectedPreview, reference, onUnknown })).lines;
+    } catch (error) {
+      if (!(error instanceof NervixError && error.class === 'OutcomeUnknown' && error.fields.Reference)) throw error;
+      reference = error.fields.Reference;
+      onUnknown();
+      await new Promise((resolve) => setTimeout(resolve, 1000));
+    }
+  }
+}
+
+async function progress(session: Client, id: string, signal: AbortSignal): Promise<void> {
+  const result = await session.execute(`DESCRIBE TRANSACTION '${id}' FORMAT JSON;`, { signal }).catch(() => undefined);
+  if (result && !signal.aborted) amend({ described: JSON.parse(result.document) as Transaction });
+}
+
+/** Ticks off the steps of a slow commit. Only the leader knows them, and the commander is busy, so that takes a session of its own. */
+async function follow(id: string, signal: AbortSignal): Promise<void> {
+  let session: Client | undefined;
+  for (;;) {
+    await new Promise((resolve) => setTimeout(resolve, progressMillis));
+    if (signal.aborted) return session?.close();
+    session ??= await link.peek()!.another().catch(() => undefined);
+    if (session) await progress(session, id, signal);
+  }
+}
+
+export async function commit(): Promise<void> {
+  const { domain, plan, base } = change.peek()!;
+  amend({ stage: 'committing', stale: false });
+  await attempt(async () => {
+    if (plan?.preparations.length) {
+      for (const text of plan.preparations) await send(text, domain);
+      await queue(domain, plan);
+      amend({ ...(await describe(domain)), before: undefined });
+    }
+    const { described, preview } = change.peek()!;
+    const id = described!.status.transaction;
+    const began = performance.now();
+    const waiting = new AbortController();
+    const outcome = () => progress(link.peek()!.commander, id, AbortSignal.timeout(5000));
+    void follow(id, waiting.signal);
+    try {
+      record({ domain, text: 'COMMIT;', lines: await commitOnce(domain, preview).finally(() => waiting.abort()) });
+    } catch (error) {
+      record({ domain, text: 'COMMIT;', error });
+      if (has(error, 'preview_stale') || has(error, 'preview_mismatch')) return amend({ ...(await describe(domain, base)), stage: 'ready', stale: true });
+      await outcome();
+      throw error;
+    }
+    const millis = performance.now() - began;
+    if (plan) keepDraft(domain);
+    await outcome();
+    amend({ stage: 'committed', millis });
+  });
+}

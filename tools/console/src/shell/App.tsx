@@ -1,0 +1,87 @@
+import type { ComponentType } from 'preact';
+import { useEffect, useErrorBoundary, useState } from 'preact/hooks';
+import { Access } from '../access/Access';
+import { Cluster } from '../cluster/Cluster';
+import { Dock } from '../dock/Dock';
+import { GraphScreen } from '../graph/GraphScreen';
+import { Welcome } from '../graph/Welcome';
+import { link } from '../live/link';
+import { lacks } from '../live/rights';
+import { cluster, domains, selected, server, watch } from '../live/watch';
+import { Resources } from '../resources/Resources';
+import { Review } from '../review/Review';
+import { Empty } from '../ui/controls';
+import { sentence } from '../ui/format';
+import { Problem } from '../ui/Problem';
+import { Asking } from './Ask';
+import { Header } from './Header';
+import { finding, Palette } from './Palette';
+import { href, route } from './route';
+import { SignIn } from './SignIn';
+
+export function App() {
+  return link.value ? <Frame /> : <SignIn />;
+}
+
+function Frame() {
+  const { screen, domain } = route.value;
+  useEffect(() => {
+    void watch();
+    // It reverts the open transaction, which would otherwise wait for its timeout.
+    addEventListener('pagehide', (event) => event.persisted || void link.value!.commander.close());
+  }, []);
+  useEffect(() => void (document.title = [sentence(screen), domain, 'Nervix'].filter(Boolean).join(' · ')), [screen, domain]);
+  return (
+    <div class="app">
+      <Header />
+      <main>
+        <Notes />
+        {domains.value && <Screen key={`${screen} ${domain}`} />}
+      </main>
+      <Dock />
+      <Asking />
+      {finding.value && <Palette />}
+    </div>
+  );
+}
+
+function Notes() {
+  const { reader, passwordless, server: loaded } = link.value!;
+  const { node, version } = server.value;
+  const leader = cluster.value?.leader;
+  const address = reader.welcome.nodes.find(({ name }) => name === leader)?.console;
+  return (
+    <>
+      {version && version !== loaded && (
+        <p class="note banner" role="status">The server now runs {version}, and may have a newer console. <button class="link" onClick={() => location.reload()}>Reload</button></p>
+      )}
+      {passwordless && leader && leader !== node && (
+        <p class="note banner">
+          {leader} leads. Without a password, changes work only there.
+          {address && <a href={`${location.protocol}//${address}/console/${href({})}`}>Open its console</a>}
+        </p>
+      )}
+    </>
+  );
+}
+
+function Screen() {
+  const { screen, domain } = route.value;
+  const [fault] = useErrorBoundary();
+  if (fault) return <div class="sheet"><Problem error={fault} /></div>;
+  if (screen === 'cluster') return <Cluster />;
+  if (screen === 'access') return <Access />;
+  if (screen === 'review') return <Review />;
+  if (domain && lacks('READ', domain)) return <Empty title={`You may not read ${domain}`}><p>{lacks('READ', domain)}</p></Empty>;
+  if (domain && screen === 'edit') return <Editing domain={domain} />;
+  if (domains.value!.length === 0) return <Welcome />;
+  if (!selected.value) return <Empty title={domain ? `There is no domain ${domain}` : 'No domain is selected'}><p>Choose one at the top.</p></Empty>;
+  return screen === 'graph' ? <GraphScreen /> : <Resources domain={domain} />;
+}
+
+/** The editor is three times the rest of the page, so it loads on demand. */
+function Editing({ domain }: { domain: string }) {
+  const [{ Loaded, error }, setState] = useState<{ Loaded?: ComponentType<{ domain: string }>; error?: unknown }>({});
+  useEffect(() => void import('../edit/EditScreen').then(({ EditScreen }) => setState({ Loaded: EditScreen }), (failed) => setState({ error: failed })), []);
+  return Loaded ? <Loaded domain={domain} /> : error ? <div class="sheet"><Problem error={error} /></div> : null;
+}

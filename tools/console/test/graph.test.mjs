@@ -1,0 +1,77 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { order, shop } from './graphs.mjs';
+import { apply, button, feed, part, post, rateIn, run, says, startSink, until, visit } from './support.mjs';
+
+const places = (page) => page.locator('[data-part]').evaluateAll((parts) => parts.map((each) => each.getAttribute('transform')));
+
+test('a known rate is shown within 5 %, and a stalled sink is named within 3 s', async (t) => {
+  const sink = await startSink(t);
+  await apply(shop('rated', sink.url));
+  feed(t, '/rated', 2000, order);
+  const page = await visit(t, 'graph?domain=rated');
+  await part(page, 'emitter to_db').waitFor();
+  const before = await places(page);
+  const near = (text, rate) => assert.ok(Math.abs(rateIn(text) / rate - 1) <= 0.05, `${text} is not ${rate}`);
+  const truthful = async () => {
+    near(await part(page, 'ingestor orders_in').getAttribute('aria-label'), 2000);
+    near(await part(page, 'emitter to_db').getAttribute('aria-label'), 1000);
+    near(await page.locator('[data-label="junction.large relay.big rows"]').textContent(), 1000);
+  };
+  // It must hold for two seconds on end, not by the luck of one reading.
+  await until(async () => {
+    for (const end = performance.now() + 2000; performance.now() < end; await page.waitForTimeout(200)) await truthful();
+  });
+  const findings = page.getByRole('region', { name: 'Findings' });
+  assert.equal(await findings.innerText(), '');
+
+  sink.stall();
+  const began = performance.now();
+  await says(findings, /to_db.*sink/);
+  const took = performance.now() - began;
+  t.diagnostic(`the sink was named after ${Math.round(took)} ms`);
+  assert.ok(took < 3000, `it took ${took} ms`);
+  await findings.getByRole('link', { name: 'Show to_db' }).click();
+  await says(page.getByRole('complementary', { name: 'Details' }), /\d+ % for its sink/);
+  await part(page, 'emitter to_db, ! cause').waitFor();
+  await part(page, 'relay big, 1/1').waitFor();
+  assert.deepEqual(await places(page), before, 'traffic moves nothing');
+  sink.resume();
+  await says(findings, /^$/);
+});
+
+test('errors from before the visit are counted on their part', async (t) => {
+  // Nothing listens there.
+  await apply(shop('faulty', 'http://127.0.0.1:1'));
+  await post('/faulty/notes', [{ cents: 1, pieces: 0 }, { cents: 2, pieces: 0 }]);
+  feed(t, '/faulty', 20, order);
+  const page = await visit(t, 'graph?domain=faulty');
+  await button(page, 'Errors').click();
+  await part(page, 'junction divide, 2 errors').waitFor();
+  await page.getByRole('tab', { name: /^Errors/ }).click();
+  await page.getByRole('row', { name: /to_db/ }).first().getByRole('link', { name: 'to_db' }).click();
+  const details = page.getByRole('complementary', { name: 'Details' });
+  await says(details, /refused/);
+  await details.getByRole('tab', { name: 'NSPL' }).click();
+  await says(details, /CREATE .*EMITTER to_db\s+FROM big/);
+  await details.getByRole('tab', { name: 'State' }).click();
+  await says(details, /DESCRIBE EMITTER to_db;\s+emitter: to_db/);
+});
+
+test('a link, the table and a change all show the same graph', async (t) => {
+  await apply(shop('linked', 'http://127.0.0.1:1').replace('START;', ''));
+  const page = await visit(t, 'graph?domain=linked&part=junction.large');
+  await says(page.getByRole('complementary', { name: 'Details' }), /JUNCTION\s+large/);
+  assert.equal(await part(page, 'junction large').getAttribute('aria-pressed'), 'true');
+  await run('CREATE RELAY late SCHEMA big UNBRANCHED;', 'linked');
+  await part(page, 'relay late').waitFor();
+  await says(page.getByRole('main'), /Parts\s+13/);
+  await button(page, 'Table').click();
+  const names = () => page.getByRole('table', { name: 'Parts' }).getByRole('rowheader').allInnerTexts();
+  assert.equal((await names()).length, 13);
+  assert.equal((await names())[0], 'big');
+  await button(page, 'Part').click();
+  assert.equal((await names())[0], 'to_db');
+  await page.getByLabel('Find a part', { exact: true }).fill('relay fa');
+  assert.deepEqual(await names(), ['failed']);
+});
