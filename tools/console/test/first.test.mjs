@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { exec } from 'node:child_process';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
-import { button, control, editor, enter, part, says, summary, until, visit } from './support.mjs';
+import { button, control, editor, enter, part, says, setting, summary, until, visit } from './support.mjs';
 
 test('a first visit leads to a running example within a minute', async (t) => {
   const began = performance.now();
@@ -18,7 +18,9 @@ test('a first visit leads to a running example within a minute', async (t) => {
   await part(page, 'relay large_orders').click();
   await button(page, 'Rows').click();
   await page.getByText('Waiting for rows').waitFor();
-  await promisify(exec)(await page.getByText(/^curl /).innerText(), { env: { PATH: process.env.PATH } });
+  const line = await page.getByText(/^curl /).innerText();
+  assert.ok(line.startsWith(`curl localhost:${setting.nodes[0].http.split(':')[1]}/orders `), line);
+  await promisify(exec)(line, { env: { PATH: process.env.PATH } });
   await says(page.getByRole('group', { name: 'Rows of large_orders' }), /acme\s+tea\s+120\.5\s+masked/);
   await page.getByText(/^curl /).waitFor({ state: 'hidden' });
   assert.ok(performance.now() - began < 60_000);

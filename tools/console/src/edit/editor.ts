@@ -65,6 +65,7 @@ function positionOf({ doc }: EditorState, offset: number): Position {
 interface Item {
   label: string;
   detail?: string;
+  sortText?: string;
   textEdit?: { range: Range; newText: string };
 }
 
@@ -76,7 +77,7 @@ const completions = (domain: string): CompletionSource => async (context) => {
   const answer = await inquire<Item[] | { items: Item[] }>(domain, text, 'completion', { position: positionOf(state, pos) }).catch(() => null);
   const items = Array.isArray(answer) ? answer : (answer?.items ?? []);
   const start = items[0]?.textEdit?.range.start;
-  return { from: start ? offsets(text)(start) : word.from, options: items.map(({ label, detail, textEdit }) => ({ label, detail, apply: textEdit?.newText })) };
+  return { from: start ? offsets(text)(start) : word.from, options: items.map(({ label, detail, sortText, textEdit }) => ({ label, detail, sortText, apply: textEdit?.newText })) };
 };
 
 /** The help is Markdown, and is shown as plain text: it may quote anything that a user has written. */
