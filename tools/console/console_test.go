@@ -1,6 +1,7 @@
 package console
 
 import (
+	"context"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -11,6 +12,7 @@ import (
 	"path/filepath"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -115,7 +117,7 @@ func onOne(t *testing.T, file, password string) {
 	var server *launch.Server
 	start := func() (err error) {
 		server, err = launch.Start(t.Context(), filepath.Join(binaries, "nervix-server"), directory, "--console-listen", n.Console, "--http-listen", n.HTTP,
-			"--grpc-listen", n.Session, "--superuser-password", password)
+			"--grpc-listen", n.Session, "--superuser-password", password, "--drain-timeout", "200ms") // The sinks of the cases are gone by then.
 		return err
 	}
 	require.NoError(t, start())
@@ -145,7 +147,9 @@ func run(t *testing.T, file string, given setting, act func(action, node string)
 	given.Control = control.URL
 	argument, err := json.Marshal(given)
 	require.NoError(t, err)
-	report, err := exec.CommandContext(t.Context(), "node", "--test-reporter=spec", "--test-name-pattern", *only, fmt.Sprintf("test/%s.test.mjs", file), string(argument)).CombinedOutput()
+	ctx, cancel := context.WithTimeout(t.Context(), 6*time.Minute+*load)
+	defer cancel()
+	report, err := exec.CommandContext(ctx, "node", "--test-reporter=spec", "--test-name-pattern", *only, fmt.Sprintf("test/%s.test.mjs", file), string(argument)).CombinedOutput()
 	require.NoError(t, err, "%s", report)
 	require.Regexp(t, ` pass [1-9]`, string(report))
 	t.Logf("%s", report)

@@ -47,7 +47,8 @@ test('a reader sees masked text, and is told which grant it lacks', async (t) =>
   await run("CREATE USER rob WITH PASSWORD 'only reading';");
   await run('GRANT READ ON DOMAIN shop TO rob;');
   const page = await visit(t, 'edit?domain=shop', { user: 'rob', password: 'only reading' });
-  await says(page.getByRole('status', { name: 'Draft' }), /no changes/);
+  await says(page.getByRole('status', { name: 'Draft' }), /read-only/);
+  await part(page, 'junction large').waitFor();
   await says(editor(page), /<masked>/);
   assert.equal(await editor(page).getAttribute('aria-readonly'), 'true');
   assert.ok(await button(page, 'Stop').isDisabled());

@@ -6,10 +6,10 @@ import { apply, button, editor, feed, part, post, rewrite, run, says, screen, st
 const draft = (page) => page.getByRole('status', { name: 'Draft' });
 const filtered = (text) => text.replace('DECODE USING orders_in', 'DECODE USING orders_in FILTER WHERE input.amount > 0.0');
 
-async function editing(t, domain, place = '') {
+async function editing(t, domain, more = '') {
   const sink = await startSink(t);
-  await apply(shop(domain, sink.url));
-  const page = await visit(t, `edit?domain=${domain}${place}`);
+  await apply(shop(domain, sink.url).replace('START;', `${more} START;`));
+  const page = await visit(t, `edit?domain=${domain}`);
   await says(draft(page), /no changes/);
   return [page, sink];
 }
@@ -59,15 +59,16 @@ test('the parts drawn as waiting are those that the commit paused', async (t) =>
 });
 
 test('lost state must be ticked, and Revert changes nothing', async (t) => {
-  const [page] = await editing(t, 'lossy');
-  await post('/lossy', [1, 2, 3].map(order));
-  await rewrite(page, (text) => text.replace(/DEDUPLICATE ON \S+/, 'DEDUPLICATE ON tenant'));
+  const [page] = await editing(t, 'lossy', 'CREATE WINDOW PROCESSOR sums FROM fresh WIDTH 50 MESSAGES STEP 50 MESSAGES INTO sums SET total = sum(amount);');
+  // Its answer waits for the window.
+  void post('/lossy', [1, 2, 3].map(order), { signal: t.signal }).catch(() => {});
+  await rewrite(page, (text) => text.replaceAll('50 MESSAGES', '20 MESSAGES'));
   await button(page, 'Review').click();
   await button(page, 'Revert').click();
   await says(draft(page), /1 change/);
   assert.doesNotMatch(await run('SHOW TRANSACTIONS;'), /domain=lossy state=OPEN/);
   await button(page, 'Review').click();
-  const loss = page.getByRole('checkbox', { name: /deduplicator once: 3 retained rows/ });
+  const loss = page.getByRole('checkbox', { name: /window processor sums: 3 retained rows/ });
   await until(() => loss.isEnabled());
   assert.ok(await button(page, 'Commit').isDisabled());
   await loss.check();

@@ -14,8 +14,8 @@ test('a known rate is shown within 5 %, and a stalled sink is named within 3 s',
   const before = await places(page);
   const near = (text, rate) => assert.ok(Math.abs(rateIn(text) / rate - 1) <= 0.05, `${text} is not ${rate}`);
   const truthful = async () => {
-    near(await part(page, 'ingestor orders_in').getAttribute('aria-label'), 2000);
-    near(await part(page, 'emitter to_db').getAttribute('aria-label'), 1000);
+    near(await part(page, 'ingestor orders_in').locator('title').textContent(), 2000);
+    near(await part(page, 'emitter to_db').locator('title').textContent(), 1000);
     near(await page.locator('[data-label="junction.large relay.big rows"]').textContent(), 1000);
   };
   // It must hold for two seconds on end, not by the luck of one reading.

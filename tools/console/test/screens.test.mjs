@@ -9,7 +9,7 @@ import { apply, button, cli, editor, enter, feed, part, post, repository, rewrit
 
 /** The second theme changes nothing but colours. */
 async function look(page, name) {
-  await page.mouse.move(640, 0);
+  await page.mouse.move(1, 1);
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(axe.source);
   for (const [colorScheme, rules] of [['dark', { runOnly: ['color-contrast'] }], ['light', {}]]) {
     await page.emulateMedia({ colorScheme });

@@ -59,8 +59,8 @@ export async function visit(t, place = '', { node = setting.nodes[0], user, pass
     assert.deepEqual(faults, []);
   });
   await prepare?.(page);
-  await page.goto(`http://${node.console}/${place && `console/#/${place}`}`);
-  if (user ?? password) await signIn(page, user ?? 'admin', password);
+  await page.goto(`http://${node.console}/console/#/${place}`);
+  if (password) await signIn(page, user ?? 'admin', password);
   return page;
 }
 
@@ -173,7 +173,7 @@ export async function startSink(t) {
       held = undefined;
     },
   };
-  t.after(() => [sink.resume(), server.unref()]);
+  t.after(() => [server.close(), server.closeAllConnections()]);
   return sink;
 }
 

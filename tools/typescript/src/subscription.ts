@@ -26,18 +26,26 @@ export class Subscription<T = Row> implements AsyncIterable<SubscriptionRows<T>>
     this.id = opened.subscription;
   }
 
-  /** Waits for rows. After the last ones it throws subscription_ended or connection_lost. */
-  async receive({ signal }: WaitOptions = {}): Promise<SubscriptionRows<T>> {
+  /**
+   * Waits for rows. After the last ones it throws subscription_ended or connection_lost. With `repay: false` the server
+   * sends one batch less until `repay` is called: a reader that wants few rows gets fresh ones, and no backlog.
+   */
+  async receive({ signal, repay = true }: WaitOptions & { repay?: boolean } = {}): Promise<SubscriptionRows<T>> {
     for (;;) {
       signal?.throwIfAborted();
       const frame = this.arrived.shift();
       if (frame) {
-        if (!this.ended) this.repay(1);
+        if (repay) this.repay();
         return Object.assign(new Rows<T>(frame.arrow), { branches: frame.branches, dropped: Number(frame.dropped) });
       }
       if (this.ended) throw this.ended;
       await this.changes.until(() => this.arrived.length || this.ended, signal);
     }
+  }
+
+  /** Returns the credit of one batch. */
+  repay(): void {
+    if (!this.ended) this.credit(1);
   }
 
   /** Iterates until the subscription is deleted, and throws any other end. Leaving the loop deletes it. */
@@ -61,7 +69,7 @@ export class Subscription<T = Row> implements AsyncIterable<SubscriptionRows<T>>
   async close(options: WaitOptions = {}): Promise<void> {
     const unread = this.arrived.splice(0).length;
     if (this.ended) return;
-    if (unread > 0) this.repay(unread);
+    if (unread > 0) this.credit(unread);
     this.finish(this.end('Deleted'));
     await this.remove(options);
   }
@@ -69,7 +77,7 @@ export class Subscription<T = Row> implements AsyncIterable<SubscriptionRows<T>>
   /** @internal */
   arrive(report: Extract<wire.Report, { is: 'SubscriptionRows' | 'SubscriptionClosed' }>): void {
     if (report.is === 'SubscriptionClosed') return this.finish(this.end(report.reason, report.text, report.failure));
-    if (this.ended) return this.repay(1); // A closed one must not hold its relay back.
+    if (this.ended) return this.credit(1); // A closed one must not hold its relay back.
     this.arrived.push(report);
     this.changes.notify();
   }
@@ -80,7 +88,7 @@ export class Subscription<T = Row> implements AsyncIterable<SubscriptionRows<T>>
     this.changes.notify();
   }
 
-  private repay(batches: number): void {
+  private credit(batches: number): void {
     this.session.post({ is: 'Credit', subscription: this.id, batches });
   }
 

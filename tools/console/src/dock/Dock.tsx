@@ -21,7 +21,7 @@ export function Dock() {
   ];
   const resize = (to: number) => setHeight(Math.round(Math.max(least, Math.min(innerHeight * 0.75, to))));
   return (
-    <section class="dock" aria-label="Prompt, errors and rows" style={{ height: expanded.value ? `${height}px` : '' }}>
+    <section class={`dock ${expanded.value ? '' : 'folded'}`} aria-label="Prompt, errors and rows" style={{ height: expanded.value ? `${height}px` : '' }}>
       {expanded.value && (
         <div
           class="grip" role="separator" aria-label="Height of the panel" aria-valuenow={height} aria-valuemin={least} aria-valuemax={innerHeight} tabIndex={0}

@@ -32,8 +32,9 @@ const mostBytes = 16 << 20;
 /** Nobody reads faster, and each row that is not asked for is one that the server need not encode. */
 const rowsPerSecond = 2000;
 const bytesPerSecond = 4 << 20;
-/** How much may be taken between two drawn frames, in seconds of those rates. */
-const burst = 0.1;
+/** How much may be taken at once, and the most that one batch counts, in seconds of those rates. */
+const burst = 0.5;
+const longestRest = 2;
 
 let serial = 0;
 
@@ -130,7 +131,7 @@ export class Feed {
 
   private async drain(subscription: Subscription, life: AbortSignal): Promise<never> {
     for (let due = 0, schema = ''; ; ) {
-      const batch = await subscription.receive({ signal: life });
+      const batch = await subscription.receive({ signal: life, repay: false });
       const { fields } = batch.table.schema;
       const present = JSON.stringify(fields);
       if (present !== schema) {
@@ -140,15 +141,15 @@ export class Feed {
         if (JSON.stringify(columns) !== JSON.stringify(this.columns)) this.clear();
         [schema, this.columns] = [present, columns];
       }
-      due = Math.max(due, performance.now()) + 1000 * Math.max(batch.length / rowsPerSecond, this.keep(batch) / bytesPerSecond);
+      due = Math.max(due, performance.now()) + 1000 * Math.min(longestRest, Math.max(batch.length / rowsPerSecond, this.keep(batch) / bytesPerSecond));
       // A hidden page draws nothing, and so soon takes nothing.
       this.drawing ??= new Promise(requestAnimationFrame).then(() => {
         this.drawing = undefined;
         this.drawn.value++;
       });
+      // The credit goes back when the batch is paid for. Resting before the next batch instead would show old rows.
       const ahead = due - performance.now() - 1000 * burst;
-      if (ahead > 0 || document.hidden) await Promise.all([this.drawing, rest(Math.min(ahead, 2000))]);
-      due = Math.min(due, performance.now() + 1000 * burst);
+      void Promise.all([this.drawing, ahead > 0 && rest(ahead)]).then(() => subscription.repay());
     }
   }
 

@@ -24,7 +24,7 @@ export function Conflict({ domain, theirs, mine, onText, onKeep, onDiscard }: Pr
       parent: root, root, revertControls: 'a-to-b', collapseUnchanged: { margin: 3 },
       renderRevertControl() {
         const button = Object.assign(document.createElement('button'), { textContent: '→', title: 'Take this into the draft', ariaLabel: 'Take this into the draft' });
-        button.style.color = 'var(--accent)';
+        Object.assign(button.style, { color: 'var(--accent)', marginTop: '8px' });
         // The view listens for the mouse alone.
         button.addEventListener('click', ({ detail }) => detail === 0 && button.dispatchEvent(new MouseEvent('mousedown', { bubbles: true })));
         return button;

@@ -5,10 +5,10 @@ import { idOf } from '../graph/shape';
 import { transaction } from '../live/link';
 import { lacks } from '../live/rights';
 import { connected, graph } from '../live/watch';
-import { indexOfByte } from '../nspl/text';
+import { indexOfByte, statements } from '../nspl/text';
 import { change, review } from '../review/change';
 import { ChangeDrawing } from '../review/ChangeDrawing';
-import { plannedEffect } from '../review/effect';
+import { noEffect, plannedEffect } from '../review/effect';
 import { tell } from '../shell/Ask';
 import { route } from '../shell/route';
 import { Button, Empty } from '../ui/controls';
@@ -28,7 +28,13 @@ type Stored = Draft;
 
 async function load(domain: string): Promise<Stored> {
   const base = await definitions(domain);
-  return { base, text: base ? await laidOut(domain, base).catch(() => base) : `CREATE DOMAIN ${domain};\n` };
+  return { base, text: base ? spaced(await laidOut(domain, base).catch(() => base)) : `CREATE DOMAIN ${domain};\n` };
+}
+
+/** Sets the statements of several lines apart. */
+function spaced(text: string): string {
+  const all = statements(text).map((statement) => statement.text);
+  return all.map((each, at) => `${at > 0 && (each.includes('\n') || all[at - 1].includes('\n')) ? '\n' : ''}${each}\n`).join('');
 }
 
 export function EditScreen({ domain }: { domain: string }) {
@@ -61,12 +67,11 @@ function Editor({ domain, draft: { base, text }, onText, onDiscard }: { domain: 
   const [host, file] = [useRef<HTMLDivElement>(null), useRef<HTMLInputElement>(null)];
   const view = useRef<EditorView>(undefined);
   const latest = useRef(onText);
-  const sought = useRef(route.value.part);
   latest.current = onText;
   const barred = base ? lacks('CHANGE', domain) : lacks('ADMIN');
-  const check = useCheck(domain, text, base);
+  const check = useCheck(domain, barred ? undefined : text, base);
   const { planned, findings } = check;
-  const effect = useMemo(() => planned && plannedEffect(graph.value, planned.plan), [planned, graph.value]);
+  const effect = useMemo(() => (planned ? plannedEffect(graph.value, planned.plan) : graph.value && noEffect(graph.value)), [planned, graph.value]);
 
   useLayoutEffect(() => {
     const root = host.current!.shadowRoot ?? host.current!.attachShadow({ mode: 'open' });
@@ -77,14 +82,17 @@ function Editor({ domain, draft: { base, text }, onText, onDiscard }: { domain: 
   useLayoutEffect(() => replaceText(view.current!, text), [text]);
   useEffect(() => {
     if (check.text === view.current!.state.doc.toString()) view.current!.dispatch(setDiagnostics(view.current!.state, findings));
-    if (!planned) return;
-    show(sought.current);
-    sought.current = '';
   }, [check]);
+  useLayoutEffect(() => show(route.value.part), []);
 
   function show(id: string) {
+    if (!id) return;
+    const [kind, name] = id.toUpperCase().split('.');
+    const creation = new RegExp(`^CREATE (?:(?:OR REPLACE|IF NOT EXISTS|ATTACHED|DETACHED) )*${kind.replaceAll('_', ' ')} ${name}\\b`);
+    // Only the server knows which short statement implies a relay.
     const place = planned?.plan.places.find((each) => idOf(each) === id);
-    if (place) reveal(view.current!, indexOfByte(planned!.text, place.span.start));
+    const at = statements(text).find(({ words }) => creation.test(words))?.at ?? (place && indexOfByte(planned!.text, place.span.start));
+    if (at !== undefined) reveal(view.current!, at);
   }
 
   async function format() {
@@ -107,9 +115,9 @@ function Editor({ domain, draft: { base, text }, onText, onDiscard }: { domain: 
     <>
       <div class="toolbar">
         <h1 class="mono">{domain}.nspl</h1>
-        <span role="status" aria-label="Draft" class={`badge ${failed ? 'bad' : changes ? 'accent' : ''}`}>{failed ? 'has errors' : !current ? 'checking…' : changes ? counted(changes, 'change') : 'no changes'}</span>
-        {changes ? <span class="quiet">{current.difference.quiesce_level === 'DYNAMIC' ? 'Nothing would pause.' : current.difference.quiesce_level === 'DOMAIN_PAUSE' ? 'The whole domain would pause.' : `${counted(current.difference.paused.length, 'part')} would pause.`}</span> : null}
-        {barred && <span class="quiet">Read-only. {barred}</span>}
+        <span role="status" aria-label="Draft" class={`badge ${failed ? 'bad' : changes ? 'accent' : ''}`}>{barred ? 'read-only' : failed ? 'has errors' : !current ? 'checking…' : changes ? counted(changes, 'change') : 'no changes'}</span>
+        {changes ? <span class="quiet">{effect!.waiting.size > 0 ? counted(effect!.waiting.size, 'part') : 'Nothing'} would pause.</span> : null}
+        {barred && <span class="quiet">{barred}</span>}
         <span class="spring" />
         {onDiscard && <Button onClick={onDiscard}>Discard draft</Button>}
         <Button barred={barred} onClick={() => void format()}>Format</Button>

@@ -29,9 +29,11 @@ export async function planOf(domain: string, text: string): Promise<Plan> {
   return JSON.parse((await link.peek()!.reader.plan(text, { domain })).document) as Plan;
 }
 
-export function useCheck(domain: string, text: string, base: string): Check {
+/** A text that cannot be changed is not checked: its masked values would be faults. */
+export function useCheck(domain: string, text: string | undefined, base: string): Check {
   const [check, setCheck] = useState<Check>({ findings: [] });
   useEffect(() => {
+    if (text === undefined) return;
     let wanted = true;
     const placed = (severity: Finding['severity'], start: number, end: number, message: string, hint?: string): Finding =>
       ({ from: indexOfByte(text, start), to: indexOfByte(text, end), severity, message: hint ? `${message}\n${hint}` : message });

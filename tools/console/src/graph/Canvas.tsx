@@ -21,7 +21,7 @@ interface Props {
 
 const margin = 12;
 /** Below this scale only names are drawn, and larger. */
-const readable = 0.55;
+const readable = 0.5;
 
 export function Canvas({ label, layout, focus, onBackground, children }: Props) {
   const room = useRef<HTMLDivElement>(null);

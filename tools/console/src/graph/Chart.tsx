@@ -10,7 +10,7 @@ interface Props {
   tone?: string;
 }
 
-const shortestMillis = 60_000;
+const shortestMillis = 10_000;
 /** A page that was hidden has asked for nothing. */
 const gapMillis = 6000;
 

@@ -88,14 +88,14 @@ function Overview({ part, present, figures, onSelect }: Props) {
     ['Branch', part.branch],
     ['From', neighbours('to', 'from')],
     ['To', neighbours('from', 'to')],
-    ['Queue', queue && `${whole(queue.batches)} of ${whole(queue.capacity)} batches${part.branch ? ' for each branch' : ''}`],
+    ['Batches', queue && `${whole(queue.batches)} waiting, room for ${whole(queue.capacity)}${part.branch ? ' in each branch' : ''}`],
     ['Bytes', rates?.bytesIn !== undefined && `${size(rates.bytesIn)}/s${relay ? '' : ` in, ${size(rates.bytesOut ?? 0)}/s out`}`],
     ['Rows so far', counts && (relay ? whole(counts.rows_in) : `${whole(counts.rows_in)} in, ${whole(counts.rows_out)} out`)],
     ['Retained', counts?.retained_rows ? counted(counts.retained_rows, 'row') : ''],
     ['Errors', errorCount(rates) > 0 && <button class="link" onClick={() => show('errors')}>{counted(errorCount(rates), 'error')}</button>],
     ['Connection', connection?.ready && 'ready'],
     ['In a pause', part.on_quiesce && <code>{part.on_quiesce.text}</code>],
-    ['Uses', part.uses.map(({ kind, name, version }) => `${kind} ${name}${version ? ` v${version}` : ''}`).join(', ')],
+    ['Uses', part.uses.length > 0 && part.uses.map(({ kind, name, version }) => <div>{kind} <code>{name}</code>{version && ` v${version}`}</div>)],
   ];
   return (
     <>

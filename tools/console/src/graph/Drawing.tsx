@@ -30,6 +30,8 @@ export interface EdgeLook {
 interface Props {
   label: string;
   shape: Shape;
+  /** Leaves room for rates and bars. */
+  figures?: boolean;
   part(part: ShapePart): PartLook;
   edge?(edge: ShapeEdge): EdgeLook;
   frame?(branch: string): string;
@@ -50,8 +52,8 @@ function next(boxes: Map<string, Box>, from: Box, { x, y }: Point): string | und
   return costs.sort((a, b) => a.cost - b.cost)[0]?.id;
 }
 
-export function Drawing({ label, shape, part, edge, frame = (branch) => branch, selected, onSelect }: Props) {
-  const { layout, error } = useLayout(shape);
+export function Drawing({ label, shape, figures = false, part, edge, frame = (branch) => branch, selected, onSelect }: Props) {
+  const { layout, error } = useLayout(shape, figures);
   const [walked, setWalked] = useState<{ id: string; from?: string }>();
   if (!layout) return <div class="canvas">{error === undefined ? <p class="empty">Laying out…</p> : <Problem error={error} />}</div>;
   const { boxes, frames, routes, shape: { parts, edges } } = layout;
@@ -81,7 +83,7 @@ export function Drawing({ label, shape, part, edge, frame = (branch) => branch, 
         <g class="frame">
           <title>{`branch ${frame(branch)}`}</title>
           <rect {...box} rx="14" />
-          <text x={box.x + 14} y={box.y + 19}>{cut(frame(branch), Math.floor((box.width - 24) / 6.7))}</text>
+          <text x={box.x + 14} y={box.y + 19}>{cut(frame(branch), Math.floor((box.width - 20) / 6.7))}</text>
         </g>
       ))}
       {looks.toSorted((a, b) => Number(a.near) - Number(b.near)).map(({ each, look, near }) => <Line key={each.id} edge={each} look={look} near={near} points={routes.get(each.id)!.points} />)}
@@ -94,10 +96,10 @@ export function Drawing({ label, shape, part, edge, frame = (branch) => branch, 
           return (
             <g
               key={each.id} data-part={each.id} class={`part ${look.tone ?? ''}`} transform={`translate(${x} ${y})`} role="button" tabindex={each.id === stop ? 0 : -1}
-              aria-label={[name, look.flag?.text, look.caption, look.aside].filter(Boolean).join(', ')} aria-pressed={each.id === selected}
+              aria-pressed={each.id === selected}
               onClick={() => onSelect?.(each.id)} onKeyDown={(event) => onKeyDown(event, each.id)}
             >
-              <title>{[name, look.heading, look.caption, look.aside].filter(Boolean).join('\n')}</title>
+              <title>{[name, look.flag?.text, look.caption, look.aside].filter(Boolean).join(', ')}</title>
               <Body part={each} look={look} box={boxes.get(each.id)!} />
             </g>
           );
@@ -122,19 +124,19 @@ function Body({ part, look: { heading, caption = '', aside = '', flag, bar }, bo
       <g class="near">
         {relay ? (
           <>
-            <text class="name" x={width / 2} y={caption || aside ? 19 : 25.5} text-anchor="middle">{name}</text>
-            <text class="caption" x={width / 2} y="33" text-anchor="middle">{cut([caption, aside].filter(Boolean).join(' '), letters + 1)}</text>
+            <text class="name" x={width / 2} y={caption || aside ? 20 : 27} text-anchor="middle">{name}</text>
+            <text class="caption" x={width / 2} y="35" text-anchor="middle">{cut([caption, aside].filter(Boolean).join(' '), letters + 1)}</text>
           </>
         ) : (
           <>
-            <text class="kind" x="11" y={caption || aside ? 17 : 29}>{cut((heading ?? part.kind).toUpperCase(), letters)}</text>
-            <text class="name" x="11" y={caption || aside ? 34 : 47}>{name}</text>
-            <text class="caption" x="11" y={bar ? 51 : 54}>{cut(caption, right ? letters - right.length - 1 : letters)}</text>
-            <text class="caption" x={width - 11} y={bar ? 51 : 54} text-anchor="end">{right}</text>
+            <text class="kind" x="11" y={caption || aside ? 18 : height / 2 - 5}>{cut((heading ?? part.kind).toUpperCase(), letters)}</text>
+            <text class="name" x="11" y={caption || aside ? 36 : height / 2 + 13}>{name}</text>
+            <text class="caption" x="11" y="53">{cut(caption, right ? letters - right.length - 1 : letters)}</text>
+            <text class="caption" x={width - 11} y="53" text-anchor="end">{right}</text>
           </>
         )}
       </g>
-      <text class="name distant" x={width / 2} y={height / 2} text-anchor="middle" dominant-baseline="central" font-size={Math.min(24, ((width - 14) / name.length / letterWidth) * 13)}>{name}</text>
+      <text class="name distant" x={width / 2} y={height / 2} text-anchor="middle" dominant-baseline="central" font-size={Math.min(19, ((width - 12) / name.length / letterWidth) * 14)}>{name}</text>
       {bar && !relay && (
         <g transform={`translate(11 ${height - 12})`}>
           <rect class="track" width={inner} height="5" rx="2" />

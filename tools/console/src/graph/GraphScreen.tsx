@@ -66,7 +66,7 @@ function Live({ present, figures }: { present: Graph; figures: Reading }) {
             <>
               {shape.parts.length < parts.size && <p class="note banner">These are the {shape.parts.length} of {whole(parts.size)} parts that are nearest to the selection. The table has all.</p>}
               <Drawing
-                label={`Graph of ${present.domain}`} shape={shape} selected={chosen && route.value.part} onSelect={select} frame={frame} edge={(edge) => edgeLook(edge, figures)}
+                label={`Graph of ${present.domain}`} shape={shape} figures selected={chosen && route.value.part} onSelect={select} frame={frame} edge={(edge) => edgeLook(edge, figures)}
                 part={({ id }) => {
                   const part = parts.get(id);
                   const look = part ? partLook(part, figures, colouring.value, owners) : {};
@@ -84,13 +84,14 @@ function Live({ present, figures }: { present: Graph; figures: Reading }) {
 
 function Totals({ figures }: { figures: Reading }) {
   const all = [...figures.parts.values()];
+  const emitters = all.filter(({ kind }) => kind === 'emitter');
   const sum = (parts: PartRates[], measure: 'rowsIn' | 'rowsOut' | 'errors') =>
     perSecond(parts.some((part) => part[measure] !== undefined) ? parts.reduce((total, part) => total + (part[measure] ?? 0), 0) : undefined);
   return (
     <dl class="totals">
       <div><dt>Parts</dt><dd>{whole(all.length)}</dd></div>
       <div><dt>In</dt><dd>{sum(all.filter(({ kind }) => kind === 'ingestor'), 'rowsIn')}</dd></div>
-      <div><dt>Out</dt><dd>{sum(all.filter(({ kind }) => kind === 'emitter'), 'rowsOut')}</dd></div>
+      {emitters.length > 0 && <div><dt>Out</dt><dd>{sum(emitters, 'rowsOut')}</dd></div>}
       <div><dt>Errors</dt><dd>{sum(all, 'errors')}</dd></div>
     </dl>
   );

@@ -20,9 +20,8 @@ START;
 const exampleKey = 'nervix.example';
 
 function feedLine(): string {
-  const { members = [], self } = cluster.value ?? {};
-  const port = /\d+$/.exec(members.find(({ name }) => name === self)?.http ?? '')?.[0] ?? '8080';
-  return `curl localhost:${port}/orders --json '{"tenant":"acme","item":"tea","amount":120.5,"card":"4111"}'`;
+  const port = /\d+$/.exec(cluster.value?.http ?? '')?.[0] ?? '8080';
+  return `curl localhost:${port}/orders -d '{"tenant":"acme","item":"tea","amount":120.5,"card":"4111"}'`;
 }
 
 function Copy({ text }: { text: string }) {

@@ -23,15 +23,15 @@ export interface Layout {
 }
 
 /** Names are set in a font of fixed width, so that a layout needs no measuring. */
-export const letterWidth = 7.9;
+export const letterWidth = 8.5;
 export const longestName = 24;
-const label = { width: 44, height: 14, text: ' ', layoutOptions: { 'elk.edgeLabels.inline': 'true' } };
+const label = { height: 14, text: ' ', layoutOptions: { 'elk.edgeLabels.inline': 'true' } };
 const mostKept = 16;
 
 const spacing = {
   'elk.spacing.nodeNode': '22', 'elk.spacing.edgeNode': '16', 'elk.spacing.edgeEdge': '12', 'elk.spacing.componentComponent': '32',
-  'elk.layered.spacing.nodeNodeBetweenLayers': '12', 'elk.layered.spacing.edgeNodeBetweenLayers': '10', 'elk.layered.spacing.edgeEdgeBetweenLayers': '8',
-  'elk.layered.nodePlacement.strategy': 'NETWORK_SIMPLEX',
+  'elk.layered.spacing.nodeNodeBetweenLayers': '10', 'elk.layered.spacing.edgeNodeBetweenLayers': '10', 'elk.layered.spacing.edgeEdgeBetweenLayers': '8',
+  'elk.layered.nodePlacement.bk.fixedAlignment': 'BALANCED',
 };
 
 /** Parts of one branch share a frame as far as edges between them reach. One frame for all would bend the flow around it. */
@@ -43,11 +43,12 @@ function framesOf({ parts, edges }: Shape): Map<string, string> {
   return new Map(parts.filter(({ branch }) => branch).map(({ id }) => [id, `frame ${root(id)}`]));
 }
 
-function request(shape: Shape): ElkNode {
+function request(shape: Shape, figures: boolean): ElkNode {
   const frames = framesOf(shape);
   const root = {
     id: 'root', children: [] as ElkNode[],
-    edges: shape.edges.map(({ id, from, to }) => ({ id, sources: [`${from} out`], targets: [`${to} in`], labels: [{ ...label }] })),
+    edges: shape.edges.map(({ id, from, to, kind }) =>
+      ({ id, sources: [`${from} out`], targets: [`${to} in`], labels: [{ ...label, width: figures || kind !== 'rows' ? 40 : 8 }] })),
     layoutOptions: {
       ...spacing, 'elk.algorithm': 'layered', 'elk.direction': 'RIGHT', 'elk.edgeRouting': 'ORTHOGONAL', 'elk.padding': '[top=12,left=12,bottom=12,right=12]', 'elk.aspectRatio': '2.4',
       'elk.hierarchyHandling': frames.size > 0 ? 'INCLUDE_CHILDREN' : 'SEPARATE_CHILDREN', 'elk.json.shapeCoords': 'ROOT', 'elk.json.edgeCoords': 'ROOT',
@@ -55,7 +56,7 @@ function request(shape: Shape): ElkNode {
   };
   for (const { id, kind, name, branch } of shape.parts) {
     const letters = Math.min(name.length, longestName) * letterWidth;
-    const [width, height] = kind === 'relay' ? [Math.max(92, Math.ceil(letters) + 30), 42] : [Math.max(148, Math.ceil(letters) + 22), 70];
+    const [width, height] = kind === 'relay' ? [Math.max(figures ? 86 : 64, Math.ceil(letters) + 24), 44] : [Math.max(figures ? 142 : 130, Math.ceil(letters) + 22), figures ? 72 : 64];
     const ports = [['in', 0, 'WEST'], ['out', width, 'EAST']] as const;
     let parent: ElkNode | undefined = frames.has(id) ? root.children.find((child) => child.id === frames.get(id)) : root;
     if (!parent) {
@@ -80,7 +81,7 @@ function layoutOf(shape: Shape, root: ElkNode): Layout {
   root.children?.forEach(visit);
   for (const { id, sections = [], labels = [] } of root.edges as ElkExtendedEdge[]) {
     const points = sections.flatMap(({ startPoint, bendPoints = [], endPoint }) => [startPoint, ...bendPoints, endPoint]);
-    layout.routes.set(id, { points, label: { x: labels[0].x! + label.width / 2, y: labels[0].y! + label.height / 2 } });
+    layout.routes.set(id, { points, label: { x: labels[0].x! + labels[0].width! / 2, y: labels[0].y! + label.height / 2 } });
   }
   return layout;
 }
@@ -110,13 +111,13 @@ function solve(graph: ElkNode): Promise<ElkNode> {
 
 const kept = new Map<string, Promise<Layout>>();
 
-/** Until a new shape is laid out, it returns the layout before. */
-export function useLayout(shape: Shape): { layout?: Layout; error?: unknown } {
-  const key = useMemo(() => JSON.stringify(shape), [shape]);
+/** Figures need more room. Until a new shape is laid out, it returns the layout before. */
+export function useLayout(shape: Shape, figures: boolean): { layout?: Layout; error?: unknown } {
+  const key = useMemo(() => JSON.stringify([shape, figures]), [shape, figures]);
   const [state, setState] = useState<{ layout?: Layout; error?: unknown }>({});
   useEffect(() => {
     let wanted = true;
-    if (!kept.has(key)) kept.set(key, solve(request(shape)).then((root) => layoutOf(shape, root)));
+    if (!kept.has(key)) kept.set(key, solve(request(shape, figures)).then((root) => layoutOf(shape, root)));
     if (kept.size > mostKept) kept.delete(kept.keys().next().value!);
     kept.get(key)!.then((layout) => wanted && setState({ layout }), (error) => kept.delete(key) && wanted && setState({ error }));
     return () => void (wanted = false);

@@ -15,7 +15,7 @@ export function ChangeDrawing({ label, effect, selected, onSelect }: { label: st
       tone: `${mark ?? (waiting.has(id) ? 'held' : '')} ${waiting.has(id) ? 'waits' : ''}`,
       flag: mark && flags[mark],
       caption: waiting.has(id) ? 'waits' : '',
-      aside: loses ? 'loses state' : moving.has(id) ? '→ moves' : '',
+      aside: loses ? 'state ends' : moving.has(id) ? '→ moves' : '',
     };
   }
   return <Drawing label={label} shape={shape} part={part} edge={({ id, to }) => ({ tone: marks.get(id), gate: closed.has(to) })} selected={selected} onSelect={onSelect} />;

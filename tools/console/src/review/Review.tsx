@@ -156,12 +156,14 @@ function Statements({ shown: { plan, described, stage }, selected }: { shown: Ch
       <ol class="statements">
         {entries.map(({ text, difference, outcome, pauses, aspects, ids }) => (
           <li class={ids.includes(selected) ? 'selected' : ''}>
-            <div class="heading">
-              <code>{text}</code>
-              {pauses && <span class="badge warn">pauses</span>}
-              {outcome === 'APPLIED' || stage === 'committed' ? <span class="badge good"><Icon name="check" />done</span> : outcome && outcome !== 'UNATTEMPTED' && <span class="badge">{outcome.toLowerCase()}</span>}
-            </div>
-            {difference?.diff ? <Diff difference={difference} /> : aspects && <p class="quiet">changes its {aspects}</p>}
+            <details open={entries.length <= 2 || difference?.action !== 'create' || ids.includes(selected)}>
+              <summary class="heading">
+                <code>{text.replace('CREATE OR REPLACE', 'REPLACE')}</code>
+                {pauses && <span class="badge warn">pauses</span>}
+                {outcome === 'APPLIED' || stage === 'committed' ? <span class="badge good"><Icon name="check" />done</span> : outcome && outcome !== 'UNATTEMPTED' && <span class="badge">{outcome.toLowerCase()}</span>}
+              </summary>
+              {difference?.diff ? <Diff difference={difference} /> : aspects && <p class="quiet">It changes: {aspects}.</p>}
+            </details>
           </li>
         ))}
       </ol>

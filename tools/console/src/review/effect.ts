@@ -35,6 +35,10 @@ function compared(before: Shape, after: Shape, changed: Key[], level: string, pa
   return { shape, marks, level, waiting };
 }
 
+export function noEffect(present: Graph): Effect {
+  return { shape: shapeOf(present), marks: new Map(), level: 'DYNAMIC', waiting: new Set(), moving: new Set(), closed: new Set(), losses: [], incomplete: [] };
+}
+
 export function plannedEffect(present: Graph | undefined, { graph, difference }: Plan): Effect {
   const changed = difference.changes.filter(({ action }) => action === 'replace');
   return {

@@ -1,10 +1,10 @@
 import { link, signOut, transaction } from '../live/link';
 import { cluster, connected, domains, selected, server } from '../live/watch';
 import { change } from '../review/change';
+import { Button } from '../ui/controls';
 import { sentence } from '../ui/format';
 import { Icon, IconButton, Logo } from '../ui/Icon';
 import { ask, AskButton, barredFrom } from './Ask';
-import { Button } from '../ui/controls';
 import { newDomain, start, stop } from './lifecycle';
 import { finding } from './Palette';
 import { domain, go, href, route, screens } from './route';
@@ -22,7 +22,7 @@ export function Header() {
           {domains.value?.map(({ name }) => <option key={name} value={name}>{name}</option>)}
         </select>
       )}
-      <Button class="plain square" label="New domain" barred={barredFrom(newDomain)} onClick={() => ask(newDomain)}><Icon name="plus" /></Button>
+      <Button class={domain.value ? 'plain square' : 'plain'} label="New domain" barred={barredFrom(newDomain)} onClick={() => ask(newDomain)}><Icon name="plus" />{!domain.value && 'New domain'}</Button>
       {status && <span class={`badge ${{ Running: 'good', Paused: 'warn' }[status] ?? ''}`}>{status}</span>}
       {status && (status === 'Stopped' ? <AskButton question={start(domain.value)}>Start</AskButton> : <AskButton question={stop(domain.value)}>Stop</AskButton>)}
       <nav aria-label="Screens">

@@ -14,7 +14,7 @@ interface ButtonProps {
 /** A barred button keeps its place in the order of keys, so that its reason can be read. */
 export function Button({ barred, label, onClick, children, ...rest }: ButtonProps) {
   return (
-    <button type="button" class={rest.class} aria-label={label} aria-disabled={barred ? true : undefined} title={barred || undefined} data-reason={barred || undefined} onClick={() => barred || onClick()}>
+    <button type="button" class={rest.class} aria-label={label} aria-disabled={barred ? true : undefined} title={barred || label} data-reason={barred || undefined} onClick={() => barred || onClick()}>
       {children}
     </button>
   );
