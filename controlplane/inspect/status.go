@@ -23,6 +23,7 @@ type Member struct {
 type Cluster struct {
 	ID, Self, Role         string
 	Leader                 string // empty when none is known
+	HTTP                   string // the listener of the endpoints; empty when it is off
 	Term, Index, Applied   uint64
 	Members                []Member
 	Seeds                  []string

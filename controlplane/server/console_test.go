@@ -3,6 +3,7 @@ package server
 import (
 	"bytes"
 	"io"
+	"io"
 	"log/slog"
 	"net"
 	"net/http"
@@ -45,6 +46,38 @@ func TestNoPageGetsInWithoutAPassword(t *testing.T) {
 		require.Equal(t, http.StatusForbidden, status, header)
 	}
 	require.Equal(t, string(failure.CodeUnknownNode), web.Dial(t, "node=other", nil).Login("admin", "").(*wire.Refused).Failure.Code)
+}
+
+func TestThePageIsServedToKnownHostsOnly(t *testing.T) {
+	ask := func(s *Server, host, path string) (int, string) {
+		request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, "http://"+address(s.listeners.console)+path, nil)
+		require.NoError(t, err)
+		request.Host = host
+		answer, err := http.DefaultClient.Do(request)
+		require.NoError(t, err)
+		defer answer.Body.Close()
+		body, err := io.ReadAll(answer.Body)
+		require.NoError(t, err)
+		return answer.StatusCode, string(body)
+	}
+	settings := local(t)
+	settings.ConsoleEndpoint = "db.example:1"
+	open := start(t, settings)
+	require.Equal(t, "http://db.example:1/console/", open.consoleURL())
+	_, page := ask(open, "", "/")
+	require.Contains(t, page, "<title>Nervix</title>")
+	status, _ := ask(open, "rebound.example:1", "/console/")
+	require.Equal(t, http.StatusForbidden, status)
+
+	settings = local(t)
+	settings.SuperuserPassword = "a long one"
+	for _, c := range []struct {
+		server     *Server
+		host, want string
+	}{{open, "localhost:1", "admin"}, {open, "db.example:1", ""}, {start(t, settings), "localhost:1", ""}} {
+		_, user := ask(c.server, c.host, "/console/open-user")
+		require.Equal(t, c.want, user, c.host)
+	}
 }
 
 func TestTheConsoleHasTheTLSOfSessions(t *testing.T) {

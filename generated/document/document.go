@@ -428,6 +428,8 @@ type ClusterStatus struct {
 	Warnings List[string] `json:"warnings"`
 	// HiddenWarnings: the number of the others.
 	HiddenWarnings int `json:"hidden_warnings"`
+	// HTTP: where the answering node listens for posts to endpoints; empty if nowhere.
+	HTTP string `json:"http"`
 }
 
 // Member: one node.

@@ -243,6 +243,7 @@ objects:
       - {name: domains, type: "[]DomainStatus", doc: By name.}
       - {name: warnings, type: "[]string", doc: Those that the user may read.}
       - {name: hidden_warnings, type: int, doc: The number of the others.}
+      - {name: http, go: HTTP, type: string, doc: Where the answering node listens for posts to endpoints; empty if nowhere.}
   - name: Member
     doc: One node.
     fields:

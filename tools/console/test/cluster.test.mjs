@@ -121,4 +121,13 @@ test('a commit outlives its leader', async (t) => {
   assert.match(await run('SHOW CREATE INGESTOR orders_in;', 'killed'), /FILTER WHERE/);
   await until(async () => assert.doesNotMatch(await connection(page).innerText(), new RegExp(`${leader.name}|no leader|reconnecting`)));
   await says(await enter(page, 'CREATE DOMAIN after;'), /created domain 'after'/);
+
+  // A visit without a quorum still shows the graph.
+  await control('kill', setting.nodes.find((node) => node !== leader && node !== follower).name);
+  const alone = await visit(t, 'graph?domain=killed', { node: follower, ...ann });
+  await part(alone, 'emitter to_db').waitFor();
+  await says(connection(alone), /live · no leader/);
+  await shoot(alone, 'three-alone');
+  await screen(alone, 'Cluster');
+  await alone.getByText('1 of 3 voters answer: nothing can be changed.').waitFor();
 });

@@ -35,6 +35,7 @@ test('a known rate is shown within 5 %, and a stalled sink is named within 3 s',
   await says(page.getByRole('complementary', { name: 'Details' }), /\d+ % for its sink/);
   await part(page, 'emitter to_db, ! cause').waitFor();
   await part(page, 'relay big, 1/1').waitFor();
+  await part(page, 'emitter to_db, ! cause, 0/s').waitFor();
   assert.deepEqual(await places(page), before, 'traffic moves nothing');
   sink.resume();
   await says(findings, /^$/);
@@ -49,6 +50,7 @@ test('errors from before the visit are counted on their part', async (t) => {
   await button(page, 'Errors').click();
   await part(page, 'junction divide, 2 errors').waitFor();
   await page.getByRole('tab', { name: /^Errors/ }).click();
+  await says(page.getByRole('row', { name: /divide/ }), /×2[^]*Rows of failed/);
   await page.getByRole('row', { name: /to_db/ }).first().getByRole('link', { name: 'to_db' }).click();
   const details = page.getByRole('complementary', { name: 'Details' });
   await says(details, /refused/);

@@ -42,19 +42,24 @@ async function judge(page, domain) {
 
 test('every graph of the manual is drawn without a flaw', async (t) => {
   const pages = ['README.md', ...readdirSync(join(repository, 'spec/manual')).filter((name) => name.endsWith('.md')).map((name) => `spec/manual/${name}`)];
-  // Those with parameters, or with files that their page makes, cannot be applied here.
+  // Those with parameters, or that need other files of their page, cannot be applied here.
   const texts = pages.flatMap((path) => Array.from(textOf(path).matchAll(/^```sql\n([^`]*?CREATE (?:\w+ )?DOMAIN [^`]*?)^```/gm), ([, text]) => text))
     .filter((text) => !/\$\{|UPLOAD RESOURCE/.test(text));
   const page = await visit(t);
-  assert.ok(texts.length > 35, `${texts.length} graphs`);
+  let drawn = 0;
   for (const [at, text] of texts.entries()) {
     // They never start, so none dials the systems that it names.
     const domain = `manual_${at}`;
-    await apply(text.replace(/(CREATE (?:\w+ )?DOMAIN|^USE) \w+/gm, `$1 ${domain}`).replace(/^START\b.*;/gm, ''));
+    const refusal = await apply(text.replace(/(CREATE (?:\w+ )?DOMAIN|^USE) \w+/gm, `$1 ${domain}`).replace(/^START\b.*;/gm, '')).then(() => '', ({ stderr }) => stderr);
+    if (refusal.includes('unknown_reference')) continue;
+    assert.equal(refusal, '');
+    drawn++;
     await judge(page, domain);
     await shoot(page, `layout-${domain}`);
     await run(`DROP DOMAIN ${domain};`);
   }
+  t.diagnostic(`${drawn} of ${texts.length} graphs`);
+  assert.ok(drawn > 35);
 });
 
 test('every kind of step and edge is drawn, with long names and shared sinks', async (t) => {

@@ -60,12 +60,13 @@ export async function visit(t, place = '', { node = setting.nodes[0], user, pass
   });
   await prepare?.(page);
   await page.goto(`http://${node.console}/console/#/${place}`);
+  if (password && !setting.password) await button(page, 'Sign out').click(); // The superuser is signed in at once.
   if (password) await signIn(page, user ?? 'admin', password);
   return page;
 }
 
 export async function signIn(page, user, password) {
-  await page.getByLabel('User').fill(user);
+  await page.getByLabel('User', { exact: true }).fill(user);
   await page.getByLabel('Password or token').fill(password);
   await page.keyboard.press('Enter');
 }
@@ -156,7 +157,7 @@ export function feed(t, path, perSecond, record, { node, millis = 50 } = {}) {
     if (records.length === 0 || open >= 32) return;
     open++;
     void post(path, records, { node, signal: AbortSignal.any([over.signal]) }).catch(() => {}).then(() => open--);
-  }, millis);
+  }, millis).unref();
   t.after(() => [clearInterval(timer), over.abort()]);
 }
 

@@ -38,7 +38,7 @@ export class Nodes {
 
   /** Where a result sends its request; empty if nowhere. */
   target({ redirect }: wire.Result, from: Session): string {
-    return redirect?.endpoint ? this.transport.locate({ ...redirect, name: redirect.leader }, from.address) : '';
+    return redirect?.endpoint && this.options.follow !== false ? this.transport.locate({ ...redirect, name: redirect.leader }, from.address) : '';
   }
 
   /** Puts a node behind all others, and reports whether there is another. */

@@ -11,6 +11,8 @@ export interface Options extends WaitOptions {
   password?: string;
   /** The selected domain. */
   domain?: string;
+  /** False stays with its node, and fails what only another can answer; default true. */
+  follow?: boolean;
   /** Bounds the login at one node; default 10 s. */
   connectMillis?: number;
   /** How long a command, or the first opening of a producer or consumer, is tried again after its first failure; default 15 s. */

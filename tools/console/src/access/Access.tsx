@@ -33,7 +33,7 @@ function grant(user: string): Question {
   const scopes = [...(domains.value ?? []).map(({ name }) => name), ''].filter((scope) => !lacks('ADMIN', scope));
   return {
     title: `Grant a right to ${user}`, verb: 'Grant', needs: ['ADMIN', scopes[0]],
-    explanation: 'READ looks, CHANGE defines, starts and stops, ADMIN grants. A higher right holds the lower ones.',
+    explanation: 'READ allows looking. CHANGE allows definitions, START and STOP. ADMIN allows grants. A higher right holds the lower ones.',
     fields: [{ name: 'right', label: 'Right', options: [...rights] }, { name: 'scope', label: 'On', options: scopes.map((scope) => [scope, scope ? `domain ${scope}` : 'the cluster']) }],
     statement: ({ right, scope }) => `GRANT ${scoped(right as Right, scope)} TO ${user};`,
   };

@@ -28,7 +28,7 @@ export function Cluster() {
     'Nodes that answer': `${members.filter(({ health }) => health === 'ok').length} of ${members.length}`,
     Leader: status.leader ?? 'none',
     'Running domains': `${domains.filter((domain) => domain.status === 'Running').length} of ${domains.length}`,
-    Steps: whole(members.reduce((sum, { parts }) => sum + parts, 0)),
+    'Owned parts': whole(members.reduce((sum, { parts }) => sum + parts, 0)),
   };
   return (
     <div class="sheet">
@@ -38,7 +38,7 @@ export function Cluster() {
       <dl class="tiles">{Object.entries(tiles).map(([name, value]) => <div class="card"><dt>{name}</dt><dd>{value}</dd></div>)}</dl>
       <table class="card" aria-label="Nodes">
         <thead>
-          <tr><th>Node</th><th>Role</th><th>Health</th><th class="number">Lag</th><th>Memory</th><th class="number">Steps</th><th>Version</th><th><span class="unseen">Actions</span></th></tr>
+          <tr><th>Node</th><th>Role</th><th>Health</th><th class="number">Lag</th><th>Memory</th><th class="number">Parts</th><th>Version</th><th><span class="unseen">Actions</span></th></tr>
         </thead>
         <tbody>{members.map((member) => <Node key={member.name} member={member} alone={members.length === 1} />)}</tbody>
       </table>
@@ -56,7 +56,7 @@ export function Cluster() {
           </tbody>
         </table>
       )}
-      <p class="quiet">The console holds <a href="licenses.txt">libraries of others</a>.</p>
+      <p class="quiet"><a href="licenses.txt">Licences of the console’s libraries</a></p>
     </div>
   );
 }
@@ -72,7 +72,7 @@ function Node({ member, alone }: { member: Member; alone: boolean }) {
         {member.draining ? <span class="badge warn">draining</span> : member.cordoned && <span class="badge warn">cordoned</span>}
       </td>
       <td class="number">{member.lag === null ? '–' : whole(member.lag)}</td>
-      <td>{used === null ? '–' : <>{limit ? <Meter share={used / limit} tone={used / limit > 0.8 ? 'warn' : ''} /> : null} <span class="quiet">{size(used)}{limit ? ` of ${size(limit)}` : ''}</span></>}</td>
+      <td>{used === null ? '–' : limit ? <Meter share={used / limit}>{size(used)} of {size(limit)}</Meter> : size(used)}</td>
       <td class="number">{whole(member.parts)}</td>
       <td class="mono">{member.version ?? '–'}</td>
       <td class="actions">

@@ -1,9 +1,8 @@
 // The prompt, the errors and the rows, below every screen.
 import { useState } from 'preact/hooks';
-import { errors } from '../live/watch';
 import { Tabs } from '../ui/controls';
 import { IconButton } from '../ui/Icon';
-import { Errors } from './Errors';
+import { errorKinds, Errors } from './Errors';
 import { Prompt } from './Prompt';
 import { Rows } from './Rows';
 import { expanded, feeds, show, tab } from './state';
@@ -13,7 +12,7 @@ const least = 120;
 export function Dock() {
   const [height, setHeight] = useState(Math.max(least, Math.round(innerHeight * 0.36)));
   const feed = feeds.value.find(({ id }) => id === tab.value);
-  const count = errors.value?.errors.length;
+  const count = errorKinds.value;
   const tabs = [
     { id: 'prompt', title: 'Prompt' },
     { id: 'errors', title: <>Errors{count ? <> <span class="badge bad">{count}</span></> : null}</> },

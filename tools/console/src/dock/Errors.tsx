@@ -1,14 +1,35 @@
-import type { ErrorEntry } from '../generated/documents';
+import { computed } from '@preact/signals';
 import { idOf } from '../graph/shape';
-import { errors, graph } from '../live/watch';
+import { errors, graph, reading } from '../live/watch';
 import { domain, href } from '../shell/route';
 import { Empty } from '../ui/controls';
 import { clock, cut, whole } from '../ui/format';
 import { openRows } from './state';
 
-/** The relays that get the records of a part's error policy. */
-function deadLetters({ part }: ErrorEntry): string[] {
-  return graph.value?.edges.filter(({ from, kind }) => part && kind === 'error' && idOf(from) === idOf(part)).map(({ to }) => to.name) ?? [];
+/** What an error policy sends to a relay is not logged. The reasons are in the rows. */
+const deadLetters = computed(() => {
+  const ways = new Set(graph.value?.edges.filter(({ kind }) => kind === 'error').map(({ from, to }) => `${idOf(from)} ${idOf(to)}`));
+  return reading.value?.traffic.edges.filter(({ from, to, rows }) => rows > 0 && ways.has(`${idOf(from)} ${idOf(to)}`)) ?? [];
+});
+
+export const errorKinds = computed(() => (errors.value?.errors.length ?? 0) + deadLetters.value.length);
+
+function DeadLetters() {
+  return (
+    <>
+      {deadLetters.value.map(({ from, to, rows }) => (
+        <tr>
+          <td class="quiet">–</td>
+          <td class="number">×{whole(rows)}</td>
+          <td><a class="mono" href={href({ screen: 'graph', part: idOf(from) })}>{from.name}</a></td>
+          <td class="quiet">–</td>
+          <td class="text">
+            <span class="badge warn">dead letters</span> Its error policy sends what fails to a relay. <button class="link" onClick={() => openRows(domain.value, to.name)}>Rows of {to.name}</button>
+          </td>
+        </tr>
+      ))}
+    </>
+  );
 }
 
 export function Errors() {
@@ -16,7 +37,7 @@ export function Errors() {
   return (
     <>
       {silent.length > 0 && <p class="note warn banner">No answer from {silent.join(', ')}. Errors there are missing here.</p>}
-      {entries.length === 0 ? <Empty title="No errors"><p>Each node keeps the last 100 kinds since it started.</p></Empty> : (
+      {errorKinds.value === 0 ? <Empty title="No errors"><p>Each node keeps the last 100 kinds since it started.</p></Empty> : (
         <div class="scroller" role="group" aria-label="Errors" tabIndex={0}>
           <table class="errors">
             <thead><tr><th>Last</th><th class="number">Count</th><th>Part</th><th>Node</th><th>What happened</th></tr></thead>
@@ -29,11 +50,11 @@ export function Errors() {
                   <td>{entry.node}</td>
                   <td class="text">
                     <span class={`badge ${{ error: 'bad', warning: 'warn' }[entry.severity] ?? ''}`}>{entry.code || entry.kind}</span> {cut(entry.text, 2000)}
-                    {deadLetters(entry).map((relay) => <> <button class="link" onClick={() => openRows(domain.value, relay)}>Rows of {relay}</button></>)}
                     {entry.hint && <p class="quiet">{entry.hint}</p>}
                   </td>
                 </tr>
               ))}
+              <DeadLetters />
             </tbody>
           </table>
         </div>

@@ -40,6 +40,13 @@ let serial = 0;
 
 const rest = (millis: number) => new Promise((resolve) => setTimeout(resolve, millis));
 
+/** Whether the same subscription may work in a moment. */
+function passes(error: unknown): boolean {
+  if (!(error instanceof NervixError)) return error instanceof DOMException; // A read has timed out.
+  const ended = ['DomainStopped', 'SchemaChanged'].includes(error.fields.Reason);
+  return ended || ['Unavailable', 'OutcomeUnknown', 'Redirect'].includes(error.class) || error.has('domain_not_running') || passes(error.cause);
+}
+
 export class Feed {
   readonly id = `rows-${++serial}`;
   readonly wish;
@@ -112,7 +119,7 @@ export class Feed {
       } catch (error) {
         if (life.aborted) return;
         [this.problem.value, this.listening.value] = [error, false];
-        if (!(error instanceof NervixError && (['Unavailable', 'OutcomeUnknown'].includes(error.class) || error.has('domain_not_running')))) return;
+        if (!passes(error)) return;
       } finally {
         void subscription?.close();
       }

@@ -132,7 +132,7 @@ function Editor({ domain, draft: { base, text }, onText, onDiscard }: { domain: 
           {findings.length > 0 && <Findings text={check.text!} findings={findings} onPick={({ from }) => reveal(view.current!, from)} />}
         </div>
         <div class="pane draft">
-          {effect?.shape.parts.length ? <ChangeDrawing label="Graph of the draft" effect={effect} onSelect={show} /> : <Empty title="The draft has no graph yet"><p>It is drawn as soon as the text has a part and no error.</p></Empty>}
+          {effect?.shape.parts.length ? <ChangeDrawing label="Graph of the draft" effect={effect} narrow onSelect={show} /> : <Empty title="The draft has no graph yet"><p>It is drawn as soon as the text has a part and no error.</p></Empty>}
         </div>
       </div>
     </>

@@ -11,6 +11,9 @@ import { inquire, offsets, type Position, type Range } from './language';
 /** A string or comment that begins further above the visible lines is coloured wrongly. */
 const lookBack = 50_000;
 
+/** The list of problems appears there, and must not cover the line that is being typed. */
+const roomBelow = 120;
+
 const marks: Record<string, Decoration> = Object.fromEntries(['keyword', 'string', 'number', 'comment'].map((kind) => [kind, Decoration.mark({ class: `nspl-${kind}` })]));
 
 function coloured({ state: { doc }, viewport }: EditorView): DecorationSet {
@@ -30,7 +33,7 @@ const theme = EditorView.theme({
   '&': { height: '100%', background: 'var(--surface)', color: 'var(--text)' },
   '&.cm-focused': { outline: 'none' },
   '.cm-scroller': { font: '12.5px/1.6 var(--mono)', fontVariantLigatures: 'none', scrollbarWidth: 'thin' },
-  '.cm-content': { padding: '8px 0' },
+  '.cm-content': { padding: `8px 0 ${roomBelow}px` },
   '.cm-line': { paddingLeft: 'calc(6px + 6ch)', textIndent: '-6ch' },
   '.cm-gutters': { border: 'none', background: 'var(--surface)', color: 'var(--quiet)', paddingLeft: '6px' },
   '.cm-activeLineGutter': { background: 'none', color: 'var(--text)', fontWeight: '600' },
@@ -57,6 +60,15 @@ const theme = EditorView.theme({
   '.nspl-string': { color: 'var(--good)' },
   '.nspl-number': { color: 'var(--violet)' },
   '.nspl-comment': { color: 'var(--quiet)' },
+});
+
+/** Chromium types over a selection by making inline styles, which the policy of the page reports. */
+const overtyping = EditorView.domEventHandlers({
+  beforeinput({ inputType, data }, view) {
+    if (inputType !== 'insertText' || !data || view.state.readOnly || view.state.selection.main.empty) return false;
+    view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+    return true;
+  },
 });
 
 function positionOf({ doc }: EditorState, offset: number): Position {
@@ -91,7 +103,7 @@ const help = (domain: string) => hoverTooltip(async ({ state }, pos) => {
 
 export function reading(label: string, readOnly: boolean): Extension {
   return [
-    theme, colours, lineNumbers(), highlightActiveLineGutter(), drawSelection(), history(), search({ top: true }), highlightSelectionMatches(),
+    theme, colours, overtyping, lineNumbers(), highlightActiveLineGutter(), drawSelection(), history(), search({ top: true }), highlightSelectionMatches(),
     EditorView.lineWrapping, EditorState.readOnly.of(readOnly), EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
     EditorState.languageData.of(() => [{ commentTokens: { line: '//' } }]),
     keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap]),
@@ -100,7 +112,10 @@ export function reading(label: string, readOnly: boolean): Extension {
 
 /** Tab takes a completion, and otherwise leaves the editor as it leaves any field. */
 export function assisting(domain: string): Extension {
-  return [lintGutter(), help(domain), autocompletion({ override: [completions(domain)], icons: false }), keymap.of([{ key: 'Tab', run: acceptCompletion }, ...lintKeymap])];
+  return [
+    lintGutter(), help(domain), autocompletion({ override: [completions(domain)], icons: false }), EditorView.cursorScrollMargin.of({ x: 5, y: roomBelow - 20 }),
+    keymap.of([{ key: 'Tab', run: acceptCompletion }, ...lintKeymap]),
+  ];
 }
 
 export const watching = (onText: (text: string) => void): Extension => EditorView.updateListener.of((update) => update.docChanged && onText(update.state.doc.toString()));

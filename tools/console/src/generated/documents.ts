@@ -385,6 +385,8 @@ export interface ClusterStatus {
   warnings: string[];
   /** The number of the others. */
   hidden_warnings: number;
+  /** Where the answering node listens for posts to endpoints; empty if nowhere. */
+  http: string;
 }
 
 /** One node. */

@@ -88,7 +88,7 @@ function Overview({ part, present, figures, onSelect }: Props) {
     ['Branch', part.branch],
     ['From', neighbours('to', 'from')],
     ['To', neighbours('from', 'to')],
-    ['Batches', queue && `${whole(queue.batches)} waiting, room for ${whole(queue.capacity)}${part.branch ? ' in each branch' : ''}`],
+    ['Batches', queue && `${whole(queue.batches)} queued, limit ${whole(queue.capacity)}${part.branch ? ' per branch' : ''}`],
     ['Bytes', rates?.bytesIn !== undefined && `${size(rates.bytesIn)}/s${relay ? '' : ` in, ${size(rates.bytesOut ?? 0)}/s out`}`],
     ['Rows so far', counts && (relay ? whole(counts.rows_in) : `${whole(counts.rows_in)} in, ${whole(counts.rows_out)} out`)],
     ['Retained', counts?.retained_rows ? counted(counts.retained_rows, 'row') : ''],

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import { cut } from '../ui/format';
 import { Problem } from '../ui/Problem';
 import { Canvas } from './Canvas';
-import { type Box, letterWidth, longestName, type Point, useLayout } from './layout';
+import { type Box, type Form, letterWidth, longestName, type Point, useLayout } from './layout';
 import type { Shape, ShapeEdge, ShapePart } from './shape';
 
 export interface PartLook {
@@ -30,8 +30,7 @@ export interface EdgeLook {
 interface Props {
   label: string;
   shape: Shape;
-  /** Leaves room for rates and bars. */
-  figures?: boolean;
+  form: Form;
   part(part: ShapePart): PartLook;
   edge?(edge: ShapeEdge): EdgeLook;
   frame?(branch: string): string;
@@ -52,11 +51,12 @@ function next(boxes: Map<string, Box>, from: Box, { x, y }: Point): string | und
   return costs.sort((a, b) => a.cost - b.cost)[0]?.id;
 }
 
-export function Drawing({ label, shape, figures = false, part, edge, frame = (branch) => branch, selected, onSelect }: Props) {
-  const { layout, error } = useLayout(shape, figures);
+export function Drawing({ label, shape, form, part, edge, frame = (branch) => branch, selected, onSelect }: Props) {
+  const { layout, error } = useLayout(shape, form);
   const [walked, setWalked] = useState<{ id: string; from?: string }>();
   if (!layout) return <div class="canvas">{error === undefined ? <p class="empty">Laying out…</p> : <Problem error={error} />}</div>;
   const { boxes, frames, routes, shape: { parts, edges } } = layout;
+  const upright = layout.form === 'upright';
   const focused = [walked?.from === selected ? walked?.id : undefined, selected].find((id) => id && boxes.has(id));
   // The graph is one stop of the tab key; arrow keys go on from there.
   const stop = focused ?? [...boxes].sort(([, a], [, b]) => a.x - b.x || a.y - b.y)[0]?.[0];
@@ -86,8 +86,8 @@ export function Drawing({ label, shape, figures = false, part, edge, frame = (br
           <text x={box.x + 14} y={box.y + 19}>{cut(frame(branch), Math.floor((box.width - 20) / 6.7))}</text>
         </g>
       ))}
-      {looks.toSorted((a, b) => Number(a.near) - Number(b.near)).map(({ each, look, near }) => <Line key={each.id} edge={each} look={look} near={near} points={routes.get(each.id)!.points} />)}
-      {looks.map(({ each, look }) => <Label key={each.id} edge={each} look={look} at={routes.get(each.id)!.label} />)}
+      {looks.toSorted((a, b) => Number(a.near) - Number(b.near)).map(({ each, look, near }) => <Line key={each.id} edge={each} look={look} near={near} upright={upright} points={routes.get(each.id)!.points} />)}
+      {looks.map(({ each, look }) => <Label key={each.id} edge={each} look={look} upright={upright} at={routes.get(each.id)!.label} />)}
       <g>
         {parts.map((each) => {
           const look = part(each);
@@ -165,23 +165,23 @@ function pathOf(points: Point[]): string {
   return `M${points[0].x} ${points[0].y}${corners.join('')}L${toward(points.at(-1)!, points.at(-2)!, 6)}`;
 }
 
-function Line({ edge, look, near, points }: { edge: ShapeEdge; look: EdgeLook; near: boolean; points: Point[] }) {
+function Line({ edge, look, near, upright, points }: { edge: ShapeEdge; look: EdgeLook; near: boolean; upright: boolean; points: Point[] }) {
   const end = points.at(-1)!;
   return (
     <g class={`edge ${edge.kind} ${look.tone ?? ''} ${near ? 'touching' : ''}`} data-edge={edge.id}>
       <path class="line" d={pathOf(points)} stroke-width={look.width ?? 1.25} />
-      <path class="head" d={`M${end.x} ${end.y}l-8 -4.5v9z`} />
+      <path class="head" d={`M${end.x} ${end.y}${upright ? 'l-4.5 -8h9z' : 'l-8 -4.5v9z'}`} />
     </g>
   );
 }
 
-function Label({ edge, look, at }: { edge: ShapeEdge; look: EdgeLook; at: Point }) {
+function Label({ edge, look, upright, at }: { edge: ShapeEdge; look: EdgeLook; upright: boolean; at: Point }) {
   const kind = edge.kind === 'rows' ? '' : edge.kind;
   return (
     <g class="label" data-label={edge.id} transform={`translate(${at.x} ${at.y})`}>
       {look.gate && <path class="gate" d="M-3 -9v18M3 -9v18"><title>A gate holds the rows here</title></path>}
       {look.text && <text y="-7" text-anchor="middle">{look.text}</text>}
-      {kind && <text y={look.gate ? 20 : 14} text-anchor="middle">{kind}</text>}
+      {kind && <text y={upright ? 3 : look.gate ? 20 : 14} text-anchor="middle">{kind}</text>}
     </g>
   );
 }

@@ -66,7 +66,7 @@ function Live({ present, figures }: { present: Graph; figures: Reading }) {
             <>
               {shape.parts.length < parts.size && <p class="note banner">These are the {shape.parts.length} of {whole(parts.size)} parts that are nearest to the selection. The table has all.</p>}
               <Drawing
-                label={`Graph of ${present.domain}`} shape={shape} figures selected={chosen && route.value.part} onSelect={select} frame={frame} edge={(edge) => edgeLook(edge, figures)}
+                label={`Graph of ${present.domain}`} shape={shape} form="live" selected={chosen && route.value.part} onSelect={select} frame={frame} edge={(edge) => edgeLook(edge, figures)}
                 part={({ id }) => {
                   const part = parts.get(id);
                   const look = part ? partLook(part, figures, colouring.value, owners) : {};

@@ -13,8 +13,12 @@ export interface Box extends Point {
   height: number;
 }
 
+/** Live leaves room for rates and bars. Upright runs from top to bottom, for a narrow pane. */
+export type Form = 'live' | 'tight' | 'upright';
+
 export interface Layout {
   shape: Shape;
+  form: Form;
   width: number;
   height: number;
   boxes: Map<string, Box>;
@@ -43,21 +47,24 @@ function framesOf({ parts, edges }: Shape): Map<string, string> {
   return new Map(parts.filter(({ branch }) => branch).map(({ id }) => [id, `frame ${root(id)}`]));
 }
 
-function request(shape: Shape, figures: boolean): ElkNode {
+function request(shape: Shape, form: Form): ElkNode {
+  const [figures, upright] = [form === 'live', form === 'upright'];
   const frames = framesOf(shape);
   const root = {
     id: 'root', children: [] as ElkNode[],
     edges: shape.edges.map(({ id, from, to, kind }) =>
       ({ id, sources: [`${from} out`], targets: [`${to} in`], labels: [{ ...label, width: figures || kind !== 'rows' ? 40 : 8 }] })),
     layoutOptions: {
-      ...spacing, 'elk.algorithm': 'layered', 'elk.direction': 'RIGHT', 'elk.edgeRouting': 'ORTHOGONAL', 'elk.padding': '[top=12,left=12,bottom=12,right=12]', 'elk.aspectRatio': '2.4',
+      ...spacing, 'elk.algorithm': 'layered', 'elk.direction': upright ? 'DOWN' : 'RIGHT', 'elk.edgeRouting': 'ORTHOGONAL', 'elk.padding': '[top=12,left=12,bottom=12,right=12]', 'elk.aspectRatio': upright ? '1' : '2.4',
       'elk.hierarchyHandling': frames.size > 0 ? 'INCLUDE_CHILDREN' : 'SEPARATE_CHILDREN', 'elk.json.shapeCoords': 'ROOT', 'elk.json.edgeCoords': 'ROOT',
     },
   };
   for (const { id, kind, name, branch } of shape.parts) {
     const letters = Math.min(name.length, longestName) * letterWidth;
     const [width, height] = kind === 'relay' ? [Math.max(figures ? 86 : 64, Math.ceil(letters) + 24), 44] : [Math.max(figures ? 142 : 130, Math.ceil(letters) + 22), figures ? 72 : 64];
-    const ports = [['in', 0, 'WEST'], ['out', width, 'EAST']] as const;
+    const ports = upright
+      ? [['in', width / 2, 0, 'NORTH'], ['out', width / 2, height, 'SOUTH']] as const
+      : [['in', 0, height / 2, 'WEST'], ['out', width, height / 2, 'EAST']] as const;
     let parent: ElkNode | undefined = frames.has(id) ? root.children.find((child) => child.id === frames.get(id)) : root;
     if (!parent) {
       parent = { id: frames.get(id)!, children: [], layoutOptions: { ...spacing, branch, 'elk.padding': '[top=34,left=14,bottom=14,right=14]' } };
@@ -65,14 +72,14 @@ function request(shape: Shape, figures: boolean): ElkNode {
     }
     parent.children!.push({
       id, width, height, layoutOptions: { 'elk.portConstraints': 'FIXED_POS' },
-      ports: ports.map(([port, x, side]) => ({ id: `${id} ${port}`, x, y: height / 2, width: 0, height: 0, layoutOptions: { 'elk.port.side': side } })),
+      ports: ports.map(([port, x, y, side]) => ({ id: `${id} ${port}`, x, y, width: 0, height: 0, layoutOptions: { 'elk.port.side': side } })),
     });
   }
   return root;
 }
 
-function layoutOf(shape: Shape, root: ElkNode): Layout {
-  const layout: Layout = { shape, width: root.width ?? 0, height: root.height ?? 0, boxes: new Map(), frames: [], routes: new Map() };
+function layoutOf(shape: Shape, form: Form, root: ElkNode): Layout {
+  const layout: Layout = { shape, form, width: root.width ?? 0, height: root.height ?? 0, boxes: new Map(), frames: [], routes: new Map() };
   const visit = ({ id, x = 0, y = 0, width = 0, height = 0, children, layoutOptions }: ElkNode) => {
     if (children) layout.frames.push({ x, y, width, height, branch: layoutOptions!.branch });
     else layout.boxes.set(id, { x, y, width, height });
@@ -111,13 +118,13 @@ function solve(graph: ElkNode): Promise<ElkNode> {
 
 const kept = new Map<string, Promise<Layout>>();
 
-/** Figures need more room. Until a new shape is laid out, it returns the layout before. */
-export function useLayout(shape: Shape, figures: boolean): { layout?: Layout; error?: unknown } {
-  const key = useMemo(() => JSON.stringify([shape, figures]), [shape, figures]);
+/** Until a new shape is laid out, it returns the layout before. */
+export function useLayout(shape: Shape, form: Form): { layout?: Layout; error?: unknown } {
+  const key = useMemo(() => JSON.stringify([shape, form]), [shape, form]);
   const [state, setState] = useState<{ layout?: Layout; error?: unknown }>({});
   useEffect(() => {
     let wanted = true;
-    if (!kept.has(key)) kept.set(key, solve(request(shape, figures)).then((root) => layoutOf(shape, root)));
+    if (!kept.has(key)) kept.set(key, solve(request(shape, form)).then((root) => layoutOf(shape, form, root)));
     if (kept.size > mostKept) kept.delete(kept.keys().next().value!);
     kept.get(key)!.then((layout) => wanted && setState({ layout }), (error) => kept.delete(key) && wanted && setState({ error }));
     return () => void (wanted = false);

@@ -22,14 +22,13 @@ export const transaction = signal<wire.TransactionStatus>();
 /** Counts the commands that have ended, so that what they may have changed is read again. */
 export const commands = signal(0);
 
-const readMillis = 10_000;
 const farewellKey = 'nervix.farewell';
 
 /** The credentials stay in memory, for reconnects. */
 export async function signIn(name: string, password: string): Promise<void> {
   const user = /^nvx_(\w+)_[A-Z0-9]{20,}$/.exec(password)?.[1] ?? name.trim().toLowerCase();
   const options = { address: new URL('../session', location.href).href, user, password, direct: false, keepAliveMillis: 5000 };
-  const reader = await connect({ ...options, retryMillis: 0 });
+  const reader = await connect({ ...options, retryMillis: 0, follow: false });
   const commander = await connect({ ...options, retryMillis: 30_000 }).catch((error) => reader.close().then(() => Promise.reject(error)));
   link.value = { reader, commander, user, passwordless: password === '', server: reader.welcome.server, another: () => connect(options) };
 }
@@ -52,8 +51,8 @@ export function farewell(): string | null {
 
 export const has = (error: unknown, code: string): boolean => error instanceof NervixError && error.has(code);
 
-export function read(text: string, domain = ''): Promise<Result> {
-  return link.peek()!.reader.execute(text, { domain, signal: AbortSignal.timeout(readMillis) });
+export function read(text: string, domain = '', millis = 10_000): Promise<Result> {
+  return link.peek()!.reader.execute(text, { domain, signal: AbortSignal.timeout(millis) });
 }
 
 export async function readDocument<T>(statement: string, domain = ''): Promise<T> {

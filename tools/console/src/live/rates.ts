@@ -38,6 +38,8 @@ export class Rates {
     const rate = (name: string, value: number) => {
       const key = `${name} ${answering}`;
       counters.set(key, value);
+      // What is held up has stopped now, and should not fade for five seconds.
+      if (traffic.causes.length > 0 && before[1]?.counters.get(key) === value) return 0;
       let since = { time, value };
       for (const each of before) {
         const earlier = each.counters.get(key);

@@ -12,7 +12,7 @@ export interface Grant {
   user: string;
 }
 
-/** Those of the own user. */
+/** Those of the own user. They cannot be read without a quorum, and while they are unknown nothing is disabled. */
 export const grants = signal<Grant[]>();
 
 export function grantsOf(lines: string[]): Grant[] {
@@ -23,7 +23,7 @@ export function grantsOf(lines: string[]): Grant[] {
 }
 
 export async function readGrants(): Promise<void> {
-  const fresh = grantsOf((await read(`SHOW GRANTS FOR ${link.peek()!.user};`)).lines);
+  const fresh = grantsOf((await read(`SHOW GRANTS FOR ${link.peek()!.user};`, '', 2000)).lines);
   if (JSON.stringify(fresh) !== JSON.stringify(grants.peek())) grants.value = fresh;
 }
 
@@ -31,6 +31,6 @@ export const scoped = (right: Right, domain: string): string => `${right} ON ${d
 
 /** Names the missing grant; empty if the user has the right. */
 export function lacks(right: Right, domain = ''): string {
-  const holds = grants.value?.some((grant) => ['', domain].includes(grant.domain) && rights.indexOf(grant.right) >= rights.indexOf(right));
+  const holds = !grants.value || grants.value.some((grant) => ['', domain].includes(grant.domain) && rights.indexOf(grant.right) >= rights.indexOf(right));
   return holds ? '' : `Needs GRANT ${scoped(right, domain)} TO ${link.value?.user}`;
 }

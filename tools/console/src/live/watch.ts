@@ -1,13 +1,13 @@
 // Asks the server once a second while the page is seen. All screens draw from these signals.
 import { batch, computed, effect, signal } from '@preact/signals';
-import { NervixError, type wire } from 'nervix-client';
-import type { ClusterStatus, Errors, Graph, Traffic } from '../generated/documents';
+import { NervixError } from 'nervix-client';
+import type { ClusterStatus, DomainStatus, Errors, Graph, Traffic } from '../generated/documents';
 import { domain, go } from '../shell/route';
 import { commands, has, link, readDocument, signOut } from './link';
 import { Rates, type Reading } from './rates';
-import { grants, lacks, readGrants } from './rights';
+import { lacks, readGrants } from './rights';
 
-export const domains = signal<wire.Domain[]>();
+export const domains = signal<DomainStatus[]>();
 export const cluster = signal<ClusterStatus>();
 export const connected = signal(true);
 /** The node that the page reads from, and its version. */
@@ -32,15 +32,15 @@ export const staleness = computed(() => {
 export const selected = computed(() => domains.value?.find(({ name }) => name === domain.value));
 
 const periodMillis = 1000;
-/** Rights and the cluster are asked for in every so many rounds, and after each command. */
-const seldom = 4;
+/** The cluster, its domains and the rights are asked for in every so many rounds, and after each command. */
+const seldom = 3;
 
 function change<T>(target: { value: T; peek(): T }, fresh: T): void {
   if (JSON.stringify(fresh) !== JSON.stringify(target.peek())) target.value = fresh;
 }
 
 /** A first visit prefers a domain that runs and has a graph. */
-async function choose(all: wire.Domain[]): Promise<string> {
+async function choose(all: DomainStatus[]): Promise<string> {
   const readable = all.filter(({ name }) => !lacks('READ', name)).sort((a, b) => Number(b.status === 'Running') - Number(a.status === 'Running'));
   for (const { name } of readable.slice(0, 20)) if ((await readDocument<Graph>('SHOW GRAPH', name)).parts.length > 0) return name;
   return (readable[0] ?? all[0]).name;
@@ -56,28 +56,39 @@ async function readDomain(name: string): Promise<void> {
   if (name === domain.peek()) change(errors, latest);
 }
 
+/** LIST DOMAINS would need a quorum, and the console is needed most without one. */
+async function readCluster(): Promise<void> {
+  const status = await readDocument<ClusterStatus>('SHOW CLUSTER STATUS');
+  const { node, server: version } = link.peek()!.reader.welcome;
+  connected.value = true;
+  change(server, { node, version });
+  change(cluster, status);
+  if (status.leader) await readGrants().catch(() => {}); // The last ones stay.
+  if (!domain.peek() && status.domains.length > 0) {
+    const chosen = await choose(status.domains);
+    if (!domain.peek()) go({ domain: chosen }, 'replaceState');
+  }
+  change(domains, status.domains);
+}
+
 function forget(): void {
   rates = new Rates();
   batch(() => (graph.value = reading.value = errors.value = trouble.value = undefined));
 }
 
+const lost = (error: unknown) => !(error instanceof NervixError) || has(error, 'connect_failed') || has(error, 'connection_lost');
+
 async function round(thorough: boolean): Promise<void> {
-  const { reader } = link.peek()!;
-  const all = await reader.domains({ signal: AbortSignal.timeout(15_000) });
-  connected.value = true;
-  change(server, { node: reader.welcome.node, version: reader.welcome.server });
-  if (!grants.peek()) await readGrants();
-  if (!domain.peek() && all.length > 0) {
-    const first = await choose(all);
-    if (!domain.peek()) go({ domain: first }, 'replaceState');
-  }
-  change(domains, all);
+  if (thorough || !connected.peek()) await readCluster();
   // Each denied request is a line of the audit log, so none is repeated.
-  if (!selected.peek() || lacks('READ', domain.peek())) forget();
-  else await readDomain(domain.peek()).catch((error) => (has(error, 'permission_denied') ? readGrants() : (trouble.value = error)));
-  if (!thorough) return;
-  change(cluster, await readDocument<ClusterStatus>('SHOW CLUSTER STATUS'));
-  await readGrants();
+  if (!selected.peek() || lacks('READ', domain.peek())) return forget();
+  try {
+    await readDomain(domain.peek());
+  } catch (error) {
+    if (lost(error) || has(error, 'authentication_failed')) throw error;
+    if (has(error, 'permission_denied') || has(error, 'unknown_domain')) await readCluster();
+    else trouble.value = error;
+  }
 }
 
 /** Runs until the user must sign in again. */
@@ -102,7 +113,7 @@ export async function watch(): Promise<void> {
       if (!document.hidden) await round(thorough);
     } catch (error) {
       if (has(error, 'authentication_failed')) return signOut('The server no longer accepts this login.');
-      if (!(error instanceof NervixError) || has(error, 'connect_failed') || has(error, 'connection_lost')) connected.value = false;
+      if (lost(error)) connected.value = false;
     }
     await new Promise<void>((resolve) => {
       wake = resolve;

@@ -5,7 +5,18 @@ import type { Effect } from './effect';
 
 const flags = { new: { text: '+ new', tone: 'good' }, changed: { text: '~ changed', tone: 'accent' }, dropped: { text: '× dropped', tone: 'bad' } };
 
-export function ChangeDrawing({ label, effect, selected, onSelect }: { label: string; effect: Effect; selected?: string; onSelect(id: string): void }) {
+/** A larger graph is broad as well as long, and gains nothing by standing up. */
+const mostUpright = 30;
+
+interface Props {
+  label: string;
+  effect: Effect;
+  narrow?: boolean;
+  selected?: string;
+  onSelect(id: string): void;
+}
+
+export function ChangeDrawing({ label, effect, narrow, selected, onSelect }: Props) {
   const { marks, waiting, moving, closed, losses } = effect;
   const shape = useMemo(() => around(effect.shape, [...marks.keys(), ...waiting]), [effect]);
   function part({ id }: { id: string }): PartLook {
@@ -18,5 +29,6 @@ export function ChangeDrawing({ label, effect, selected, onSelect }: { label: st
       aside: loses ? 'state ends' : moving.has(id) ? '→ moves' : '',
     };
   }
-  return <Drawing label={label} shape={shape} part={part} edge={({ id, to }) => ({ tone: marks.get(id), gate: closed.has(to) })} selected={selected} onSelect={onSelect} />;
+  const form = narrow && shape.parts.length <= mostUpright ? 'upright' : 'tight';
+  return <Drawing label={label} shape={shape} form={form} part={part} edge={({ id, to }) => ({ tone: marks.get(id), gate: closed.has(to) })} selected={selected} onSelect={onSelect} />;
 }

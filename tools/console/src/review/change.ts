@@ -51,7 +51,11 @@ async function describe(domain: string, base?: string): Promise<Partial<Change>>
   if (base !== undefined && (await definitions(domain)) !== base) {
     throw new NervixError({ code: 'domain_changed', class: 'State', message: `${domain} has changed since the draft began, so nothing is committed`, hint: 'the editor shows both versions' });
   }
-  return { before, described: JSON.parse(result.document) as Transaction, preview: result.transaction?.preview };
+  // The status of the result has the preview of the last statement, which may be older than this report.
+  const described = JSON.parse(result.document) as Transaction;
+  const { position, digest } = described.report.basis;
+  const basis = Uint8Array.from(digest.match(/../g) ?? [], (digits) => parseInt(digits, 16));
+  return { before, described, preview: { transaction: described.status.transaction, position: BigInt(position), basis } };
 }
 
 const queue = (domain: string, plan: Plan) => send(['BEGIN;', ...plan.statements].join('\n'), domain);

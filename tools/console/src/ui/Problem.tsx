@@ -3,13 +3,13 @@ import { holdsSecret, indexOfByte } from '../nspl/text';
 
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-/** Shows a failure with its hint, and its place in the text that was sent. */
+/** Shows a failure with its hint, and its place in the text that was sent. With a text it is in a log, which is read aloud anyway. */
 export function Problem({ error, text }: { error: unknown; text?: string }) {
   const known = error instanceof NervixError ? error : undefined;
   const [first, ...others] = known?.result?.failures ?? [];
   const placed = text && first && !first.path && first.spanEnd > first.spanStart && !holdsSecret(text);
   return (
-    <div class="note bad problem" role="alert">
+    <div class="note bad problem" role={text ? undefined : 'alert'}>
       <p>{messageOf(error)} {known?.code && <code class="quiet">{known.code}</code>}</p>
       {placed && <Excerpt text={text} from={indexOfByte(text, first.spanStart)} to={indexOfByte(text, first.spanEnd)} />}
       {known?.hint && <p class="quiet">{known.hint}</p>}

@@ -65,8 +65,8 @@ export function Choice<T extends string>({ label, options, value, onChange }: { 
   );
 }
 
-export function Meter({ share, tone = '' }: { share: number; tone?: string }) {
-  return <span class="metered"><span class={`meter ${tone}`}><span style={{ width: `${Math.min(1, share) * 100}%` }} /></span>{percent(share)}</span>;
+export function Meter({ share, children }: { share: number; children: ComponentChildren }) {
+  return <span class="metered" title={percent(share)}><span class={`meter ${share > 0.8 ? 'warn' : ''}`}><span style={{ width: `${Math.min(1, share) * 100}%` }} /></span><span>{children}</span></span>;
 }
 
 export function Empty({ title, children }: { title: string; children?: ComponentChildren }) {
