@@ -3,7 +3,6 @@ package server
 import (
 	"bytes"
 	"io"
-	"io"
 	"log/slog"
 	"net"
 	"net/http"

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { order, shop } from './graphs.mjs';
-import { apply, button, editor, feed, part, post, rewrite, run, says, screen, startSink, summary, until, visit } from './support.mjs';
+import { apply, button, editor, enter, feed, part, post, rewrite, run, says, screen, startSink, summary, until, visit } from './support.mjs';
 
 const draft = (page) => page.getByRole('status', { name: 'Draft' });
 const filtered = (text) => text.replace('DECODE USING orders_in', 'DECODE USING orders_in FILTER WHERE input.amount > 0.0');
@@ -95,6 +95,23 @@ test('what another has changed is not overwritten', async (t) => {
   await button(page, 'Commit').click();
   await says(summary(page), /^Committed/);
   assert.match(await run('SHOW CREATE DOMAIN;', 'shared'), /RELAY theirs[^]*250\.0/);
+});
+
+test('a commit takes neither later typing nor a typed transaction with it', async (t) => {
+  const [page] = await editing(t, 'later');
+  await rewrite(page, (text) => text.replace('100.0', '250.0'));
+  await button(page, 'Review').click();
+  await says(summary(page), /Nothing pauses/);
+  await screen(page, 'Edit');
+  await rewrite(page, (text) => text.replace('250.0', '300.0'));
+  await screen(page, 'Review');
+  await button(page, 'Commit').click();
+  await says(summary(page), /^Committed/);
+  await enter(page, 'BEGIN;');
+  await screen(page, 'Edit');
+  await button(page, 'Go on with the draft').click();
+  await says(draft(page), /^1 change$/);
+  await until(async () => assert.match(await button(page, 'Review').getAttribute('title'), /open transaction/));
 });
 
 test('a stalled sink is a warning, and a slow commit shows that it runs', async (t) => {

@@ -111,9 +111,11 @@ test('a stalled sink, and errors', async (t) => {
   await post('/shop/notes', ['{"cents":"many"}']);
   const page = await visit(t, 'graph?domain=shop&part=emitter.to_db');
   await part(page, 'emitter to_db, [1-9][\\d.]*/s').waitFor();
+  await says(page.getByRole('complementary'), /[3-9],\d{3} out/);
   sink.stall();
   await part(page, 'emitter to_db, ! cause').waitFor();
   await says(page.getByRole('region', { name: 'Findings' }), /slows/);
+  await part(page, 'emitter to_db, ! cause, 0/s').waitFor();
   await look(page, 'stalled');
   await page.getByRole('tab', { name: /^Errors/ }).click();
   await look(page, 'errors');

@@ -4,7 +4,7 @@ import { useRead } from '../live/useRead';
 import { AskButton, type Question } from '../shell/Ask';
 import { href } from '../shell/route';
 import { Meter } from '../ui/controls';
-import { counted, size, span, whole } from '../ui/format';
+import { counted, cut, size, span, whole } from '../ui/format';
 import { Icon } from '../ui/Icon';
 import { Problem } from '../ui/Problem';
 
@@ -24,6 +24,7 @@ export function Cluster() {
   const { value: status, error } = useRead('', () => readDocument<ClusterStatus>('SHOW CLUSTER STATUS'), 2000);
   if (!status) return <div class="sheet"><h1>Cluster</h1>{error !== undefined && <Problem error={error} />}</div>;
   const { members, domains, warnings, hidden_warnings: hidden } = status;
+  const alarms = [quorum(status), ...warnings].filter(Boolean);
   const tiles = {
     'Nodes that answer': `${members.filter(({ health }) => health === 'ok').length} of ${members.length}`,
     Leader: status.leader ?? 'none',
@@ -33,10 +34,10 @@ export function Cluster() {
   return (
     <div class="sheet">
       <div class="heading"><h1>Cluster {status.cluster}</h1><span class="quiet">as {status.self} sees it · term {status.term} · release {status.release}</span></div>
-      {[quorum(status), ...warnings].filter(Boolean).map((text) => <p class="note warn"><Icon name="warning" />{text}</p>)}
+      {alarms.length > 0 && <div class="note warn"><Icon name="warning" /><ul aria-label="Warnings">{alarms.map((text) => <li>{text}</li>)}</ul></div>}
       {hidden > 0 && <p class="note">{counted(hidden, 'warning')} of domains that you may not read.</p>}
       <dl class="tiles">{Object.entries(tiles).map(([name, value]) => <div class="card"><dt>{name}</dt><dd>{value}</dd></div>)}</dl>
-      <table class="card" aria-label="Nodes">
+      <table class="card nodes" aria-label="Nodes">
         <thead>
           <tr><th>Node</th><th>Role</th><th>Health</th><th class="number">Lag</th><th>Memory</th><th class="number">Parts</th><th>Version</th><th><span class="unseen">Actions</span></th></tr>
         </thead>
@@ -74,7 +75,7 @@ function Node({ member, alone }: { member: Member; alone: boolean }) {
       <td class="number">{member.lag === null ? '–' : whole(member.lag)}</td>
       <td>{used === null ? '–' : limit ? <Meter share={used / limit}>{size(used)} of {size(limit)}</Meter> : size(used)}</td>
       <td class="number">{whole(member.parts)}</td>
-      <td class="mono">{member.version ?? '–'}</td>
+      <td class="mono" title={member.version ?? undefined}>{cut(member.version ?? '–', 16)}</td>
       <td class="actions">
         {member.cordoned
           ? <AskButton question={ofNode('Uncordon', name, 'It may get new parts again.')}>Uncordon…</AskButton>

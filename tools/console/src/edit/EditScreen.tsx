@@ -2,11 +2,10 @@ import { setDiagnostics } from '@codemirror/lint';
 import { EditorView } from '@codemirror/view';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { idOf } from '../graph/shape';
-import { transaction } from '../live/link';
 import { lacks } from '../live/rights';
 import { connected, graph } from '../live/watch';
 import { indexOfByte, statements } from '../nspl/text';
-import { change, review } from '../review/change';
+import { review, typedOpen } from '../review/change';
 import { ChangeDrawing } from '../review/ChangeDrawing';
 import { noEffect, plannedEffect } from '../review/effect';
 import { tell } from '../shell/Ask';
@@ -109,8 +108,7 @@ function Editor({ domain, draft: { base, text }, onText, onDiscard }: { domain: 
   const current = planned?.text === text ? planned.plan : undefined;
   const changes = current?.difference.changes.length;
   const failed = check.text === text && !current;
-  const foreign = transaction.value && !change.value?.plan;
-  const unready = barred || (foreign && 'Commit or revert the open transaction first') || (failed ? 'Mend the problems first' : !current ? 'It is being checked' : changes ? '' : 'Nothing has changed');
+  const unready = barred || (typedOpen() && 'Commit or revert the open transaction first') || (failed ? 'Mend the problems first' : !current ? 'It is being checked' : changes ? '' : 'Nothing has changed');
   return (
     <>
       <div class="toolbar">
@@ -124,7 +122,7 @@ function Editor({ domain, draft: { base, text }, onText, onDiscard }: { domain: 
         <Button barred={barred} onClick={() => file.current!.click()}>Open…</Button>
         <input ref={file} type="file" accept=".nspl,.sql,.txt" hidden onChange={(event) => void open(event.currentTarget.files?.[0])} />
         <Button onClick={() => save(`${domain}.nspl`, text)}>Download</Button>
-        <Button class="primary" barred={unready} onClick={() => void review(domain, base, current!)}>Review</Button>
+        <Button class="primary" barred={unready} onClick={() => void review(domain, { base, text }, current!)}>Review</Button>
       </div>
       <div class="split editing">
         <div class="pane">

@@ -20,6 +20,8 @@ interface Props {
 }
 
 const margin = 12;
+/** The buttons lie there, and cover no part of a fitted picture. */
+const footer = 28;
 /** Below this scale only names are drawn, and larger. */
 const readable = 0.5;
 
@@ -29,8 +31,8 @@ export function Canvas({ label, layout, focus, onBackground, children }: Props) 
   const [moved, setMoved] = useState<View>();
   const drag = useRef<{ x: number; y: number; from: View; far: boolean }>(undefined);
 
-  const fitting = Math.max(0.02, Math.min(1.15, (width - 2 * margin) / layout.width, (height - 2 * margin) / layout.height));
-  const view = moved ?? { x: (width - layout.width * fitting) / 2, y: (height - layout.height * fitting) / 2, scale: fitting };
+  const fitting = Math.max(0.02, Math.min(1.15, (width - 2 * margin) / layout.width, (height - footer - 2 * margin) / layout.height));
+  const view = moved ?? { x: (width - layout.width * fitting) / 2, y: (height - footer - layout.height * fitting) / 2, scale: fitting };
 
   useLayoutEffect(() => {
     const observer = new ResizeObserver(([{ contentRect }]) => setSize([contentRect.width, contentRect.height]));

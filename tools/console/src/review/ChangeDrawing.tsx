@@ -12,11 +12,13 @@ interface Props {
   label: string;
   effect: Effect;
   narrow?: boolean;
+  /** The change is made. */
+  past?: boolean;
   selected?: string;
   onSelect(id: string): void;
 }
 
-export function ChangeDrawing({ label, effect, narrow, selected, onSelect }: Props) {
+export function ChangeDrawing({ label, effect, narrow, past, selected, onSelect }: Props) {
   const { marks, waiting, moving, closed, losses } = effect;
   const shape = useMemo(() => around(effect.shape, [...marks.keys(), ...waiting]), [effect]);
   function part({ id }: { id: string }): PartLook {
@@ -25,8 +27,8 @@ export function ChangeDrawing({ label, effect, narrow, selected, onSelect }: Pro
     return {
       tone: `${mark ?? (waiting.has(id) ? 'held' : '')} ${waiting.has(id) ? 'waits' : ''}`,
       flag: mark && flags[mark],
-      caption: waiting.has(id) ? 'waits' : '',
-      aside: loses ? 'state ends' : moving.has(id) ? '→ moves' : '',
+      caption: !waiting.has(id) ? '' : past ? 'waited' : 'waits',
+      aside: past ? '' : loses ? 'state ends' : moving.has(id) ? '→ moves' : '',
     };
   }
   const form = narrow && shape.parts.length <= mostUpright ? 'upright' : 'tight';

@@ -77,7 +77,7 @@ function Reviewed({ shown }: { shown: Change }) {
           {shown.stale && <p class="note warn banner" role="alert"><Icon name="warning" />The cluster has changed since the preview, so nothing was committed. This is what the change would do now.</p>}
           {reason && <p class="note bad banner" role="alert"><Icon name="warning" />{reason}</p>}
           {effect && stage !== 'committed' && <Stuck effect={effect} figures={figures} />}
-          {effect && (effect.shape.parts.length > 0 ? <ChangeDrawing label="Graph of the change" effect={effect} selected={selected} onSelect={setSelected} /> : <Empty title="The domain has no parts" />)}
+          {effect && (effect.shape.parts.length > 0 ? <ChangeDrawing label="Graph of the change" effect={effect} past={stage === 'committed'} selected={selected} onSelect={setSelected} /> : <Empty title="The domain has no parts" />)}
           {effect && <Legend />}
         </div>
         {effect && (

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { type Client, NervixError, type wire } from 'nervix-client';
 import { record } from '../dock/transcript';
-import { definitions, keepDraft } from '../edit/draft';
+import { definitions, type Draft, keepDraft, keptDraft } from '../edit/draft';
 import type { Graph, Plan, Transaction } from '../generated/documents';
 import { command, has, link, readDocument, transaction } from '../live/link';
 import { go } from '../shell/route';
@@ -10,9 +10,11 @@ import { go } from '../shell/route';
 export interface Change {
   domain: string;
   stage: 'preparing' | 'ready' | 'committing' | 'unknown' | 'committed' | 'failed';
-  /** Of a draft, with the definitions that it began with. A typed transaction has neither. */
+  /** A typed transaction has neither. */
+  draft?: Draft;
   plan?: Plan;
-  base?: string;
+  /** The id of its transaction, once that is open. */
+  opened?: string;
   before?: Graph;
   described?: Transaction;
   preview?: wire.PreviewIdentity;
@@ -34,10 +36,13 @@ async function send(text: string, domain: string): Promise<void> {
   record({ domain, text, lines: (await command(text, domain)).lines });
 }
 
-async function revertOpen(): Promise<void> {
+/** Whether the open transaction is another than that of a draft. */
+export const typedOpen = (): boolean => transaction.value !== undefined && !(change.value?.draft && change.value.opened === transaction.value.id);
+
+async function revertOpen(id?: string): Promise<void> {
   const open = transaction.peek();
   // One that has expired is gone too.
-  if (open) await send('REVERT;', open.domain).catch((error) => transaction.peek() && Promise.reject(error));
+  if (open && open.id === id) await send('REVERT;', open.domain).catch((error) => transaction.peek() && Promise.reject(error));
 }
 
 async function attempt(work: () => Promise<void>): Promise<void> {
@@ -58,18 +63,23 @@ async function describe(domain: string, base?: string): Promise<Partial<Change>>
   return { before, described, preview: { transaction: described.status.transaction, position: BigInt(position), basis } };
 }
 
-const queue = (domain: string, plan: Plan) => send(['BEGIN;', ...plan.statements].join('\n'), domain);
+async function queue(domain: string, plan: Plan): Promise<void> {
+  await send('BEGIN;', domain);
+  amend({ opened: transaction.peek()?.id });
+  if (plan.statements.length > 0) await send(plan.statements.join('\n'), domain);
+}
 
 /** A new domain cannot be previewed: it is made only when the user commits. */
-export async function review(domain: string, base: string, plan: Plan): Promise<void> {
+export async function review(domain: string, draft: Draft, plan: Plan): Promise<void> {
   if (underWay()) return go({ screen: 'review' });
-  change.value = { domain, base, plan, stage: 'preparing' };
+  const earlier = change.peek()?.opened;
+  change.value = { domain, draft, plan, stage: 'preparing' };
   go({ screen: 'review' });
   await attempt(async () => {
-    await revertOpen();
+    await revertOpen(earlier);
     if (plan.preparations.length > 0) return amend({ stage: 'ready' });
     await queue(domain, plan);
-    amend({ ...(await describe(domain, base)), stage: 'ready' });
+    amend({ ...(await describe(domain, draft.base)), stage: 'ready' });
   });
 }
 
@@ -78,17 +88,16 @@ export async function adopt(): Promise<void> {
   const [open, shown] = [transaction.peek(), change.peek()];
   if (underWay()) return;
   if (!open) return void (shown?.stage === 'ready' && shown.described && (change.value = undefined));
-  const status = shown?.described?.status;
-  if (status ? status.transaction === open.id && status.operations === Number(open.pending) : shown?.stage === 'failed') return;
-  change.value = { domain: open.domain, stage: 'preparing' };
+  if (shown?.opened === open.id && (shown.stage === 'failed' || shown.described?.status.operations === Number(open.pending))) return;
+  change.value = { domain: open.domain, opened: open.id, stage: 'preparing' };
   await attempt(async () => amend({ ...(await describe(open.domain)), stage: 'ready' }));
 }
 
 export async function revert(): Promise<void> {
-  const { plan, domain } = change.peek()!;
+  const { plan, domain, opened } = change.peek()!;
   amend({ stage: 'preparing' });
   await attempt(async () => {
-    await revertOpen();
+    await revertOpen(opened);
     change.value = undefined;
     go({ screen: plan ? 'edit' : 'graph', domain });
   });
@@ -126,7 +135,7 @@ async function follow(id: string, signal: AbortSignal): Promise<void> {
 }
 
 export async function commit(): Promise<void> {
-  const { domain, plan, base } = change.peek()!;
+  const { domain, plan, draft } = change.peek()!;
   amend({ stage: 'committing', stale: false });
   await attempt(async () => {
     if (plan?.preparations.length) {
@@ -144,12 +153,12 @@ export async function commit(): Promise<void> {
       record({ domain, text: 'COMMIT;', lines: await commitOnce(domain, preview).finally(() => waiting.abort()) });
     } catch (error) {
       record({ domain, text: 'COMMIT;', error });
-      if (has(error, 'preview_stale') || has(error, 'preview_mismatch')) return amend({ ...(await describe(domain, base)), stage: 'ready', stale: true });
+      if (has(error, 'preview_stale') || has(error, 'preview_mismatch')) return amend({ ...(await describe(domain, draft?.base)), stage: 'ready', stale: true });
       await outcome();
       throw error;
     }
     const millis = performance.now() - began;
-    if (plan) keepDraft(domain);
+    if (draft && keptDraft(domain)?.text === draft.text) keepDraft(domain); // What was typed since the review stays.
     await outcome();
     amend({ stage: 'committed', millis });
   });
