@@ -46,6 +46,11 @@
 // The rows whose names begin with arrow (arrow.go) send and take batches with the Go library. Each stands beside a row
 // of JSON lines over HTTP with as many records in a post.
 //
+// # Under a console
+//
+// With -console (console.go) the rows from HTTP to HTTP run in pairs as against a commit: alone, and with a session that
+// asks what the web console asks.
+//
 // # Against a commit
 //
 // With -base no peer runs. The commit is built below the folder of the programs, and each row runs in
