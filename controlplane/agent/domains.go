@@ -136,7 +136,8 @@ func (ds *Domains) Prepare(ctx context.Context, barrier pause.Barrier, view *sta
 	if dropped != nil {
 		return false, ds.remove(ctx, barrier, name, d)
 	}
-	if err := ds.claim(ctx, barrier, d, committed.Record); err != nil {
+	// A domain that is being restored loads nothing, because the leader writes its state.
+	if err := ds.claim(ctx, barrier, d, committed.Record); err != nil || committed.Record.Restoring != "" {
 		return false, err
 	}
 	desired, delta, err := plan(d, committed, view)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"time"
 
 	"nervix/controlplane/agent/crashloop"
 	"nervix/controlplane/state"
@@ -88,7 +89,7 @@ func (a *Agent) perform(ctx context.Context, o *operation) (widened bool, err er
 	}
 	if request.Duty == message.DutyEngage {
 		p := request.Pause
-		scope := pause.Scope{Domain: request.Domain, Whole: p.Whole, Relays: p.Relays, Entities: p.Entities, Forced: p.Forced}
+		scope := pause.Scope{Domain: request.Domain, Whole: p.Whole, Relays: p.Relays, Entities: p.Entities, Forced: p.Forced, Limit: time.Duration(p.Limit)}
 		if p.Handoff {
 			scope.Purpose = pause.Handoff
 		}

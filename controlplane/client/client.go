@@ -16,6 +16,8 @@ type Client struct {
 	config Config
 	// patient tells that the Config leaves the number of attempts open.
 	patient bool
+	// release is that whose contract its commands keep to.
+	release int
 
 	// connecting holds a token while a caller checks or replaces the connection. It is a channel so
 	// that the others can stop waiting when their contexts end.
@@ -58,14 +60,21 @@ type Command struct {
 func Dial(ctx context.Context, config Config) (*Client, error) {
 	patient := config.Retry.Attempts == 0
 	config.complete()
-	c := &Client{config: config, patient: patient, domain: config.Domain, connecting: make(chan struct{}, 1)}
-	connection, err := c.connectAny(ctx, &c.config, commandRelease, "", "")
-	if err != nil {
+	c := &Client{config: config, patient: patient, release: commandRelease, domain: config.Domain, connecting: make(chan struct{}, 1)}
+	if err := c.dial(ctx); err != nil {
 		return nil, err
+	}
+	return c, nil
+}
+
+func (c *Client) dial(ctx context.Context) error {
+	connection, err := c.connectAny(ctx, &c.config, c.release, "", "")
+	if err != nil {
+		return err
 	}
 	c.use(connection)
 	c.life, c.end = context.WithCancel(context.Background())
-	return c, nil
+	return nil
 }
 
 // Welcome returns what the server said of itself when the present connection was opened.

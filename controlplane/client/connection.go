@@ -67,7 +67,7 @@ type call struct {
 }
 
 // The releases whose contracts a session names. Commands and subscriptions need nothing later than release 2, and so they
-// work with every node of a cluster that is being upgraded. Handles need the present contract.
+// work with every node of a cluster that is being upgraded. Handles and archives need the present contract.
 const commandRelease, handleRelease = 2, 0
 
 // connect opens a stream and authenticates. Former is the session that it replaces, or empty. The server

@@ -69,6 +69,9 @@ func (a *arrival) Completions(r *wire.Completions) { a.answer(r) }
 // Domains answers a request.
 func (a *arrival) Domains(r *wire.Domains) { a.answer(r) }
 
+// ArchivePart answers a request.
+func (a *arrival) ArchivePart(r *wire.ArchivePart) { a.answer(r) }
+
 // answer hands a report to its request.
 func (a *arrival) answer(report wire.Report) {
 	c := a.connection

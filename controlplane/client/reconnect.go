@@ -55,7 +55,7 @@ func (c *Client) restore(ctx context.Context, t *tries) (*connection, error) {
 // reconnect replaces a connection that has ended. The caller holds the token of c.connecting.
 func (c *Client) reconnect(ctx context.Context) error {
 	c.connection.shut()
-	fresh, err := c.connectAny(ctx, &c.config, commandRelease, "", c.connection.welcome.Session)
+	fresh, err := c.connectAny(ctx, &c.config, c.release, "", c.connection.welcome.Session)
 	if err != nil {
 		c.mu.Lock()
 		defer c.mu.Unlock()

@@ -41,11 +41,14 @@ func (c *Client) Upload(ctx context.Context, name, directory string) (*Result, e
 		file := &from.Manifest.Files[i]
 		begin.Files = append(begin.Files, wire.UploadFile{Path: file.Path, Size: file.Size, Sha256: file.SHA256})
 	}
-	return c.persist(ctx, begin.Reference, false, func(over *connection) (*Result, error) { return c.upload(ctx, over, begin, from) })
+	return c.persist(ctx, begin.Reference, false, func(over *connection) (*Result, error) { return c.upload(ctx, over, begin, from.Each) })
 }
 
-// upload sends the directory once. Everything goes over one connection, which holds the upload.
-func (c *Client) upload(ctx context.Context, connection *connection, begin *wire.BeginUpload, from *fileset.Directory) (*Result, error) {
+// content gives all its bytes to send, in parts of at most a size.
+type content func(size int, send func(part []byte) error) error
+
+// upload sends a content once. Everything goes over one connection, which holds the upload.
+func (c *Client) upload(ctx context.Context, connection *connection, begin wire.Action, from content) (*Result, error) {
 	begun, err := c.command(ctx, connection, begin)
 	if err != nil || !begun.WantsContent {
 		return begun, err
@@ -58,9 +61,9 @@ func (c *Client) upload(ctx context.Context, connection *connection, begin *wire
 }
 
 // parts sends the content, one part after the other. It returns the result of a part that was refused.
-func (c *Client) parts(ctx context.Context, connection *connection, from *fileset.Directory) (*Result, error) {
+func (c *Client) parts(ctx context.Context, connection *connection, from content) (*Result, error) {
 	var refused *Result
-	err := from.Each(uploadPart, func(part []byte) error {
+	err := from(uploadPart, func(part []byte) error {
 		result, err := c.command(ctx, connection, &wire.UploadPart{Bytes: part})
 		if err == nil && result.Disposition != wire.DispositionCompleted {
 			refused = result

@@ -24,6 +24,10 @@ func senderOf(e *record.Execution) access.Credentials {
 // revisionOf returns the revision of the password that a request is bound to. A session that has set its own password
 // goes on with the new one, with which its client would log in to repeat the request.
 func revisionOf(v *state.View, r *Request) uint64 {
+	// A restore may replace the password of its own sender.
+	if e, known := v.Execution(r.Reference); known && r.Restoration != nil {
+		return e.Credentials
+	}
 	u, exists := v.User(r.User)
 	if e, known := v.Execution(r.Reference); known && e.Credentials == r.Credentials || !exists || r.Token != "" || u.SetBy != r.Session {
 		return r.Credentials

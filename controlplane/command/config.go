@@ -46,6 +46,8 @@ type Config struct {
 	NewAdmins bool
 	// Audit gets a line for every command; it may be nil.
 	Audit *audit.Log
+	// Archives carries a BACKUP or RESTORE to its result. Nil executes neither.
+	Archives func(context.Context, Leader, *record.Execution) (record.Outcome, error)
 	// Writable fails while the store takes no changes. New commands are refused with its error; admitted
 	// ones go on. Default: never.
 	Writable func() error

@@ -67,6 +67,10 @@ func (s *Service) perform(ctx context.Context, reference string, resumed bool) e
 		if err = s.fatal(e); err == nil {
 			err = s.config.Crashes.Run(ctx, crashloop.Command(reference), func() error { return s.decide(ctx, e, way.decision) })
 		}
+	case way.archives:
+		if err = s.fatal(e); err == nil {
+			err = s.config.Crashes.Run(ctx, crashloop.Command(reference), func() error { return s.runArchives(ctx, e) })
+		}
 	case way.moves != nil:
 		if err = cmp.Or(s.fatal(e), s.permitted(s.View(), e)); err == nil {
 			err = s.config.Crashes.Run(ctx, crashloop.Command(reference), func() error { return way.moves(ctx, e) })

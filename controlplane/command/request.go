@@ -3,6 +3,8 @@ package command
 import (
 	"context"
 	"crypto/sha256"
+	"encoding/binary"
+	"slices"
 
 	"github.com/google/uuid"
 
@@ -36,6 +38,8 @@ type Request struct {
 	Item
 	// Upload is the durable content of UPLOAD RESOURCE; nil for other statements.
 	Upload *record.ResourceVersion
+	// Restoration names the archive of RESTORE; nil for other statements.
+	Restoration *record.Restoration
 	// Domain is the selected domain; empty for none.
 	Domain string
 	// Reference is the execution reference. Without one the command runs under a fresh reference
@@ -60,6 +64,8 @@ type Request struct {
 type Result struct {
 	// Lines are the output texts.
 	Lines []string
+	// Document is the report of BACKUP or RESTORE as JSON.
+	Document string
 	// AlreadyExisted tells that IF NOT EXISTS found the object.
 	AlreadyExisted bool
 	// Level is the quiesce level of a model change or COMMIT; nil for other statements.
@@ -90,7 +96,7 @@ type Attachment struct {
 // result reads a terminal outcome.
 func result(reference string, o *record.Outcome) (*Result, error) {
 	return &Result{
-		Lines: o.Lines, AlreadyExisted: o.AlreadyExisted, Level: o.Level,
+		Lines: o.Lines, Document: o.Document, AlreadyExisted: o.AlreadyExisted, Level: o.Level,
 		Expected: o.Expected, Current: o.Current, Reference: reference, of: o.Transaction,
 	}, state.Failure(o.Faults)
 }
@@ -113,7 +119,7 @@ func (s *Service) execution(ctx context.Context, r *Request) (*record.Execution,
 	bare, password, _ := withoutPassword(r.Statement)
 	e := &record.Execution{
 		Reference: reference, Owner: r.User, Credentials: revisionOf(s.View(), r), Domain: r.Domain,
-		Statement: bare, Expected: r.ExpectedPreview, Upload: r.Upload,
+		Statement: bare, Expected: r.ExpectedPreview, Upload: r.Upload, Restoration: r.Restoration,
 		Client: &record.Client{Session: r.Session, Address: r.Address, Token: r.Token},
 	}
 	e.Content, err = s.content(ctx, e, password)
@@ -137,6 +143,9 @@ func (s *Service) content(ctx context.Context, e *record.Execution, password str
 	}
 	if e.Upload != nil {
 		_, _ = h.Write(e.Upload.Root)
+	}
+	if e.Restoration != nil {
+		_, _ = h.Write(binary.BigEndian.AppendUint64(slices.Clone(e.Restoration.BLAKE3), e.Restoration.Size))
 	}
 	if password != "" {
 		bound, err := s.hasher.Bind(ctx, password, e.Reference)

@@ -14,8 +14,10 @@ type route struct {
 	origin   origin
 	decision decision
 	// moves carries a list of moves to its result.
-	moves   func(context.Context, *record.Execution) error
-	refusal error
+	moves func(context.Context, *record.Execution) error
+	// archives tells that Config.Archives has the statement.
+	archives bool
+	refusal  error
 }
 
 func (s *Service) route(e *record.Execution) route {
@@ -45,11 +47,16 @@ func (r router) VisitAdmin(m statement.AdminStatement) route {
 
 func (r router) VisitTx(m statement.TxStatement) route { return statement.VisitTxStatement(m, r) }
 
-func (r router) VisitClient(statement.ClientStatement) route {
-	if r.e.Upload == nil {
+func (r router) VisitClient(m statement.ClientStatement) route {
+	switch _, backup := m.(*statement.Backup); {
+	case r.e.Upload != nil:
+		return route{decision: r.s.importVersion}
+	case !backup && r.e.Restoration == nil || r.s.config.Archives == nil:
 		return r.noCommand()
+	case !r.s.View().Raised():
+		return route{refusal: r.s.View().Require(m.Form())}
 	}
-	return route{decision: r.s.importVersion}
+	return route{archives: true}
 }
 
 func (r router) VisitBegin(*statement.Begin) route { return route{decision: begin} }

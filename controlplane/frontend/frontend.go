@@ -34,6 +34,9 @@ type conversation struct {
 
 	// upload is the one that was begun and not ended; only commands touch it.
 	upload *upload
+	// restore and download are likewise.
+	restore  *restore
+	download *download
 }
 
 // closing bounds the revert of a transaction whose session closed cleanly.
@@ -135,6 +138,7 @@ func joined(results []*command.Result) wire.Result {
 			continue
 		}
 		whole.Lines = append(whole.Lines, one.Lines...)
+		whole.Document = one.Document
 		whole.AlreadyExisted = whole.AlreadyExisted || one.AlreadyExisted
 		if one.Level != nil {
 			whole.Quiesce = max(whole.Quiesce, levels[*one.Level])

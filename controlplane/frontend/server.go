@@ -6,6 +6,7 @@ import (
 
 	"nervix/controlplane/access/audit"
 	"nervix/controlplane/agent"
+	"nervix/controlplane/backup"
 	"nervix/controlplane/command"
 	"nervix/controlplane/inspect"
 	"nervix/controlplane/resource"
@@ -28,7 +29,9 @@ type Server struct {
 	Audit *audit.Log
 	// Resources keeps the content of uploads.
 	Resources *resource.Store
-	Peers     Peers
+	// Backups keeps the archives on their way.
+	Backups *backup.Service
+	Peers   Peers
 	// Absent returns why this node does not run a domain; nil while no installation has failed.
 	Absent func(domain string) error
 	// Cluster gives what SHOW CLUSTER STATUS needs of consensus.

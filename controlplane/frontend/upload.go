@@ -65,6 +65,9 @@ func (c *conversation) BeginUpload(ctx context.Context, begin wire.BeginUpload) 
 // UploadPart implements session.Conversation. A part that is refused gives the upload up.
 func (c *conversation) UploadPart(ctx context.Context, part []byte) (wire.Result, error) {
 	result := wire.Result{Transaction: c.binding()}
+	if c.restore != nil {
+		return result, c.restorePart(ctx, part)
+	}
 	if c.upload == nil {
 		return result, &failure.UploadRefused{Reason: "no upload was begun"}
 	}
@@ -77,6 +80,9 @@ func (c *conversation) UploadPart(ctx context.Context, part []byte) (wire.Result
 
 // EndUpload implements session.Conversation.
 func (c *conversation) EndUpload(ctx context.Context) (wire.Result, error) {
+	if c.restore != nil {
+		return c.endRestore(ctx)
+	}
 	if c.upload == nil {
 		return wire.Result{Transaction: c.binding()}, &failure.UploadRefused{Reason: "no upload was begun"}
 	}
@@ -113,8 +119,16 @@ func (c *conversation) uploaded(one *command.Result, err error) (wire.Result, er
 	return result, err
 }
 
-// giveUp ends an upload that was begun; what was received is removed.
+// giveUp ends an upload or download that was begun; what was received is removed.
 func (c *conversation) giveUp() {
+	if c.restore != nil {
+		c.restore.archive.Close()
+		c.restore = nil
+	}
+	if c.download != nil {
+		c.download.close()
+		c.download = nil
+	}
 	if c.upload != nil {
 		c.upload.content.Close()
 		c.upload = nil

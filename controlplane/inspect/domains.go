@@ -7,6 +7,7 @@ import (
 	"nervix/controlplane/state"
 	"nervix/generated/model"
 	"nervix/generated/record"
+	"nervix/generated/statement"
 )
 
 // DomainStatus names the status of a domain as people read it: Running, Stopped or Paused.
@@ -73,6 +74,19 @@ func kindName(kind model.Kind) string {
 func linesOrNone(lines []string) []string {
 	if len(lines) == 0 {
 		return []string{"- none"}
+	}
+	return lines
+}
+
+// archiving returns a line for each backup and restore that runs.
+func archiving(v *state.View) (lines []string) {
+	for _, e := range v.Unfinished() {
+		switch e.Statement.(type) {
+		case *statement.Backup:
+			lines = append(lines, "- a backup runs as execution "+e.Reference)
+		case *statement.Restore:
+			lines = append(lines, fmt.Sprintf("- a restore runs as execution %s, and has applied %d step(s)", e.Reference, e.Restoration.Steps))
+		}
 	}
 	return lines
 }

@@ -201,6 +201,9 @@ func (s *Subject) DomainLines() []string {
 		}
 	}
 	lines := []string{"domain: " + s.Domain.Record.Name, "status: " + strings.ToLower(s.Status)}
+	if reference := s.Domain.Record.Restoring; reference != "" {
+		lines = append(lines, "restore incomplete: execution "+reference)
+	}
 	if s.Absent != nil {
 		lines = append(lines, "not up: "+s.Absent.Error())
 	}

@@ -67,7 +67,7 @@ func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []st
 		lines = append(lines, fmt.Sprintf("- %s [%s] %s", m.Name, kind, orDash(m.Address)))
 	}
 	readable := slices.DeleteFunc(view.Domains(), func(d *state.Domain) bool { return !mayRead(d.Record.Name) })
-	warnings := slices.Concat(c.warnings(), c.cordons(view.Cordoned), c.lagging(view), c.draining(view), warningLines(c.Troubles, c.Waits, mayRead))
+	warnings := slices.Concat(c.warnings(), c.cordons(view.Cordoned), c.lagging(view), c.draining(view), archiving(view), warningLines(c.Troubles, c.Waits, mayRead))
 	unread := warningLines(c.Troubles, c.Waits, func(domain string) bool { return !mayRead(domain) })
 	return slices.Concat(lines,
 		[]string{"[interconnect]"}, orLine(peers, "- (none)"),

@@ -6,20 +6,15 @@ import (
 	"encoding/binary"
 	"errors"
 	"io"
-	"math"
 	"os"
 	"path/filepath"
 
 	"nervix/controlplane/fileset"
-	"nervix/generated/failure"
 	"nervix/generated/record"
 )
 
 // restorePart is the bytes of an archive that are in memory at a time.
 const restorePart = 64 << 10
-
-// unlimited takes a content of any size. The limits of uploads may have been higher when it was admitted.
-var unlimited = fileset.Limits{Files: math.MaxUint64, Bytes: math.MaxInt64}
 
 // Archive returns a content as one stream, and its length. The stream holds the length of the manifest in eight
 // bytes, the manifest, and the bytes of all files. Its receiver verifies it. Archive fails like Manifest.
@@ -70,11 +65,8 @@ func (a *archive) Close() error { return a.part.Close() }
 // Restore installs the content of a root from what Archive returned on another node. It takes no place of an
 // upload. It fails with failure.StoreWrite when this node is at fault. Every other error is one of the stream.
 func (s *Store) Restore(ctx context.Context, root []byte, from io.Reader) error {
-	manifest, err := readManifest(from, root)
+	manifest, err := fileset.ReadManifest(from, root)
 	if err != nil {
-		return err
-	}
-	if err := unlimited.Check(manifest); err != nil {
 		return err
 	}
 	u := &Upload{store: s, manifest: manifest, root: root}
@@ -94,19 +86,4 @@ func (s *Store) Restore(ctx context.Context, root []byte, from io.Reader) error 
 	}
 	_, err = u.Complete(ctx)
 	return err
-}
-
-func readManifest(from io.Reader, root []byte) (*record.Manifest, error) {
-	var length uint64
-	if err := binary.Read(from, binary.BigEndian, &length); err != nil {
-		return nil, err
-	}
-	if length > maximumManifest {
-		return nil, &failure.CorruptRecord{Record: "manifest", Reason: "it is too large"}
-	}
-	data := make([]byte, length)
-	if _, err := io.ReadFull(from, data); err != nil {
-		return nil, err
-	}
-	return decodeManifest(data, root)
 }

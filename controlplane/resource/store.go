@@ -26,9 +26,6 @@ const (
 	stagingPrefix = "incoming-"
 )
 
-// maximumManifest bounds the bytes of a stored manifest; its encoding has the same bound.
-const maximumManifest = 16 << 20
-
 // Store is the content on this node. Its methods may be called from any goroutine.
 type Store struct {
 	root   string
@@ -106,27 +103,16 @@ func hasDigest(path string, digest []byte) bool {
 func (s *Store) Manifest(root []byte) (*record.Manifest, error) {
 	path := filepath.Join(s.place(root), manifestName)
 	info, err := os.Stat(path)
-	if err == nil && info.Size() > maximumManifest {
+	if err == nil && info.Size() > fileset.MaximumManifest {
 		return nil, &failure.CorruptRecord{Record: "manifest", Reason: "it is too large"}
 	}
 	if err == nil {
 		var data []byte
 		if data, err = os.ReadFile(path); err == nil {
-			return decodeManifest(data, root)
+			return fileset.DecodeManifest(data, root)
 		}
 	}
 	return nil, new(failure.StoreRead{Subject: "the content of a resource"}).WithCause(err)
-}
-
-func decodeManifest(data, root []byte) (*record.Manifest, error) {
-	m, err := record.DecodeManifest(data)
-	if err != nil {
-		return nil, new(failure.CorruptRecord{Record: "manifest", Reason: "it does not decode"}).WithCause(err)
-	}
-	if !bytes.Equal(fileset.Root(m), root) {
-		return nil, &failure.CorruptRecord{Record: "manifest", Reason: "it is that of another content"}
-	}
-	return m, nil
 }
 
 // Directory returns the directory with the files of a content.

@@ -34,7 +34,7 @@ func (r *Rollout) Restore(ctx context.Context, domain string) error {
 func (r *Rollout) Pause(ctx context.Context, id pause.Identity, scope pause.Scope) error {
 	all, err := r.sendInTurn(ctx, agent.Request{Duty: message.DutyEngage, Domain: scope.Domain, Pause: message.Pause{
 		Number: id.Number, Whole: scope.Whole, Relays: scope.Relays, Entities: scope.Entities, Forced: scope.Forced,
-		Handoff: scope.Purpose == pause.Handoff,
+		Handoff: scope.Purpose == pause.Handoff, Limit: int64(scope.Limit),
 	}})
 	if fault := undrained(all); fault != nil {
 		_ = r.Release(ctx, id)
@@ -91,6 +91,12 @@ func (r *Rollout) Handovers(ctx context.Context, id pause.Identity) (handovers [
 		}
 	}
 	return handovers, err
+}
+
+// Holds reports whether a pause is still engaged on every live node. One that has restarted knows nothing of it.
+func (r *Rollout) Holds(ctx context.Context, id pause.Identity) bool {
+	all, err := r.send(ctx, agent.Request{Duty: message.DutyStatus, Pause: message.Pause{Number: id.Number}})
+	return err == nil && r.complete(all) && !slices.ContainsFunc(all, func(a answer) bool { return pause.State(a.State) != pause.Drained })
 }
 
 // Release ends a pause, with whatever graph is then installed. It takes effect even if the context has ended. What a

@@ -174,7 +174,7 @@ func (m *member) connect() (err error) {
 	m.export = m.frontend.Notices.Export(&m.frontend.Peers)
 	m.watchInterconnect()
 	m.pacer = &pacing.Pacer{Self: m.settings.NodeID, Hub: m.hub, Others: m.Others, Authority: m.clockAuthority, Clocks: m.domains.PacedClocks}
-	return errors.Join(m.frontend.Serve(), m.commands.Serve(m.hub), m.agent.Serve(m.hub, m.Called), m.pacer.Serve(), m.servePipes())
+	return errors.Join(m.frontend.Serve(), m.commands.Serve(m.hub), m.agent.Serve(m.hub, m.Called), m.pacer.Serve(), m.backups.Serve(m.hub), m.servePipes())
 }
 
 // clockAuthority returns the leader once every node can follow its clocks.

@@ -43,7 +43,7 @@ func (s *Server) Run(ctx context.Context, ready func(Addresses)) error {
 			s.domains.ClearDropped(ctx, s.state, s.nodes, s.resources)
 		}
 	}
-	for _, task := range append(s.topology.tasks(), s.budget.Run, s.frontend.Run, s.watchDisk, clearDropped) {
+	for _, task := range append(s.topology.tasks(), s.budget.Run, s.frontend.Run, s.backups.Run, s.watchDisk, clearDropped) {
 		parts.Go(func() { task(living) })
 	}
 	start("consensus", func() error {

@@ -15,6 +15,7 @@ import (
 
 	"nervix/controlplane/agent"
 	"nervix/controlplane/agent/crashloop"
+	"nervix/controlplane/backup"
 	"nervix/controlplane/command"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/frontend"
@@ -52,6 +53,8 @@ type Config struct {
 	Fatal func(error)
 	// Shutdown lets the program stop the server. Default: one that ends the process by Fatal at its deadline.
 	Shutdown *Shutdown
+	// Reached is backup.Config.Reached.
+	Reached func(context.Context, backup.Point)
 }
 
 // Server is one assembled node. Parts are opened in the order in which they depend on each
@@ -79,6 +82,7 @@ type Server struct {
 	certificates *intake.Certificates
 	domains      *agent.Domains
 	agent        *agent.Agent
+	backups      *backup.Service
 	commands     *command.Service
 	frontend     *frontend.Server
 	sessions     *session.Server
@@ -263,12 +267,15 @@ func (s *Server) assemble(password string) (err error) {
 	c.commands.Node, c.commands.Log, c.commands.State, c.commands.Cluster = s.settings.NodeID, s.consensus, s.state, s.topology.cluster()
 	c.commands.ContentCheck = &contentcheck.Checks{Library: content, Root: content.Root, Folders: c.folders, Memory: s.budget.Limit(), Clients: s.domains.Clients, Guests: c.host.Guests}
 	c.commands.Password, c.commands.Writable, c.commands.Crashes = password, s.directories.Check, s.crashes
-	c.commands.Metrics, c.commands.Logger = s.metrics, s.log
+	if s.backups, err = s.openBackups(c.host.Replicas); err != nil {
+		return err
+	}
+	c.commands.Metrics, c.commands.Logger, c.commands.Archives = s.metrics, s.log, s.backups.Execute
 	s.commands = command.New(c.commands)
 
 	s.frontend = &frontend.Server{
 		Commands: s.commands, Agent: s.agent, Host: s.domains.Host, Notices: notices, Resources: s.resources, Cluster: s.status, Audit: c.commands.Audit,
-		Handles: handles,
+		Handles: handles, Backups: s.backups,
 	}
 	c.sessions.Version, c.sessions.Metrics, c.sessions.Budget = s.program.Version, s.metrics, s.budget
 	c.sessions.Token, c.sessions.Attempted = s.frontend.Token, s.frontend.Attempted

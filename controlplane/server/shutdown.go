@@ -97,6 +97,9 @@ func (s *Server) close() {
 	if s.topology != nil {
 		faults = append(faults, s.topology.close())
 	}
+	if s.backups != nil {
+		s.backups.Close()
+	}
 	if s.state != nil {
 		faults = append(faults, s.state.Close())
 	}

@@ -45,7 +45,7 @@ type Peer struct {
 	contract []byte
 }
 
-// Conversation serves one session. The commands (Execute and the three steps of an upload) are
+// Conversation serves one session. The commands (Execute, and the steps of uploads and downloads) are
 // called for one request at a time, in the order of arrival; the inspections (Complete, SelectDomain, ListDomains) one at a time beside it. The
 // context of a call ends when the request is cancelled, its wait bound passes or the session
 // ends; the call must then return soon, while admitted work goes on without it.
@@ -62,6 +62,12 @@ type Conversation interface {
 	UploadPart(ctx context.Context, part []byte) (wire.Result, error)
 	// EndUpload makes what was uploaded a version; its result names the reference.
 	EndUpload(ctx context.Context) (wire.Result, error)
+	// BeginBackup runs BACKUP. BeginRestore begins RESTORE, and goes on like BeginUpload.
+	BeginBackup(ctx context.Context, request wire.BeginBackup) (wire.Result, error)
+	BeginRestore(ctx context.Context, request wire.BeginRestore) (wire.Result, error)
+	// FetchArchive and FetchResource return the next bytes of a download.
+	FetchArchive(ctx context.Context, request wire.FetchArchive) (wire.ArchivePart, error)
+	FetchResource(ctx context.Context, request wire.FetchResource) (wire.ArchivePart, error)
 	// Complete offers what may follow at a byte offset of NSPL text.
 	Complete(ctx context.Context, text string, cursor int, domain string) (wire.Completions, error)
 	// SelectDomain checks that a domain may be selected.

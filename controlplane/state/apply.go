@@ -147,6 +147,11 @@ func (c commands) VisitBeginReign(command *record.BeginReign) result {
 	return of(c.w.beginReign(command))
 }
 
+// VisitAdvanceRestore applies a step of a restore.
+func (c commands) VisitAdvanceRestore(command *record.AdvanceRestore) result {
+	return of(c.w.advanceRestore(command))
+}
+
 // VisitSetHolders names the nodes that have a state.
 func (c commands) VisitSetHolders(command *record.SetHolders) result {
 	return of(c.w.setHolders(command))

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"slices"
 
-	"nervix/controlplane/consensus"
 	"nervix/controlplane/scheduler"
 	"nervix/generated/model"
 	"nervix/generated/record"
@@ -107,11 +106,15 @@ func (w *work) followSchedule(before, after *Domain) (err error) {
 	return err
 }
 
-// followMembers takes dropped cluster nodes out of the holders.
-func (w *work) followMembers() error {
-	return w.dropHolders(func(node string) bool {
-		return !slices.ContainsFunc(w.Membership.Members, func(m consensus.Member) bool { return m.Node == node })
-	}, true)
+// followMembers takes the cluster nodes that a change of the members drops out of the holders. Those of a recovered
+// cluster stay: they may come back with their copies.
+func (w *work) followMembers(before *View) error {
+	return w.dropHolders(func(node string) bool { return before.IsMember(node) && !w.IsMember(node) }, true)
+}
+
+// VisitHolderRemoval gives up the copies of a former member.
+func (e *effects) VisitHolderRemoval(c *record.HolderRemoval) error {
+	return e.dropHolders(func(node string) bool { return node == c.Node && !e.IsMember(node) }, true)
 }
 
 // dropHolders takes some nodes out of all holders. With anew, a state that has none left is born again, so that no

@@ -22,6 +22,14 @@ var _ record.EffectVisitor[error] = (*effects)(nil)
 // target finds the domain of an effect. The steps of a transaction were planned as a whole, and
 // its fence keeps everything else out since; other effects must match the present revision.
 func (e *effects) target(name string, base uint64) (*Domain, error) {
+	if err := e.Complete(name); err != nil {
+		return nil, err
+	}
+	return e.planned(name, base)
+}
+
+// planned is target for the effects that a domain takes while it is being restored.
+func (e *effects) planned(name string, base uint64) (*Domain, error) {
 	d, err := e.Domain(name)
 	switch {
 	case err != nil:
@@ -40,6 +48,10 @@ func (e *effects) VisitModelChange(c *record.ModelChange) error {
 	if err != nil {
 		return err
 	}
+	return e.changeModels(d, c)
+}
+
+func (e *effects) changeModels(d *Domain, c *record.ModelChange) error {
 	if servesIntake(c) {
 		if holder, held := e.intakeHolder(e.by); held {
 			return &failure.AlterationInProgress{Domain: holder.Domain}
@@ -136,7 +148,7 @@ func (e *effects) VisitDomainAlteration(c *record.DomainAlteration) error {
 
 // VisitRelocation gives steps other owners.
 func (e *effects) VisitRelocation(c *record.Relocation) error {
-	d, err := e.target(c.Domain, c.Base)
+	d, err := e.planned(c.Domain, c.Base)
 	if err != nil {
 		return err
 	}
@@ -161,7 +173,7 @@ func (e *effects) VisitResourceCreation(c *record.ResourceCreation) error {
 // names concrete versions, so that it holds beside a COMMITTING one.
 func (e *effects) VisitResourceImport(c *record.ResourceImport) error {
 	d, err := e.Domain(c.Domain)
-	if err != nil {
+	if err := cmp.Or(err, e.Complete(c.Domain)); err != nil {
 		return err
 	}
 	r, err := e.Resource(c.Domain, c.Name)

@@ -11,7 +11,7 @@ import (
 
 // VisitDomainRemoval removes a domain and every record that names it in one write, so that a namesake finds nothing.
 func (e *effects) VisitDomainRemoval(c *record.DomainRemoval) error {
-	d, err := e.target(c.Domain, c.Base)
+	d, err := e.planned(c.Domain, c.Base)
 	if err != nil {
 		return err
 	}

@@ -127,7 +127,7 @@ func (m *Machine) Apply(_ context.Context, entries []consensus.Entry) ([]any, er
 		case consensus.EntryMembership:
 			w := &work{View: view.fork(), entry: entry.Position}
 			w.Membership = entry.Membership
-			if err := w.followMembers(); err != nil {
+			if err := w.followMembers(view); err != nil {
 				return nil, err
 			}
 			view, writes = w.View, w.writes

@@ -1,6 +1,7 @@
 package transaction
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"encoding/hex"
@@ -106,7 +107,7 @@ func Compute(in Inputs, domain string, statements []statement.Statement) (*Plan,
 // simulate begins a simulation at the present state of a domain.
 func simulate(in Inputs, domain string) (*simulation, error) {
 	d, err := in.View.Domain(domain)
-	if err != nil {
+	if err := cmp.Or(err, in.View.Complete(domain)); err != nil {
 		return nil, err
 	}
 	graph, err := d.Graph()

@@ -155,7 +155,7 @@ func (f *facts) ownStatements() (string, error) {
 			continue
 		}
 		request, listed := f.protocol.Statements[statement.Form]
-		instead, err := "nothing: this release does not run it", error(nil)
+		instead, err := "nothing: it needs no server", error(nil)
 		if request != "" {
 			instead, err = f.name(request)
 		}

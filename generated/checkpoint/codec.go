@@ -99,6 +99,9 @@ func (v *Header) WireSize() canonical.Size {
 	if v.Doubted {
 		size = canonical.Reach(size, canonical.SizeOf(5, 0))
 	}
+	if v.Rewound {
+		size = canonical.Reach(size, canonical.SizeOf(5, 0))
+	}
 	return size
 }
 

@@ -65,7 +65,8 @@ func (a *Header) Equal(b *Header) bool {
 		a.First == b.First &&
 		a.Reign == b.Reign &&
 		a.Write == b.Write &&
-		a.Doubted == b.Doubted
+		a.Doubted == b.Doubted &&
+		a.Rewound == b.Rewound
 }
 
 // Equal compares all fields deeply.

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "d3ab3c9a5b75e7b84598f23f1a261ef701840176460d1918db650b52e9003b68"
+const Fingerprint = "39e360f82ec3a9720bae2ec595de526b1f2322060a12f889a66a283b6fcb75e3"
 
 var releases = [...]string{
 	"65f4ef5864b516f74a9a8fa3e17a4937ce8d3e5df27b08b923d7b67ff946c5f9",

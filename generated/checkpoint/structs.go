@@ -64,6 +64,9 @@ type Header struct {
 	Write uint64
 	// Doubted: The store has lost its newest writes since.
 	Doubted bool
+	// Rewound: Steps behind this one may have seen later results, so its outbox begins a new log. It
+	// ends with the next whole write.
+	Rewound bool
 }
 
 // Section: Changes of a state: first entries go, then rows come.

@@ -85,6 +85,9 @@ func (v *Header) ToWire(w checkpointwire.Header, e *canonical.Encoder) {
 	if v.Doubted {
 		w.SetDoubted(v.Doubted)
 	}
+	if v.Rewound {
+		w.SetRewound(v.Rewound)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -95,6 +98,7 @@ func (v *Header) FromWire(w checkpointwire.Header, d *canonical.Decoder) {
 	v.Reign = w.Reign()
 	v.Write = w.Write()
 	v.Doubted = w.Doubted()
+	v.Rewound = w.Rewound()
 }
 
 // ToWire fills the wire form of the record.

@@ -1198,65 +1198,6 @@ func (f *NotExecutable) WithCause(cause error) *NotExecutable {
 	return f
 }
 
-// MachineryMissing reports: a statement was checked as far as possible, and what would execute it
-// does not exist; nothing changed.
-//
-// Code machinery_missing, class Unsupported.
-type MachineryMissing struct {
-	Form      string
-	Machinery string
-	cause     error
-}
-
-// Message gives the text of the failure itself.
-func (f *MachineryMissing) Message() string {
-	return f.Form + " needs " + f.Machinery + ", which this release does not have"
-}
-
-// Error gives the text of the failure and, after a colon, of its cause.
-func (f *MachineryMissing) Error() string {
-	return withCause(f.Message(), f.cause)
-}
-
-// Code gives machinery_missing.
-func (f *MachineryMissing) Code() Code {
-	return CodeMachineryMissing
-}
-
-// Class gives Unsupported.
-func (f *MachineryMissing) Class() Class {
-	return ClassUnsupported
-}
-
-// Hint gives an empty text: there is no advice for this failure.
-func (f *MachineryMissing) Hint() string {
-	return ""
-}
-
-// Fields lists the non-sensitive subject fields.
-func (f *MachineryMissing) Fields() []Field {
-	return []Field{
-		{"Form", f.Form},
-		{"Machinery", f.Machinery},
-	}
-}
-
-// Unwrap gives the cause, or nil.
-func (f *MachineryMissing) Unwrap() error {
-	return f.cause
-}
-
-// Is matches the code and the class of the failure.
-func (f *MachineryMissing) Is(target error) bool {
-	return target == CodeMachineryMissing || target == ClassUnsupported
-}
-
-// WithCause records what led to the failure and gives the failure back.
-func (f *MachineryMissing) WithCause(cause error) *MachineryMissing {
-	f.cause = cause
-	return f
-}
-
 // UnknownNode reports: a statement names a node that does not exist.
 //
 // Code unknown_node, class NotFound.

@@ -33,6 +33,19 @@ const (
 	CodeDomainChanged  Code = "domain_changed"
 	CodeUnfitParameter Code = "unfit_parameter"
 
+	// Area backup.
+	CodeArchiveDamaged    Code = "archive_damaged"
+	CodeArchiveTooNew     Code = "archive_too_new"
+	CodeArchiveTooLarge   Code = "archive_too_large"
+	CodeArchiveGone       Code = "archive_gone"
+	CodeArchiveNotWritten Code = "archive_not_written"
+	CodeBackupFailed      Code = "backup_failed"
+	CodeCutFailed         Code = "cut_failed"
+	CodeRestoreRefused    Code = "restore_refused"
+	CodeArchiveUnfit      Code = "archive_unfit"
+	CodeRestoreFailed     Code = "restore_failed"
+	CodeRestoreIncomplete Code = "restore_incomplete"
+
 	// Area client.
 	CodeUsageError             Code = "usage_error"
 	CodeUnknownCode            Code = "unknown_code"
@@ -91,7 +104,6 @@ const (
 	CodeInputsChanging             Code = "inputs_changing"
 	CodeCommandFatal               Code = "command_fatal"
 	CodeNotExecutable              Code = "not_executable"
-	CodeMachineryMissing           Code = "machinery_missing"
 	CodeUnknownNode                Code = "unknown_node"
 	CodeLiveNode                   Code = "live_node"
 	CodeRelocationTarget           Code = "relocation_target"
@@ -767,6 +779,133 @@ func All() []Description {
 			},
 		},
 		{
+			Area:    "backup",
+			Class:   ClassValidation,
+			Code:    CodeArchiveDamaged,
+			Hint:    "use another copy of the file, or an earlier backup",
+			Meaning: "A file is no archive, is cut, or differs from what was written.",
+			Message: "the archive is damaged: {Reason}",
+			Name:    "ArchiveDamaged",
+			New: func() Failure {
+				return &ArchiveDamaged{}
+			},
+		},
+		{
+			Area:    "backup",
+			Class:   ClassUnsupported,
+			Code:    CodeArchiveTooNew,
+			Hint:    "use the release that wrote it, or a later one",
+			Meaning: "An archive has a later format or release.",
+			Message: "the archive is of {Kind} {Found}, and this program reads up to {Known}",
+			Name:    "ArchiveTooNew",
+			New: func() Failure {
+				return &ArchiveTooNew{}
+			},
+		},
+		{
+			Area:    "backup",
+			Class:   ClassLimit,
+			Code:    CodeArchiveTooLarge,
+			Meaning: "The definitions in an archive are above their bound, or the disk of the leader has no room for it.",
+			Message: "the archive is too large: {Reason}",
+			Name:    "ArchiveTooLarge",
+			New: func() Failure {
+				return &ArchiveTooLarge{}
+			},
+		},
+		{
+			Area:    "backup",
+			Class:   ClassNotFound,
+			Code:    CodeArchiveGone,
+			Hint:    "run the statement again",
+			Meaning: "The archive was downloaded or has expired, or the node that had it has restarted or is lost.",
+			Message: "the archive of execution {Reference} is gone",
+			Name:    "ArchiveGone",
+			New: func() Failure {
+				return &ArchiveGone{}
+			},
+		},
+		{
+			Area:    "backup",
+			Class:   ClassStorage,
+			Code:    CodeArchiveNotWritten,
+			Meaning: "The client cannot store what it downloads. The destination is as it was.",
+			Message: "cannot write '{Path}'",
+			Name:    "ArchiveNotWritten",
+			New: func() Failure {
+				return &ArchiveNotWritten{}
+			},
+		},
+		{
+			Area:    "backup",
+			Class:   ClassState,
+			Code:    CodeBackupFailed,
+			Meaning: "No archive was made, and every domain goes on; the cause says why.",
+			Message: "backup failed",
+			Name:    "BackupFailed",
+			New: func() Failure {
+				return &BackupFailed{}
+			},
+		},
+		{
+			Area:    "backup",
+			Class:   ClassState,
+			Code:    CodeCutFailed,
+			Meaning: "The state of a domain could not be taken at one moment.",
+			Message: "domain '{Domain}' cannot be cut: {Reason}",
+			Name:    "CutFailed",
+			New: func() Failure {
+				return &CutFailed{}
+			},
+		},
+		{
+			Area:    "backup",
+			Class:   ClassValidation,
+			Code:    CodeRestoreRefused,
+			Meaning: "Nothing has changed; the cause says why.",
+			Message: "restore refused",
+			Name:    "RestoreRefused",
+			New: func() Failure {
+				return &RestoreRefused{}
+			},
+		},
+		{
+			Area:    "backup",
+			Class:   ClassValidation,
+			Code:    CodeArchiveUnfit,
+			Hint:    "{Advice}",
+			Meaning: "A sound archive does not fit the statement or the cluster.",
+			Message: "{Reason}",
+			Name:    "ArchiveUnfit",
+			New: func() Failure {
+				return &ArchiveUnfit{}
+			},
+		},
+		{
+			Area:    "backup",
+			Class:   ClassState,
+			Code:    CodeRestoreFailed,
+			Hint:    "the steps before it stay; drop a domain that is incomplete, and restore it again",
+			Meaning: "An admitted restore has ended before its last step; the cause says why.",
+			Message: "restore failed at step '{Step}'",
+			Name:    "RestoreFailed",
+			New: func() Failure {
+				return &RestoreFailed{}
+			},
+		},
+		{
+			Area:    "backup",
+			Class:   ClassState,
+			Code:    CodeRestoreIncomplete,
+			Hint:    "wait for it; if it has failed, DROP DOMAIN {Domain}; and restore again",
+			Meaning: "A domain takes no START and no change before its RESTORE has completed it.",
+			Message: "the restore of domain '{Domain}' is incomplete",
+			Name:    "RestoreIncomplete",
+			New: func() Failure {
+				return &RestoreIncomplete{}
+			},
+		},
+		{
 			Area:    "client",
 			Class:   ClassConfiguration,
 			Code:    CodeUsageError,
@@ -1365,17 +1504,6 @@ func All() []Description {
 			Name:    "NotExecutable",
 			New: func() Failure {
 				return &NotExecutable{}
-			},
-		},
-		{
-			Area:    "command",
-			Class:   ClassUnsupported,
-			Code:    CodeMachineryMissing,
-			Meaning: "A statement was checked as far as possible, and what would execute it does not exist; nothing changed.",
-			Message: "{Form} needs {Machinery}, which this release does not have",
-			Name:    "MachineryMissing",
-			New: func() Failure {
-				return &MachineryMissing{}
 			},
 		},
 		{

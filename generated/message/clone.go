@@ -953,6 +953,51 @@ func (v *Applied) Clone() *Applied {
 	return &c
 }
 
+// Clone copies the record deeply; nil gives nil.
+func (v *CutOrder) Clone() *CutOrder {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Places = slices.Clone(v.Places)
+	for i := range c.Places {
+		c.Places[i] = *v.Places[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *CutReport) Clone() *CutReport {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Offsets = slices.Clone(v.Offsets)
+	for i := range c.Offsets {
+		c.Offsets[i] = *v.Offsets[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *GroupOffset) Clone() *GroupOffset {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *CutQuestion) Clone() *CutQuestion {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Place = *v.Place.Clone()
+	return &c
+}
+
 // CloneClientWord copies a value of the union deeply; nil gives nil.
 func CloneClientWord(value ClientWord) ClientWord {
 	switch v := value.(type) {

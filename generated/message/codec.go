@@ -962,6 +962,9 @@ func (v *Pause) WireSize() canonical.Size {
 	if v.Handoff {
 		size = canonical.Reach(size, canonical.SizeOf(2, 0))
 	}
+	if v.Limit != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(3, 0))
+	}
 	return size
 }
 
@@ -1752,6 +1755,82 @@ func DecodeApplied(data []byte) (*Applied, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Applied) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *CutOrder) Encode() ([]byte, error) {
+	return canonical.Encode("CutOrder", messagewire.NewRootCutOrder, v.ToWire)
+}
+
+// DecodeCutOrder reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeCutOrder(data []byte) (*CutOrder, error) {
+	v := new(CutOrder)
+	if err := canonical.Decode("CutOrder", data, messagewire.ReadRootCutOrder, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *CutOrder) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *CutReport) Encode() ([]byte, error) {
+	return canonical.Encode("CutReport", messagewire.NewRootCutReport, v.ToWire)
+}
+
+// DecodeCutReport reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeCutReport(data []byte) (*CutReport, error) {
+	v := new(CutReport)
+	if err := canonical.Decode("CutReport", data, messagewire.ReadRootCutReport, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *CutReport) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *GroupOffset) Encode() ([]byte, error) {
+	return canonical.Encode("GroupOffset", messagewire.NewRootGroupOffset, v.ToWire)
+}
+
+// DecodeGroupOffset reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeGroupOffset(data []byte) (*GroupOffset, error) {
+	v := new(GroupOffset)
+	if err := canonical.Decode("GroupOffset", data, messagewire.ReadRootGroupOffset, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *GroupOffset) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *CutQuestion) Encode() ([]byte, error) {
+	return canonical.Encode("CutQuestion", messagewire.NewRootCutQuestion, v.ToWire)
+}
+
+// DecodeCutQuestion reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeCutQuestion(data []byte) (*CutQuestion, error) {
+	v := new(CutQuestion)
+	if err := canonical.Decode("CutQuestion", data, messagewire.ReadRootCutQuestion, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *CutQuestion) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

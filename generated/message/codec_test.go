@@ -802,6 +802,42 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*message.Applied).Equal,
 		})
 	})
+	t.Run("CutOrder", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.CutOrder]{
+			Clone:  (*message.CutOrder).Clone,
+			Decode: message.DecodeCutOrder,
+			Draw:   messagetest.CutOrder(),
+			Encode: (*message.CutOrder).Encode,
+			Equal:  (*message.CutOrder).Equal,
+		})
+	})
+	t.Run("CutReport", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.CutReport]{
+			Clone:  (*message.CutReport).Clone,
+			Decode: message.DecodeCutReport,
+			Draw:   messagetest.CutReport(),
+			Encode: (*message.CutReport).Encode,
+			Equal:  (*message.CutReport).Equal,
+		})
+	})
+	t.Run("GroupOffset", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.GroupOffset]{
+			Clone:  (*message.GroupOffset).Clone,
+			Decode: message.DecodeGroupOffset,
+			Draw:   messagetest.GroupOffset(),
+			Encode: (*message.GroupOffset).Encode,
+			Equal:  (*message.GroupOffset).Equal,
+		})
+	})
+	t.Run("CutQuestion", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.CutQuestion]{
+			Clone:  (*message.CutQuestion).Clone,
+			Decode: message.DecodeCutQuestion,
+			Draw:   messagetest.CutQuestion(),
+			Encode: (*message.CutQuestion).Encode,
+			Equal:  (*message.CutQuestion).Equal,
+		})
+	})
 	t.Run("ClientWord", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[message.ClientWord]{
 			Clone:  message.CloneClientWord,
@@ -1179,5 +1215,32 @@ func FuzzDecodeApplied(f *testing.F) {
 		Draw:   messagetest.Applied(),
 		Encode: (*message.Applied).Encode,
 		Equal:  (*message.Applied).Equal,
+	})
+}
+func FuzzDecodeCutOrder(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.CutOrder]{
+		Clone:  (*message.CutOrder).Clone,
+		Decode: message.DecodeCutOrder,
+		Draw:   messagetest.CutOrder(),
+		Encode: (*message.CutOrder).Encode,
+		Equal:  (*message.CutOrder).Equal,
+	})
+}
+func FuzzDecodeCutReport(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.CutReport]{
+		Clone:  (*message.CutReport).Clone,
+		Decode: message.DecodeCutReport,
+		Draw:   messagetest.CutReport(),
+		Encode: (*message.CutReport).Encode,
+		Equal:  (*message.CutReport).Equal,
+	})
+}
+func FuzzDecodeCutQuestion(f *testing.F) {
+	canonicaltest.Fuzz(f, canonicaltest.Codec[*message.CutQuestion]{
+		Clone:  (*message.CutQuestion).Clone,
+		Decode: message.DecodeCutQuestion,
+		Draw:   messagetest.CutQuestion(),
+		Encode: (*message.CutQuestion).Encode,
+		Equal:  (*message.CutQuestion).Equal,
 	})
 }

@@ -512,7 +512,8 @@ func (a *Pause) Equal(b *Pause) bool {
 		slices.Equal(a.Relays, b.Relays) &&
 		slices.Equal(a.Entities, b.Entities) &&
 		slices.Equal(a.Forced, b.Forced) &&
-		a.Handoff == b.Handoff
+		a.Handoff == b.Handoff &&
+		a.Limit == b.Limit
 }
 
 // Equal compares all fields deeply.
@@ -919,7 +920,8 @@ func (a *StatePiece) Equal(b *StatePiece) bool {
 		slices.EqualFunc(a.Sections, b.Sections, func(x, y Chunk) bool {
 			return x.Equal(&y)
 		}) &&
-		a.More == b.More
+		a.More == b.More &&
+		a.Rewound == b.Rewound
 }
 
 // Equal compares all fields deeply.
@@ -958,6 +960,53 @@ func (a *Applied) Equal(b *Applied) bool {
 		return a == b
 	}
 	return a.Index == b.Index
+}
+
+// Equal compares all fields deeply.
+func (a *CutOrder) Equal(b *CutOrder) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Cut == b.Cut &&
+		a.Domain == b.Domain &&
+		slices.EqualFunc(a.Places, b.Places, func(x, y StatePlace) bool {
+			return x.Equal(&y)
+		}) &&
+		a.Pin == b.Pin &&
+		a.End == b.End
+}
+
+// Equal compares all fields deeply.
+func (a *CutReport) Equal(b *CutReport) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Fault == b.Fault &&
+		a.Dropped == b.Dropped &&
+		a.Rejected == b.Rejected &&
+		slices.EqualFunc(a.Offsets, b.Offsets, func(x, y GroupOffset) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *GroupOffset) Equal(b *GroupOffset) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Ingestor == b.Ingestor &&
+		a.Partition == b.Partition &&
+		a.Next == b.Next
+}
+
+// Equal compares all fields deeply.
+func (a *CutQuestion) Equal(b *CutQuestion) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Cut == b.Cut &&
+		a.Place.Equal(&b.Place) &&
+		a.Offset == b.Offset
 }
 
 // EqualClientWord compares two values of the union deeply; nil equals nil alone.

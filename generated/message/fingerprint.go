@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "24cad0ba570429b915f201ce01dd9f0f5a9e2293fbbe21b4d82d8b869d74169c"
+const Fingerprint = "63a3aae6f0e45b3eeae22b5b625ac157008612ebdf95e7bcec6fc72c42d826ea"

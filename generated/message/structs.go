@@ -462,6 +462,8 @@ type Pause struct {
 	Forced []string
 	// Handoff: Steps get another owner, so sources wait whatever their ON QUIESCE says.
 	Handoff bool
+	// Limit: Nanoseconds that the pause may last; 0 for the time of an alteration.
+	Limit int64
 }
 
 // Order: A request of the leader. Its repetitions ask how far the node has come.
@@ -896,6 +898,8 @@ type StatePiece struct {
 	Sections []Chunk
 	// More: Another piece follows.
 	More bool
+	// Rewound: As in checkpoint.Header.
+	Rewound bool
 }
 
 // StateWrite: Brings a replica a piece.
@@ -932,4 +936,51 @@ type StateAnswer struct {
 type Applied struct {
 	// Index: The last entry that it has applied.
 	Index uint64
+}
+
+// CutOrder: Asks a node for its part in the cut of a backup. Without a domain it only keeps what
+// is pinned, or ends that.
+type CutOrder struct {
+	// Cut: Names the cut among those of the caller.
+	Cut string
+	// Domain: The domain.
+	Domain string
+	// Places: The states that the node saves.
+	Places []StatePlace
+	// Pin: It keeps them as they are then.
+	Pin bool
+	// End: It lets go of all that it keeps for the cut.
+	End bool
+}
+
+// CutReport: Answers the order of a cut.
+type CutReport struct {
+	// Fault: Why a state is not saved; empty when all are.
+	Fault string
+	// Dropped: The records that ON QUIESCE has dropped in the present pause.
+	Dropped uint64
+	// Rejected: The requests that it has rejected.
+	Rejected uint64
+	// Offsets: Where the consumer groups of the node stand.
+	Offsets []GroupOffset
+}
+
+// GroupOffset: Where a consumer group stands in one partition.
+type GroupOffset struct {
+	// Ingestor: The ingestor that reads it.
+	Ingestor string
+	// Partition: Its number.
+	Partition int32
+	// Next: Offset of the first record that is not done.
+	Next int64
+}
+
+// CutQuestion: Asks for a piece of a pinned state.
+type CutQuestion struct {
+	// Cut: As in CutOrder.
+	Cut string
+	// Place: The state.
+	Place StatePlace
+	// Offset: The first section of the piece.
+	Offset uint64
 }

@@ -94,6 +94,9 @@ func (v *Pause) Unreleased() string {
 	if v.Handoff {
 		return "Pause.Handoff"
 	}
+	if v.Limit != 0 {
+		return "Pause.Limit"
+	}
 	return ""
 }
 

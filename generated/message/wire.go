@@ -661,6 +661,9 @@ func (v *Pause) ToWire(w messagewire.Pause, e *canonical.Encoder) {
 	if v.Handoff {
 		w.SetHandoff(v.Handoff)
 	}
+	if v.Limit != 0 {
+		w.SetLimit(v.Limit)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -671,6 +674,7 @@ func (v *Pause) FromWire(w messagewire.Pause, d *canonical.Decoder) {
 	v.Entities = canonical.Texts(d, "entities", w.Entities)
 	v.Forced = canonical.Texts(d, "forced", w.Forced)
 	v.Handoff = w.Handoff()
+	v.Limit = w.Limit()
 }
 
 // ToWire fills the wire form of the record.
@@ -1256,6 +1260,7 @@ func (v *StatePiece) ToWire(w messagewire.StatePiece, e *canonical.Encoder) {
 	w.SetOffset(v.Offset)
 	canonical.PutStructs(e, "sections", v.Sections, w.NewSections, (*Chunk).ToWire)
 	w.SetMore(v.More)
+	w.SetRewound(v.Rewound)
 }
 
 // FromWire reads the wire form of the record.
@@ -1269,6 +1274,7 @@ func (v *StatePiece) FromWire(w messagewire.StatePiece, d *canonical.Decoder) {
 	v.Offset = w.Offset()
 	v.Sections = canonical.Structs(d, "sections", w.Sections, (*Chunk).FromWire)
 	v.More = w.More()
+	v.Rewound = w.Rewound()
 }
 
 // ToWire fills the wire form of the record.
@@ -1326,6 +1332,68 @@ func (v *Applied) ToWire(w messagewire.Applied, e *canonical.Encoder) {
 // FromWire reads the wire form of the record.
 func (v *Applied) FromWire(w messagewire.Applied, d *canonical.Decoder) {
 	v.Index = w.Index()
+}
+
+// ToWire fills the wire form of the record.
+func (v *CutOrder) ToWire(w messagewire.CutOrder, e *canonical.Encoder) {
+	e.Text("cut", v.Cut, w.SetCut)
+	e.Text("domain", v.Domain, w.SetDomain)
+	canonical.PutStructs(e, "places", v.Places, w.NewPlaces, (*StatePlace).ToWire)
+	w.SetPin(v.Pin)
+	w.SetEnd(v.End)
+}
+
+// FromWire reads the wire form of the record.
+func (v *CutOrder) FromWire(w messagewire.CutOrder, d *canonical.Decoder) {
+	v.Cut = d.Text("cut", w.Cut)
+	v.Domain = d.Text("domain", w.Domain)
+	v.Places = canonical.Structs(d, "places", w.Places, (*StatePlace).FromWire)
+	v.Pin = w.Pin()
+	v.End = w.End()
+}
+
+// ToWire fills the wire form of the record.
+func (v *CutReport) ToWire(w messagewire.CutReport, e *canonical.Encoder) {
+	e.Text("fault", v.Fault, w.SetFault)
+	w.SetDropped(v.Dropped)
+	w.SetRejected(v.Rejected)
+	canonical.PutStructs(e, "offsets", v.Offsets, w.NewOffsets, (*GroupOffset).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *CutReport) FromWire(w messagewire.CutReport, d *canonical.Decoder) {
+	v.Fault = d.Text("fault", w.Fault)
+	v.Dropped = w.Dropped()
+	v.Rejected = w.Rejected()
+	v.Offsets = canonical.Structs(d, "offsets", w.Offsets, (*GroupOffset).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *GroupOffset) ToWire(w messagewire.GroupOffset, e *canonical.Encoder) {
+	e.Text("ingestor", v.Ingestor, w.SetIngestor)
+	w.SetPartition(v.Partition)
+	w.SetNext(v.Next)
+}
+
+// FromWire reads the wire form of the record.
+func (v *GroupOffset) FromWire(w messagewire.GroupOffset, d *canonical.Decoder) {
+	v.Ingestor = d.Text("ingestor", w.Ingestor)
+	v.Partition = w.Partition()
+	v.Next = w.Next()
+}
+
+// ToWire fills the wire form of the record.
+func (v *CutQuestion) ToWire(w messagewire.CutQuestion, e *canonical.Encoder) {
+	e.Text("cut", v.Cut, w.SetCut)
+	canonical.PutStruct(e, "place", w.NewPlace, v.Place.ToWire)
+	w.SetOffset(v.Offset)
+}
+
+// FromWire reads the wire form of the record.
+func (v *CutQuestion) FromWire(w messagewire.CutQuestion, d *canonical.Decoder) {
+	v.Cut = d.Text("cut", w.Cut)
+	canonical.Struct(d, "place", w.Place, v.Place.FromWire)
+	v.Offset = w.Offset()
 }
 
 // ClientWordToWire fills the wire form of the union.

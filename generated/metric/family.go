@@ -113,6 +113,11 @@ type Families struct {
 	StoreHealthy Watched
 	// StoreSizeBytes: bytes of all files below the store's directory.
 	StoreSizeBytes Watched
+	// BackupsTotal: backups that ended on this node, by whether their archive was made.
+	BackupsTotal OutcomeCounter
+	// BackupLastSuccessTimestampSeconds: when a client last took a whole archive from this process; 0
+	// before the first.
+	BackupLastSuccessTimestampSeconds Watched
 	// MessagesTotal: records received or sent.
 	MessagesTotal NodeCounter
 	// BatchesTotal: batches received or sent.
@@ -277,6 +282,8 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		StoreSyncSeconds:                     r.histogram("nervix_store_sync_seconds", "Time of one synced write of the log.", []float64{0.0005, 0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0}),
 		StoreHealthy:                         Watched{r.watched("nervix_store_healthy", "1 while the directories of the store are in place, are writable and have room; at 0 changes are refused.")},
 		StoreSizeBytes:                       Watched{r.watched("nervix_store_size_bytes", "Bytes of all files below the store's directory.")},
+		BackupsTotal:                         OutcomeCounter{r.counters("nervix_backups_total", "Backups that ended on this node, by whether their archive was made.", "outcome")},
+		BackupLastSuccessTimestampSeconds:    Watched{r.watched("nervix_backup_last_success_timestamp_seconds", "When a client last took a whole archive from this process; 0 before the first.")},
 		MessagesTotal:                        NodeCounter{r.counters("nervix_messages_total", "Records received or sent.", "domain", "target_kind", "target", "physical_node_id", "direction", "relay", "peer_kind", "peer")},
 		BatchesTotal:                         NodeCounter{r.counters("nervix_batches_total", "Batches received or sent.", "domain", "target_kind", "target", "physical_node_id", "direction", "relay", "peer_kind", "peer")},
 		BytesTotal:                           NodeCounter{r.counters("nervix_bytes_total", "Logical Arrow bytes received or sent, payload bytes at ingestors.", "domain", "target_kind", "target", "physical_node_id", "direction", "relay", "peer_kind", "peer")},

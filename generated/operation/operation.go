@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "14c584882b1f21abdff7fd7a54f1503075f04125eda95e7fe408657e18dd08a1"
+const Fingerprint = "ab198e83a34b06a00342fd21248d13fd2f96ce1701a911f5f5f78305c4112492"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"
@@ -463,5 +463,19 @@ var StateWrite = &Request[*message.StateWrite, *message.StateAnswer]{
 var StateFetch = &Request[*message.StateQuestion, *message.StatePiece]{
 	Operation: Operation{Name: "state_fetch", Quota: QuotaState, Deadline: 10 * time.Second, Limit: 9216 << 10, Unreleased: true},
 	Request:   message.DecodeStateQuestion,
+	Answer:    message.DecodeStatePiece,
+}
+
+// BackupCut has a node save some states and pin them for the caller, or let them go.
+var BackupCut = &Request[*message.CutOrder, *message.CutReport]{
+	Operation: Operation{Name: "backup_cut", Quota: QuotaState, Deadline: 30 * time.Second, Limit: 1024 << 10, Unreleased: true},
+	Request:   message.DecodeCutOrder,
+	Answer:    message.DecodeCutReport,
+}
+
+// BackupFetch asks for one piece of a pinned state.
+var BackupFetch = &Request[*message.CutQuestion, *message.StatePiece]{
+	Operation: Operation{Name: "backup_fetch", Quota: QuotaState, Deadline: 10 * time.Second, Limit: 9216 << 10, Unreleased: true},
+	Request:   message.DecodeCutQuestion,
 	Answer:    message.DecodeStatePiece,
 }

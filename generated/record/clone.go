@@ -209,6 +209,7 @@ func (v *Execution) Clone() *Execution {
 	c.Replaced = v.Replaced.Clone()
 	c.Outcome = v.Outcome.Clone()
 	c.Client = v.Client.Clone()
+	c.Restoration = v.Restoration.Clone()
 	return &c
 }
 
@@ -843,6 +844,108 @@ func (v *Relocation) Clone() *Relocation {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Restoration) Clone() *Restoration {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.BLAKE3 = slices.Clone(v.BLAKE3)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *AdvanceRestore) Clone() *AdvanceRestore {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Change = CloneRestoreChange(v.Change)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *UserImport) Clone() *UserImport {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Users = slices.Clone(v.Users)
+	for i := range c.Users {
+		c.Users[i] = *v.Users[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *DomainImport) Clone() *DomainImport {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Domain = *v.Domain.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *VersionImport) Clone() *VersionImport {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Resources = slices.Clone(v.Resources)
+	for i := range c.Resources {
+		c.Resources[i] = *v.Resources[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ModelImport) Clone() *ModelImport {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Change = *v.Change.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *StateImport) Clone() *StateImport {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *DomainCompletion) Clone() *DomainCompletion {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Copies = slices.Clone(v.Copies)
+	for i := range c.Copies {
+		c.Copies[i] = *v.Copies[i].Clone()
+	}
+	c.Clock = v.Clock.Clone()
+	c.Nodes = slices.Clone(v.Nodes)
+	for i := range c.Nodes {
+		c.Nodes[i] = *v.Nodes[i].Clone()
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *HolderRemoval) Clone() *HolderRemoval {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *DomainClock) Clone() *DomainClock {
 	if v == nil {
 		return nil
@@ -910,6 +1013,25 @@ func (v *DomainSchedule) Clone() *DomainSchedule {
 	return &c
 }
 
+// CloneRestoreChange copies a value of the union deeply; nil gives nil.
+func CloneRestoreChange(value RestoreChange) RestoreChange {
+	switch v := value.(type) {
+	case *UserImport:
+		return v.Clone()
+	case *DomainImport:
+		return v.Clone()
+	case *VersionImport:
+		return v.Clone()
+	case *ModelImport:
+		return v.Clone()
+	case *StateImport:
+		return v.Clone()
+	case *DomainCompletion:
+		return v.Clone()
+	}
+	return nil
+}
+
 // CloneEffect copies a value of the union deeply; nil gives nil.
 func CloneEffect(value Effect) Effect {
 	switch v := value.(type) {
@@ -940,6 +1062,8 @@ func CloneEffect(value Effect) Effect {
 	case *Cordoning:
 		return v.Clone()
 	case *Relocation:
+		return v.Clone()
+	case *HolderRemoval:
 		return v.Clone()
 	}
 	return nil
@@ -987,6 +1111,8 @@ func CloneCommand(value Command) Command {
 	case *BeginReign:
 		return v.Clone()
 	case *SetHolders:
+		return v.Clone()
+	case *AdvanceRestore:
 		return v.Clone()
 	}
 	return nil

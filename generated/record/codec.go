@@ -173,6 +173,9 @@ func (v *Domain) WireSize() canonical.Size {
 	if v.Born != 0 {
 		size = canonical.Reach(size, canonical.SizeOf(4, 0))
 	}
+	if v.Restoring != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 7))
+	}
 	return size
 }
 
@@ -328,9 +331,22 @@ func (v *Preview) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Outcome) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 5)
+	if v.Document != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 6))
+	}
+	if v.Stager != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 7))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Outcome) Encode() ([]byte, error) {
-	return canonical.Encode("Outcome", recordwire.NewRootOutcome, v.ToWire)
+	return canonical.Encode("Outcome", canonical.Root[recordwire.Outcome](v.WireSize()), v.ToWire)
 }
 
 // DecodeOutcome reads canonical bytes and refuses any others with a *canonical.Error.
@@ -359,6 +375,9 @@ func (v *Execution) WireSize() canonical.Size {
 	}
 	if v.Deadline != 0 {
 		size = canonical.Reach(size, canonical.SizeOf(4, 0))
+	}
+	if v.Restoration != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 15))
 	}
 	return size
 }
@@ -1374,6 +1393,177 @@ func (v *Relocation) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Restoration) Encode() ([]byte, error) {
+	return canonical.Encode("Restoration", recordwire.NewRootRestoration, v.ToWire)
+}
+
+// DecodeRestoration reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRestoration(data []byte) (*Restoration, error) {
+	v := new(Restoration)
+	if err := canonical.Decode("Restoration", data, recordwire.ReadRootRestoration, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Restoration) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *AdvanceRestore) Encode() ([]byte, error) {
+	return canonical.Encode("AdvanceRestore", recordwire.NewRootAdvanceRestore, v.ToWire)
+}
+
+// DecodeAdvanceRestore reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeAdvanceRestore(data []byte) (*AdvanceRestore, error) {
+	v := new(AdvanceRestore)
+	if err := canonical.Decode("AdvanceRestore", data, recordwire.ReadRootAdvanceRestore, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *AdvanceRestore) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *UserImport) Encode() ([]byte, error) {
+	return canonical.Encode("UserImport", recordwire.NewRootUserImport, v.ToWire)
+}
+
+// DecodeUserImport reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeUserImport(data []byte) (*UserImport, error) {
+	v := new(UserImport)
+	if err := canonical.Decode("UserImport", data, recordwire.ReadRootUserImport, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *UserImport) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *DomainImport) Encode() ([]byte, error) {
+	return canonical.Encode("DomainImport", recordwire.NewRootDomainImport, v.ToWire)
+}
+
+// DecodeDomainImport reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeDomainImport(data []byte) (*DomainImport, error) {
+	v := new(DomainImport)
+	if err := canonical.Decode("DomainImport", data, recordwire.ReadRootDomainImport, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *DomainImport) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *VersionImport) Encode() ([]byte, error) {
+	return canonical.Encode("VersionImport", recordwire.NewRootVersionImport, v.ToWire)
+}
+
+// DecodeVersionImport reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeVersionImport(data []byte) (*VersionImport, error) {
+	v := new(VersionImport)
+	if err := canonical.Decode("VersionImport", data, recordwire.ReadRootVersionImport, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *VersionImport) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ModelImport) Encode() ([]byte, error) {
+	return canonical.Encode("ModelImport", recordwire.NewRootModelImport, v.ToWire)
+}
+
+// DecodeModelImport reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeModelImport(data []byte) (*ModelImport, error) {
+	v := new(ModelImport)
+	if err := canonical.Decode("ModelImport", data, recordwire.ReadRootModelImport, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ModelImport) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *StateImport) Encode() ([]byte, error) {
+	return canonical.Encode("StateImport", recordwire.NewRootStateImport, v.ToWire)
+}
+
+// DecodeStateImport reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeStateImport(data []byte) (*StateImport, error) {
+	v := new(StateImport)
+	if err := canonical.Decode("StateImport", data, recordwire.ReadRootStateImport, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *StateImport) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *DomainCompletion) Encode() ([]byte, error) {
+	return canonical.Encode("DomainCompletion", recordwire.NewRootDomainCompletion, v.ToWire)
+}
+
+// DecodeDomainCompletion reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeDomainCompletion(data []byte) (*DomainCompletion, error) {
+	v := new(DomainCompletion)
+	if err := canonical.Decode("DomainCompletion", data, recordwire.ReadRootDomainCompletion, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *DomainCompletion) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *HolderRemoval) Encode() ([]byte, error) {
+	return canonical.Encode("HolderRemoval", recordwire.NewRootHolderRemoval, v.ToWire)
+}
+
+// DecodeHolderRemoval reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeHolderRemoval(data []byte) (*HolderRemoval, error) {
+	v := new(HolderRemoval)
+	if err := canonical.Decode("HolderRemoval", data, recordwire.ReadRootHolderRemoval, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *HolderRemoval) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *DomainClock) Encode() ([]byte, error) {
 	return canonical.Encode("DomainClock", recordwire.NewRootDomainClock, v.ToWire)
 }
@@ -1488,6 +1678,34 @@ func DecodeDomainSchedule(data []byte) (*DomainSchedule, error) {
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *DomainSchedule) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
+}
+
+// EncodeRestoreChange gives the canonical bytes; it fails for values that the spec does not
+// admit.
+func EncodeRestoreChange(value RestoreChange) ([]byte, error) {
+	return canonical.Encode("RestoreChange", recordwire.NewRootRestoreChange, func(w recordwire.RestoreChange, e *canonical.Encoder) {
+		RestoreChangeToWire(value, w, e)
+	})
+}
+
+// DecodeRestoreChange reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRestoreChange(data []byte) (RestoreChange, error) {
+	var value RestoreChange
+	err := canonical.Decode("RestoreChange", data, recordwire.ReadRootRestoreChange, func(w recordwire.RestoreChange, d *canonical.Decoder) {
+		value = RestoreChangeFromWire(w, d)
+	}, func() ([]byte, error) {
+		return EncodeRestoreChange(value)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return value, nil
+}
+
+// DigestRestoreChange gives the BLAKE3 digest of the canonical bytes; it fails when
+// EncodeRestoreChange does.
+func DigestRestoreChange(value RestoreChange) ([32]byte, error) {
+	return canonical.Digest(EncodeRestoreChange(value))
 }
 
 // EncodeEffect gives the canonical bytes; it fails for values that the spec does not admit.

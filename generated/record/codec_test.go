@@ -595,6 +595,87 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.Relocation).Equal,
 		})
 	})
+	t.Run("Restoration", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Restoration]{
+			Clone:  (*record.Restoration).Clone,
+			Decode: record.DecodeRestoration,
+			Draw:   recordtest.Restoration(),
+			Encode: (*record.Restoration).Encode,
+			Equal:  (*record.Restoration).Equal,
+		})
+	})
+	t.Run("AdvanceRestore", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.AdvanceRestore]{
+			Clone:  (*record.AdvanceRestore).Clone,
+			Decode: record.DecodeAdvanceRestore,
+			Draw:   recordtest.AdvanceRestore(),
+			Encode: (*record.AdvanceRestore).Encode,
+			Equal:  (*record.AdvanceRestore).Equal,
+		})
+	})
+	t.Run("UserImport", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.UserImport]{
+			Clone:  (*record.UserImport).Clone,
+			Decode: record.DecodeUserImport,
+			Draw:   recordtest.UserImport(),
+			Encode: (*record.UserImport).Encode,
+			Equal:  (*record.UserImport).Equal,
+		})
+	})
+	t.Run("DomainImport", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainImport]{
+			Clone:  (*record.DomainImport).Clone,
+			Decode: record.DecodeDomainImport,
+			Draw:   recordtest.DomainImport(),
+			Encode: (*record.DomainImport).Encode,
+			Equal:  (*record.DomainImport).Equal,
+		})
+	})
+	t.Run("VersionImport", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.VersionImport]{
+			Clone:  (*record.VersionImport).Clone,
+			Decode: record.DecodeVersionImport,
+			Draw:   recordtest.VersionImport(),
+			Encode: (*record.VersionImport).Encode,
+			Equal:  (*record.VersionImport).Equal,
+		})
+	})
+	t.Run("ModelImport", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.ModelImport]{
+			Clone:  (*record.ModelImport).Clone,
+			Decode: record.DecodeModelImport,
+			Draw:   recordtest.ModelImport(),
+			Encode: (*record.ModelImport).Encode,
+			Equal:  (*record.ModelImport).Equal,
+		})
+	})
+	t.Run("StateImport", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.StateImport]{
+			Clone:  (*record.StateImport).Clone,
+			Decode: record.DecodeStateImport,
+			Draw:   recordtest.StateImport(),
+			Encode: (*record.StateImport).Encode,
+			Equal:  (*record.StateImport).Equal,
+		})
+	})
+	t.Run("DomainCompletion", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainCompletion]{
+			Clone:  (*record.DomainCompletion).Clone,
+			Decode: record.DecodeDomainCompletion,
+			Draw:   recordtest.DomainCompletion(),
+			Encode: (*record.DomainCompletion).Encode,
+			Equal:  (*record.DomainCompletion).Equal,
+		})
+	})
+	t.Run("HolderRemoval", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.HolderRemoval]{
+			Clone:  (*record.HolderRemoval).Clone,
+			Decode: record.DecodeHolderRemoval,
+			Draw:   recordtest.HolderRemoval(),
+			Encode: (*record.HolderRemoval).Encode,
+			Equal:  (*record.HolderRemoval).Equal,
+		})
+	})
 	t.Run("DomainClock", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainClock]{
 			Clone:  (*record.DomainClock).Clone,
@@ -640,6 +721,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*record.DomainSchedule).Equal,
 		})
 	})
+	t.Run("RestoreChange", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[record.RestoreChange]{
+			Clone:  record.CloneRestoreChange,
+			Decode: record.DecodeRestoreChange,
+			Draw:   recordtest.RestoreChange(),
+			Encode: record.EncodeRestoreChange,
+			Equal:  record.EqualRestoreChange,
+		})
+	})
 	t.Run("Effect", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[record.Effect]{
 			Clone:  record.CloneEffect,
@@ -666,24 +756,6 @@ func FuzzDecodeProgress(f *testing.F) {
 		Draw:   recordtest.Progress(),
 		Encode: (*record.Progress).Encode,
 		Equal:  (*record.Progress).Equal,
-	})
-}
-func FuzzDecodeDomain(f *testing.F) {
-	canonicaltest.Fuzz(f, canonicaltest.Codec[*record.Domain]{
-		Clone:  (*record.Domain).Clone,
-		Decode: record.DecodeDomain,
-		Draw:   recordtest.Domain(),
-		Encode: (*record.Domain).Encode,
-		Equal:  (*record.Domain).Equal,
-	})
-}
-func FuzzDecodeResource(f *testing.F) {
-	canonicaltest.Fuzz(f, canonicaltest.Codec[*record.Resource]{
-		Clone:  (*record.Resource).Clone,
-		Decode: record.DecodeResource,
-		Draw:   recordtest.Resource(),
-		Encode: (*record.Resource).Encode,
-		Equal:  (*record.Resource).Equal,
 	})
 }
 func FuzzDecodeManifest(f *testing.F) {
@@ -720,15 +792,6 @@ func FuzzDecodeEnvelope(f *testing.F) {
 		Draw:   recordtest.Envelope(),
 		Encode: (*record.Envelope).Encode,
 		Equal:  (*record.Envelope).Equal,
-	})
-}
-func FuzzDecodeCopies(f *testing.F) {
-	canonicaltest.Fuzz(f, canonicaltest.Codec[*record.Copies]{
-		Clone:  (*record.Copies).Clone,
-		Decode: record.DecodeCopies,
-		Draw:   recordtest.Copies(),
-		Encode: (*record.Copies).Encode,
-		Equal:  (*record.Copies).Equal,
 	})
 }
 func FuzzDecodeDomainSchedule(f *testing.F) {

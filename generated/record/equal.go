@@ -109,7 +109,8 @@ func (a *Domain) Equal(b *Domain) bool {
 		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScheduledNode) bool {
 			return x.Equal(&y)
 		}) &&
-		a.Born == b.Born
+		a.Born == b.Born &&
+		a.Restoring == b.Restoring
 }
 
 // Equal compares all fields deeply.
@@ -209,7 +210,9 @@ func (a *Outcome) Equal(b *Outcome) bool {
 			return x.Equal(&y)
 		}) &&
 		a.Expected.Equal(b.Expected) &&
-		a.Current.Equal(b.Current)
+		a.Current.Equal(b.Current) &&
+		a.Document == b.Document &&
+		a.Stager == b.Stager
 }
 
 // Equal compares all fields deeply.
@@ -236,7 +239,8 @@ func (a *Execution) Equal(b *Execution) bool {
 		a.Finished == b.Finished &&
 		a.Client.Equal(b.Client) &&
 		a.Token == b.Token &&
-		a.Deadline == b.Deadline
+		a.Deadline == b.Deadline &&
+		a.Restoration.Equal(b.Restoration)
 }
 
 // Equal compares all fields deeply.
@@ -855,6 +859,102 @@ func (a *Relocation) Equal(b *Relocation) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Restoration) Equal(b *Restoration) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Size == b.Size &&
+		bytes.Equal(a.BLAKE3, b.BLAKE3) &&
+		a.State == b.State &&
+		a.Steps == b.Steps &&
+		a.Created == b.Created &&
+		a.Skipped == b.Skipped &&
+		a.Replaced == b.Replaced
+}
+
+// Equal compares all fields deeply.
+func (a *AdvanceRestore) Equal(b *AdvanceRestore) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Reference == b.Reference &&
+		a.Step == b.Step &&
+		EqualRestoreChange(a.Change, b.Change)
+}
+
+// Equal compares all fields deeply.
+func (a *UserImport) Equal(b *UserImport) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Base == b.Base &&
+		slices.EqualFunc(a.Users, b.Users, func(x, y User) bool {
+			return x.Equal(&y)
+		}) &&
+		a.Skipped == b.Skipped
+}
+
+// Equal compares all fields deeply.
+func (a *DomainImport) Equal(b *DomainImport) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain.Equal(&b.Domain)
+}
+
+// Equal compares all fields deeply.
+func (a *VersionImport) Equal(b *VersionImport) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		slices.EqualFunc(a.Resources, b.Resources, func(x, y Resource) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *ModelImport) Equal(b *ModelImport) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Change.Equal(&b.Change)
+}
+
+// Equal compares all fields deeply.
+func (a *StateImport) Equal(b *StateImport) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain
+}
+
+// Equal compares all fields deeply.
+func (a *DomainCompletion) Equal(b *DomainCompletion) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Domain == b.Domain &&
+		slices.EqualFunc(a.Copies, b.Copies, func(x, y Copies) bool {
+			return x.Equal(&y)
+		}) &&
+		a.Resume == b.Resume &&
+		a.Clock.Equal(b.Clock) &&
+		a.Base == b.Base &&
+		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScheduledNode) bool {
+			return x.Equal(&y)
+		})
+}
+
+// Equal compares all fields deeply.
+func (a *HolderRemoval) Equal(b *HolderRemoval) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Node == b.Node
+}
+
+// Equal compares all fields deeply.
 func (a *DomainClock) Equal(b *DomainClock) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -921,6 +1021,31 @@ func (a *DomainSchedule) Equal(b *DomainSchedule) bool {
 		})
 }
 
+// EqualRestoreChange compares two values of the union deeply; nil equals nil alone.
+func EqualRestoreChange(a, b RestoreChange) bool {
+	switch x := a.(type) {
+	case *UserImport:
+		y, same := b.(*UserImport)
+		return same && x.Equal(y)
+	case *DomainImport:
+		y, same := b.(*DomainImport)
+		return same && x.Equal(y)
+	case *VersionImport:
+		y, same := b.(*VersionImport)
+		return same && x.Equal(y)
+	case *ModelImport:
+		y, same := b.(*ModelImport)
+		return same && x.Equal(y)
+	case *StateImport:
+		y, same := b.(*StateImport)
+		return same && x.Equal(y)
+	case *DomainCompletion:
+		y, same := b.(*DomainCompletion)
+		return same && x.Equal(y)
+	}
+	return a == nil && b == nil
+}
+
 // EqualEffect compares two values of the union deeply; nil equals nil alone.
 func EqualEffect(a, b Effect) bool {
 	switch x := a.(type) {
@@ -965,6 +1090,9 @@ func EqualEffect(a, b Effect) bool {
 		return same && x.Equal(y)
 	case *Relocation:
 		y, same := b.(*Relocation)
+		return same && x.Equal(y)
+	case *HolderRemoval:
+		y, same := b.(*HolderRemoval)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
@@ -1032,6 +1160,9 @@ func EqualCommand(a, b Command) bool {
 		return same && x.Equal(y)
 	case *SetHolders:
 		y, same := b.(*SetHolders)
+		return same && x.Equal(y)
+	case *AdvanceRestore:
+		y, same := b.(*AdvanceRestore)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "c1eeebda1cbc447c2ffc333f0214a51b1dea650e7d781e9197f065a9307d181c"
+const Fingerprint = "ed58731415b8947f066ab413eec0037d611a51e076fc9f1e657e8491a225926e"
 
 // Released is the Fingerprint of the last release.
 const Released = "1e67b57132d4b2cab3128373537b3e65bf90cbe974e550a0b8b90c091057c7c6"

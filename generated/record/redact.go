@@ -108,7 +108,7 @@ func (v Secret) MarshalText() ([]byte, error) {
 
 // String gives the record without its sensitive values.
 func (v Execution) String() string {
-	return fmt.Sprintf("Execution{Reference:%+v State:%+v Owner:%+v Credentials:%+v Domain:%+v Content:%+v Statement:%+v Secret:%+v Upload:%+v Transaction:%+v Expected:%+v Attempt:%+v Step:%+v Planned:%+v Replaced:%+v Outcome:%+v Finished:%+v Client:%+v Token:[redacted] Deadline:%+v}", v.Reference, v.State, v.Owner, v.Credentials, v.Domain, v.Content, v.Statement, v.Secret, v.Upload, v.Transaction, v.Expected, v.Attempt, v.Step, v.Planned, v.Replaced, v.Outcome, v.Finished, v.Client, v.Deadline)
+	return fmt.Sprintf("Execution{Reference:%+v State:%+v Owner:%+v Credentials:%+v Domain:%+v Content:%+v Statement:%+v Secret:%+v Upload:%+v Transaction:%+v Expected:%+v Attempt:%+v Step:%+v Planned:%+v Replaced:%+v Outcome:%+v Finished:%+v Client:%+v Token:[redacted] Deadline:%+v Restoration:%+v}", v.Reference, v.State, v.Owner, v.Credentials, v.Domain, v.Content, v.Statement, v.Secret, v.Upload, v.Transaction, v.Expected, v.Attempt, v.Step, v.Planned, v.Replaced, v.Outcome, v.Finished, v.Client, v.Deadline, v.Restoration)
 }
 
 // GoString gives the same text as String.
@@ -415,6 +415,66 @@ func (v UserChange) Format(state fmt.State, _ rune) {
 
 // LogValue logs the text of String.
 func (v UserChange) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
+// String gives the record without its sensitive values.
+func (v AdvanceRestore) String() string {
+	return fmt.Sprintf("AdvanceRestore{Reference:%+v Step:%+v Change:%+v}", v.Reference, v.Step, v.Change)
+}
+
+// GoString gives the same text as String.
+func (v AdvanceRestore) GoString() string {
+	return v.String()
+}
+
+// Format prints the text of String for every verb.
+func (v AdvanceRestore) Format(state fmt.State, _ rune) {
+	_, _ = io.WriteString(state, v.String())
+}
+
+// LogValue logs the text of String.
+func (v AdvanceRestore) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
+// String gives the record without its sensitive values.
+func (v UserImport) String() string {
+	return fmt.Sprintf("UserImport{Base:%+v Users:%+v Skipped:%+v}", v.Base, v.Users, v.Skipped)
+}
+
+// GoString gives the same text as String.
+func (v UserImport) GoString() string {
+	return v.String()
+}
+
+// Format prints the text of String for every verb.
+func (v UserImport) Format(state fmt.State, _ rune) {
+	_, _ = io.WriteString(state, v.String())
+}
+
+// LogValue logs the text of String.
+func (v UserImport) LogValue() slog.Value {
+	return slog.StringValue(v.String())
+}
+
+// String gives the record without its sensitive values.
+func (v ModelImport) String() string {
+	return fmt.Sprintf("ModelImport{Change:%+v}", v.Change)
+}
+
+// GoString gives the same text as String.
+func (v ModelImport) GoString() string {
+	return v.String()
+}
+
+// Format prints the text of String for every verb.
+func (v ModelImport) Format(state fmt.State, _ rune) {
+	_, _ = io.WriteString(state, v.String())
+}
+
+// LogValue logs the text of String.
+func (v ModelImport) LogValue() slog.Value {
 	return slog.StringValue(v.String())
 }
 

@@ -130,6 +130,8 @@ type Domain struct {
 	// Born: Cluster revision that created it, which tells it from a dropped namesake; 0 for a domain
 	// of release 1.
 	Born uint64
+	// Restoring: Reference of the RESTORE that has yet to complete it; empty for none.
+	Restoring string
 }
 
 // Resource: A declared resource with the versions that were uploaded.
@@ -230,6 +232,10 @@ type Outcome struct {
 	Expected *Preview
 	// Current: Preview that described the transaction when a COMMIT was refused.
 	Current *Preview
+	// Document: The report of BACKUP or RESTORE as JSON.
+	Document string
+	// Stager: The cluster node that has the archive of a BACKUP.
+	Stager string
 }
 
 // Execution: One ordered command under its reference; an expired one keeps only the reference.
@@ -277,6 +283,8 @@ type Execution struct {
 	// Deadline: Instant at which a move for a stopping node is given up, unless it is recorded; 0 for
 	// none.
 	Deadline int64
+	// Restoration: How far a RESTORE has come; absent once terminal.
+	Restoration *Restoration
 }
 
 // Transaction: A replicated transaction or its tombstone.
@@ -917,6 +925,95 @@ type Relocation struct {
 	Base uint64
 	// Nodes: The complete placement that follows.
 	Nodes []ScheduledNode
+}
+
+// Restoration: The archive of a RESTORE, and what is recorded of it.
+type Restoration struct {
+	// Size: Bytes of the archive.
+	Size uint64
+	// BLAKE3: Their digest.
+	BLAKE3 []byte
+	// State: Value of machine.RestoreState.
+	State uint8
+	// Steps: Steps that are applied.
+	Steps uint32
+	// Created: Users that it has created.
+	Created uint32
+	// Skipped: Users that it has left as they were.
+	Skipped uint32
+	// Replaced: Users that it has replaced.
+	Replaced uint32
+}
+
+// AdvanceRestore: Applies a step of a RESTORE, or a part of one, and records that in its
+// execution.
+type AdvanceRestore struct {
+	// Reference: The execution.
+	Reference string
+	// Step: The steps before this one. It changes nothing once more are recorded.
+	Step uint32
+	// Change: What changes.
+	Change RestoreChange
+}
+
+// UserImport: Stores the users of an archive, all or none.
+type UserImport struct {
+	// Base: User revision that it was decided against.
+	Base uint64
+	// Users: Those that are created or replaced. Revision 0 stands for that of this change.
+	Users []User
+	// Skipped: The number of the others.
+	Skipped uint32
+}
+
+// DomainImport: Creates a stopped domain that only its RESTORE may change.
+type DomainImport struct {
+	// Domain: Without clock and nodes. The cluster revision rises above its archived one, by which
+	// resets of guests are numbered.
+	Domain Domain
+}
+
+// VersionImport: Declares the resources of a restored domain with their versions.
+type VersionImport struct {
+	// Domain: The domain.
+	Domain string
+	// Resources: All of them.
+	Resources []Resource
+}
+
+// ModelImport: Stores some of the models of a restored domain.
+type ModelImport struct {
+	// Change: They follow all that they name.
+	Change ModelChange
+}
+
+// StateImport: Begins a reign of the leader over every state of a restored domain.
+type StateImport struct {
+	// Domain: The domain.
+	Domain string
+}
+
+// DomainCompletion: Names the holders of the restored states, and lets the domain be used.
+type DomainCompletion struct {
+	// Domain: The domain.
+	Domain string
+	// Copies: Those that were written, as the leader has read them, with their holders. After any
+	// change of one the command is stale.
+	Copies []Copies
+	// Resume: The domain runs under its archived start version.
+	Resume bool
+	// Clock: That of a paced domain which runs.
+	Clock *DomainClock
+	// Base: Revision of the domain that Nodes were planned against.
+	Base uint64
+	// Nodes: The complete placement that follows.
+	Nodes []ScheduledNode
+}
+
+// HolderRemoval: The effect of DROP NODE for a name that is no member and still holds state.
+type HolderRemoval struct {
+	// Node: The former member.
+	Node string
 }
 
 // DomainClock: The clock of a running paced domain: domain time is Logical plus Rate times the

@@ -2,6 +2,50 @@
 
 package record
 
+// RestoreChange: What a RESTORE changes in one entry.
+//
+// It is sealed; its variants are pointers to the structs listed in its visitor.
+type RestoreChange interface {
+	isRestoreChange()
+}
+
+func (*UserImport) isRestoreChange()       {}
+func (*DomainImport) isRestoreChange()     {}
+func (*VersionImport) isRestoreChange()    {}
+func (*ModelImport) isRestoreChange()      {}
+func (*StateImport) isRestoreChange()      {}
+func (*DomainCompletion) isRestoreChange() {}
+
+// RestoreChangeVisitor has one method per variant, so that a new variant fails to compile until
+// every visitor deals with it.
+type RestoreChangeVisitor[R any] interface {
+	VisitUserImport(*UserImport) R
+	VisitDomainImport(*DomainImport) R
+	VisitVersionImport(*VersionImport) R
+	VisitModelImport(*ModelImport) R
+	VisitStateImport(*StateImport) R
+	VisitDomainCompletion(*DomainCompletion) R
+}
+
+// VisitRestoreChange calls the method of the value's variant; value must not be nil.
+func VisitRestoreChange[R any](value RestoreChange, visitor RestoreChangeVisitor[R]) R {
+	switch v := value.(type) {
+	case *UserImport:
+		return visitor.VisitUserImport(v)
+	case *DomainImport:
+		return visitor.VisitDomainImport(v)
+	case *VersionImport:
+		return visitor.VisitVersionImport(v)
+	case *ModelImport:
+		return visitor.VisitModelImport(v)
+	case *StateImport:
+		return visitor.VisitStateImport(v)
+	case *DomainCompletion:
+		return visitor.VisitDomainCompletion(v)
+	}
+	panic("record: nil RestoreChange")
+}
+
 // Effect: A change of authoritative state.
 //
 // It is sealed; its variants are pointers to the structs listed in its visitor.
@@ -23,6 +67,7 @@ func (*DomainRemoval) isEffect()       {}
 func (*ResourceRemoval) isEffect()     {}
 func (*Cordoning) isEffect()           {}
 func (*Relocation) isEffect()          {}
+func (*HolderRemoval) isEffect()       {}
 
 // EffectVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -41,6 +86,7 @@ type EffectVisitor[R any] interface {
 	VisitResourceRemoval(*ResourceRemoval) R
 	VisitCordoning(*Cordoning) R
 	VisitRelocation(*Relocation) R
+	VisitHolderRemoval(*HolderRemoval) R
 }
 
 // VisitEffect calls the method of the value's variant; value must not be nil.
@@ -74,6 +120,8 @@ func VisitEffect[R any](value Effect, visitor EffectVisitor[R]) R {
 		return visitor.VisitCordoning(v)
 	case *Relocation:
 		return visitor.VisitRelocation(v)
+	case *HolderRemoval:
+		return visitor.VisitHolderRemoval(v)
 	}
 	panic("record: nil Effect")
 }
@@ -105,6 +153,7 @@ func (*Reassignment) isCommand()     {}
 func (*RaiseRelease) isCommand()     {}
 func (*BeginReign) isCommand()       {}
 func (*SetHolders) isCommand()       {}
+func (*AdvanceRestore) isCommand()   {}
 
 // CommandVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -129,6 +178,7 @@ type CommandVisitor[R any] interface {
 	VisitRaiseRelease(*RaiseRelease) R
 	VisitBeginReign(*BeginReign) R
 	VisitSetHolders(*SetHolders) R
+	VisitAdvanceRestore(*AdvanceRestore) R
 }
 
 // VisitCommand calls the method of the value's variant; value must not be nil.
@@ -174,6 +224,8 @@ func VisitCommand[R any](value Command, visitor CommandVisitor[R]) R {
 		return visitor.VisitBeginReign(v)
 	case *SetHolders:
 		return visitor.VisitSetHolders(v)
+	case *AdvanceRestore:
+		return visitor.VisitAdvanceRestore(v)
 	}
 	panic("record: nil Command")
 }

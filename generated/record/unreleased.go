@@ -33,6 +33,21 @@ func (v *Domain) Unreleased() string {
 			return name
 		}
 	}
+	if v.Restoring != "" {
+		return "Domain.Restoring"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Outcome) Unreleased() string {
+	if v.Document != "" {
+		return "Outcome.Document"
+	}
+	if v.Stager != "" {
+		return "Outcome.Stager"
+	}
 	return ""
 }
 
@@ -42,13 +57,37 @@ func (v *Execution) Unreleased() string {
 	if name := statement.UnreleasedStatement(v.Statement); name != "" {
 		return name
 	}
+	if v.Planned != nil {
+		if name := v.Planned.Unreleased(); name != "" {
+			return name
+		}
+	}
 	if v.Replaced != nil {
 		if name := v.Replaced.Unreleased(); name != "" {
 			return name
 		}
 	}
+	if v.Outcome != nil {
+		if name := v.Outcome.Unreleased(); name != "" {
+			return name
+		}
+	}
 	if v.Deadline != 0 {
 		return "Execution.Deadline"
+	}
+	if v.Restoration != nil {
+		return "Execution.Restoration"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Transaction) Unreleased() string {
+	if v.Outcome != nil {
+		if name := v.Outcome.Unreleased(); name != "" {
+			return name
+		}
 	}
 	return ""
 }
@@ -57,6 +96,9 @@ func (v *Execution) Unreleased() string {
 // is none.
 func (v *Operation) Unreleased() string {
 	if name := statement.UnreleasedStatement(v.Statement); name != "" {
+		return name
+	}
+	if name := v.Admitted.Unreleased(); name != "" {
 		return name
 	}
 	return ""
@@ -147,6 +189,18 @@ func (v *Record) Unreleased() string {
 	if name := UnreleasedEffect(v.Effect); name != "" {
 		return name
 	}
+	if name := v.Outcome.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Finish) Unreleased() string {
+	if name := v.Outcome.Unreleased(); name != "" {
+		return name
+	}
 	return ""
 }
 
@@ -172,6 +226,18 @@ func (v *AdmitCommit) Unreleased() string {
 			return name
 		}
 	}
+	if name := v.Outcome.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *FinishStep) Unreleased() string {
+	if name := v.Outcome.Unreleased(); name != "" {
+		return name
+	}
 	return ""
 }
 
@@ -188,6 +254,9 @@ func (v *Envelope) Unreleased() string {
 // is none.
 func (v *Freeze) Unreleased() string {
 	if name := v.Step.Unreleased(); name != "" {
+		return name
+	}
+	if name := v.Outcome.Unreleased(); name != "" {
 		return name
 	}
 	return ""
@@ -258,6 +327,8 @@ func UnreleasedEffect(v Effect) string {
 		return v.Unreleased()
 	case *Relocation:
 		return "Relocation"
+	case *HolderRemoval:
+		return "HolderRemoval"
 	}
 	return ""
 }
@@ -272,9 +343,13 @@ func UnreleasedCommand(v Command) string {
 		return v.Unreleased()
 	case *Record:
 		return v.Unreleased()
+	case *Finish:
+		return v.Unreleased()
 	case *Append:
 		return v.Unreleased()
 	case *AdmitCommit:
+		return v.Unreleased()
+	case *FinishStep:
 		return v.Unreleased()
 	case *Freeze:
 		return v.Unreleased()
@@ -288,6 +363,8 @@ func UnreleasedCommand(v Command) string {
 		return "BeginReign"
 	case *SetHolders:
 		return "SetHolders"
+	case *AdvanceRestore:
+		return "AdvanceRestore"
 	}
 	return ""
 }

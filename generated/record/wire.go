@@ -165,6 +165,9 @@ func (v *Domain) ToWire(w recordwire.Domain, e *canonical.Encoder) {
 	if v.Born != 0 {
 		w.SetBorn(v.Born)
 	}
+	if v.Restoring != "" {
+		e.Text("restoring", v.Restoring, w.SetRestoring)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -189,6 +192,7 @@ func (v *Domain) FromWire(w recordwire.Domain, d *canonical.Decoder) {
 	v.Fence = d.Text("fence", w.Fence)
 	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
 	v.Born = w.Born()
+	v.Restoring = d.Text("restoring", w.Restoring)
 }
 
 // ToWire fills the wire form of the record.
@@ -317,6 +321,12 @@ func (v *Outcome) ToWire(w recordwire.Outcome, e *canonical.Encoder) {
 	if v.Current != nil {
 		canonical.PutStruct(e, "current", w.NewCurrent, v.Current.ToWire)
 	}
+	if v.Document != "" {
+		e.Text("document", v.Document, w.SetDocument)
+	}
+	if v.Stager != "" {
+		e.Text("stager", v.Stager, w.SetStager)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -337,6 +347,8 @@ func (v *Outcome) FromWire(w recordwire.Outcome, d *canonical.Decoder) {
 		v.Current = new(Preview)
 		canonical.Struct(d, "current", w.Current, v.Current.FromWire)
 	}
+	v.Document = d.Text("document", w.Document)
+	v.Stager = d.Text("stager", w.Stager)
 }
 
 // ToWire fills the wire form of the record.
@@ -363,13 +375,13 @@ func (v *Execution) ToWire(w recordwire.Execution, e *canonical.Encoder) {
 	w.SetAttempt(v.Attempt)
 	w.SetStep(v.Step)
 	if v.Planned != nil {
-		canonical.PutStruct(e, "planned", w.NewPlanned, v.Planned.ToWire)
+		canonical.PutStruct(e, "planned", canonical.Sized(w.Segment(), v.Planned.WireSize(), w.SetPlanned), v.Planned.ToWire)
 	}
 	if v.Replaced != nil {
 		canonical.PutStruct(e, "replaced", w.NewReplaced, v.Replaced.ToWire)
 	}
 	if v.Outcome != nil {
-		canonical.PutStruct(e, "outcome", w.NewOutcome, v.Outcome.ToWire)
+		canonical.PutStruct(e, "outcome", canonical.Sized(w.Segment(), v.Outcome.WireSize(), w.SetOutcome), v.Outcome.ToWire)
 	}
 	w.SetFinished(v.Finished)
 	if v.Client != nil {
@@ -380,6 +392,9 @@ func (v *Execution) ToWire(w recordwire.Execution, e *canonical.Encoder) {
 	}
 	if v.Deadline != 0 {
 		w.SetDeadline(v.Deadline)
+	}
+	if v.Restoration != nil {
+		canonical.PutStruct(e, "restoration", w.NewRestoration, v.Restoration.ToWire)
 	}
 }
 
@@ -428,6 +443,10 @@ func (v *Execution) FromWire(w recordwire.Execution, d *canonical.Decoder) {
 	}
 	v.Token = d.Text("token", w.Token)
 	v.Deadline = w.Deadline()
+	if w.HasRestoration() {
+		v.Restoration = new(Restoration)
+		canonical.Struct(d, "restoration", w.Restoration, v.Restoration.FromWire)
+	}
 }
 
 // ToWire fills the wire form of the record.
@@ -453,7 +472,7 @@ func (v *Transaction) ToWire(w recordwire.Transaction, e *canonical.Encoder) {
 		canonical.PutEnum(e, "level", *v.Level, w.SetLevel)
 	}
 	if v.Outcome != nil {
-		canonical.PutStruct(e, "outcome", w.NewOutcome, v.Outcome.ToWire)
+		canonical.PutStruct(e, "outcome", canonical.Sized(w.Segment(), v.Outcome.WireSize(), w.SetOutcome), v.Outcome.ToWire)
 	}
 	w.SetFinished(v.Finished)
 }
@@ -502,7 +521,7 @@ func (v *Operation) ToWire(w recordwire.Operation, e *canonical.Encoder) {
 	if v.Key != nil {
 		canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
 	}
-	canonical.PutStruct(e, "admitted", w.NewAdmitted, v.Admitted.ToWire)
+	canonical.PutStruct(e, "admitted", canonical.Sized(w.Segment(), v.Admitted.WireSize(), w.SetAdmitted), v.Admitted.ToWire)
 	canonical.PutStruct(e, "preview", w.NewPreview, v.Preview.ToWire)
 }
 
@@ -943,7 +962,7 @@ func (v *Admit) FromWire(w recordwire.Admit, d *canonical.Decoder) {
 func (v *Record) ToWire(w recordwire.Record, e *canonical.Encoder) {
 	e.Text("reference", v.Reference, w.SetReference)
 	canonical.PutUnion(e, "effect", v.Effect, w.NewEffect, EffectToWire)
-	canonical.PutStruct(e, "outcome", w.NewOutcome, v.Outcome.ToWire)
+	canonical.PutStruct(e, "outcome", canonical.Sized(w.Segment(), v.Outcome.WireSize(), w.SetOutcome), v.Outcome.ToWire)
 	w.SetFinal(v.Final)
 }
 
@@ -958,7 +977,7 @@ func (v *Record) FromWire(w recordwire.Record, d *canonical.Decoder) {
 // ToWire fills the wire form of the record.
 func (v *Finish) ToWire(w recordwire.Finish, e *canonical.Encoder) {
 	e.Text("reference", v.Reference, w.SetReference)
-	canonical.PutStruct(e, "outcome", w.NewOutcome, v.Outcome.ToWire)
+	canonical.PutStruct(e, "outcome", canonical.Sized(w.Segment(), v.Outcome.WireSize(), w.SetOutcome), v.Outcome.ToWire)
 	w.SetRestore(v.Restore)
 }
 
@@ -1020,7 +1039,7 @@ func (v *AdmitCommit) ToWire(w recordwire.AdmitCommit, e *canonical.Encoder) {
 	canonical.PutStruct(e, "preview", w.NewPreview, v.Preview.ToWire)
 	canonical.PutStructs(e, "steps", v.Steps, canonical.SizedList(w.Segment(), v.Steps, (*Step).WireSize, w.SetSteps), (*Step).ToWire)
 	canonical.PutStructs(e, "topologies", v.Topologies, w.NewTopologies, (*Topology).ToWire)
-	canonical.PutStruct(e, "outcome", w.NewOutcome, v.Outcome.ToWire)
+	canonical.PutStruct(e, "outcome", canonical.Sized(w.Segment(), v.Outcome.WireSize(), w.SetOutcome), v.Outcome.ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -1063,7 +1082,7 @@ func (v *RecordStep) FromWire(w recordwire.RecordStep, d *canonical.Decoder) {
 func (v *FinishStep) ToWire(w recordwire.FinishStep, e *canonical.Encoder) {
 	e.Text("transaction", v.Transaction, w.SetTransaction)
 	w.SetNumber(v.Number)
-	canonical.PutStruct(e, "outcome", w.NewOutcome, v.Outcome.ToWire)
+	canonical.PutStruct(e, "outcome", canonical.Sized(w.Segment(), v.Outcome.WireSize(), w.SetOutcome), v.Outcome.ToWire)
 	w.SetRestore(v.Restore)
 	canonical.PutTexts(e, "notes", v.Notes, w.NewNotes)
 }
@@ -1103,7 +1122,7 @@ func (v *Envelope) FromWire(w recordwire.Envelope, d *canonical.Decoder) {
 func (v *Freeze) ToWire(w recordwire.Freeze, e *canonical.Encoder) {
 	e.Text("reference", v.Reference, w.SetReference)
 	canonical.PutStruct(e, "step", canonical.Sized(w.Segment(), v.Step.WireSize(), w.SetStep), v.Step.ToWire)
-	canonical.PutStruct(e, "outcome", w.NewOutcome, v.Outcome.ToWire)
+	canonical.PutStruct(e, "outcome", canonical.Sized(w.Segment(), v.Outcome.WireSize(), w.SetOutcome), v.Outcome.ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -1316,6 +1335,133 @@ func (v *Relocation) FromWire(w recordwire.Relocation, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *Restoration) ToWire(w recordwire.Restoration, e *canonical.Encoder) {
+	w.SetSize(v.Size)
+	e.Bytes("blake3", v.BLAKE3, w.SetBlake3)
+	w.SetState(v.State)
+	w.SetSteps(v.Steps)
+	w.SetCreated(v.Created)
+	w.SetSkipped(v.Skipped)
+	w.SetReplaced(v.Replaced)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Restoration) FromWire(w recordwire.Restoration, d *canonical.Decoder) {
+	v.Size = w.Size()
+	v.BLAKE3 = d.Bytes("blake3", w.Blake3)
+	v.State = w.State()
+	v.Steps = w.Steps()
+	v.Created = w.Created()
+	v.Skipped = w.Skipped()
+	v.Replaced = w.Replaced()
+}
+
+// ToWire fills the wire form of the record.
+func (v *AdvanceRestore) ToWire(w recordwire.AdvanceRestore, e *canonical.Encoder) {
+	e.Text("reference", v.Reference, w.SetReference)
+	w.SetStep(v.Step)
+	canonical.PutUnion(e, "change", v.Change, w.NewChange, RestoreChangeToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *AdvanceRestore) FromWire(w recordwire.AdvanceRestore, d *canonical.Decoder) {
+	v.Reference = d.Text("reference", w.Reference)
+	v.Step = w.Step()
+	v.Change = canonical.Union(d, "change", w.Change, RestoreChangeFromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *UserImport) ToWire(w recordwire.UserImport, e *canonical.Encoder) {
+	w.SetBase(v.Base)
+	canonical.PutStructs(e, "users", v.Users, canonical.SizedList(w.Segment(), v.Users, (*User).WireSize, w.SetUsers), (*User).ToWire)
+	w.SetSkipped(v.Skipped)
+}
+
+// FromWire reads the wire form of the record.
+func (v *UserImport) FromWire(w recordwire.UserImport, d *canonical.Decoder) {
+	v.Base = w.Base()
+	v.Users = canonical.Structs(d, "users", w.Users, (*User).FromWire)
+	v.Skipped = w.Skipped()
+}
+
+// ToWire fills the wire form of the record.
+func (v *DomainImport) ToWire(w recordwire.DomainImport, e *canonical.Encoder) {
+	canonical.PutStruct(e, "domain", canonical.Sized(w.Segment(), v.Domain.WireSize(), w.SetDomain), v.Domain.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *DomainImport) FromWire(w recordwire.DomainImport, d *canonical.Decoder) {
+	canonical.Struct(d, "domain", w.Domain, v.Domain.FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *VersionImport) ToWire(w recordwire.VersionImport, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	canonical.PutStructs(e, "resources", v.Resources, w.NewResources, (*Resource).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *VersionImport) FromWire(w recordwire.VersionImport, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	v.Resources = canonical.Structs(d, "resources", w.Resources, (*Resource).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *ModelImport) ToWire(w recordwire.ModelImport, e *canonical.Encoder) {
+	canonical.PutStruct(e, "change", w.NewChange, v.Change.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ModelImport) FromWire(w recordwire.ModelImport, d *canonical.Decoder) {
+	canonical.Struct(d, "change", w.Change, v.Change.FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *StateImport) ToWire(w recordwire.StateImport, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+}
+
+// FromWire reads the wire form of the record.
+func (v *StateImport) FromWire(w recordwire.StateImport, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+}
+
+// ToWire fills the wire form of the record.
+func (v *DomainCompletion) ToWire(w recordwire.DomainCompletion, e *canonical.Encoder) {
+	e.Text("domain", v.Domain, w.SetDomain)
+	canonical.PutStructs(e, "copies", v.Copies, w.NewCopies, (*Copies).ToWire)
+	w.SetResume(v.Resume)
+	if v.Clock != nil {
+		canonical.PutStruct(e, "clock", w.NewClock, v.Clock.ToWire)
+	}
+	w.SetBase(v.Base)
+	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *DomainCompletion) FromWire(w recordwire.DomainCompletion, d *canonical.Decoder) {
+	v.Domain = d.Text("domain", w.Domain)
+	v.Copies = canonical.Structs(d, "copies", w.Copies, (*Copies).FromWire)
+	v.Resume = w.Resume()
+	if w.HasClock() {
+		v.Clock = new(DomainClock)
+		canonical.Struct(d, "clock", w.Clock, v.Clock.FromWire)
+	}
+	v.Base = w.Base()
+	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *HolderRemoval) ToWire(w recordwire.HolderRemoval, e *canonical.Encoder) {
+	e.Text("node", v.Node, w.SetNode)
+}
+
+// FromWire reads the wire form of the record.
+func (v *HolderRemoval) FromWire(w recordwire.HolderRemoval, d *canonical.Decoder) {
+	v.Node = d.Text("node", w.Node)
+}
+
+// ToWire fills the wire form of the record.
 func (v *DomainClock) ToWire(w recordwire.DomainClock, e *canonical.Encoder) {
 	w.SetPeriod(v.Period)
 	w.SetSkew(v.Skew)
@@ -1427,6 +1573,58 @@ func (v *DomainSchedule) FromWire(w recordwire.DomainSchedule, d *canonical.Deco
 	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
 }
 
+// RestoreChangeToWire fills the wire form of the union.
+func RestoreChangeToWire(value RestoreChange, w recordwire.RestoreChange, e *canonical.Encoder) {
+	switch v := value.(type) {
+	case *UserImport:
+		canonical.PutVariant(e, w.NewUserImport, v.ToWire)
+	case *DomainImport:
+		canonical.PutVariant(e, w.NewDomainImport, v.ToWire)
+	case *VersionImport:
+		canonical.PutVariant(e, w.NewVersionImport, v.ToWire)
+	case *ModelImport:
+		canonical.PutVariant(e, w.NewModelImport, v.ToWire)
+	case *StateImport:
+		canonical.PutVariant(e, w.NewStateImport, v.ToWire)
+	case *DomainCompletion:
+		canonical.PutVariant(e, w.NewDomainCompletion, v.ToWire)
+	default:
+		e.Missing()
+	}
+}
+
+// RestoreChangeFromWire reads the wire form of the union.
+func RestoreChangeFromWire(w recordwire.RestoreChange, d *canonical.Decoder) RestoreChange {
+	switch w.Which() {
+	case recordwire.RestoreChange_Which_userImport:
+		v := new(UserImport)
+		canonical.Variant(d, w.UserImport, v.FromWire)
+		return v
+	case recordwire.RestoreChange_Which_domainImport:
+		v := new(DomainImport)
+		canonical.Variant(d, w.DomainImport, v.FromWire)
+		return v
+	case recordwire.RestoreChange_Which_versionImport:
+		v := new(VersionImport)
+		canonical.Variant(d, w.VersionImport, v.FromWire)
+		return v
+	case recordwire.RestoreChange_Which_modelImport:
+		v := new(ModelImport)
+		canonical.Variant(d, w.ModelImport, v.FromWire)
+		return v
+	case recordwire.RestoreChange_Which_stateImport:
+		v := new(StateImport)
+		canonical.Variant(d, w.StateImport, v.FromWire)
+		return v
+	case recordwire.RestoreChange_Which_domainCompletion:
+		v := new(DomainCompletion)
+		canonical.Variant(d, w.DomainCompletion, v.FromWire)
+		return v
+	}
+	d.Missing()
+	return nil
+}
+
 // EffectToWire fills the wire form of the union.
 func EffectToWire(value Effect, w recordwire.Effect, e *canonical.Encoder) {
 	switch v := value.(type) {
@@ -1458,6 +1656,8 @@ func EffectToWire(value Effect, w recordwire.Effect, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewCordoning, v.ToWire)
 	case *Relocation:
 		canonical.PutVariant(e, w.NewRelocation, v.ToWire)
+	case *HolderRemoval:
+		canonical.PutVariant(e, w.NewHolderRemoval, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1522,6 +1722,10 @@ func EffectFromWire(w recordwire.Effect, d *canonical.Decoder) Effect {
 		v := new(Relocation)
 		canonical.Variant(d, w.Relocation, v.FromWire)
 		return v
+	case recordwire.Effect_Which_holderRemoval:
+		v := new(HolderRemoval)
+		canonical.Variant(d, w.HolderRemoval, v.FromWire)
+		return v
 	}
 	d.Missing()
 	return nil
@@ -1570,6 +1774,8 @@ func CommandToWire(value Command, w recordwire.Command, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewBeginReign, v.ToWire)
 	case *SetHolders:
 		canonical.PutVariant(e, w.NewSetHolders, v.ToWire)
+	case *AdvanceRestore:
+		canonical.PutVariant(e, w.NewAdvanceRestore, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1657,6 +1863,10 @@ func CommandFromWire(w recordwire.Command, d *canonical.Decoder) Command {
 	case recordwire.Command_Which_setHolders:
 		v := new(SetHolders)
 		canonical.Variant(d, w.SetHolders, v.FromWire)
+		return v
+	case recordwire.Command_Which_advanceRestore:
+		v := new(AdvanceRestore)
+		canonical.Variant(d, w.AdvanceRestore, v.FromWire)
 		return v
 	}
 	d.Missing()

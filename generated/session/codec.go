@@ -500,6 +500,99 @@ func (p *packer) packCloseHandle(x *CloseHandle) flatbuffers.UOffsetT {
 }
 
 // Unpack copies the table into a value.
+func (v BeginBackupView) Unpack() BeginBackup {
+	var x BeginBackup
+	x.Reference = v.Reference()
+	x.Text = v.Text()
+	x.Domain = v.Domain()
+	return x
+}
+
+func (p *packer) packBeginBackup(x *BeginBackup) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldReference := p.text(x.Reference, true)
+	fieldText := p.text(x.Text, true)
+	fieldDomain := p.text(x.Domain, false)
+	p.StartObject(3)
+	p.PrependUOffsetTSlot(0, fieldReference, 0)
+	p.PrependUOffsetTSlot(1, fieldText, 0)
+	p.PrependUOffsetTSlot(2, fieldDomain, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v FetchArchiveView) Unpack() FetchArchive {
+	var x FetchArchive
+	x.Reference = v.Reference()
+	x.Offset = v.Offset()
+	return x
+}
+
+func (p *packer) packFetchArchive(x *FetchArchive) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldReference := p.text(x.Reference, true)
+	p.StartObject(2)
+	p.PrependUOffsetTSlot(0, fieldReference, 0)
+	p.PrependUint64Slot(1, x.Offset, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v BeginRestoreView) Unpack() BeginRestore {
+	var x BeginRestore
+	x.Reference = v.Reference()
+	x.Text = v.Text()
+	x.Size = v.Size()
+	if value := v.Digest(); len(value) > 0 {
+		x.Digest = value
+	}
+	return x
+}
+
+func (p *packer) packBeginRestore(x *BeginRestore) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldReference := p.text(x.Reference, true)
+	fieldText := p.text(x.Text, true)
+	fieldDigest := p.data(x.Digest, true)
+	p.StartObject(4)
+	p.PrependUOffsetTSlot(0, fieldReference, 0)
+	p.PrependUOffsetTSlot(1, fieldText, 0)
+	p.PrependUint64Slot(2, x.Size, 0)
+	p.PrependUOffsetTSlot(3, fieldDigest, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
+func (v FetchResourceView) Unpack() FetchResource {
+	var x FetchResource
+	x.Domain = v.Domain()
+	x.Resource = v.Resource()
+	x.Version = v.Version()
+	x.Offset = v.Offset()
+	return x
+}
+
+func (p *packer) packFetchResource(x *FetchResource) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldDomain := p.text(x.Domain, true)
+	fieldResource := p.text(x.Resource, true)
+	p.StartObject(4)
+	p.PrependUOffsetTSlot(0, fieldDomain, 0)
+	p.PrependUOffsetTSlot(1, fieldResource, 0)
+	p.PrependUint64Slot(2, x.Version, 0)
+	p.PrependUint64Slot(3, x.Offset, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
 func (v RequestView) Unpack() Request {
 	var x Request
 	x.ID = v.ID()
@@ -555,6 +648,18 @@ func (v RequestView) Unpack() Request {
 		x.Action = &value
 	case ActionTagCloseHandle:
 		value := v.ActionCloseHandle().Unpack()
+		x.Action = &value
+	case ActionTagBeginBackup:
+		value := v.ActionBeginBackup().Unpack()
+		x.Action = &value
+	case ActionTagFetchArchive:
+		value := v.ActionFetchArchive().Unpack()
+		x.Action = &value
+	case ActionTagBeginRestore:
+		value := v.ActionBeginRestore().Unpack()
+		x.Action = &value
+	case ActionTagFetchResource:
+		value := v.ActionFetchResource().Unpack()
 		x.Action = &value
 	}
 	return x
@@ -1432,6 +1537,32 @@ func (p *packer) packHandleEnded(x *HandleEnded) flatbuffers.UOffsetT {
 }
 
 // Unpack copies the table into a value.
+func (v ArchivePartView) Unpack() ArchivePart {
+	var x ArchivePart
+	if value := v.Bytes(); len(value) > 0 {
+		x.Bytes = value
+	}
+	x.Size = v.Size()
+	if value := v.Digest(); len(value) > 0 {
+		x.Digest = value
+	}
+	return x
+}
+
+func (p *packer) packArchivePart(x *ArchivePart) flatbuffers.UOffsetT {
+	if x == nil || !p.spend(4) {
+		return 0
+	}
+	fieldBytes := p.data(x.Bytes, false)
+	fieldDigest := p.data(x.Digest, true)
+	p.StartObject(3)
+	p.PrependUOffsetTSlot(0, fieldBytes, 0)
+	p.PrependUint64Slot(1, x.Size, 0)
+	p.PrependUOffsetTSlot(2, fieldDigest, 0)
+	return p.EndObject()
+}
+
+// Unpack copies the table into a value.
 func (v EventView) Unpack() Event {
 	var x Event
 	x.Request = v.Request()
@@ -1487,6 +1618,9 @@ func (v EventView) Unpack() Event {
 		x.Report = &value
 	case ReportTagHandleEnded:
 		value := v.ReportHandleEnded().Unpack()
+		x.Report = &value
+	case ReportTagArchivePart:
+		value := v.ReportArchivePart().Unpack()
 		x.Report = &value
 	}
 	return x
@@ -1632,6 +1766,34 @@ func (u *packedAction) CloseHandle(x *CloseHandle) {
 	u.tag, u.offset = ActionTagCloseHandle, u.packer.packCloseHandle(x)
 }
 
+func (u *packedAction) BeginBackup(x *BeginBackup) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("BeginBackup", "")
+	}
+	u.tag, u.offset = ActionTagBeginBackup, u.packer.packBeginBackup(x)
+}
+
+func (u *packedAction) FetchArchive(x *FetchArchive) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("FetchArchive", "")
+	}
+	u.tag, u.offset = ActionTagFetchArchive, u.packer.packFetchArchive(x)
+}
+
+func (u *packedAction) BeginRestore(x *BeginRestore) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("BeginRestore", "")
+	}
+	u.tag, u.offset = ActionTagBeginRestore, u.packer.packBeginRestore(x)
+}
+
+func (u *packedAction) FetchResource(x *FetchResource) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("FetchResource", "")
+	}
+	u.tag, u.offset = ActionTagFetchResource, u.packer.packFetchResource(x)
+}
+
 // packedReport packs one variant.
 type packedReport struct {
 	EveryReport
@@ -1727,6 +1889,13 @@ func (u *packedReport) HandleEnded(x *HandleEnded) {
 		u.packer.refuse("HandleEnded", "")
 	}
 	u.tag, u.offset = ReportTagHandleEnded, u.packer.packHandleEnded(x)
+}
+
+func (u *packedReport) ArchivePart(x *ArchivePart) {
+	if !u.packer.knows(2) {
+		u.packer.refuse("ArchivePart", "")
+	}
+	u.tag, u.offset = ReportTagArchivePart, u.packer.packArchivePart(x)
 }
 
 // packedBody packs one variant.

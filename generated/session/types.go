@@ -278,6 +278,61 @@ type CloseHandle struct {
 	Handle uint64
 }
 
+// BeginBackup: Runs BACKUP. Answered by Result, whose document has the size and digest of the archive; FetchArchive
+// then gets its bytes.
+type BeginBackup struct {
+	// Execution reference, a UUIDv7 in its canonical text form; a backup is repeated under it.
+	// At most 64 bytes.
+	Reference string
+	// The statement. Its file means nothing to the server.
+	// At most 65536 bytes.
+	Text string
+	// Selected domain; empty when none is selected.
+	// At most 1024 bytes.
+	Domain string
+}
+
+// FetchArchive: Asks for the next bytes of the archive of a backup. Answered by ArchivePart, or by Result on failure:
+// one with the disposition Redirect names the node that has the archive.
+type FetchArchive struct {
+	// Execution reference of the backup.
+	// At most 64 bytes.
+	Reference string
+	// The first byte that is wanted. The size of the archive tells that the client has all, and removes it.
+	Offset uint64
+}
+
+// BeginRestore: Begins RESTORE. Answered by Result, like BeginUpload: one that wants content asks for the archive in
+// UploadPart and for EndUpload.
+type BeginRestore struct {
+	// Execution reference, a UUIDv7 in its canonical text form; a restore is repeated under it.
+	// At most 64 bytes.
+	Reference string
+	// The statement. Its file means nothing to the server.
+	// At most 65536 bytes.
+	Text string
+	// Bytes of the archive.
+	Size uint64
+	// Their BLAKE3: 32 bytes.
+	// At most 32 bytes.
+	Digest []byte
+}
+
+// FetchResource: Asks for the next bytes of a resource version: the length of its manifest in eight bytes, the manifest,
+// and its files. Answered by ArchivePart, or by Result on failure.
+type FetchResource struct {
+	// Domain name.
+	// At most 1024 bytes.
+	Domain string
+	// Resource.
+	// At most 1024 bytes.
+	Resource string
+	// Its version, from 1.
+	Version uint64
+	// The first byte that is wanted.
+	Offset uint64
+}
+
 // Request: A frame of the client.
 type Request struct {
 	// Chosen by the client, unique among its unanswered requests; events answer with it. 0 is
@@ -728,6 +783,27 @@ type HandleEnded struct {
 	Failure *Failure
 }
 
+// ArchivePart: Answers FetchArchive and FetchResource.
+type ArchivePart struct {
+	// The bytes from the offset on; none at the end.
+	// At most 262144 bytes.
+	Bytes []byte
+	// Bytes of the whole.
+	Size uint64
+	// BLAKE3 of a whole archive; the root checksum of a resource version.
+	// At most 32 bytes.
+	Digest []byte
+}
+
+// String hides the content, which holds a secret.
+func (x ArchivePart) String() string { return "ArchivePart{<masked>}" }
+
+// GoString hides the content, which holds a secret.
+func (x ArchivePart) GoString() string { return "ArchivePart{<masked>}" }
+
+// LogValue hides the content, which holds a secret.
+func (x ArchivePart) LogValue() slog.Value { return slog.StringValue("ArchivePart{<masked>}") }
+
 // Event: A frame of the server.
 type Event struct {
 	// Id of the request that caused or is answered by this event; 0 when there is none. Welcome
@@ -790,6 +866,14 @@ const (
 	ActionTagSettle ActionTag = 16
 	// ActionTagCloseHandle is the tag of *CloseHandle.
 	ActionTagCloseHandle ActionTag = 17
+	// ActionTagBeginBackup is the tag of *BeginBackup.
+	ActionTagBeginBackup ActionTag = 18
+	// ActionTagFetchArchive is the tag of *FetchArchive.
+	ActionTagFetchArchive ActionTag = 19
+	// ActionTagBeginRestore is the tag of *BeginRestore.
+	ActionTagBeginRestore ActionTag = 20
+	// ActionTagFetchResource is the tag of *FetchResource.
+	ActionTagFetchResource ActionTag = 21
 )
 
 // ActionVisitor has one method for every variant that Action had in release 1.
@@ -840,6 +924,14 @@ type FullActionVisitor interface {
 	Settle(*Settle)
 	// CloseHandle receives a *CloseHandle.
 	CloseHandle(*CloseHandle)
+	// BeginBackup receives a *BeginBackup.
+	BeginBackup(*BeginBackup)
+	// FetchArchive receives a *FetchArchive.
+	FetchArchive(*FetchArchive)
+	// BeginRestore receives a *BeginRestore.
+	BeginRestore(*BeginRestore)
+	// FetchResource receives a *FetchResource.
+	FetchResource(*FetchResource)
 }
 
 // VisitAction calls the visitor's method for the variant. The value must not be nil.
@@ -903,6 +995,30 @@ func (x *CloseHandle) visitAction(visitor ActionVisitor) {
 	}
 }
 
+func (x *BeginBackup) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.BeginBackup(x)
+	}
+}
+
+func (x *FetchArchive) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.FetchArchive(x)
+	}
+}
+
+func (x *BeginRestore) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.BeginRestore(x)
+	}
+}
+
+func (x *FetchResource) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.FetchResource(x)
+	}
+}
+
 // Report: What a server reports.
 // It is implemented by pointers to its variants only.
 type Report interface {
@@ -950,6 +1066,8 @@ const (
 	ReportTagSettled ReportTag = 16
 	// ReportTagHandleEnded is the tag of *HandleEnded.
 	ReportTagHandleEnded ReportTag = 17
+	// ReportTagArchivePart is the tag of *ArchivePart.
+	ReportTagArchivePart ReportTag = 18
 )
 
 // ReportVisitor has one method for every variant that Report had in release 1.
@@ -1000,6 +1118,8 @@ type FullReportVisitor interface {
 	Settled(*Settled)
 	// HandleEnded receives a *HandleEnded.
 	HandleEnded(*HandleEnded)
+	// ArchivePart receives a *ArchivePart.
+	ArchivePart(*ArchivePart)
 }
 
 // VisitReport calls the visitor's method for the variant. The value must not be nil.
@@ -1064,6 +1184,12 @@ func (x *Settled) visitReport(visitor ReportVisitor) {
 func (x *HandleEnded) visitReport(visitor ReportVisitor) {
 	if full, is := visitor.(FullReportVisitor); is {
 		full.HandleEnded(x)
+	}
+}
+
+func (x *ArchivePart) visitReport(visitor ReportVisitor) {
+	if full, is := visitor.(FullReportVisitor); is {
+		full.ArchivePart(x)
 	}
 }
 

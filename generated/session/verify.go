@@ -284,6 +284,65 @@ func verifyCloseHandle(v *verifier, at, depth int) error {
 	return v.scalar(t, 0, "handle", 8)
 }
 
+func verifyBeginBackup(v *verifier, at, depth int) error {
+	t, err := v.table("BeginBackup", at, depth, 3)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "reference", 64, true); err != nil {
+		return err
+	}
+	if err := v.text(t, 1, "text", 65536, true); err != nil {
+		return err
+	}
+	return v.text(t, 2, "domain", 1024, false)
+}
+
+func verifyFetchArchive(v *verifier, at, depth int) error {
+	t, err := v.table("FetchArchive", at, depth, 2)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "reference", 64, true); err != nil {
+		return err
+	}
+	return v.scalar(t, 1, "offset", 8)
+}
+
+func verifyBeginRestore(v *verifier, at, depth int) error {
+	t, err := v.table("BeginRestore", at, depth, 4)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "reference", 64, true); err != nil {
+		return err
+	}
+	if err := v.text(t, 1, "text", 65536, true); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 2, "size", 8); err != nil {
+		return err
+	}
+	return v.data(t, 3, "digest", 32, true)
+}
+
+func verifyFetchResource(v *verifier, at, depth int) error {
+	t, err := v.table("FetchResource", at, depth, 4)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "domain", 1024, true); err != nil {
+		return err
+	}
+	if err := v.text(t, 1, "resource", 1024, true); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 2, "version", 8); err != nil {
+		return err
+	}
+	return v.scalar(t, 3, "offset", 8)
+}
+
 func verifyRequest(v *verifier, at, depth int) error {
 	t, err := v.table("Request", at, depth, 3)
 	if err != nil {
@@ -292,7 +351,7 @@ func verifyRequest(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 0, "id", 8); err != nil {
 		return err
 	}
-	actionTag, actionAt, err := v.union(t, 1, "action", 17, true)
+	actionTag, actionAt, err := v.union(t, 1, "action", 21, true)
 	if err != nil {
 		return err
 	}
@@ -364,6 +423,22 @@ func verifyRequest(v *verifier, at, depth int) error {
 		}
 	case ActionTagCloseHandle:
 		if err := verifyCloseHandle(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagBeginBackup:
+		if err := verifyBeginBackup(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagFetchArchive:
+		if err := verifyFetchArchive(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagBeginRestore:
+		if err := verifyBeginRestore(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagFetchResource:
+		if err := verifyFetchResource(v, actionAt, t.depth-1); err != nil {
 			return err
 		}
 	}
@@ -896,6 +971,20 @@ func verifyHandleEnded(v *verifier, at, depth int) error {
 	return v.child(t, 2, "failure", false, verifyFailure)
 }
 
+func verifyArchivePart(v *verifier, at, depth int) error {
+	t, err := v.table("ArchivePart", at, depth, 3)
+	if err != nil {
+		return err
+	}
+	if err := v.data(t, 0, "bytes", 262144, false); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 1, "size", 8); err != nil {
+		return err
+	}
+	return v.data(t, 2, "digest", 32, true)
+}
+
 func verifyEvent(v *verifier, at, depth int) error {
 	t, err := v.table("Event", at, depth, 3)
 	if err != nil {
@@ -904,7 +993,7 @@ func verifyEvent(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 0, "request", 8); err != nil {
 		return err
 	}
-	reportTag, reportAt, err := v.union(t, 1, "report", 17, true)
+	reportTag, reportAt, err := v.union(t, 1, "report", 18, true)
 	if err != nil {
 		return err
 	}
@@ -976,6 +1065,10 @@ func verifyEvent(v *verifier, at, depth int) error {
 		}
 	case ReportTagHandleEnded:
 		if err := verifyHandleEnded(v, reportAt, t.depth-1); err != nil {
+			return err
+		}
+	case ReportTagArchivePart:
+		if err := verifyArchivePart(v, reportAt, t.depth-1); err != nil {
 			return err
 		}
 	}

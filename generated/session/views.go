@@ -269,6 +269,57 @@ type CloseHandleView struct{ at view }
 // Handle: Handle number from Opened.
 func (v CloseHandleView) Handle() uint64 { return v.at.GetUint64Slot(4, 0) }
 
+// BeginBackupView reads a BeginBackup of a verified frame.
+type BeginBackupView struct{ at view }
+
+// Reference: Execution reference, a UUIDv7 in its canonical text form; a backup is repeated under it.
+func (v BeginBackupView) Reference() string { return v.at.text(0) }
+
+// Text: The statement. Its file means nothing to the server.
+func (v BeginBackupView) Text() string { return v.at.text(1) }
+
+// Domain: Selected domain; empty when none is selected.
+func (v BeginBackupView) Domain() string { return v.at.text(2) }
+
+// FetchArchiveView reads a FetchArchive of a verified frame.
+type FetchArchiveView struct{ at view }
+
+// Reference: Execution reference of the backup.
+func (v FetchArchiveView) Reference() string { return v.at.text(0) }
+
+// Offset: The first byte that is wanted. The size of the archive tells that the client has all, and removes it.
+func (v FetchArchiveView) Offset() uint64 { return v.at.GetUint64Slot(6, 0) }
+
+// BeginRestoreView reads a BeginRestore of a verified frame.
+type BeginRestoreView struct{ at view }
+
+// Reference: Execution reference, a UUIDv7 in its canonical text form; a restore is repeated under it.
+func (v BeginRestoreView) Reference() string { return v.at.text(0) }
+
+// Text: The statement. Its file means nothing to the server.
+func (v BeginRestoreView) Text() string { return v.at.text(1) }
+
+// Size: Bytes of the archive.
+func (v BeginRestoreView) Size() uint64 { return v.at.GetUint64Slot(8, 0) }
+
+// Digest: Their BLAKE3: 32 bytes.
+func (v BeginRestoreView) Digest() []byte { return v.at.data(3) }
+
+// FetchResourceView reads a FetchResource of a verified frame.
+type FetchResourceView struct{ at view }
+
+// Domain: Domain name.
+func (v FetchResourceView) Domain() string { return v.at.text(0) }
+
+// Resource: Resource.
+func (v FetchResourceView) Resource() string { return v.at.text(1) }
+
+// Version: Its version, from 1.
+func (v FetchResourceView) Version() uint64 { return v.at.GetUint64Slot(8, 0) }
+
+// Offset: The first byte that is wanted.
+func (v FetchResourceView) Offset() uint64 { return v.at.GetUint64Slot(10, 0) }
+
 // RequestView reads a Request of a verified frame.
 type RequestView struct{ at view }
 
@@ -380,6 +431,30 @@ func (v RequestView) ActionSettle() SettleView {
 func (v RequestView) ActionCloseHandle() CloseHandleView {
 	child, _ := v.at.child(2)
 	return CloseHandleView{child}
+}
+
+// ActionBeginBackup reads the variant *BeginBackup.
+func (v RequestView) ActionBeginBackup() BeginBackupView {
+	child, _ := v.at.child(2)
+	return BeginBackupView{child}
+}
+
+// ActionFetchArchive reads the variant *FetchArchive.
+func (v RequestView) ActionFetchArchive() FetchArchiveView {
+	child, _ := v.at.child(2)
+	return FetchArchiveView{child}
+}
+
+// ActionBeginRestore reads the variant *BeginRestore.
+func (v RequestView) ActionBeginRestore() BeginRestoreView {
+	child, _ := v.at.child(2)
+	return BeginRestoreView{child}
+}
+
+// ActionFetchResource reads the variant *FetchResource.
+func (v RequestView) ActionFetchResource() FetchResourceView {
+	child, _ := v.at.child(2)
+	return FetchResourceView{child}
 }
 
 // FailureFieldView reads a FailureField of a verified frame.
@@ -951,6 +1026,18 @@ func (v HandleEndedView) Failure() (FailureView, bool) {
 	return FailureView{child}, ok
 }
 
+// ArchivePartView reads a ArchivePart of a verified frame.
+type ArchivePartView struct{ at view }
+
+// Bytes: The bytes from the offset on; none at the end.
+func (v ArchivePartView) Bytes() []byte { return v.at.data(0) }
+
+// Size: Bytes of the whole.
+func (v ArchivePartView) Size() uint64 { return v.at.GetUint64Slot(6, 0) }
+
+// Digest: BLAKE3 of a whole archive; the root checksum of a resource version.
+func (v ArchivePartView) Digest() []byte { return v.at.data(2) }
+
 // EventView reads a Event of a verified frame.
 type EventView struct{ at view }
 
@@ -1062,6 +1149,12 @@ func (v EventView) ReportSettled() SettledView {
 func (v EventView) ReportHandleEnded() HandleEndedView {
 	child, _ := v.at.child(2)
 	return HandleEndedView{child}
+}
+
+// ReportArchivePart reads the variant *ArchivePart.
+func (v EventView) ReportArchivePart() ArchivePartView {
+	child, _ := v.at.child(2)
+	return ArchivePartView{child}
 }
 
 // FrameView reads a Frame of a verified frame.

@@ -194,6 +194,17 @@ type Server struct {
 	// state. A sound log stays. Refused for a cluster of several nodes. Flag --rebuild-consensus-log,
 	// environment NERVIX_REBUILD_CONSENSUS_LOG, default false.
 	RebuildConsensusLog bool
+	// DescribeStore: prints the birth of the cluster that the store belongs to, its applied index and
+	// its members, and ends. Flag --describe-store, environment NERVIX_DESCRIBE_STORE, default false.
+	DescribeStore bool
+	// RecoverCluster: birth of a cluster that has lost its majority for good. If the store belongs to
+	// it, this node founds a new cluster with what it has. Answered commands may be missing there.
+	// Flag --recover-cluster, environment NERVIX_RECOVER_CLUSTER, empty by default.
+	RecoverCluster string
+	// RejoinCluster: birth of a cluster that was recovered on another node. If the store belongs to
+	// it, this node sets its log and definitions aside, keeps the state of steps, and joins anew.
+	// Flag --rejoin-cluster, environment NERVIX_REJOIN_CLUSTER, empty by default.
+	RejoinCluster string
 	// StoreMinFree: free room on the disk of the store below which changes are refused and /readyz
 	// answers 503. 0 is 64MiB, or a tenth of the disk if that is less. Flag --store-min-free,
 	// environment NERVIX_STORE_MIN_FREE, default 0B.
@@ -313,6 +324,7 @@ func NewServer() *Server {
 		ConsoleListen:                 "127.0.0.1:47420",
 		DBPath:                        "nervix-data",
 		DeriveQuiesce:                 false,
+		DescribeStore:                 false,
 		DrainTimeout:                  30 * time.Second,
 		EntityGateTimeout:             1 * time.Minute,
 		FoundCluster:                  false,
@@ -417,6 +429,9 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.DurationVarP(&s.RaftTick, "raft-tick", "", s.RaftTick, "Heartbeat interval; an election starts after ten silent ticks. Environment: NERVIX_RAFT_TICK")
 	flags.IntVarP(&s.SnapshotLogEntries, "snapshot-log-entries", "", s.SnapshotLogEntries, "Applied log entries after which the log is compacted; a quarter of them stays for members that lag. Environment: NERVIX_SNAPSHOT_LOG_ENTRIES")
 	flags.BoolVarP(&s.RebuildConsensusLog, "rebuild-consensus-log", "", s.RebuildConsensusLog, "Sets a damaged consensus log aside and starts a new one from the stored state. A sound log stays. Refused for a cluster of several nodes. Environment: NERVIX_REBUILD_CONSENSUS_LOG")
+	flags.BoolVarP(&s.DescribeStore, "describe-store", "", s.DescribeStore, "Prints the birth of the cluster that the store belongs to, its applied index and its members, and ends. Environment: NERVIX_DESCRIBE_STORE")
+	flags.StringVarP(&s.RecoverCluster, "recover-cluster", "", s.RecoverCluster, "Birth of a cluster that has lost its majority for good. If the store belongs to it, this node founds a new cluster with what it has. Answered commands may be missing there. Environment: NERVIX_RECOVER_CLUSTER")
+	flags.StringVarP(&s.RejoinCluster, "rejoin-cluster", "", s.RejoinCluster, "Birth of a cluster that was recovered on another node. If the store belongs to it, this node sets its log and definitions aside, keeps the state of steps, and joins anew. Environment: NERVIX_REJOIN_CLUSTER")
 	flags.VarP(&s.StoreMinFree, "store-min-free", "", "Free room on the disk of the store below which changes are refused and /readyz answers 503. 0 is 64MiB, or a tenth of the disk if that is less. Environment: NERVIX_STORE_MIN_FREE")
 	flags.VarP(&s.StoreCacheSize, "store-cache-size", "", "Block cache that the state, the log and the node state share. Environment: NERVIX_STORE_CACHE_SIZE")
 	flags.DurationVarP(&s.StateSnapshotInterval, "state-snapshot-interval", "", s.StateSnapshotInterval, "Longest time between a change of node state (branches, materialized rows, windows, recent keys, what DESCRIBE sums up) and its write to the store, which is what a crash may lose of it. Keys that a source waits for are written at once. Environment: NERVIX_STATE_SNAPSHOT_INTERVAL")
@@ -1011,6 +1026,25 @@ func ServerSettings() []Description {
 			Flag:        "rebuild-consensus-log",
 			Group:       "Consensus and storage",
 			Type:        "bool",
+		},
+		{
+			Default:     "false",
+			Environment: "NERVIX_DESCRIBE_STORE",
+			Flag:        "describe-store",
+			Group:       "Consensus and storage",
+			Type:        "bool",
+		},
+		{
+			Environment: "NERVIX_RECOVER_CLUSTER",
+			Flag:        "recover-cluster",
+			Group:       "Consensus and storage",
+			Type:        "string",
+		},
+		{
+			Environment: "NERVIX_REJOIN_CLUSTER",
+			Flag:        "rejoin-cluster",
+			Group:       "Consensus and storage",
+			Type:        "string",
 		},
 		{
 			Default:     "0B",

@@ -3,6 +3,7 @@ package connector
 import (
 	"context"
 	"errors"
+	"sync/atomic"
 )
 
 // Held is the error of Admit while a hold keeps records out of the graph (an entity or domain
@@ -13,6 +14,8 @@ type Held struct {
 	Released <-chan struct{}
 	// Lossless tells that the source waits whatever its quiesce mode says, because steps move to another node (CP-337).
 	Lossless bool
+	// Dropped counts the records that the quiesce mode has dropped under it, and Rejected the requests that it has refused.
+	Dropped, Rejected atomic.Uint64
 }
 
 func (h *Held) Error() string { return "admission is held" }

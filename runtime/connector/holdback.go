@@ -35,6 +35,7 @@ type Holdback[M any] struct {
 	bytes    atomic.Int64 // the sum of sizes
 	advanced bool         // queue may be the tail of a large array
 	dropped  uint64
+	held     *Held // the latest hold
 }
 
 // NewHoldback returns the queue of one of the instances of a source. Each has an equal share of MAX SIZE.
@@ -76,6 +77,7 @@ func (h *Holdback[M]) hold(ctx context.Context, held *Held) error {
 	if held.Lossless {
 		return held.Wait(ctx)
 	}
+	h.held = held
 	switch h.quiesce.Mode {
 	case revision.QuiesceModeDrop:
 		h.drop(len(h.queue))
@@ -154,6 +156,7 @@ func (h *Holdback[M]) remove(count int) {
 
 func (h *Holdback[M]) drop(count int) {
 	h.dropped += uint64(count)
+	h.held.Dropped.Add(uint64(count))
 	h.backlog.Drop(count, DropHeld)
 	h.from.Dropped(h.dropped)
 }

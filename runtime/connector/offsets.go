@@ -30,3 +30,10 @@ type Partitioned interface {
 	// Assignment returns the current one; nil as long as there is none.
 	Assignment() *Assignment
 }
+
+// Grouped is a source whose offsets its system keeps.
+type Grouped interface {
+	Source
+	// GroupOffsets returns the first offset that is not done, of each partition that it reads and knows that of.
+	GroupOffsets() map[int32]int64
+}

@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -35,6 +36,22 @@ func Instantiate(client *revision.Client, files content.Files) (*revision.Client
 	return instantiate(client,
 		func(secret string) (string, error) { return files.Secrets.Read(files.Domain, secret) },
 		func() (string, error) { return files.Library.Directory(files.Domain, *client.Mount) })
+}
+
+// Available fails unless the secrets of a client can be read, and the local files that it names exist. It fails like secret,
+// or with failure.UnfitClient.
+func Available(client *revision.Client, secret func(name string) (string, error)) error {
+	instance, err := instantiate(client, secret, func() (string, error) { return Unread, nil })
+	if err != nil {
+		return err
+	}
+	for _, name := range driver.Files[client.System] {
+		path := strings.TrimSpace(SettingsOf(instance).Get(name))
+		if _, err := os.Stat(path); err != nil && filepath.IsAbs(path) {
+			return &failure.UnfitClient{Client: client.Name, Setting: name, Requirement: "names a file that this node does not have"}
+		}
+	}
+	return nil
 }
 
 func instantiate(client *revision.Client, secret func(name string) (string, error), mount func() (string, error)) (*revision.Client, error) {

@@ -1,6 +1,7 @@
 package execution
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
@@ -36,7 +37,7 @@ func (h *Host) Depose(ctx context.Context, term uint64) error { return h.pauses.
 // DrainLimit returns how long a pause of the scope may take to drain.
 func (h *Host) DrainLimit(scope pause.Scope) time.Duration {
 	if scope.Whole {
-		return h.config.DrainTimeout
+		return cmp.Or(scope.Limit, h.config.DrainTimeout)
 	}
 	return h.config.GateTimeout
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"nervix/generated/message"
 	"nervix/generated/metric"
 	"nervix/runtime/connector"
 	"nervix/runtime/watermark"
@@ -79,6 +80,18 @@ func (n *Ingestor) Pressed() bool {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	return h.causes[metric.HoldMemoryPressure] != nil
+}
+
+// Cut adds to the report of a backup what the present hold has cost, and where a consumer group stands.
+func (n *Ingestor) Cut(report *message.CutReport) {
+	if held := n.work.holds.current.Load(); held != nil {
+		report.Dropped, report.Rejected = report.Dropped+held.Dropped.Load(), report.Rejected+held.Rejected.Load()
+	}
+	if source, is := n.work.source.(connector.Grouped); is {
+		for partition, next := range source.GroupOffsets() {
+			report.Offsets = append(report.Offsets, message.GroupOffset{Ingestor: n.identity.Name, Partition: partition, Next: next})
+		}
+	}
 }
 
 // enter counts a group as entering, or gives the hold that keeps it out. Either the group sees a new hold, or

@@ -45,6 +45,8 @@ type Scope struct {
 	Entities []string
 	// Forced names the emitters that do not drain. They keep their rows for a successor.
 	Forced []string
+	// Limit is how long the pause may last; 0 leaves that to the participant.
+	Limit time.Duration
 }
 
 // canonical returns a copy with sorted lists of distinct names.

@@ -36,11 +36,11 @@ arrow:
   - {nspl: "ARRAY<I64, 3>", arrow: "fixed_size_list<item: int64>[3]", note: "further dimensions nest, the first outermost"}
   - {nspl: "VEC<I64>", arrow: "list<item: int64>", note: elements are never null}
 
-# What a client sends for the statements of class CLIENT. Empty: this release does not run the statement.
+# What a client sends for the statements of class CLIENT. Empty: it needs no server.
 statements:
   USE: SelectDomain
   LIST DOMAINS: ListDomains
   UPLOAD RESOURCE: BeginUpload
-  BACKUP: ""
-  RESTORE: ""
+  BACKUP: BeginBackup
+  RESTORE: BeginRestore
   DESCRIBE BACKUP: ""

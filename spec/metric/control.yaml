@@ -30,3 +30,5 @@ families:
   - {name: store_sync_seconds, type: histogram, buckets: [0.0005, 0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1], doc: "Time of one synced write of the log"}
   - {name: store_healthy, type: watched, doc: "1 while the directories of the store are in place, are writable and have room; at 0 changes are refused"}
   - {name: store_size_bytes, type: watched, doc: "Bytes of all files below the store's directory"}
+  - {name: backups_total, type: counter, label_set: Outcome, doc: "Backups that ended on this node, by whether their archive was made"}
+  - {name: backup_last_success_timestamp_seconds, type: watched, doc: "When a client last took a whole archive from this process; 0 before the first"}

@@ -335,6 +335,7 @@ structs:
       - {name: Entities, type: "[]string", doc: The affected nodes.}
       - {name: Forced, type: "[]string", doc: The emitters that do not drain.}
       - {name: Handoff, type: bool, doc: "Steps get another owner, so sources wait whatever their ON QUIESCE says."}
+      - {name: Limit, type: i64, doc: Nanoseconds that the pause may last; 0 for the time of an alteration.}
   - name: Order
     doc: A request of the leader. Its repetitions ask how far the node has come.
     fields:
@@ -584,6 +585,7 @@ structs:
       - {name: Offset, type: u64, doc: The sections of the write before these.}
       - {name: Sections, type: "[]Chunk", doc: As they are stored.}
       - {name: More, type: bool, doc: Another piece follows.}
+      - {name: Rewound, type: bool, doc: As in checkpoint.Header.}
   - name: StateWrite
     doc: Brings a replica a piece.
     fields:
@@ -606,6 +608,33 @@ structs:
     doc: How far the leader has come.
     fields:
       - {name: Index, type: u64, doc: The last entry that it has applied.}
+  - name: CutOrder
+    doc: Asks a node for its part in the cut of a backup. Without a domain it only keeps what is pinned, or ends that.
+    fields:
+      - {name: Cut, type: string, doc: Names the cut among those of the caller.}
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Places, type: "[]StatePlace", doc: The states that the node saves.}
+      - {name: Pin, type: bool, doc: It keeps them as they are then.}
+      - {name: End, type: bool, doc: It lets go of all that it keeps for the cut.}
+  - name: CutReport
+    doc: Answers the order of a cut.
+    fields:
+      - {name: Fault, type: string, doc: Why a state is not saved; empty when all are.}
+      - {name: Dropped, type: u64, doc: The records that ON QUIESCE has dropped in the present pause.}
+      - {name: Rejected, type: u64, doc: The requests that it has rejected.}
+      - {name: Offsets, type: "[]GroupOffset", doc: Where the consumer groups of the node stand.}
+  - name: GroupOffset
+    doc: Where a consumer group stands in one partition.
+    fields:
+      - {name: Ingestor, type: string, doc: The ingestor that reads it.}
+      - {name: Partition, type: i32, doc: Its number.}
+      - {name: Next, type: i64, doc: Offset of the first record that is not done.}
+  - name: CutQuestion
+    doc: Asks for a piece of a pinned state.
+    fields:
+      - {name: Cut, type: string, doc: As in CutOrder.}
+      - {name: Place, type: StatePlace, doc: The state.}
+      - {name: Offset, type: u64, doc: The first section of the piece.}
 unions:
   - name: ClientWord
     doc: What the two ends of a link say about a handle.

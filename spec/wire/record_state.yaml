@@ -94,6 +94,7 @@ structs:
       - {name: Fence, type: string, doc: COMMITTING transaction that alone may change the domain; empty for none.}
       - {name: Nodes, type: "[]ScheduledNode", doc: "Every node of its models, by kind and name."}
       - {name: Born, type: u64, doc: "Cluster revision that created it, which tells it from a dropped namesake; 0 for a domain of release 1."}
+      - {name: Restoring, type: string, doc: Reference of the RESTORE that has yet to complete it; empty for none.}
   - name: Resource
     doc: A declared resource with the versions that were uploaded.
     fields:
@@ -151,6 +152,8 @@ structs:
       - {name: Faults, type: "[]Fault", doc: Why it failed; empty for a success.}
       - {name: Expected, type: "?Preview", doc: Preview that a refused COMMIT named.}
       - {name: Current, type: "?Preview", doc: Preview that described the transaction when a COMMIT was refused.}
+      - {name: Document, type: string, doc: The report of BACKUP or RESTORE as JSON.}
+      - {name: Stager, type: string, doc: The cluster node that has the archive of a BACKUP.}
   - name: Execution
     doc: One ordered command under its reference; an expired one keeps only the reference.
     fields:
@@ -174,6 +177,7 @@ structs:
       - {name: Client, type: "?Client", doc: Who sent it; absent once terminal.}
       - {name: Token, type: string, sensitive: true, doc: The hash of the token that CREATE TOKEN makes; empty once terminal.}
       - {name: Deadline, type: i64, doc: "Instant at which a move for a stopping node is given up, unless it is recorded; 0 for none."}
+      - {name: Restoration, type: "?Restoration", doc: How far a RESTORE has come; absent once terminal.}
   - name: Transaction
     doc: A replicated transaction or its tombstone.
     fields:
@@ -535,10 +539,65 @@ structs:
       - {name: Domain, type: string, doc: The domain.}
       - {name: Base, type: u64, doc: Revision of the domain that it was planned against.}
       - {name: Nodes, type: "[]ScheduledNode", doc: The complete placement that follows.}
+  - name: Restoration
+    doc: The archive of a RESTORE, and what is recorded of it.
+    fields:
+      - {name: Size, type: u64, doc: Bytes of the archive.}
+      - {name: BLAKE3, type: bytes, doc: Their digest.}
+      - {name: State, type: u8, doc: Value of machine.RestoreState.}
+      - {name: Steps, type: u32, doc: Steps that are applied.}
+      - {name: Created, type: u32, doc: Users that it has created.}
+      - {name: Skipped, type: u32, doc: Users that it has left as they were.}
+      - {name: Replaced, type: u32, doc: Users that it has replaced.}
+  - name: AdvanceRestore
+    doc: Applies a step of a RESTORE, or a part of one, and records that in its execution.
+    fields:
+      - {name: Reference, type: string, doc: The execution.}
+      - {name: Step, type: u32, doc: The steps before this one. It changes nothing once more are recorded.}
+      - {name: Change, type: RestoreChange, doc: What changes.}
+  - name: UserImport
+    doc: Stores the users of an archive, all or none.
+    fields:
+      - {name: Base, type: u64, doc: User revision that it was decided against.}
+      - {name: Users, type: "[]User", doc: Those that are created or replaced. Revision 0 stands for that of this change.}
+      - {name: Skipped, type: u32, doc: The number of the others.}
+  - name: DomainImport
+    doc: Creates a stopped domain that only its RESTORE may change.
+    fields:
+      - {name: Domain, type: Domain, doc: "Without clock and nodes. The cluster revision rises above its archived one, by which resets of guests are numbered."}
+  - name: VersionImport
+    doc: Declares the resources of a restored domain with their versions.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Resources, type: "[]Resource", doc: All of them.}
+  - name: ModelImport
+    doc: Stores some of the models of a restored domain.
+    fields:
+      - {name: Change, type: ModelChange, doc: They follow all that they name.}
+  - name: StateImport
+    doc: Begins a reign of the leader over every state of a restored domain.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+  - name: DomainCompletion
+    doc: Names the holders of the restored states, and lets the domain be used.
+    fields:
+      - {name: Domain, type: string, doc: The domain.}
+      - {name: Copies, type: "[]Copies", doc: "Those that were written, as the leader has read them, with their holders. After any change of one the command is stale."}
+      - {name: Resume, type: bool, doc: The domain runs under its archived start version.}
+      - {name: Clock, type: "?DomainClock", doc: That of a paced domain which runs.}
+      - {name: Base, type: u64, doc: Revision of the domain that Nodes were planned against.}
+      - {name: Nodes, type: "[]ScheduledNode", doc: The complete placement that follows.}
+  - name: HolderRemoval
+    doc: The effect of DROP NODE for a name that is no member and still holds state.
+    fields:
+      - {name: Node, type: string, doc: The former member.}
 unions:
+  - name: RestoreChange
+    doc: What a RESTORE changes in one entry.
+    variants: [UserImport, DomainImport, VersionImport, ModelImport, StateImport, DomainCompletion]
   - name: Effect
     doc: A change of authoritative state.
-    variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange, DomainRemoval, ResourceRemoval, Cordoning, Relocation]
+    variants: [ModelChange, LifecycleChange, DomainAlteration, ResourceCreation, ResourceImport, DomainCreation, UserCreation, TransactionOpening, TransactionReversal, UserChange, DomainRemoval, ResourceRemoval, Cordoning, Relocation, HolderRemoval]
   - name: Command
     doc: What the state machine applies.
-    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport, Takeover, Reassignment, RaiseRelease, BeginReign, SetHolders]
+    variants: [Configure, Enrol, Admit, Record, Finish, Append, Touch, Discard, AdmitCommit, RecordEngagement, RecordStep, FinishStep, Sweep, Freeze, StoreReport, Takeover, Reassignment, RaiseRelease, BeginReign, SetHolders, AdvanceRestore]

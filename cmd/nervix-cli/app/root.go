@@ -47,6 +47,7 @@ func (a *application) root() *cobra.Command {
 	root.AddCommand(a.produceCommand(), a.consumeCommand())
 	root.AddCommand(a.explainCommand())
 	root.AddCommand(a.applyCommand())
+	root.AddCommand(a.backupCommand(), a.restoreCommand(), a.downloadCommand())
 	root.AddCommand(a.replayCommand(), a.testCommand(), a.newCommand())
 	return root
 }

@@ -56,6 +56,11 @@ func (a *application) given(ctx context.Context) error {
 			return err
 		}
 	}
+	if len(files) == 0 {
+		if answered, err := a.offline(a.settings.Command); answered {
+			return err
+		}
+	}
 	ctx, stop := a.Interruptible(ctx)
 	defer stop()
 	return a.connected(ctx, func(ctx context.Context, c *client.Client, talk *runner.Runner) error {

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"nervix/controlplane/client"
-	"nervix/generated/failure"
 	"nervix/generated/statement"
 )
 
@@ -21,10 +20,6 @@ type outcome struct {
 
 func outcomeOf(result *client.Result, err error) outcome { return outcome{result, err} }
 
-func noArchive(s statement.Statement) outcome {
-	return outcome{err: &failure.MachineryMissing{Form: s.Form(), Machinery: "the archive of backups"}}
-}
-
 func (l local) VisitUseDomain(s *statement.UseDomain) outcome {
 	return outcomeOf(l.client.SelectDomain(l.ctx, s.Name))
 }
@@ -35,8 +30,18 @@ func (l local) VisitUploadResource(s *statement.UploadResource) outcome {
 	return outcomeOf(l.client.Upload(l.ctx, s.Name, s.Directory))
 }
 
-func (local) VisitBackup(s *statement.Backup) outcome { return noArchive(s) }
+func (l local) VisitBackup(s *statement.Backup) outcome { return outcomeOf(Backup(l.ctx, l.client, s)) }
 
-func (local) VisitRestore(s *statement.Restore) outcome { return noArchive(s) }
+func (l local) VisitRestore(s *statement.Restore) outcome {
+	result, err := Restore(l.ctx, l.client, s)
+	if err == nil && result.Err() != nil {
+		for _, step := range result.Lines {
+			l.printer.Remark(step)
+		}
+	}
+	return outcomeOf(result, err)
+}
 
-func (local) VisitDescribeBackup(s *statement.DescribeBackup) outcome { return noArchive(s) }
+func (local) VisitDescribeBackup(s *statement.DescribeBackup) outcome {
+	return outcomeOf(DescribeBackup(s))
+}

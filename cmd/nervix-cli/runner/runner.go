@@ -88,7 +88,7 @@ func describes(s statement.Statement) bool {
 }
 
 // answer asks the server. What only clients execute has requests of its
-// own, or none while nothing executes it; a text with mistakes is left to the server, which reports them all.
+// own, or needs none; a text with mistakes is left to the server, which reports them all.
 func (c *Runner) answer(ctx context.Context, text string, alone statement.Statement) (*client.Result, error) {
 	if own, is := alone.(statement.ClientStatement); is {
 		a := statement.VisitClientStatement(own, local{ctx, c})

@@ -2,6 +2,7 @@ package sessiontest
 
 import (
 	"context"
+	"errors"
 	"net"
 	"sync"
 	"testing"
@@ -93,6 +94,22 @@ func (c *conversation) BeginUpload(_ context.Context, request wire.BeginUpload) 
 		return wire.Result{}, nil
 	}
 	return c.handler.OnBeginUpload(request)
+}
+
+func (*conversation) BeginBackup(context.Context, wire.BeginBackup) (wire.Result, error) {
+	return wire.Result{}, errors.ErrUnsupported
+}
+
+func (*conversation) BeginRestore(context.Context, wire.BeginRestore) (wire.Result, error) {
+	return wire.Result{}, errors.ErrUnsupported
+}
+
+func (*conversation) FetchArchive(context.Context, wire.FetchArchive) (wire.ArchivePart, error) {
+	return wire.ArchivePart{}, errors.ErrUnsupported
+}
+
+func (*conversation) FetchResource(context.Context, wire.FetchResource) (wire.ArchivePart, error) {
+	return wire.ArchivePart{}, errors.ErrUnsupported
 }
 
 func (c *conversation) UploadPart(_ context.Context, part []byte) (wire.Result, error) {

@@ -97,6 +97,7 @@ func DrawHeader(t *rapid.T, _ int) *checkpoint.Header {
 		Reign:       rapid.Uint64().Draw(t, "Reign"),
 		Write:       rapid.Uint64().Draw(t, "Write"),
 		Doubted:     rapid.Bool().Draw(t, "Doubted"),
+		Rewound:     rapid.Bool().Draw(t, "Rewound"),
 	}
 }
 

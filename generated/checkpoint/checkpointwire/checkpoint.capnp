@@ -68,6 +68,9 @@ struct Header {
   # The number of the last write; it grows within a reign. 0 in stores of releases 1 and 2.
   doubted @5 :Bool;
   # The store has lost its newest writes since.
+  rewound @6 :Bool;
+  # Steps behind this one may have seen later results, so its outbox begins a new log. It ends with
+  # the next whole write.
 }
 
 struct Section {

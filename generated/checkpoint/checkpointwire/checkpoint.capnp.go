@@ -527,6 +527,14 @@ func (s Header) SetDoubted(v bool) {
 	capnp.Struct(s).SetBit(256, v)
 }
 
+func (s Header) Rewound() bool {
+	return capnp.Struct(s).Bit(257)
+}
+
+func (s Header) SetRewound(v bool) {
+	capnp.Struct(s).SetBit(257, v)
+}
+
 // Header_List is a list of Header.
 type Header_List = capnp.StructList[Header]
 

@@ -824,6 +824,7 @@ func DrawPause(t *rapid.T, depth int) *message.Pause {
 			return canonicaltest.Text().Draw(t, "Forced")
 		}),
 		Handoff: rapid.Bool().Draw(t, "Handoff"),
+		Limit:   rapid.Int64().Draw(t, "Limit"),
 	}
 }
 
@@ -1454,7 +1455,8 @@ func DrawStatePiece(t *rapid.T, depth int) *message.StatePiece {
 		Sections: canonicaltest.List(t, "Sections", 0, max(0, min(3, depth)), func() message.Chunk {
 			return *DrawChunk(t, depth-1)
 		}),
-		More: rapid.Bool().Draw(t, "More"),
+		More:    rapid.Bool().Draw(t, "More"),
+		Rewound: rapid.Bool().Draw(t, "Rewound"),
 	}
 }
 
@@ -1519,6 +1521,77 @@ func Applied() *rapid.Generator[*message.Applied] {
 func DrawApplied(t *rapid.T, _ int) *message.Applied {
 	return &message.Applied{
 		Index: rapid.Uint64().Draw(t, "Index"),
+	}
+}
+
+// CutOrder draws values of any shape.
+func CutOrder() *rapid.Generator[*message.CutOrder] {
+	return rapid.Custom(func(t *rapid.T) *message.CutOrder {
+		return DrawCutOrder(t, canonicaltest.Depth)
+	})
+}
+
+// DrawCutOrder draws a value that nests freely for depth levels.
+func DrawCutOrder(t *rapid.T, depth int) *message.CutOrder {
+	return &message.CutOrder{
+		Cut:    canonicaltest.Text().Draw(t, "Cut"),
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Places: canonicaltest.List(t, "Places", 0, max(0, min(3, depth)), func() message.StatePlace {
+			return *DrawStatePlace(t, depth-1)
+		}),
+		Pin: rapid.Bool().Draw(t, "Pin"),
+		End: rapid.Bool().Draw(t, "End"),
+	}
+}
+
+// CutReport draws values of any shape.
+func CutReport() *rapid.Generator[*message.CutReport] {
+	return rapid.Custom(func(t *rapid.T) *message.CutReport {
+		return DrawCutReport(t, canonicaltest.Depth)
+	})
+}
+
+// DrawCutReport draws a value that nests freely for depth levels.
+func DrawCutReport(t *rapid.T, depth int) *message.CutReport {
+	return &message.CutReport{
+		Fault:    canonicaltest.Text().Draw(t, "Fault"),
+		Dropped:  rapid.Uint64().Draw(t, "Dropped"),
+		Rejected: rapid.Uint64().Draw(t, "Rejected"),
+		Offsets: canonicaltest.List(t, "Offsets", 0, max(0, min(3, depth)), func() message.GroupOffset {
+			return *DrawGroupOffset(t, depth-1)
+		}),
+	}
+}
+
+// GroupOffset draws values of any shape.
+func GroupOffset() *rapid.Generator[*message.GroupOffset] {
+	return rapid.Custom(func(t *rapid.T) *message.GroupOffset {
+		return DrawGroupOffset(t, canonicaltest.Depth)
+	})
+}
+
+// DrawGroupOffset draws a value that nests freely for depth levels.
+func DrawGroupOffset(t *rapid.T, _ int) *message.GroupOffset {
+	return &message.GroupOffset{
+		Ingestor:  canonicaltest.Text().Draw(t, "Ingestor"),
+		Partition: rapid.Int32().Draw(t, "Partition"),
+		Next:      rapid.Int64().Draw(t, "Next"),
+	}
+}
+
+// CutQuestion draws values of any shape.
+func CutQuestion() *rapid.Generator[*message.CutQuestion] {
+	return rapid.Custom(func(t *rapid.T) *message.CutQuestion {
+		return DrawCutQuestion(t, canonicaltest.Depth)
+	})
+}
+
+// DrawCutQuestion draws a value that nests freely for depth levels.
+func DrawCutQuestion(t *rapid.T, depth int) *message.CutQuestion {
+	return &message.CutQuestion{
+		Cut:    canonicaltest.Text().Draw(t, "Cut"),
+		Place:  *DrawStatePlace(t, depth-1),
+		Offset: rapid.Uint64().Draw(t, "Offset"),
 	}
 }
 

@@ -554,6 +554,8 @@ struct Pause {
   # The emitters that do not drain.
   handoff @5 :Bool;
   # Steps get another owner, so sources wait whatever their ON QUIESCE says.
+  limit @6 :Int64;
+  # Nanoseconds that the pause may last; 0 for the time of an alteration.
 }
 
 struct Order {
@@ -986,6 +988,8 @@ struct StatePiece {
   # As they are stored.
   more @5 :Bool;
   # Another piece follows.
+  rewound @6 :Bool;
+  # As in checkpoint.Header.
 }
 
 struct StateWrite {
@@ -1022,6 +1026,53 @@ struct Applied {
   # How far the leader has come.
   index @0 :UInt64;
   # The last entry that it has applied.
+}
+
+struct CutOrder {
+  # Asks a node for its part in the cut of a backup. Without a domain it only keeps what is pinned,
+  # or ends that.
+  cut @0 :Text;
+  # Names the cut among those of the caller.
+  domain @1 :Text;
+  # The domain.
+  places @2 :List(StatePlace);
+  # The states that the node saves.
+  pin @3 :Bool;
+  # It keeps them as they are then.
+  end @4 :Bool;
+  # It lets go of all that it keeps for the cut.
+}
+
+struct CutReport {
+  # Answers the order of a cut.
+  fault @0 :Text;
+  # Why a state is not saved; empty when all are.
+  dropped @1 :UInt64;
+  # The records that ON QUIESCE has dropped in the present pause.
+  rejected @2 :UInt64;
+  # The requests that it has rejected.
+  offsets @3 :List(GroupOffset);
+  # Where the consumer groups of the node stand.
+}
+
+struct GroupOffset {
+  # Where a consumer group stands in one partition.
+  ingestor @0 :Text;
+  # The ingestor that reads it.
+  partition @1 :Int32;
+  # Its number.
+  next @2 :Int64;
+  # Offset of the first record that is not done.
+}
+
+struct CutQuestion {
+  # Asks for a piece of a pinned state.
+  cut @0 :Text;
+  # As in CutOrder.
+  place @1 :StatePlace;
+  # The state.
+  offset @2 :UInt64;
+  # The first section of the piece.
 }
 
 struct ClientWord {

@@ -4655,12 +4655,12 @@ type Pause capnp.Struct
 const Pause_TypeID = 0xd6653e7dc6196e4b
 
 func NewPause(s *capnp.Segment) (Pause, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3})
 	return Pause(st), err
 }
 
 func NewRootPause(s *capnp.Segment) (Pause, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3})
 	return Pause(st), err
 }
 
@@ -4784,12 +4784,20 @@ func (s Pause) SetHandoff(v bool) {
 	capnp.Struct(s).SetBit(65, v)
 }
 
+func (s Pause) Limit() int64 {
+	return int64(capnp.Struct(s).Uint64(16))
+}
+
+func (s Pause) SetLimit(v int64) {
+	capnp.Struct(s).SetUint64(16, uint64(v))
+}
+
 // Pause_List is a list of Pause.
 type Pause_List = capnp.StructList[Pause]
 
 // NewPause creates a new list of Pause.
 func NewPause_List(s *capnp.Segment, sz int32) (Pause_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3}, sz)
 	return capnp.StructList[Pause](l), err
 }
 
@@ -8413,6 +8421,14 @@ func (s StatePiece) SetMore(v bool) {
 	capnp.Struct(s).SetBit(64, v)
 }
 
+func (s StatePiece) Rewound() bool {
+	return capnp.Struct(s).Bit(65)
+}
+
+func (s StatePiece) SetRewound(v bool) {
+	capnp.Struct(s).SetBit(65, v)
+}
+
 // StatePiece_List is a list of StatePiece.
 type StatePiece_List = capnp.StructList[StatePiece]
 
@@ -8768,6 +8784,427 @@ type Applied_List = capnp.StructList[Applied]
 func NewApplied_List(s *capnp.Segment, sz int32) (Applied_List, error) {
 	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
 	return capnp.StructList[Applied](l), err
+}
+
+type CutOrder capnp.Struct
+
+// CutOrder_TypeID is the unique identifier for the type CutOrder.
+const CutOrder_TypeID = 0xc3cd2b55fa487fa2
+
+func NewCutOrder(s *capnp.Segment) (CutOrder, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return CutOrder(st), err
+}
+
+func NewRootCutOrder(s *capnp.Segment) (CutOrder, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return CutOrder(st), err
+}
+
+func ReadRootCutOrder(msg *capnp.Message) (CutOrder, error) {
+	root, err := msg.Root()
+	return CutOrder(root.Struct()), err
+}
+
+func (s CutOrder) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (CutOrder) DecodeFromPtr(p capnp.Ptr) CutOrder {
+	return CutOrder(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s CutOrder) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s CutOrder) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s CutOrder) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s CutOrder) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s CutOrder) Cut() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s CutOrder) HasCut() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s CutOrder) CutBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s CutOrder) SetCut(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s CutOrder) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s CutOrder) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s CutOrder) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s CutOrder) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s CutOrder) Places() (StatePlace_List, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return StatePlace_List(p.List()), err
+}
+
+func (s CutOrder) HasPlaces() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s CutOrder) SetPlaces(v StatePlace_List) error {
+	return capnp.Struct(s).SetPtr(2, v.ToPtr())
+}
+
+// NewPlaces sets the places field to a newly
+// allocated StatePlace_List, preferring placement in s's segment.
+func (s CutOrder) NewPlaces(n int32) (StatePlace_List, error) {
+	l, err := NewStatePlace_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return StatePlace_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
+	return l, err
+}
+func (s CutOrder) Pin() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s CutOrder) SetPin(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s CutOrder) End() bool {
+	return capnp.Struct(s).Bit(1)
+}
+
+func (s CutOrder) SetEnd(v bool) {
+	capnp.Struct(s).SetBit(1, v)
+}
+
+// CutOrder_List is a list of CutOrder.
+type CutOrder_List = capnp.StructList[CutOrder]
+
+// NewCutOrder creates a new list of CutOrder.
+func NewCutOrder_List(s *capnp.Segment, sz int32) (CutOrder_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
+	return capnp.StructList[CutOrder](l), err
+}
+
+type CutReport capnp.Struct
+
+// CutReport_TypeID is the unique identifier for the type CutReport.
+const CutReport_TypeID = 0xeeac2562a7597f3f
+
+func NewCutReport(s *capnp.Segment) (CutReport, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return CutReport(st), err
+}
+
+func NewRootCutReport(s *capnp.Segment) (CutReport, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return CutReport(st), err
+}
+
+func ReadRootCutReport(msg *capnp.Message) (CutReport, error) {
+	root, err := msg.Root()
+	return CutReport(root.Struct()), err
+}
+
+func (s CutReport) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (CutReport) DecodeFromPtr(p capnp.Ptr) CutReport {
+	return CutReport(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s CutReport) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s CutReport) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s CutReport) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s CutReport) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s CutReport) Fault() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s CutReport) HasFault() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s CutReport) FaultBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s CutReport) SetFault(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s CutReport) Dropped() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s CutReport) SetDropped(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s CutReport) Rejected() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s CutReport) SetRejected(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s CutReport) Offsets() (GroupOffset_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return GroupOffset_List(p.List()), err
+}
+
+func (s CutReport) HasOffsets() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s CutReport) SetOffsets(v GroupOffset_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewOffsets sets the offsets field to a newly
+// allocated GroupOffset_List, preferring placement in s's segment.
+func (s CutReport) NewOffsets(n int32) (GroupOffset_List, error) {
+	l, err := NewGroupOffset_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return GroupOffset_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+
+// CutReport_List is a list of CutReport.
+type CutReport_List = capnp.StructList[CutReport]
+
+// NewCutReport creates a new list of CutReport.
+func NewCutReport_List(s *capnp.Segment, sz int32) (CutReport_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
+	return capnp.StructList[CutReport](l), err
+}
+
+type GroupOffset capnp.Struct
+
+// GroupOffset_TypeID is the unique identifier for the type GroupOffset.
+const GroupOffset_TypeID = 0xf02936449b719d8c
+
+func NewGroupOffset(s *capnp.Segment) (GroupOffset, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return GroupOffset(st), err
+}
+
+func NewRootGroupOffset(s *capnp.Segment) (GroupOffset, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return GroupOffset(st), err
+}
+
+func ReadRootGroupOffset(msg *capnp.Message) (GroupOffset, error) {
+	root, err := msg.Root()
+	return GroupOffset(root.Struct()), err
+}
+
+func (s GroupOffset) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (GroupOffset) DecodeFromPtr(p capnp.Ptr) GroupOffset {
+	return GroupOffset(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s GroupOffset) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s GroupOffset) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s GroupOffset) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s GroupOffset) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s GroupOffset) Ingestor() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s GroupOffset) HasIngestor() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s GroupOffset) IngestorBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s GroupOffset) SetIngestor(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s GroupOffset) Partition() int32 {
+	return int32(capnp.Struct(s).Uint32(0))
+}
+
+func (s GroupOffset) SetPartition(v int32) {
+	capnp.Struct(s).SetUint32(0, uint32(v))
+}
+
+func (s GroupOffset) Next() int64 {
+	return int64(capnp.Struct(s).Uint64(8))
+}
+
+func (s GroupOffset) SetNext(v int64) {
+	capnp.Struct(s).SetUint64(8, uint64(v))
+}
+
+// GroupOffset_List is a list of GroupOffset.
+type GroupOffset_List = capnp.StructList[GroupOffset]
+
+// NewGroupOffset creates a new list of GroupOffset.
+func NewGroupOffset_List(s *capnp.Segment, sz int32) (GroupOffset_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[GroupOffset](l), err
+}
+
+type CutQuestion capnp.Struct
+
+// CutQuestion_TypeID is the unique identifier for the type CutQuestion.
+const CutQuestion_TypeID = 0xd1fe138b86fa90e8
+
+func NewCutQuestion(s *capnp.Segment) (CutQuestion, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return CutQuestion(st), err
+}
+
+func NewRootCutQuestion(s *capnp.Segment) (CutQuestion, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return CutQuestion(st), err
+}
+
+func ReadRootCutQuestion(msg *capnp.Message) (CutQuestion, error) {
+	root, err := msg.Root()
+	return CutQuestion(root.Struct()), err
+}
+
+func (s CutQuestion) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (CutQuestion) DecodeFromPtr(p capnp.Ptr) CutQuestion {
+	return CutQuestion(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s CutQuestion) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s CutQuestion) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s CutQuestion) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s CutQuestion) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s CutQuestion) Cut() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s CutQuestion) HasCut() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s CutQuestion) CutBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s CutQuestion) SetCut(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s CutQuestion) Place() (StatePlace, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return StatePlace(p.Struct()), err
+}
+
+func (s CutQuestion) HasPlace() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s CutQuestion) SetPlace(v StatePlace) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewPlace sets the place field to a newly
+// allocated StatePlace struct, preferring placement in s's segment.
+func (s CutQuestion) NewPlace() (StatePlace, error) {
+	ss, err := NewStatePlace(capnp.Struct(s).Segment())
+	if err != nil {
+		return StatePlace{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s CutQuestion) Offset() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s CutQuestion) SetOffset(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// CutQuestion_List is a list of CutQuestion.
+type CutQuestion_List = capnp.StructList[CutQuestion]
+
+// NewCutQuestion creates a new list of CutQuestion.
+func NewCutQuestion_List(s *capnp.Segment, sz int32) (CutQuestion_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[CutQuestion](l), err
 }
 
 type ClientWord capnp.Struct

@@ -162,7 +162,8 @@ func DrawDomain(t *rapid.T, depth int) *record.Domain {
 		Nodes: canonicaltest.List(t, "Nodes", 0, max(0, min(3, depth)), func() record.ScheduledNode {
 			return *DrawScheduledNode(t, depth-1)
 		}),
-		Born: rapid.Uint64().Draw(t, "Born"),
+		Born:      rapid.Uint64().Draw(t, "Born"),
+		Restoring: canonicaltest.Text().Draw(t, "Restoring"),
 	}
 }
 
@@ -319,6 +320,8 @@ func DrawOutcome(t *rapid.T, depth int) *record.Outcome {
 		Current: canonicaltest.Maybe(t, "Current", depth > 0, func() *record.Preview {
 			return DrawPreview(t, depth-1)
 		}),
+		Document: canonicaltest.Text().Draw(t, "Document"),
+		Stager:   canonicaltest.Text().Draw(t, "Stager"),
 	}
 }
 
@@ -368,6 +371,9 @@ func DrawExecution(t *rapid.T, depth int) *record.Execution {
 		}),
 		Token:    canonicaltest.Text().Draw(t, "Token"),
 		Deadline: rapid.Int64().Draw(t, "Deadline"),
+		Restoration: canonicaltest.Maybe(t, "Restoration", depth > 0, func() *record.Restoration {
+			return DrawRestoration(t, depth-1)
+		}),
 	}
 }
 
@@ -1332,6 +1338,158 @@ func DrawRelocation(t *rapid.T, depth int) *record.Relocation {
 	}
 }
 
+// Restoration draws values of any shape.
+func Restoration() *rapid.Generator[*record.Restoration] {
+	return rapid.Custom(func(t *rapid.T) *record.Restoration {
+		return DrawRestoration(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRestoration draws a value that nests freely for depth levels.
+func DrawRestoration(t *rapid.T, _ int) *record.Restoration {
+	return &record.Restoration{
+		Size:     rapid.Uint64().Draw(t, "Size"),
+		BLAKE3:   rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "BLAKE3"),
+		State:    rapid.Uint8().Draw(t, "State"),
+		Steps:    rapid.Uint32().Draw(t, "Steps"),
+		Created:  rapid.Uint32().Draw(t, "Created"),
+		Skipped:  rapid.Uint32().Draw(t, "Skipped"),
+		Replaced: rapid.Uint32().Draw(t, "Replaced"),
+	}
+}
+
+// AdvanceRestore draws values of any shape.
+func AdvanceRestore() *rapid.Generator[*record.AdvanceRestore] {
+	return rapid.Custom(func(t *rapid.T) *record.AdvanceRestore {
+		return DrawAdvanceRestore(t, canonicaltest.Depth)
+	})
+}
+
+// DrawAdvanceRestore draws a value that nests freely for depth levels.
+func DrawAdvanceRestore(t *rapid.T, depth int) *record.AdvanceRestore {
+	return &record.AdvanceRestore{
+		Reference: canonicaltest.Text().Draw(t, "Reference"),
+		Step:      rapid.Uint32().Draw(t, "Step"),
+		Change:    DrawRestoreChange(t, depth-1),
+	}
+}
+
+// UserImport draws values of any shape.
+func UserImport() *rapid.Generator[*record.UserImport] {
+	return rapid.Custom(func(t *rapid.T) *record.UserImport {
+		return DrawUserImport(t, canonicaltest.Depth)
+	})
+}
+
+// DrawUserImport draws a value that nests freely for depth levels.
+func DrawUserImport(t *rapid.T, depth int) *record.UserImport {
+	return &record.UserImport{
+		Base: rapid.Uint64().Draw(t, "Base"),
+		Users: canonicaltest.List(t, "Users", 0, max(0, min(3, depth)), func() record.User {
+			return *DrawUser(t, depth-1)
+		}),
+		Skipped: rapid.Uint32().Draw(t, "Skipped"),
+	}
+}
+
+// DomainImport draws values of any shape.
+func DomainImport() *rapid.Generator[*record.DomainImport] {
+	return rapid.Custom(func(t *rapid.T) *record.DomainImport {
+		return DrawDomainImport(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDomainImport draws a value that nests freely for depth levels.
+func DrawDomainImport(t *rapid.T, depth int) *record.DomainImport {
+	return &record.DomainImport{
+		Domain: *DrawDomain(t, depth-1),
+	}
+}
+
+// VersionImport draws values of any shape.
+func VersionImport() *rapid.Generator[*record.VersionImport] {
+	return rapid.Custom(func(t *rapid.T) *record.VersionImport {
+		return DrawVersionImport(t, canonicaltest.Depth)
+	})
+}
+
+// DrawVersionImport draws a value that nests freely for depth levels.
+func DrawVersionImport(t *rapid.T, depth int) *record.VersionImport {
+	return &record.VersionImport{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Resources: canonicaltest.List(t, "Resources", 0, max(0, min(3, depth)), func() record.Resource {
+			return *DrawResource(t, depth-1)
+		}),
+	}
+}
+
+// ModelImport draws values of any shape.
+func ModelImport() *rapid.Generator[*record.ModelImport] {
+	return rapid.Custom(func(t *rapid.T) *record.ModelImport {
+		return DrawModelImport(t, canonicaltest.Depth)
+	})
+}
+
+// DrawModelImport draws a value that nests freely for depth levels.
+func DrawModelImport(t *rapid.T, depth int) *record.ModelImport {
+	return &record.ModelImport{
+		Change: *DrawModelChange(t, depth-1),
+	}
+}
+
+// StateImport draws values of any shape.
+func StateImport() *rapid.Generator[*record.StateImport] {
+	return rapid.Custom(func(t *rapid.T) *record.StateImport {
+		return DrawStateImport(t, canonicaltest.Depth)
+	})
+}
+
+// DrawStateImport draws a value that nests freely for depth levels.
+func DrawStateImport(t *rapid.T, _ int) *record.StateImport {
+	return &record.StateImport{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+	}
+}
+
+// DomainCompletion draws values of any shape.
+func DomainCompletion() *rapid.Generator[*record.DomainCompletion] {
+	return rapid.Custom(func(t *rapid.T) *record.DomainCompletion {
+		return DrawDomainCompletion(t, canonicaltest.Depth)
+	})
+}
+
+// DrawDomainCompletion draws a value that nests freely for depth levels.
+func DrawDomainCompletion(t *rapid.T, depth int) *record.DomainCompletion {
+	return &record.DomainCompletion{
+		Domain: canonicaltest.Text().Draw(t, "Domain"),
+		Copies: canonicaltest.List(t, "Copies", 0, max(0, min(3, depth)), func() record.Copies {
+			return *DrawCopies(t, depth-1)
+		}),
+		Resume: rapid.Bool().Draw(t, "Resume"),
+		Clock: canonicaltest.Maybe(t, "Clock", depth > 0, func() *record.DomainClock {
+			return DrawDomainClock(t, depth-1)
+		}),
+		Base: rapid.Uint64().Draw(t, "Base"),
+		Nodes: canonicaltest.List(t, "Nodes", 0, max(0, min(3, depth)), func() record.ScheduledNode {
+			return *DrawScheduledNode(t, depth-1)
+		}),
+	}
+}
+
+// HolderRemoval draws values of any shape.
+func HolderRemoval() *rapid.Generator[*record.HolderRemoval] {
+	return rapid.Custom(func(t *rapid.T) *record.HolderRemoval {
+		return DrawHolderRemoval(t, canonicaltest.Depth)
+	})
+}
+
+// DrawHolderRemoval draws a value that nests freely for depth levels.
+func DrawHolderRemoval(t *rapid.T, _ int) *record.HolderRemoval {
+	return &record.HolderRemoval{
+		Node: canonicaltest.Text().Draw(t, "Node"),
+	}
+}
+
 // DomainClock draws values of any shape.
 func DomainClock() *rapid.Generator[*record.DomainClock] {
 	return rapid.Custom(func(t *rapid.T) *record.DomainClock {
@@ -1441,6 +1599,35 @@ func DrawDomainSchedule(t *rapid.T, depth int) *record.DomainSchedule {
 	}
 }
 
+// RestoreChange draws values of any shape.
+func RestoreChange() *rapid.Generator[record.RestoreChange] {
+	return rapid.Custom(func(t *rapid.T) record.RestoreChange {
+		return DrawRestoreChange(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRestoreChange draws a value that nests freely for depth levels.
+func DrawRestoreChange(t *rapid.T, depth int) record.RestoreChange {
+	variants := 6
+	if depth <= 0 {
+		variants = 4
+	}
+	switch rapid.IntRange(0, variants-1).Draw(t, "RestoreChange") {
+	case 0:
+		return DrawUserImport(t, depth-1)
+	case 1:
+		return DrawVersionImport(t, depth-1)
+	case 2:
+		return DrawStateImport(t, depth-1)
+	case 3:
+		return DrawDomainCompletion(t, depth-1)
+	case 4:
+		return DrawDomainImport(t, depth-1)
+	default:
+		return DrawModelImport(t, depth-1)
+	}
+}
+
 // Effect draws values of any shape.
 func Effect() *rapid.Generator[record.Effect] {
 	return rapid.Custom(func(t *rapid.T) record.Effect {
@@ -1450,9 +1637,9 @@ func Effect() *rapid.Generator[record.Effect] {
 
 // DrawEffect draws a value that nests freely for depth levels.
 func DrawEffect(t *rapid.T, depth int) record.Effect {
-	variants := 14
+	variants := 15
 	if depth <= 0 {
-		variants = 13
+		variants = 14
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Effect") {
 	case 0:
@@ -1481,6 +1668,8 @@ func DrawEffect(t *rapid.T, depth int) record.Effect {
 		return DrawCordoning(t, depth-1)
 	case 12:
 		return DrawRelocation(t, depth-1)
+	case 13:
+		return DrawHolderRemoval(t, depth-1)
 	default:
 		return DrawResourceImport(t, depth-1)
 	}
@@ -1495,7 +1684,7 @@ func Command() *rapid.Generator[record.Command] {
 
 // DrawCommand draws a value that nests freely for depth levels.
 func DrawCommand(t *rapid.T, depth int) record.Command {
-	variants := 20
+	variants := 21
 	if depth <= 0 {
 		variants = 6
 	}
@@ -1537,6 +1726,8 @@ func DrawCommand(t *rapid.T, depth int) record.Command {
 	case 17:
 		return DrawSetHolders(t, depth-1)
 	case 18:
+		return DrawAdvanceRestore(t, depth-1)
+	case 19:
 		return DrawAppend(t, depth-1)
 	default:
 		return DrawFreeze(t, depth-1)

@@ -178,6 +178,8 @@ struct Domain {
   born @10 :UInt64;
   # Cluster revision that created it, which tells it from a dropped namesake; 0 for a domain of
   # release 1.
+  restoring @11 :Text;
+  # Reference of the RESTORE that has yet to complete it; empty for none.
 }
 
 struct Resource {
@@ -280,6 +282,10 @@ struct Outcome {
   # Preview that a refused COMMIT named.
   current @7 :Preview;
   # Preview that described the transaction when a COMMIT was refused.
+  document @8 :Text;
+  # The report of BACKUP or RESTORE as JSON.
+  stager @9 :Text;
+  # The cluster node that has the archive of a BACKUP.
 }
 
 struct Execution {
@@ -325,6 +331,8 @@ struct Execution {
   # The hash of the token that CREATE TOKEN makes; empty once terminal.
   deadline @19 :Int64;
   # Instant at which a move for a stopping node is given up, unless it is recorded; 0 for none.
+  restoration @20 :Restoration;
+  # How far a RESTORE has come; absent once terminal.
 }
 
 struct Transaction {
@@ -965,6 +973,94 @@ struct Relocation {
   # The complete placement that follows.
 }
 
+struct Restoration {
+  # The archive of a RESTORE, and what is recorded of it.
+  size @0 :UInt64;
+  # Bytes of the archive.
+  blake3 @1 :Data;
+  # Their digest.
+  state @2 :UInt8;
+  # Value of machine.RestoreState.
+  steps @3 :UInt32;
+  # Steps that are applied.
+  created @4 :UInt32;
+  # Users that it has created.
+  skipped @5 :UInt32;
+  # Users that it has left as they were.
+  replaced @6 :UInt32;
+  # Users that it has replaced.
+}
+
+struct AdvanceRestore {
+  # Applies a step of a RESTORE, or a part of one, and records that in its execution.
+  reference @0 :Text;
+  # The execution.
+  step @1 :UInt32;
+  # The steps before this one. It changes nothing once more are recorded.
+  change @2 :RestoreChange;
+  # What changes.
+}
+
+struct UserImport {
+  # Stores the users of an archive, all or none.
+  base @0 :UInt64;
+  # User revision that it was decided against.
+  users @1 :List(User);
+  # Those that are created or replaced. Revision 0 stands for that of this change.
+  skipped @2 :UInt32;
+  # The number of the others.
+}
+
+struct DomainImport {
+  # Creates a stopped domain that only its RESTORE may change.
+  domain @0 :Domain;
+  # Without clock and nodes. The cluster revision rises above its archived one, by which resets of
+  # guests are numbered.
+}
+
+struct VersionImport {
+  # Declares the resources of a restored domain with their versions.
+  domain @0 :Text;
+  # The domain.
+  resources @1 :List(Resource);
+  # All of them.
+}
+
+struct ModelImport {
+  # Stores some of the models of a restored domain.
+  change @0 :ModelChange;
+  # They follow all that they name.
+}
+
+struct StateImport {
+  # Begins a reign of the leader over every state of a restored domain.
+  domain @0 :Text;
+  # The domain.
+}
+
+struct DomainCompletion {
+  # Names the holders of the restored states, and lets the domain be used.
+  domain @0 :Text;
+  # The domain.
+  copies @1 :List(Copies);
+  # Those that were written, as the leader has read them, with their holders. After any change of
+  # one the command is stale.
+  resume @2 :Bool;
+  # The domain runs under its archived start version.
+  clock @3 :DomainClock;
+  # That of a paced domain which runs.
+  base @4 :UInt64;
+  # Revision of the domain that Nodes were planned against.
+  nodes @5 :List(ScheduledNode);
+  # The complete placement that follows.
+}
+
+struct HolderRemoval {
+  # The effect of DROP NODE for a name that is no member and still holds state.
+  node @0 :Text;
+  # The former member.
+}
+
 struct DomainClock {
   # The clock of a running paced domain: domain time is Logical plus Rate times the UTC that has
   # passed since Wall. All parts are nanoseconds.
@@ -1043,6 +1139,20 @@ struct DomainSchedule {
   # Every node of the models, by kind and name.
 }
 
+struct RestoreChange {
+  # What a RESTORE changes in one entry.
+  union {
+    none @0 :Void;
+    # Refused where a value is required.
+    userImport @1 :UserImport;
+    domainImport @2 :DomainImport;
+    versionImport @3 :VersionImport;
+    modelImport @4 :ModelImport;
+    stateImport @5 :StateImport;
+    domainCompletion @6 :DomainCompletion;
+  }
+}
+
 struct Effect {
   # A change of authoritative state.
   union {
@@ -1062,6 +1172,7 @@ struct Effect {
     resourceRemoval @12 :ResourceRemoval;
     cordoning @13 :Cordoning;
     relocation @14 :Relocation;
+    holderRemoval @15 :HolderRemoval;
   }
 }
 
@@ -1090,5 +1201,6 @@ struct Command {
     raiseRelease @18 :RaiseRelease;
     beginReign @19 :BeginReign;
     setHolders @20 :SetHolders;
+    advanceRestore @21 :AdvanceRestore;
   }
 }

@@ -967,12 +967,12 @@ type Domain capnp.Struct
 const Domain_TypeID = 0x9e31090286ffea08
 
 func NewDomain(s *capnp.Segment) (Domain, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 6})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 7})
 	return Domain(st), err
 }
 
 func NewRootDomain(s *capnp.Segment) (Domain, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 6})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 7})
 	return Domain(st), err
 }
 
@@ -1174,12 +1174,30 @@ func (s Domain) SetBorn(v uint64) {
 	capnp.Struct(s).SetUint64(24, v)
 }
 
+func (s Domain) Restoring() (string, error) {
+	p, err := capnp.Struct(s).Ptr(6)
+	return p.Text(), err
+}
+
+func (s Domain) HasRestoring() bool {
+	return capnp.Struct(s).HasPtr(6)
+}
+
+func (s Domain) RestoringBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(6)
+	return p.TextBytes(), err
+}
+
+func (s Domain) SetRestoring(v string) error {
+	return capnp.Struct(s).SetText(6, v)
+}
+
 // Domain_List is a list of Domain.
 type Domain_List = capnp.StructList[Domain]
 
 // NewDomain creates a new list of Domain.
 func NewDomain_List(s *capnp.Segment, sz int32) (Domain_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 6}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 7}, sz)
 	return capnp.StructList[Domain](l), err
 }
 
@@ -1965,12 +1983,12 @@ type Outcome capnp.Struct
 const Outcome_TypeID = 0x85108f1441f7a6d8
 
 func NewOutcome(s *capnp.Segment) (Outcome, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 7})
 	return Outcome(st), err
 }
 
 func NewRootOutcome(s *capnp.Segment) (Outcome, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 7})
 	return Outcome(st), err
 }
 
@@ -2137,12 +2155,48 @@ func (s Outcome) NewCurrent() (Preview, error) {
 	return ss, err
 }
 
+func (s Outcome) Document() (string, error) {
+	p, err := capnp.Struct(s).Ptr(5)
+	return p.Text(), err
+}
+
+func (s Outcome) HasDocument() bool {
+	return capnp.Struct(s).HasPtr(5)
+}
+
+func (s Outcome) DocumentBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(5)
+	return p.TextBytes(), err
+}
+
+func (s Outcome) SetDocument(v string) error {
+	return capnp.Struct(s).SetText(5, v)
+}
+
+func (s Outcome) Stager() (string, error) {
+	p, err := capnp.Struct(s).Ptr(6)
+	return p.Text(), err
+}
+
+func (s Outcome) HasStager() bool {
+	return capnp.Struct(s).HasPtr(6)
+}
+
+func (s Outcome) StagerBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(6)
+	return p.TextBytes(), err
+}
+
+func (s Outcome) SetStager(v string) error {
+	return capnp.Struct(s).SetText(6, v)
+}
+
 // Outcome_List is a list of Outcome.
 type Outcome_List = capnp.StructList[Outcome]
 
 // NewOutcome creates a new list of Outcome.
 func NewOutcome_List(s *capnp.Segment, sz int32) (Outcome_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 7}, sz)
 	return capnp.StructList[Outcome](l), err
 }
 
@@ -2152,12 +2206,12 @@ type Execution capnp.Struct
 const Execution_TypeID = 0x80d6d361081242d5
 
 func NewExecution(s *capnp.Segment) (Execution, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 14})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 15})
 	return Execution(st), err
 }
 
 func NewRootExecution(s *capnp.Segment) (Execution, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 14})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 15})
 	return Execution(st), err
 }
 
@@ -2531,12 +2585,36 @@ func (s Execution) SetDeadline(v int64) {
 	capnp.Struct(s).SetUint64(24, uint64(v))
 }
 
+func (s Execution) Restoration() (Restoration, error) {
+	p, err := capnp.Struct(s).Ptr(14)
+	return Restoration(p.Struct()), err
+}
+
+func (s Execution) HasRestoration() bool {
+	return capnp.Struct(s).HasPtr(14)
+}
+
+func (s Execution) SetRestoration(v Restoration) error {
+	return capnp.Struct(s).SetPtr(14, capnp.Struct(v).ToPtr())
+}
+
+// NewRestoration sets the restoration field to a newly
+// allocated Restoration struct, preferring placement in s's segment.
+func (s Execution) NewRestoration() (Restoration, error) {
+	ss, err := NewRestoration(capnp.Struct(s).Segment())
+	if err != nil {
+		return Restoration{}, err
+	}
+	err = capnp.Struct(s).SetPtr(14, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // Execution_List is a list of Execution.
 type Execution_List = capnp.StructList[Execution]
 
 // NewExecution creates a new list of Execution.
 func NewExecution_List(s *capnp.Segment, sz int32) (Execution_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 14}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 15}, sz)
 	return capnp.StructList[Execution](l), err
 }
 
@@ -8649,6 +8727,846 @@ func NewRelocation_List(s *capnp.Segment, sz int32) (Relocation_List, error) {
 	return capnp.StructList[Relocation](l), err
 }
 
+type Restoration capnp.Struct
+
+// Restoration_TypeID is the unique identifier for the type Restoration.
+const Restoration_TypeID = 0xbbe4f5d002a6a76d
+
+func NewRestoration(s *capnp.Segment) (Restoration, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 1})
+	return Restoration(st), err
+}
+
+func NewRootRestoration(s *capnp.Segment) (Restoration, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 1})
+	return Restoration(st), err
+}
+
+func ReadRootRestoration(msg *capnp.Message) (Restoration, error) {
+	root, err := msg.Root()
+	return Restoration(root.Struct()), err
+}
+
+func (s Restoration) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Restoration) DecodeFromPtr(p capnp.Ptr) Restoration {
+	return Restoration(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Restoration) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Restoration) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Restoration) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Restoration) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Restoration) Size() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s Restoration) SetSize(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s Restoration) Blake3() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return []byte(p.Data()), err
+}
+
+func (s Restoration) HasBlake3() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Restoration) SetBlake3(v []byte) error {
+	return capnp.Struct(s).SetData(0, v)
+}
+
+func (s Restoration) State() uint8 {
+	return capnp.Struct(s).Uint8(8)
+}
+
+func (s Restoration) SetState(v uint8) {
+	capnp.Struct(s).SetUint8(8, v)
+}
+
+func (s Restoration) Steps() uint32 {
+	return capnp.Struct(s).Uint32(12)
+}
+
+func (s Restoration) SetSteps(v uint32) {
+	capnp.Struct(s).SetUint32(12, v)
+}
+
+func (s Restoration) Created() uint32 {
+	return capnp.Struct(s).Uint32(16)
+}
+
+func (s Restoration) SetCreated(v uint32) {
+	capnp.Struct(s).SetUint32(16, v)
+}
+
+func (s Restoration) Skipped() uint32 {
+	return capnp.Struct(s).Uint32(20)
+}
+
+func (s Restoration) SetSkipped(v uint32) {
+	capnp.Struct(s).SetUint32(20, v)
+}
+
+func (s Restoration) Replaced() uint32 {
+	return capnp.Struct(s).Uint32(24)
+}
+
+func (s Restoration) SetReplaced(v uint32) {
+	capnp.Struct(s).SetUint32(24, v)
+}
+
+// Restoration_List is a list of Restoration.
+type Restoration_List = capnp.StructList[Restoration]
+
+// NewRestoration creates a new list of Restoration.
+func NewRestoration_List(s *capnp.Segment, sz int32) (Restoration_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 1}, sz)
+	return capnp.StructList[Restoration](l), err
+}
+
+type AdvanceRestore capnp.Struct
+
+// AdvanceRestore_TypeID is the unique identifier for the type AdvanceRestore.
+const AdvanceRestore_TypeID = 0xbe35dba3d5a4f952
+
+func NewAdvanceRestore(s *capnp.Segment) (AdvanceRestore, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return AdvanceRestore(st), err
+}
+
+func NewRootAdvanceRestore(s *capnp.Segment) (AdvanceRestore, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return AdvanceRestore(st), err
+}
+
+func ReadRootAdvanceRestore(msg *capnp.Message) (AdvanceRestore, error) {
+	root, err := msg.Root()
+	return AdvanceRestore(root.Struct()), err
+}
+
+func (s AdvanceRestore) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (AdvanceRestore) DecodeFromPtr(p capnp.Ptr) AdvanceRestore {
+	return AdvanceRestore(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s AdvanceRestore) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s AdvanceRestore) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s AdvanceRestore) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s AdvanceRestore) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s AdvanceRestore) Reference() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s AdvanceRestore) HasReference() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s AdvanceRestore) ReferenceBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s AdvanceRestore) SetReference(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s AdvanceRestore) Step() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s AdvanceRestore) SetStep(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s AdvanceRestore) Change() (RestoreChange, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return RestoreChange(p.Struct()), err
+}
+
+func (s AdvanceRestore) HasChange() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s AdvanceRestore) SetChange(v RestoreChange) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewChange sets the change field to a newly
+// allocated RestoreChange struct, preferring placement in s's segment.
+func (s AdvanceRestore) NewChange() (RestoreChange, error) {
+	ss, err := NewRestoreChange(capnp.Struct(s).Segment())
+	if err != nil {
+		return RestoreChange{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// AdvanceRestore_List is a list of AdvanceRestore.
+type AdvanceRestore_List = capnp.StructList[AdvanceRestore]
+
+// NewAdvanceRestore creates a new list of AdvanceRestore.
+func NewAdvanceRestore_List(s *capnp.Segment, sz int32) (AdvanceRestore_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[AdvanceRestore](l), err
+}
+
+type UserImport capnp.Struct
+
+// UserImport_TypeID is the unique identifier for the type UserImport.
+const UserImport_TypeID = 0xadbd996fb9dfdc20
+
+func NewUserImport(s *capnp.Segment) (UserImport, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return UserImport(st), err
+}
+
+func NewRootUserImport(s *capnp.Segment) (UserImport, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return UserImport(st), err
+}
+
+func ReadRootUserImport(msg *capnp.Message) (UserImport, error) {
+	root, err := msg.Root()
+	return UserImport(root.Struct()), err
+}
+
+func (s UserImport) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (UserImport) DecodeFromPtr(p capnp.Ptr) UserImport {
+	return UserImport(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s UserImport) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s UserImport) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s UserImport) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s UserImport) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s UserImport) Base() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s UserImport) SetBase(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s UserImport) Users() (User_List, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return User_List(p.List()), err
+}
+
+func (s UserImport) HasUsers() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s UserImport) SetUsers(v User_List) error {
+	return capnp.Struct(s).SetPtr(0, v.ToPtr())
+}
+
+// NewUsers sets the users field to a newly
+// allocated User_List, preferring placement in s's segment.
+func (s UserImport) NewUsers(n int32) (User_List, error) {
+	l, err := NewUser_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return User_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, l.ToPtr())
+	return l, err
+}
+func (s UserImport) Skipped() uint32 {
+	return capnp.Struct(s).Uint32(8)
+}
+
+func (s UserImport) SetSkipped(v uint32) {
+	capnp.Struct(s).SetUint32(8, v)
+}
+
+// UserImport_List is a list of UserImport.
+type UserImport_List = capnp.StructList[UserImport]
+
+// NewUserImport creates a new list of UserImport.
+func NewUserImport_List(s *capnp.Segment, sz int32) (UserImport_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[UserImport](l), err
+}
+
+type DomainImport capnp.Struct
+
+// DomainImport_TypeID is the unique identifier for the type DomainImport.
+const DomainImport_TypeID = 0xfc19b36f48d84281
+
+func NewDomainImport(s *capnp.Segment) (DomainImport, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return DomainImport(st), err
+}
+
+func NewRootDomainImport(s *capnp.Segment) (DomainImport, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return DomainImport(st), err
+}
+
+func ReadRootDomainImport(msg *capnp.Message) (DomainImport, error) {
+	root, err := msg.Root()
+	return DomainImport(root.Struct()), err
+}
+
+func (s DomainImport) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (DomainImport) DecodeFromPtr(p capnp.Ptr) DomainImport {
+	return DomainImport(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s DomainImport) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s DomainImport) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s DomainImport) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s DomainImport) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s DomainImport) Domain() (Domain, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Domain(p.Struct()), err
+}
+
+func (s DomainImport) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s DomainImport) SetDomain(v Domain) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewDomain sets the domain field to a newly
+// allocated Domain struct, preferring placement in s's segment.
+func (s DomainImport) NewDomain() (Domain, error) {
+	ss, err := NewDomain(capnp.Struct(s).Segment())
+	if err != nil {
+		return Domain{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// DomainImport_List is a list of DomainImport.
+type DomainImport_List = capnp.StructList[DomainImport]
+
+// NewDomainImport creates a new list of DomainImport.
+func NewDomainImport_List(s *capnp.Segment, sz int32) (DomainImport_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[DomainImport](l), err
+}
+
+type VersionImport capnp.Struct
+
+// VersionImport_TypeID is the unique identifier for the type VersionImport.
+const VersionImport_TypeID = 0xf84ff329b98343ad
+
+func NewVersionImport(s *capnp.Segment) (VersionImport, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return VersionImport(st), err
+}
+
+func NewRootVersionImport(s *capnp.Segment) (VersionImport, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return VersionImport(st), err
+}
+
+func ReadRootVersionImport(msg *capnp.Message) (VersionImport, error) {
+	root, err := msg.Root()
+	return VersionImport(root.Struct()), err
+}
+
+func (s VersionImport) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (VersionImport) DecodeFromPtr(p capnp.Ptr) VersionImport {
+	return VersionImport(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s VersionImport) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s VersionImport) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s VersionImport) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s VersionImport) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s VersionImport) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s VersionImport) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s VersionImport) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s VersionImport) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s VersionImport) Resources() (Resource_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Resource_List(p.List()), err
+}
+
+func (s VersionImport) HasResources() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s VersionImport) SetResources(v Resource_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewResources sets the resources field to a newly
+// allocated Resource_List, preferring placement in s's segment.
+func (s VersionImport) NewResources(n int32) (Resource_List, error) {
+	l, err := NewResource_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Resource_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+
+// VersionImport_List is a list of VersionImport.
+type VersionImport_List = capnp.StructList[VersionImport]
+
+// NewVersionImport creates a new list of VersionImport.
+func NewVersionImport_List(s *capnp.Segment, sz int32) (VersionImport_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[VersionImport](l), err
+}
+
+type ModelImport capnp.Struct
+
+// ModelImport_TypeID is the unique identifier for the type ModelImport.
+const ModelImport_TypeID = 0xa2a70bc26773ea80
+
+func NewModelImport(s *capnp.Segment) (ModelImport, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ModelImport(st), err
+}
+
+func NewRootModelImport(s *capnp.Segment) (ModelImport, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return ModelImport(st), err
+}
+
+func ReadRootModelImport(msg *capnp.Message) (ModelImport, error) {
+	root, err := msg.Root()
+	return ModelImport(root.Struct()), err
+}
+
+func (s ModelImport) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ModelImport) DecodeFromPtr(p capnp.Ptr) ModelImport {
+	return ModelImport(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ModelImport) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ModelImport) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ModelImport) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ModelImport) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ModelImport) Change() (ModelChange, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return ModelChange(p.Struct()), err
+}
+
+func (s ModelImport) HasChange() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ModelImport) SetChange(v ModelChange) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewChange sets the change field to a newly
+// allocated ModelChange struct, preferring placement in s's segment.
+func (s ModelImport) NewChange() (ModelChange, error) {
+	ss, err := NewModelChange(capnp.Struct(s).Segment())
+	if err != nil {
+		return ModelChange{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// ModelImport_List is a list of ModelImport.
+type ModelImport_List = capnp.StructList[ModelImport]
+
+// NewModelImport creates a new list of ModelImport.
+func NewModelImport_List(s *capnp.Segment, sz int32) (ModelImport_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[ModelImport](l), err
+}
+
+type StateImport capnp.Struct
+
+// StateImport_TypeID is the unique identifier for the type StateImport.
+const StateImport_TypeID = 0xd63b043c4fd12b44
+
+func NewStateImport(s *capnp.Segment) (StateImport, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return StateImport(st), err
+}
+
+func NewRootStateImport(s *capnp.Segment) (StateImport, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return StateImport(st), err
+}
+
+func ReadRootStateImport(msg *capnp.Message) (StateImport, error) {
+	root, err := msg.Root()
+	return StateImport(root.Struct()), err
+}
+
+func (s StateImport) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (StateImport) DecodeFromPtr(p capnp.Ptr) StateImport {
+	return StateImport(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s StateImport) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s StateImport) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s StateImport) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s StateImport) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s StateImport) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s StateImport) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s StateImport) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s StateImport) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// StateImport_List is a list of StateImport.
+type StateImport_List = capnp.StructList[StateImport]
+
+// NewStateImport creates a new list of StateImport.
+func NewStateImport_List(s *capnp.Segment, sz int32) (StateImport_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[StateImport](l), err
+}
+
+type DomainCompletion capnp.Struct
+
+// DomainCompletion_TypeID is the unique identifier for the type DomainCompletion.
+const DomainCompletion_TypeID = 0xfffc3ea43624aff2
+
+func NewDomainCompletion(s *capnp.Segment) (DomainCompletion, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4})
+	return DomainCompletion(st), err
+}
+
+func NewRootDomainCompletion(s *capnp.Segment) (DomainCompletion, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4})
+	return DomainCompletion(st), err
+}
+
+func ReadRootDomainCompletion(msg *capnp.Message) (DomainCompletion, error) {
+	root, err := msg.Root()
+	return DomainCompletion(root.Struct()), err
+}
+
+func (s DomainCompletion) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (DomainCompletion) DecodeFromPtr(p capnp.Ptr) DomainCompletion {
+	return DomainCompletion(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s DomainCompletion) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s DomainCompletion) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s DomainCompletion) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s DomainCompletion) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s DomainCompletion) Domain() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s DomainCompletion) HasDomain() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s DomainCompletion) DomainBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s DomainCompletion) SetDomain(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s DomainCompletion) Copies() (Copies_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Copies_List(p.List()), err
+}
+
+func (s DomainCompletion) HasCopies() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s DomainCompletion) SetCopies(v Copies_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewCopies sets the copies field to a newly
+// allocated Copies_List, preferring placement in s's segment.
+func (s DomainCompletion) NewCopies(n int32) (Copies_List, error) {
+	l, err := NewCopies_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return Copies_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s DomainCompletion) Resume() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s DomainCompletion) SetResume(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s DomainCompletion) Clock() (DomainClock, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return DomainClock(p.Struct()), err
+}
+
+func (s DomainCompletion) HasClock() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s DomainCompletion) SetClock(v DomainClock) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewClock sets the clock field to a newly
+// allocated DomainClock struct, preferring placement in s's segment.
+func (s DomainCompletion) NewClock() (DomainClock, error) {
+	ss, err := NewDomainClock(capnp.Struct(s).Segment())
+	if err != nil {
+		return DomainClock{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s DomainCompletion) Base() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s DomainCompletion) SetBase(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s DomainCompletion) Nodes() (ScheduledNode_List, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return ScheduledNode_List(p.List()), err
+}
+
+func (s DomainCompletion) HasNodes() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s DomainCompletion) SetNodes(v ScheduledNode_List) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewNodes sets the nodes field to a newly
+// allocated ScheduledNode_List, preferring placement in s's segment.
+func (s DomainCompletion) NewNodes(n int32) (ScheduledNode_List, error) {
+	l, err := NewScheduledNode_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return ScheduledNode_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
+
+// DomainCompletion_List is a list of DomainCompletion.
+type DomainCompletion_List = capnp.StructList[DomainCompletion]
+
+// NewDomainCompletion creates a new list of DomainCompletion.
+func NewDomainCompletion_List(s *capnp.Segment, sz int32) (DomainCompletion_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4}, sz)
+	return capnp.StructList[DomainCompletion](l), err
+}
+
+type HolderRemoval capnp.Struct
+
+// HolderRemoval_TypeID is the unique identifier for the type HolderRemoval.
+const HolderRemoval_TypeID = 0xc6a6818e65d2d70a
+
+func NewHolderRemoval(s *capnp.Segment) (HolderRemoval, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return HolderRemoval(st), err
+}
+
+func NewRootHolderRemoval(s *capnp.Segment) (HolderRemoval, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1})
+	return HolderRemoval(st), err
+}
+
+func ReadRootHolderRemoval(msg *capnp.Message) (HolderRemoval, error) {
+	root, err := msg.Root()
+	return HolderRemoval(root.Struct()), err
+}
+
+func (s HolderRemoval) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (HolderRemoval) DecodeFromPtr(p capnp.Ptr) HolderRemoval {
+	return HolderRemoval(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s HolderRemoval) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s HolderRemoval) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s HolderRemoval) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s HolderRemoval) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s HolderRemoval) Node() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s HolderRemoval) HasNode() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s HolderRemoval) NodeBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s HolderRemoval) SetNode(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// HolderRemoval_List is a list of HolderRemoval.
+type HolderRemoval_List = capnp.StructList[HolderRemoval]
+
+// NewHolderRemoval creates a new list of HolderRemoval.
+func NewHolderRemoval_List(s *capnp.Segment, sz int32) (HolderRemoval_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 1}, sz)
+	return capnp.StructList[HolderRemoval](l), err
+}
+
 type DomainClock capnp.Struct
 
 // DomainClock_TypeID is the unique identifier for the type DomainClock.
@@ -9285,6 +10203,291 @@ func NewDomainSchedule_List(s *capnp.Segment, sz int32) (DomainSchedule_List, er
 	return capnp.StructList[DomainSchedule](l), err
 }
 
+type RestoreChange capnp.Struct
+type RestoreChange_Which uint16
+
+const (
+	RestoreChange_Which_none             RestoreChange_Which = 0
+	RestoreChange_Which_userImport       RestoreChange_Which = 1
+	RestoreChange_Which_domainImport     RestoreChange_Which = 2
+	RestoreChange_Which_versionImport    RestoreChange_Which = 3
+	RestoreChange_Which_modelImport      RestoreChange_Which = 4
+	RestoreChange_Which_stateImport      RestoreChange_Which = 5
+	RestoreChange_Which_domainCompletion RestoreChange_Which = 6
+)
+
+func (w RestoreChange_Which) String() string {
+	const s = "noneuserImportdomainImportversionImportmodelImportstateImportdomainCompletion"
+	switch w {
+	case RestoreChange_Which_none:
+		return s[0:4]
+	case RestoreChange_Which_userImport:
+		return s[4:14]
+	case RestoreChange_Which_domainImport:
+		return s[14:26]
+	case RestoreChange_Which_versionImport:
+		return s[26:39]
+	case RestoreChange_Which_modelImport:
+		return s[39:50]
+	case RestoreChange_Which_stateImport:
+		return s[50:61]
+	case RestoreChange_Which_domainCompletion:
+		return s[61:77]
+
+	}
+	return "RestoreChange_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
+}
+
+// RestoreChange_TypeID is the unique identifier for the type RestoreChange.
+const RestoreChange_TypeID = 0x999ee39f84747eb1
+
+func NewRestoreChange(s *capnp.Segment) (RestoreChange, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return RestoreChange(st), err
+}
+
+func NewRootRestoreChange(s *capnp.Segment) (RestoreChange, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return RestoreChange(st), err
+}
+
+func ReadRootRestoreChange(msg *capnp.Message) (RestoreChange, error) {
+	root, err := msg.Root()
+	return RestoreChange(root.Struct()), err
+}
+
+func (s RestoreChange) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (RestoreChange) DecodeFromPtr(p capnp.Ptr) RestoreChange {
+	return RestoreChange(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s RestoreChange) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+
+func (s RestoreChange) Which() RestoreChange_Which {
+	return RestoreChange_Which(capnp.Struct(s).Uint16(0))
+}
+func (s RestoreChange) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s RestoreChange) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s RestoreChange) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s RestoreChange) SetNone() {
+	capnp.Struct(s).SetUint16(0, 0)
+
+}
+
+func (s RestoreChange) UserImport() (UserImport, error) {
+	if capnp.Struct(s).Uint16(0) != 1 {
+		panic("Which() != userImport")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return UserImport(p.Struct()), err
+}
+
+func (s RestoreChange) HasUserImport() bool {
+	if capnp.Struct(s).Uint16(0) != 1 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RestoreChange) SetUserImport(v UserImport) error {
+	capnp.Struct(s).SetUint16(0, 1)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewUserImport sets the userImport field to a newly
+// allocated UserImport struct, preferring placement in s's segment.
+func (s RestoreChange) NewUserImport() (UserImport, error) {
+	capnp.Struct(s).SetUint16(0, 1)
+	ss, err := NewUserImport(capnp.Struct(s).Segment())
+	if err != nil {
+		return UserImport{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s RestoreChange) DomainImport() (DomainImport, error) {
+	if capnp.Struct(s).Uint16(0) != 2 {
+		panic("Which() != domainImport")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return DomainImport(p.Struct()), err
+}
+
+func (s RestoreChange) HasDomainImport() bool {
+	if capnp.Struct(s).Uint16(0) != 2 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RestoreChange) SetDomainImport(v DomainImport) error {
+	capnp.Struct(s).SetUint16(0, 2)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewDomainImport sets the domainImport field to a newly
+// allocated DomainImport struct, preferring placement in s's segment.
+func (s RestoreChange) NewDomainImport() (DomainImport, error) {
+	capnp.Struct(s).SetUint16(0, 2)
+	ss, err := NewDomainImport(capnp.Struct(s).Segment())
+	if err != nil {
+		return DomainImport{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s RestoreChange) VersionImport() (VersionImport, error) {
+	if capnp.Struct(s).Uint16(0) != 3 {
+		panic("Which() != versionImport")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return VersionImport(p.Struct()), err
+}
+
+func (s RestoreChange) HasVersionImport() bool {
+	if capnp.Struct(s).Uint16(0) != 3 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RestoreChange) SetVersionImport(v VersionImport) error {
+	capnp.Struct(s).SetUint16(0, 3)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewVersionImport sets the versionImport field to a newly
+// allocated VersionImport struct, preferring placement in s's segment.
+func (s RestoreChange) NewVersionImport() (VersionImport, error) {
+	capnp.Struct(s).SetUint16(0, 3)
+	ss, err := NewVersionImport(capnp.Struct(s).Segment())
+	if err != nil {
+		return VersionImport{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s RestoreChange) ModelImport() (ModelImport, error) {
+	if capnp.Struct(s).Uint16(0) != 4 {
+		panic("Which() != modelImport")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ModelImport(p.Struct()), err
+}
+
+func (s RestoreChange) HasModelImport() bool {
+	if capnp.Struct(s).Uint16(0) != 4 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RestoreChange) SetModelImport(v ModelImport) error {
+	capnp.Struct(s).SetUint16(0, 4)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewModelImport sets the modelImport field to a newly
+// allocated ModelImport struct, preferring placement in s's segment.
+func (s RestoreChange) NewModelImport() (ModelImport, error) {
+	capnp.Struct(s).SetUint16(0, 4)
+	ss, err := NewModelImport(capnp.Struct(s).Segment())
+	if err != nil {
+		return ModelImport{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s RestoreChange) StateImport() (StateImport, error) {
+	if capnp.Struct(s).Uint16(0) != 5 {
+		panic("Which() != stateImport")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return StateImport(p.Struct()), err
+}
+
+func (s RestoreChange) HasStateImport() bool {
+	if capnp.Struct(s).Uint16(0) != 5 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RestoreChange) SetStateImport(v StateImport) error {
+	capnp.Struct(s).SetUint16(0, 5)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewStateImport sets the stateImport field to a newly
+// allocated StateImport struct, preferring placement in s's segment.
+func (s RestoreChange) NewStateImport() (StateImport, error) {
+	capnp.Struct(s).SetUint16(0, 5)
+	ss, err := NewStateImport(capnp.Struct(s).Segment())
+	if err != nil {
+		return StateImport{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s RestoreChange) DomainCompletion() (DomainCompletion, error) {
+	if capnp.Struct(s).Uint16(0) != 6 {
+		panic("Which() != domainCompletion")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return DomainCompletion(p.Struct()), err
+}
+
+func (s RestoreChange) HasDomainCompletion() bool {
+	if capnp.Struct(s).Uint16(0) != 6 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RestoreChange) SetDomainCompletion(v DomainCompletion) error {
+	capnp.Struct(s).SetUint16(0, 6)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewDomainCompletion sets the domainCompletion field to a newly
+// allocated DomainCompletion struct, preferring placement in s's segment.
+func (s RestoreChange) NewDomainCompletion() (DomainCompletion, error) {
+	capnp.Struct(s).SetUint16(0, 6)
+	ss, err := NewDomainCompletion(capnp.Struct(s).Segment())
+	if err != nil {
+		return DomainCompletion{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// RestoreChange_List is a list of RestoreChange.
+type RestoreChange_List = capnp.StructList[RestoreChange]
+
+// NewRestoreChange creates a new list of RestoreChange.
+func NewRestoreChange_List(s *capnp.Segment, sz int32) (RestoreChange_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[RestoreChange](l), err
+}
+
 type Effect capnp.Struct
 type Effect_Which uint16
 
@@ -9304,10 +10507,11 @@ const (
 	Effect_Which_resourceRemoval     Effect_Which = 12
 	Effect_Which_cordoning           Effect_Which = 13
 	Effect_Which_relocation          Effect_Which = 14
+	Effect_Which_holderRemoval       Effect_Which = 15
 )
 
 func (w Effect_Which) String() string {
-	const s = "nonemodelChangelifecycleChangedomainAlterationresourceCreationresourceImportdomainCreationuserCreationtransactionOpeningtransactionReversaluserChangedomainRemovalresourceRemovalcordoningrelocation"
+	const s = "nonemodelChangelifecycleChangedomainAlterationresourceCreationresourceImportdomainCreationuserCreationtransactionOpeningtransactionReversaluserChangedomainRemovalresourceRemovalcordoningrelocationholderRemoval"
 	switch w {
 	case Effect_Which_none:
 		return s[0:4]
@@ -9339,6 +10543,8 @@ func (w Effect_Which) String() string {
 		return s[177:186]
 	case Effect_Which_relocation:
 		return s[186:196]
+	case Effect_Which_holderRemoval:
+		return s[196:209]
 
 	}
 	return "Effect_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -9841,6 +11047,38 @@ func (s Effect) NewRelocation() (Relocation, error) {
 	return ss, err
 }
 
+func (s Effect) HolderRemoval() (HolderRemoval, error) {
+	if capnp.Struct(s).Uint16(0) != 15 {
+		panic("Which() != holderRemoval")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return HolderRemoval(p.Struct()), err
+}
+
+func (s Effect) HasHolderRemoval() bool {
+	if capnp.Struct(s).Uint16(0) != 15 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Effect) SetHolderRemoval(v HolderRemoval) error {
+	capnp.Struct(s).SetUint16(0, 15)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewHolderRemoval sets the holderRemoval field to a newly
+// allocated HolderRemoval struct, preferring placement in s's segment.
+func (s Effect) NewHolderRemoval() (HolderRemoval, error) {
+	capnp.Struct(s).SetUint16(0, 15)
+	ss, err := NewHolderRemoval(capnp.Struct(s).Segment())
+	if err != nil {
+		return HolderRemoval{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // Effect_List is a list of Effect.
 type Effect_List = capnp.StructList[Effect]
 
@@ -9875,10 +11113,11 @@ const (
 	Command_Which_raiseRelease     Command_Which = 18
 	Command_Which_beginReign       Command_Which = 19
 	Command_Which_setHolders       Command_Which = 20
+	Command_Which_advanceRestore   Command_Which = 21
 )
 
 func (w Command_Which) String() string {
-	const s = "noneconfigureenroladmitrecordfinishappendtouchdiscardadmitCommitrecordEngagementrecordStepfinishStepsweepfreezestoreReporttakeoverreassignmentraiseReleasebeginReignsetHolders"
+	const s = "noneconfigureenroladmitrecordfinishappendtouchdiscardadmitCommitrecordEngagementrecordStepfinishStepsweepfreezestoreReporttakeoverreassignmentraiseReleasebeginReignsetHoldersadvanceRestore"
 	switch w {
 	case Command_Which_none:
 		return s[0:4]
@@ -9922,6 +11161,8 @@ func (w Command_Which) String() string {
 		return s[154:164]
 	case Command_Which_setHolders:
 		return s[164:174]
+	case Command_Which_advanceRestore:
+		return s[174:188]
 
 	}
 	return "Command_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -10611,6 +11852,38 @@ func (s Command) NewSetHolders() (SetHolders, error) {
 	ss, err := NewSetHolders(capnp.Struct(s).Segment())
 	if err != nil {
 		return SetHolders{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Command) AdvanceRestore() (AdvanceRestore, error) {
+	if capnp.Struct(s).Uint16(0) != 21 {
+		panic("Which() != advanceRestore")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return AdvanceRestore(p.Struct()), err
+}
+
+func (s Command) HasAdvanceRestore() bool {
+	if capnp.Struct(s).Uint16(0) != 21 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Command) SetAdvanceRestore(v AdvanceRestore) error {
+	capnp.Struct(s).SetUint16(0, 21)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewAdvanceRestore sets the advanceRestore field to a newly
+// allocated AdvanceRestore struct, preferring placement in s's segment.
+func (s Command) NewAdvanceRestore() (AdvanceRestore, error) {
+	capnp.Struct(s).SetUint16(0, 21)
+	ss, err := NewAdvanceRestore(capnp.Struct(s).Segment())
+	if err != nil {
+		return AdvanceRestore{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

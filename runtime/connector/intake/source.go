@@ -192,8 +192,13 @@ func (s *Source) turnsAway() bool {
 	return !held.Over() && s.rejects(held)
 }
 
+// rejects counts the request that it refuses.
 func (s *Source) rejects(held *connector.Held) bool {
-	return s.quiesce.Mode == revision.QuiesceModeReject && !held.Lossless
+	refuses := s.quiesce.Mode == revision.QuiesceModeReject && !held.Lossless
+	if refuses {
+		held.Rejected.Add(1)
+	}
+	return refuses
 }
 
 // await waits for the end of a hold, of the request or of the source.

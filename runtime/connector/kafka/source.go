@@ -135,3 +135,16 @@ func (s *source) Run(ctx context.Context, admission connector.Admission) error {
 
 // Assignment tells which consumer has which partitions, where the domain owns the offsets.
 func (s *source) Assignment() *connector.Assignment { return s.assignment.Load() }
+
+// GroupOffsets implements connector.Grouped.
+func (s *source) GroupOffsets() map[int32]int64 {
+	s.partitions.mu.Lock()
+	defer s.partitions.mu.Unlock()
+	offsets := map[int32]int64{}
+	for number, at := range s.partitions.list {
+		if at.owner != nil && at.continues {
+			offsets[number] = at.settled
+		}
+	}
+	return offsets
+}

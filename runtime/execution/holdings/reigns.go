@@ -46,9 +46,13 @@ func (h *Holdings) Awaits(step revision.Identity) bool {
 	return h.awaited(PlaceOf(h.config.Domain, step))
 }
 
-// wentBack reports whether the state on disk may lack confirmed writes.
+// wentBack reports whether the state on disk may lack writes whose results have left.
 func (h *Holdings) wentBack(place nodestate.Place) bool {
-	return h.reigns[place] != nil && h.reigns[place].Standing().WentBack
+	if h.reigns[place] == nil {
+		return false
+	}
+	found, _ := h.config.Store.Copy(place) // the load has reported a failure
+	return h.reigns[place].Standing().WentBack || found != nil && found.Rewound
 }
 
 func (h *Holdings) endReign(place nodestate.Place) {

@@ -105,14 +105,19 @@ func (d *Directories) room(dir string) error {
 	if fewFilesLeft(dir) {
 		return &failure.StoreUnfit{Path: dir, Condition: "has little room: its disk is running out of inodes", Advice: "make room on the disk"}
 	}
-	usage, err := vfs.Default.GetDiskUsage(dir)
-	reserve := d.Reserve
-	if reserve == 0 {
-		reserve = min(defaultReserve, usage.TotalBytes/reserveShare)
-	}
-	if err != nil || usage.TotalBytes == 0 || usage.AvailBytes >= reserve {
+	reserve, enough := d.Takes(dir, 0)
+	if enough {
 		return nil
 	}
 	condition := fmt.Sprintf("has little room: less than %.1f MiB are free on its disk", float64(reserve)/(1<<20))
 	return &failure.StoreUnfit{Path: dir, Condition: condition, Advice: "make room on the disk"}
+}
+
+// Takes reports whether the disk of a directory keeps its reserve after some more bytes, or does not tell its size.
+func (d *Directories) Takes(dir string, bytes uint64) (reserve uint64, _ bool) {
+	usage, err := vfs.Default.GetDiskUsage(dir)
+	if reserve = d.Reserve; reserve == 0 {
+		reserve = min(defaultReserve, usage.TotalBytes/reserveShare)
+	}
+	return reserve, err != nil || usage.TotalBytes == 0 || usage.AvailBytes >= reserve && usage.AvailBytes-reserve >= bytes
 }

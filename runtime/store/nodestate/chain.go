@@ -7,6 +7,7 @@ import (
 
 	"nervix/generated/checkpoint"
 	"nervix/generated/message"
+	"nervix/runtime/store/database"
 )
 
 type (
@@ -48,6 +49,8 @@ type Copy struct {
 	At Position
 	// Doubted tells that the store has lost its newest writes since, so that a later one may have been confirmed.
 	Doubted bool
+	// Rewound tells that other steps may have seen results that this copy lacks.
+	Rewound bool
 }
 
 // ErrGap tells that a piece does not follow what the store has.
@@ -59,7 +62,8 @@ const (
 	pieceSections = 1 << 12
 )
 
-func full(sections, bytes, next int) bool {
+// Full reports whether a piece takes no further section of a size.
+func Full(sections, bytes, next int) bool {
 	return sections > 0 && (sections == pieceSections || bytes+next > pieceBytes)
 }
 
@@ -68,7 +72,7 @@ func Split(whole *Piece) iter.Seq[*Piece] {
 	return func(yield func(*Piece) bool) {
 		for from, more := 0, true; more; {
 			to, bytes := from, 0
-			for ; to < len(whole.Sections) && !full(to-from, bytes, len(whole.Sections[to].Bytes)); to++ {
+			for ; to < len(whole.Sections) && !Full(to-from, bytes, len(whole.Sections[to].Bytes)); to++ {
 				bytes += len(whole.Sections[to].Bytes)
 			}
 			part := *whole
@@ -94,7 +98,7 @@ func (s *Store) Copy(place Place) (*Copy, error) {
 	if header == nil {
 		return nil, err
 	}
-	return &Copy{positionOf(header), header.Doubted}, nil
+	return &Copy{positionOf(header), header.Doubted, header.Rewound}, nil
 }
 
 func positionOf(header *checkpoint.Header) Position {
@@ -156,7 +160,7 @@ func (s *Store) put(place Place, piece *Piece) error {
 			batch.DeleteRange(prefix, place.section(end))
 		}
 		batch.DeleteRange(place.section(end+sections), after(prefix)) // of writes that never ended
-		header = &checkpoint.Header{Fingerprint: piece.Fingerprint, First: end}
+		header = &checkpoint.Header{Fingerprint: piece.Fingerprint, First: end, Rewound: piece.Rewound}
 	}
 	header.Sections, header.Reign, header.Write, header.Doubted = header.Sections+sections, piece.At.Reign, piece.At.Write, false
 	encoded, err := header.Encode()
@@ -172,17 +176,21 @@ func (s *Store) put(place Place, piece *Piece) error {
 func (s *Store) Read(place Place, offset uint64) (*Piece, error) {
 	view := s.db.Snapshot()
 	defer view.Close()
+	return read(view, place, offset)
+}
+
+func read(view database.Snapshot, place Place, offset uint64) (*Piece, error) {
 	header, err := headerOf(view.Reader, place)
 	if header == nil {
 		return nil, err
 	}
-	piece, bytes := &Piece{Fingerprint: header.Fingerprint, At: positionOf(header), Offset: offset}, 0
+	piece, bytes := &Piece{Fingerprint: header.Fingerprint, At: positionOf(header), Offset: offset, Rewound: header.Rewound}, 0
 	for number := offset; number < header.Sections; number++ {
 		data, err := view.Get(place.section(header.First + number))
 		if err != nil {
 			return nil, err
 		}
-		if piece.More = full(len(piece.Sections), bytes, len(data)); piece.More {
+		if piece.More = Full(len(piece.Sections), bytes, len(data)); piece.More {
 			break
 		}
 		piece.Sections, bytes = append(piece.Sections, message.Chunk{Bytes: data}), bytes+len(data)

@@ -5,6 +5,9 @@ import (
 	"nervix/generated/message"
 )
 
+// offsetsMeaning is the fingerprint of all positions.
+const offsetsMeaning = "offsets"
+
 // OffsetsWrite returns the write that replaces the positions of a source. Its one section has the record in place of rows.
 func OffsetsWrite(offsets *checkpoint.Offsets) (Write, error) {
 	data, err := offsets.Encode()
@@ -16,7 +19,7 @@ func OffsetsWrite(offsets *checkpoint.Offsets) (Write, error) {
 
 func offsetsWrite(record []byte) (Write, error) {
 	section, err := encodeSection(checkpoint.Section{Rows: record})
-	return Write{Whole: true, Fingerprint: []byte("offsets"), Sections: []message.Chunk{{Bytes: section}}}, err
+	return Write{Whole: true, Fingerprint: []byte(offsetsMeaning), Sections: []message.Chunk{{Bytes: section}}}, err
 }
 
 // LoadOffsets returns the positions of a source that were written last; nil when none were. No write of the place runs

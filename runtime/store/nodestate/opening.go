@@ -38,7 +38,10 @@ func (s *Store) prepare() error {
 	if err := errors.Join(err, s.chainOffsets()); err != nil || s.db.Whole() {
 		return err
 	}
-	return s.doubtAll()
+	if err := s.markAll(func(header *checkpoint.Header) { header.Doubted = true }); err != nil {
+		return err
+	}
+	return s.db.ForgetCut()
 }
 
 // registries returns the saved registries of a domain as tables of branches. Only the plan knows which of them a
@@ -97,7 +100,12 @@ func (s *Store) chainOffsets() error {
 	return err
 }
 
-func (s *Store) doubtAll() error {
+// RewindAll marks every copy as one that other steps may be ahead of. No write runs meanwhile.
+func (s *Store) RewindAll() error {
+	return written("the marks of saved state", s.markAll(func(header *checkpoint.Header) { header.Rewound = true }))
+}
+
+func (s *Store) markAll(mark func(*checkpoint.Header)) error {
 	places, err := s.All()
 	if err != nil {
 		return err
@@ -105,7 +113,7 @@ func (s *Store) doubtAll() error {
 	batch := s.db.NewBatch()
 	for _, place := range places {
 		if header, _ := headerOf(s.db.Reader, place); header != nil {
-			header.Doubted = true
+			mark(header)
 			encoded, err := header.Encode()
 			if err != nil {
 				return err
@@ -113,8 +121,5 @@ func (s *Store) doubtAll() error {
 			batch.Set(place.key(spaceHeaders), encoded)
 		}
 	}
-	if err := batch.Commit(); err != nil {
-		return err
-	}
-	return s.db.ForgetCut()
+	return batch.Commit()
 }

@@ -292,3 +292,17 @@ operations:
     deadline: 10s
     limit_kib: 9216
     records: [StateQuestion, StatePiece]
+  - name: backup_cut
+    doc: Has a node save some states and pin them for the caller, or let them go.
+    form: request
+    quota: state
+    deadline: 30s
+    limit_kib: 1024
+    records: [CutOrder, CutReport]
+  - name: backup_fetch
+    doc: Asks for one piece of a pinned state.
+    form: request
+    quota: state
+    deadline: 10s
+    limit_kib: 9216
+    records: [CutQuestion, StatePiece]

@@ -47,7 +47,7 @@ var guarded = []struct {
 	{"runtime/connector/*", []string{"cmd", "tools"}},
 	// The client library and the server share only what has a package of its own.
 	{"controlplane/client", []string{"cmd/nervix-cli", "tools"}},
-	{"controlplane/resource", []string{"controlplane/resource/contentcheck", "controlplane/resource/distribution", "controlplane/frontend", "controlplane/inspect", "controlplane/agent", "controlplane/server", "tools"}},
+	{"controlplane/resource", []string{"controlplane/resource/contentcheck", "controlplane/resource/distribution", "controlplane/backup", "controlplane/frontend", "controlplane/inspect", "controlplane/agent", "controlplane/server", "tools"}},
 	{"runtime/node", []string{"runtime/execution", "controlplane", "tools"}},
 	{"runtime/execution", []string{"controlplane", "cmd", "tools"}},
 }

@@ -9,7 +9,7 @@ import enum
 import typing
 
 IDENTIFIER = b"NVXS"
-FINGERPRINT = bytes.fromhex("a20ab4c29dc4be4f0fc54118e1e23957f9855313171526f9ee42f44a5231f191")
+FINGERPRINT = bytes.fromhex("47b3583542b9a82b7158d2cfefdc9dfaf2714f0966ef73ba29e3191550a0cd9c")
 
 
 class Slot(typing.NamedTuple):
@@ -470,7 +470,61 @@ class CloseHandle:
     """Handle number from Opened."""
 
 
-Action: typing.TypeAlias = Authenticate | Execute | Complete | SelectDomain | ListDomains | Credit | Cancel | Close | BeginUpload | UploadPart | EndUpload | Ping | OpenProducer | Submit | OpenConsumer | Settle | CloseHandle
+@dataclasses.dataclass(kw_only=True, slots=True)
+class BeginBackup:
+    """Runs BACKUP. Answered by Result, whose document has the size and digest of the archive; FetchArchive
+    then gets its bytes."""
+
+    reference: str
+    """Execution reference, a UUIDv7 in its canonical text form; a backup is repeated under it."""
+    text: str
+    """The statement. Its file means nothing to the server."""
+    domain: str = dataclasses.field(default="")
+    """Selected domain; empty when none is selected."""
+
+
+@dataclasses.dataclass(kw_only=True, slots=True)
+class FetchArchive:
+    """Asks for the next bytes of the archive of a backup. Answered by ArchivePart, or by Result on failure:
+    one with the disposition Redirect names the node that has the archive."""
+
+    reference: str
+    """Execution reference of the backup."""
+    offset: int = dataclasses.field(default=0)
+    """The first byte that is wanted. The size of the archive tells that the client has all, and removes it."""
+
+
+@dataclasses.dataclass(kw_only=True, slots=True)
+class BeginRestore:
+    """Begins RESTORE. Answered by Result, like BeginUpload: one that wants content asks for the archive in
+    UploadPart and for EndUpload."""
+
+    reference: str
+    """Execution reference, a UUIDv7 in its canonical text form; a restore is repeated under it."""
+    text: str
+    """The statement. Its file means nothing to the server."""
+    size: int = dataclasses.field(default=0)
+    """Bytes of the archive."""
+    digest: builtins.bytes
+    """Their BLAKE3: 32 bytes."""
+
+
+@dataclasses.dataclass(kw_only=True, slots=True)
+class FetchResource:
+    """Asks for the next bytes of a resource version: the length of its manifest in eight bytes, the manifest,
+    and its files. Answered by ArchivePart, or by Result on failure."""
+
+    domain: str
+    """Domain name."""
+    resource: str
+    """Resource."""
+    version: int = dataclasses.field(default=0)
+    """Its version, from 1."""
+    offset: int = dataclasses.field(default=0)
+    """The first byte that is wanted."""
+
+
+Action: typing.TypeAlias = Authenticate | Execute | Complete | SelectDomain | ListDomains | Credit | Cancel | Close | BeginUpload | UploadPart | EndUpload | Ping | OpenProducer | Submit | OpenConsumer | Settle | CloseHandle | BeginBackup | FetchArchive | BeginRestore | FetchResource
 """What a client asks for."""
 
 
@@ -914,7 +968,19 @@ class HandleEnded:
     """For RightLost and Violation."""
 
 
-Report: typing.TypeAlias = Welcome | Refused | Result | Completions | Domains | SubscriptionOpened | SubscriptionRows | SubscriptionClosed | Notice | Bye | Pong | Opened | Outcome | Admission | Output | Settled | HandleEnded
+@dataclasses.dataclass(kw_only=True, slots=True)
+class ArchivePart:
+    """Answers FetchArchive and FetchResource."""
+
+    bytes: builtins.bytes | memoryview = dataclasses.field(default=b"", repr=False)
+    """The bytes from the offset on; none at the end."""
+    size: int = dataclasses.field(default=0)
+    """Bytes of the whole."""
+    digest: builtins.bytes
+    """BLAKE3 of a whole archive; the root checksum of a resource version."""
+
+
+Report: typing.TypeAlias = Welcome | Refused | Result | Completions | Domains | SubscriptionOpened | SubscriptionRows | SubscriptionClosed | Notice | Bye | Pong | Opened | Outcome | Admission | Output | Settled | HandleEnded | ArchivePart
 """What a server reports."""
 
 
@@ -1038,6 +1104,27 @@ LAYOUTS: dict[type, list[Slot]] = {
     ],
     CloseHandle: [
         Slot("handle", "Q", False, False, None),
+    ],
+    BeginBackup: [
+        Slot("reference", str, False, True, 64),
+        Slot("text", str, False, True, 65536),
+        Slot("domain", str, False, False, 1024),
+    ],
+    FetchArchive: [
+        Slot("reference", str, False, True, 64),
+        Slot("offset", "Q", False, False, None),
+    ],
+    BeginRestore: [
+        Slot("reference", str, False, True, 64),
+        Slot("text", str, False, True, 65536),
+        Slot("size", "Q", False, False, None),
+        Slot("digest", bytes, False, True, 32),
+    ],
+    FetchResource: [
+        Slot("domain", str, False, True, 1024),
+        Slot("resource", str, False, True, 1024),
+        Slot("version", "Q", False, False, None),
+        Slot("offset", "Q", False, False, None),
     ],
     Request: [
         Slot("id", "Q", False, False, None),
@@ -1227,6 +1314,11 @@ LAYOUTS: dict[type, list[Slot]] = {
         Slot("handle", "Q", False, False, None),
         Slot("reason", HandleEnd, False, False, None),
         Slot("failure", Failure, False, False, None),
+    ],
+    ArchivePart: [
+        Slot("bytes", memoryview, False, False, 262144),
+        Slot("size", "Q", False, False, None),
+        Slot("digest", bytes, False, True, 32),
     ],
     Event: [
         Slot("request", "Q", False, False, None),

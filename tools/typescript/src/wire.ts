@@ -1,6 +1,6 @@
 // Generated from generated/session by generate.mjs. DO NOT EDIT.
 
-export const fingerprint = 'a20ab4c29dc4be4f0fc54118e1e23957f9855313171526f9ee42f44a5231f191';
+export const fingerprint = '47b3583542b9a82b7158d2cfefdc9dfaf2714f0966ef73ba29e3191550a0cd9c';
 
 /** How a command ended for its waiter. Only Completed, Failed, PreviewRefused and Busy are terminal; the other dispositions leave the execution, or its absence, as it is. */
 export type Disposition =
@@ -303,6 +303,48 @@ export interface CloseHandle {
   handle: bigint;
 }
 
+/** Runs BACKUP. Answered by Result, whose document has the size and digest of the archive; FetchArchive then gets its bytes. */
+export interface BeginBackup {
+  /** Execution reference, a UUIDv7 in its canonical text form; a backup is repeated under it. */
+  reference: string;
+  /** The statement. Its file means nothing to the server. */
+  text: string;
+  /** Selected domain; empty when none is selected. */
+  domain: string;
+}
+
+/** Asks for the next bytes of the archive of a backup. Answered by ArchivePart, or by Result on failure: one with the disposition Redirect names the node that has the archive. */
+export interface FetchArchive {
+  /** Execution reference of the backup. */
+  reference: string;
+  /** The first byte that is wanted. The size of the archive tells that the client has all, and removes it. */
+  offset: bigint;
+}
+
+/** Begins RESTORE. Answered by Result, like BeginUpload: one that wants content asks for the archive in UploadPart and for EndUpload. */
+export interface BeginRestore {
+  /** Execution reference, a UUIDv7 in its canonical text form; a restore is repeated under it. */
+  reference: string;
+  /** The statement. Its file means nothing to the server. */
+  text: string;
+  /** Bytes of the archive. */
+  size: bigint;
+  /** Their BLAKE3: 32 bytes. */
+  digest: Uint8Array;
+}
+
+/** Asks for the next bytes of a resource version: the length of its manifest in eight bytes, the manifest, and its files. Answered by ArchivePart, or by Result on failure. */
+export interface FetchResource {
+  /** Domain name. */
+  domain: string;
+  /** Resource. */
+  resource: string;
+  /** Its version, from 1. */
+  version: bigint;
+  /** The first byte that is wanted. */
+  offset: bigint;
+}
+
 /** What a client asks for. */
 export type Action =
   | ({ is: 'Authenticate' } & Authenticate)
@@ -321,7 +363,11 @@ export type Action =
   | ({ is: 'Submit' } & Submit)
   | ({ is: 'OpenConsumer' } & OpenConsumer)
   | ({ is: 'Settle' } & Settle)
-  | ({ is: 'CloseHandle' } & CloseHandle);
+  | ({ is: 'CloseHandle' } & CloseHandle)
+  | ({ is: 'BeginBackup' } & BeginBackup)
+  | ({ is: 'FetchArchive' } & FetchArchive)
+  | ({ is: 'BeginRestore' } & BeginRestore)
+  | ({ is: 'FetchResource' } & FetchResource);
 
 /** A frame of the client. */
 export interface Request {
@@ -700,6 +746,16 @@ export interface HandleEnded {
   failure?: Failure;
 }
 
+/** Answers FetchArchive and FetchResource. */
+export interface ArchivePart {
+  /** The bytes from the offset on; none at the end. */
+  bytes: Uint8Array;
+  /** Bytes of the whole. */
+  size: bigint;
+  /** BLAKE3 of a whole archive; the root checksum of a resource version. */
+  digest: Uint8Array;
+}
+
 /** What a server reports. */
 export type Report =
   | ({ is: 'Welcome' } & Welcome)
@@ -718,7 +774,8 @@ export type Report =
   | ({ is: 'Admission' } & Admission)
   | ({ is: 'Output' } & Output)
   | ({ is: 'Settled' } & Settled)
-  | ({ is: 'HandleEnded' } & HandleEnded);
+  | ({ is: 'HandleEnded' } & HandleEnded)
+  | ({ is: 'ArchivePart' } & ArchivePart);
 
 /** A frame of the server. */
 export interface Event {
@@ -757,8 +814,8 @@ export const enums: Record<string, string[]> = {
 };
 
 export const unions: Record<string, string[]> = {
-  Action: ['Authenticate', 'Execute', 'Complete', 'SelectDomain', 'ListDomains', 'Credit', 'Cancel', 'Close', 'BeginUpload', 'UploadPart', 'EndUpload', 'Ping', 'OpenProducer', 'Submit', 'OpenConsumer', 'Settle', 'CloseHandle'],
-  Report: ['Welcome', 'Refused', 'Result', 'Completions', 'Domains', 'SubscriptionOpened', 'SubscriptionRows', 'SubscriptionClosed', 'Notice', 'Bye', 'Pong', 'Opened', 'Outcome', 'Admission', 'Output', 'Settled', 'HandleEnded'],
+  Action: ['Authenticate', 'Execute', 'Complete', 'SelectDomain', 'ListDomains', 'Credit', 'Cancel', 'Close', 'BeginUpload', 'UploadPart', 'EndUpload', 'Ping', 'OpenProducer', 'Submit', 'OpenConsumer', 'Settle', 'CloseHandle', 'BeginBackup', 'FetchArchive', 'BeginRestore', 'FetchResource'],
+  Report: ['Welcome', 'Refused', 'Result', 'Completions', 'Domains', 'SubscriptionOpened', 'SubscriptionRows', 'SubscriptionClosed', 'Notice', 'Bye', 'Pong', 'Opened', 'Outcome', 'Admission', 'Output', 'Settled', 'HandleEnded', 'ArchivePart'],
   Body: ['Request', 'Event'],
 };
 
@@ -784,6 +841,10 @@ export const tables: Record<string, Record<string, string>> = {
   OpenConsumer: { domain: 'string', emitter: 'string', fields: '[HandleField]', contract: '[ubyte]', batches: 'uint', bytes: 'ulong' },
   Settle: { handle: 'ulong', attempt: 'ulong', verdict: 'Verdict', reason: 'string' },
   CloseHandle: { handle: 'ulong' },
+  BeginBackup: { reference: 'string', text: 'string', domain: 'string' },
+  FetchArchive: { reference: 'string', offset: 'ulong' },
+  BeginRestore: { reference: 'string', text: 'string', size: 'ulong', digest: '[ubyte]' },
+  FetchResource: { domain: 'string', resource: 'string', version: 'ulong', offset: 'ulong' },
   Request: { id: 'ulong', action: 'Action' },
   FailureField: { name: 'string', value: 'string' },
   Failure: { code: 'string', class: 'string', message: 'string', hint: 'string', path: 'string', spanStart: 'uint', spanEnd: 'uint', fields: '[FailureField]', causes: '[Failure]' },
@@ -814,6 +875,7 @@ export const tables: Record<string, Record<string, string>> = {
   Output: { handle: 'ulong', batch: 'ulong', attempt: 'ulong', tries: 'uint', relay: 'string', branch: '[ubyte]', rows: 'uint', unixNanos: 'long', arrow: '[ubyte]' },
   Settled: { settlement: 'Settlement' },
   HandleEnded: { handle: 'ulong', reason: 'HandleEnd', failure: 'Failure' },
+  ArchivePart: { bytes: '[ubyte]', size: 'ulong', digest: '[ubyte]' },
   Event: { request: 'ulong', report: 'Report' },
   Frame: { body: 'Body' },
 };
