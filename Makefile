@@ -136,7 +136,7 @@ check: ## Wording, formatting, import rules and tidiness; vet and static analysi
 compat: build ## Show that what was stored with a release, and written against one, goes on working
 	go build -o $(BIN)/ ./tools/test/compat ./tools/test/compat/customer
 	$(BIN)/compat -bin $(BIN)
-	$(TEST) -run=TestRollingUpgrade ./tools/test/scenario \
+	$(TEST) -run='TestRollingUpgrade|TestArchivesOfReleases' ./tools/test/scenario \
 	  -released=$(TEST_BINARIES)/releases/$$(git rev-parse $$(tail -n 1 tools/test/compat/releases.txt))/bin
 
 SCALE ?= 1

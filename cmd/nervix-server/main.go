@@ -93,6 +93,9 @@ func newCommand(out, log io.Writer) *cobra.Command {
 			if err := settings.Validate(); err != nil {
 				return err
 			}
+			if settings.DescribeStore {
+				return server.DescribeStore(settings, out)
+			}
 			return serve(settings, out, log)
 		},
 	}

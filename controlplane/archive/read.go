@@ -26,6 +26,7 @@ const (
 	// sectionBytes bounds a stored section: a record and its checksum.
 	sectionBytes = canonical.MaxBytes + 8
 	bufferBytes  = 256 << 10
+	readBytes    = 32 << 10
 )
 
 // Archive is what a verified file holds. State and the contents of resources stay in the file.
@@ -59,7 +60,7 @@ type reader struct {
 // copy fails with failure.ArchiveDamaged at the end of the file.
 func (r *reader) copy(to io.Writer, length int64) error {
 	for length > 0 {
-		n, err := io.ReadFull(r.from, r.part[:min(length, bufferBytes)])
+		n, err := io.ReadFull(r.from, r.part[:min(length, readBytes)])
 		r.at, length = r.at+int64(n), length-int64(n)
 		if err == io.EOF || err == io.ErrUnexpectedEOF {
 			return damaged("it is cut off after %d bytes", r.at)
@@ -94,7 +95,7 @@ func (r *reader) hold(length int64) error {
 // Read verifies a whole archive. It fails with failure.ArchiveDamaged, failure.ArchiveTooNew, failure.ArchiveTooLarge, or
 // the error of the stream.
 func Read(from io.Reader) (*Archive, error) {
-	r, a := &reader{from: from, hash: blake3.New(), part: make([]byte, bufferBytes)}, &Archive{spans: map[string]span{}}
+	r, a := &reader{from: from, hash: blake3.New(), part: make([]byte, readBytes)}, &Archive{spans: map[string]span{}}
 	if err := r.manifest(&a.Manifest); err != nil {
 		return nil, err
 	}

@@ -60,8 +60,11 @@ func (p *Plan) checkDomain(in transaction.Inputs, d *domainPlan) error {
 		schedule.Clock = (*record.DomainClock)(d.from.Clock)
 	}
 	schedule.Origin = d.record.Origin
-	_, err = planner.Plan(schedule, in.View.Revision, nil)
-	return err
+	if _, err := planner.Plan(schedule, in.View.Revision, nil); err != nil {
+		// The cause may quote the definitions.
+		return &failure.ArchiveUnfit{Reason: "the definitions of domain '" + d.from.Cut.Domain + "' cannot be planned", Advice: "take models.nspl out with tar; nervix-cli check tells why"}
+	}
+	return nil
 }
 
 // judge returns what would keep new statements from making the definitions.
@@ -76,7 +79,7 @@ func (d *domainPlan) judge(others []registry.Intake) []*violation.Violation {
 // judgeAsStored refuses definitions that name what does not exist. Every other rule may be younger than the archive.
 func (p *Plan) judgeAsStored(d *domainPlan) error {
 	for _, found := range d.judge(nil) {
-		if found.Failure.Class() == failure.ClassNotFound {
+		if f := found.Failure; f.Class() == failure.ClassNotFound || f.Code() == failure.CodeUnknownReference || f.Code() == failure.CodeWrongReferenceKind {
 			return &failure.ArchiveDamaged{Reason: fmt.Sprintf("%s of domain '%s' names what the archive lacks", violation.Owner(found.Key), d.from.Cut.Domain)}
 		}
 		p.warn("a new statement could not make %s of domain '%s' (%s)", violation.Owner(found.Key), d.record.Name, found.Failure.Code())

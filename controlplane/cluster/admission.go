@@ -19,6 +19,9 @@ const (
 	promotionLag = 64
 )
 
+// MostVoters bounds the members that vote. Every further one would slow each commit; it stays a learner, and owns work.
+const MostVoters = 5
+
 // change is committed as one entry.
 type change = []consensus.MembershipChange
 
@@ -60,9 +63,39 @@ func (c *Cluster) reconcile() error {
 	if err != nil {
 		return err
 	}
-	for _, p := range c.Peers() {
-		if next := plan(status.Membership, p, slices.Contains(following, p.Member)); next != nil {
+	m, peers := status.Membership, c.Peers()
+	room := len(m.Voters) < MostVoters || c.config.AllVote()
+	for _, p := range peers {
+		// A node that has replaced its store takes the seat of its former self.
+		seated := room || slices.ContainsFunc(m.Members, func(former consensus.Member) bool { return former.Node == p.Node && m.IsVoter(former.ID) })
+		if next := plan(m, p, seated && slices.Contains(following, p.Member)); next != nil {
 			return c.commit(next)
+		}
+	}
+	if len(m.Voters) > MostVoters && !room {
+		return c.commit(demotion(m, status.Self, following))
+	}
+	return nil
+}
+
+// demotion makes a voter a learner: one that lags if there is any, so that the majority stays.
+func demotion(m consensus.Membership, self consensus.MemberID, following []consensus.MemberID) change {
+	others := slices.DeleteFunc(slices.Clone(m.Voters), func(id consensus.MemberID) bool { return id == self })
+	chosen, _ := m.Member(others[max(0, slices.IndexFunc(others, func(id consensus.MemberID) bool { return !slices.Contains(following, id) }))])
+	return change{{Kind: consensus.ChangeAddLearner, Member: chosen}}
+}
+
+// heir returns the promotion that goes with the removal of a voter. Learners own work only while all seats are taken, so
+// none may be free in between.
+func (c *Cluster) heir(node string) change {
+	m := c.node.Status().Membership
+	following, _ := c.node.Following(c.life, promotionLag) // The removal reports what is wrong.
+	if len(m.Voters) != MostVoters || !slices.ContainsFunc(m.Members, func(each consensus.Member) bool { return each.Node == node && m.IsVoter(each.ID) }) {
+		return nil
+	}
+	for _, p := range c.Peers() {
+		if next := plan(m, p, slices.Contains(following, p.Member)); p.Node != node && p.Available && len(next) == 1 && next[0].Kind == consensus.ChangeAddVoter {
+			return next
 		}
 	}
 	return nil
@@ -161,5 +194,5 @@ func (c *Cluster) remove(node string) error {
 		return &failure.LiveNode{Node: node} // This process is too young to tell.
 	}
 	steps[0].Lineage.Removals = []consensus.Removal{fence}
-	return c.commit(steps)
+	return c.commit(append(steps, c.heir(node)...))
 }

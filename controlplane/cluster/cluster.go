@@ -36,12 +36,17 @@ type Config struct {
 	Found bool
 	// Unavailability returns how long probes must fail. Default 10 s; at least MinUnavailability.
 	Unavailability func() time.Duration
-	Logger         *slog.Logger
+	// AllVote reports whether more than MostVoters members vote: a leader of release 2 gives learners no work. Default: never.
+	AllVote func() bool
+	Logger  *slog.Logger
 }
 
 func (c *Config) prepare() error {
 	if c.Unavailability == nil {
 		c.Unavailability = func() time.Duration { return 10 * time.Second }
+	}
+	if c.AllVote == nil {
+		c.AllVote = func() bool { return false }
 	}
 	c.Logger = cmp.Or(c.Logger, slog.New(slog.DiscardHandler))
 	c.Consensus.Self.ID, c.Consensus.Bootstrap = 0, false

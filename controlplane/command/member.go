@@ -45,6 +45,12 @@ func (s *Service) dropNode(e *record.Execution, m *statement.DropNode) route {
 	if slices.Contains(s.config.members().Live, m.Node) {
 		return route{refusal: live}
 	}
+	// A recovered cluster waits for the copies of its former members.
+	if !s.isMember(m.Node) && s.View().IsHolder(m.Node) {
+		return route{decision: func(context.Context, *record.Execution) (record.Effect, record.Outcome, error) {
+			return &record.HolderRemoval{Node: m.Node}, s.dropped(m.Node), s.permitted(s.View(), e)
+		}}
+	}
 	if m.IfExists && !s.isMember(m.Node) {
 		return route{decision: func(context.Context, *record.Execution) (record.Effect, record.Outcome, error) {
 			return nil, record.Outcome{Lines: []string{fmt.Sprintf("node '%s' is no member", m.Node)}}, nil
@@ -54,15 +60,12 @@ func (s *Service) dropNode(e *record.Execution, m *statement.DropNode) route {
 		return route{refusal: err}
 	}
 	return route{decision: func(ctx context.Context, e *record.Execution) (record.Effect, record.Outcome, error) {
-		done := record.Outcome{Lines: []string{fmt.Sprintf("dropped node '%s'", m.Node)}}
+		done := s.dropped(m.Node)
 		if !s.isMember(m.Node) {
 			return nil, done, nil
 		}
 		if err := s.permitted(s.View(), e); err != nil {
 			return nil, done, err
-		}
-		for _, c := range s.View().HeldOnlyBy(m.Node) {
-			done.Lines = append(done.Lines, fmt.Sprintf("- domain=%s %s '%s' begins without its state", c.Domain, strings.ToLower(c.Key.Kind.Text()), c.Key.Name))
 		}
 		switch err := s.redirected(s.config.Cluster.Remove(ctx, m.Node)); {
 		case errors.Is(err, failure.CodeLiveNode):
@@ -75,4 +78,13 @@ func (s *Service) dropNode(e *record.Execution, m *statement.DropNode) route {
 		}
 		return nil, done, nil
 	}}
+}
+
+// dropped returns the result of DROP NODE, before the node is taken out of the holders.
+func (s *Service) dropped(node string) record.Outcome {
+	lines := []string{fmt.Sprintf("dropped node '%s'", node)}
+	for _, c := range s.View().HeldOnlyBy(node) {
+		lines = append(lines, fmt.Sprintf("- domain=%s %s '%s' begins without its state", c.Domain, strings.ToLower(c.Key.Kind.Text()), c.Key.Name))
+	}
+	return record.Outcome{Lines: lines}
 }

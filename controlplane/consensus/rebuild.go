@@ -34,18 +34,39 @@ func RebuildLog(cfg Config) (aside string, err error) {
 	if err := rebuildable(cfg.Self, membership); err != nil {
 		return "", err
 	}
-	for number := 1; err == nil; number++ {
-		aside = fmt.Sprintf("%s.damaged-%d", cfg.Dir, number)
-		_, err = cfg.FS.Stat(aside)
-	}
-	if err := cfg.FS.Rename(cfg.Dir, aside); err != nil {
-		return "", database.Unavailable(cfg.Dir, err)
-	}
-	log, err := openLogStore(cfg.FS, cfg.Environment, cfg.Dir, cfg.Self.ID, cfg.Limits.ReadBytes)
-	if err != nil {
+	if aside, err = database.SetAside(cfg.FS, cfg.Dir, "damaged"); err != nil {
 		return "", err
 	}
-	return aside, errors.Join(log.finishInstall(applied, hardState{term: applied.Term, commit: applied.Index}), log.close())
+	return aside, beginLog(cfg, applied)
+}
+
+// beginLog makes a log without entries behind a position.
+func beginLog(cfg Config, behind Position) error {
+	log, err := openLogStore(cfg.FS, cfg.Environment, cfg.Dir, cfg.Self.ID, cfg.Limits.ReadBytes)
+	if err != nil {
+		return err
+	}
+	return errors.Join(log.finishInstall(behind, hardState{term: behind.Term, commit: behind.Index}), log.close())
+}
+
+// lostEntries is more than a log can have had that a survivor lacks.
+const lostEntries = 1 << 32
+
+// Refound sets the log aside, and begins that of a new cluster whose only voter is this node. Its indexes lie above all of
+// the former one. The caller must store what it returns in the state machine; until then it may be repeated.
+func Refound(cfg Config) (Position, Membership, error) {
+	if err := cfg.prepare(); err != nil {
+		return Position{}, Membership{}, err
+	}
+	applied, _ := cfg.StateMachine.Applied()
+	cfg.Self.ID = drawMemberID()
+	next := Position{Index: applied.Index + lostEntries, Term: applied.Term + 1}
+	alone := Membership{Voters: []MemberID{cfg.Self.ID}, Members: []Member{cfg.Self}, Lineage: Lineage{Birth: uint64(drawMemberID())}}
+	_, err := database.SetAside(cfg.FS, cfg.Dir, "former")
+	if err == nil {
+		err = beginLog(cfg, next)
+	}
+	return next, alone, err
 }
 
 func rebuildable(self Member, membership Membership) error {

@@ -172,7 +172,7 @@ func (c *Cluster) draining(view *state.View) (lines []string) {
 func (c *Cluster) cordons(cordoned []string) []string {
 	eligible := func(m Member) bool {
 		available := m.Name == c.Self || slices.ContainsFunc(c.Peers, func(p cluster.Peer) bool { return p.Node == m.Name && p.Available })
-		return m.Voter && available && !slices.Contains(cordoned, m.Name)
+		return (m.Voter || len(c.Members) > cluster.MostVoters) && available && !slices.Contains(cordoned, m.Name)
 	}
 	if len(cordoned) == 0 || slices.ContainsFunc(c.Members, eligible) {
 		return nil

@@ -67,7 +67,9 @@ func (l *Liveness) Run(ctx context.Context) {
 type member struct {
 	forward.Node
 	voter, available, answering bool
-	stage                       cluster.Stage
+	// works tells that it counts for schedules. A learner does while it cannot become a voter.
+	works bool
+	stage cluster.Stage
 	// away tells that it is lost for schedules too. After an outage each node has one interval again, and the grace
 	// until it was seen.
 	away bool
@@ -90,6 +92,7 @@ func (l *Liveness) members() (list []member) {
 			p = peers[at]
 		}
 		m := member{Node: forward.Node{Name: name, Incarnation: p.Incarnation, Drained: p.Stage == cluster.Drained}, voter: voters[name], answering: l.answering[name]}
+		m.works = m.voter || len(membership.Voters) >= cluster.MostVoters
 		// A new process answers probes before gossip counts it as live.
 		m.available = name == l.self || p.Available || p.Health.Outcome == cluster.Healthy && now.Sub(p.Health.At) < interval
 		absent := l.absent(name, p.Health, voters, now.Add(-interval))
@@ -169,7 +172,7 @@ func (l *Liveness) Others() (nodes []forward.Node) {
 
 // Silent reports whether requests wait for a node that does not answer.
 func (l *Liveness) Silent() bool {
-	return slices.ContainsFunc(l.members(), func(m member) bool { return m.voter && m.Silent && !m.away })
+	return slices.ContainsFunc(l.members(), func(m member) bool { return m.works && m.Silent && !m.away })
 }
 
 // Members returns the nodes that count for schedules. The live ones take part in every request.
@@ -182,7 +185,7 @@ func (l *Liveness) Members() (members scheduler.Members) {
 	l.mu.Unlock()
 	for _, m := range l.members() {
 		switch {
-		case !m.voter:
+		case !m.works:
 		case m.away:
 			members.Away = append(members.Away, m.Name)
 		default:

@@ -13,9 +13,9 @@ import (
 
 // Members are the cluster nodes that count for a schedule.
 type Members struct {
-	// Live are the voters that are up, in order; their owners stay, and listeners follow them.
+	// Live are the members that are up, in order; their owners stay, and listeners follow them.
 	Live []string
-	// Away are the other voters. Without replicas they keep what they own of a stopped domain, and so its state.
+	// Away are the other members. Without replicas they keep what they own of a stopped domain, and so its state.
 	Away []string
 	// Eligible are those of the live ones that may take new owners: not cordoned, not terminating.
 	Eligible []string

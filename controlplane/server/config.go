@@ -73,7 +73,7 @@ func configure(s *setting.Server) configuration {
 		},
 		advertise: addresses{sessions: s.GRPCEndpoint, console: s.ConsoleEndpoint, intake: s.HTTPEndpoint, secure: s.HTTPSEndpoint, interconnect: s.InterconnectEndpoint},
 		identity:  interconnect.Files{CA: s.InterconnectCa, Certificate: s.InterconnectCertificate, Key: s.InterconnectKey},
-		member:    cluster.Config{Seeds: setting.Addresses(s.Seeds), Found: s.FoundCluster},
+		member:    cluster.Config{Seeds: setting.Addresses(s.Seeds), Found: s.FoundCluster && s.RejoinCluster == ""},
 		transport: transport{
 			files:          session.TLSFiles{Certificate: s.GRPCTLSCertFile, Key: s.GRPCTLSKeyFile, ClientCA: s.GRPCTLSClientCaFile},
 			allowPlaintext: s.GRPCAllowPlaintext,

@@ -94,6 +94,7 @@ func (m *member) openLog(ctx context.Context, config consensus.Config) (_ *conse
 	}
 	known, group := m.state.View().Membership, m.config.member
 	group.Hub, group.Consensus, group.Unavailability, group.Logger = m.hub, config, m.unavailability, m.log
+	group.AllVote = func() bool { return !m.state.View().Raised() }
 	if m.group, err = cluster.Start(ctx, group); err != nil {
 		return nil, err
 	}

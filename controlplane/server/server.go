@@ -148,7 +148,7 @@ func Open(ctx context.Context, program Config) (_ *Server, err error) {
 	if s.metrics, err = metric.New(s.registry); err != nil {
 		return nil, err
 	}
-	if err := checkMembership(settings); err != nil {
+	if err := cmp.Or(checkMembership(settings), checkRecovery(settings)); err != nil {
 		return nil, err
 	}
 	if s.config.origins, err = pageOrigins(s.config.origins); err != nil {

@@ -28,7 +28,7 @@ func (s single) openLog(ctx context.Context, config consensus.Config) (*consensu
 }
 
 func (s single) replicas() (*replica.Node, error) {
-	return replica.New(replica.Config{Self: s.settings.NodeID, Store: s.nodes, Log: &agent.Copies{State: s.state}}), nil
+	return replica.New(replica.Config{Self: s.settings.NodeID, Store: s.nodes, Log: &agent.Copies{State: s.state}, Logger: s.log}), nil
 }
 
 func (s single) cluster() command.Cluster {

@@ -85,7 +85,11 @@ func (s *Server) openStores(ctx context.Context) (err error) {
 		return err
 	}
 	config := s.config.consensus
-	config.StateMachine, config.Environment, config.Events = s.state, env, s.consensusEvents()
+	config.Environment, config.Events = env, s.consensusEvents()
+	if err := s.leaveLostCluster(config); err != nil {
+		return err
+	}
+	config.StateMachine = s.state
 	if s.consensus, err = s.openLog(ctx, config); err != nil {
 		return err
 	}

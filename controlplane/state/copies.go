@@ -24,10 +24,15 @@ func (v *View) Holders(domain string, k model.Key) []string {
 
 // Holds reports whether a cluster node owns a node of any domain, or is a replica or a holder of a state.
 func (v *View) Holds(node string) bool {
-	return slices.ContainsFunc(v.copies.Values(), func(c *record.Copies) bool { return slices.Contains(c.Holders, node) }) ||
+	return v.IsHolder(node) ||
 		slices.ContainsFunc(v.Domains(), func(d *Domain) bool {
 			return slices.ContainsFunc(d.Record.Nodes, func(n record.ScheduledNode) bool { return n.Primary == node || slices.Contains(n.Replicas, node) })
 		})
+}
+
+// IsHolder reports whether a cluster node is a holder of any state.
+func (v *View) IsHolder(node string) bool {
+	return slices.ContainsFunc(v.copies.Values(), func(c *record.Copies) bool { return slices.Contains(c.Holders, node) })
 }
 
 // HeldOnlyBy lists the states that have no holder but one cluster node.

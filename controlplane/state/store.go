@@ -152,6 +152,26 @@ func (m *Machine) Apply(_ context.Context, entries []consensus.Entry) ([]any, er
 	return results, nil
 }
 
+// lostRevisions is more than a survivor may lack. Saved state compares revisions in its claims and resets.
+const lostRevisions = 1 << 24
+
+// Refound makes the state that of a recovered cluster, before consensus runs over it. The holders of states stay: they may
+// join again with their copies.
+func (m *Machine) Refound(at consensus.Position, membership consensus.Membership) error {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	view := m.view.Load().fork()
+	view.Position, view.Membership, view.Revision = at, membership, view.Revision+lostRevisions
+	progress, err := encodeProgress(view)
+	if err == nil {
+		err = m.db.Set(generation(m.live, key(kindProgress, "")), progress)
+	}
+	if err == nil {
+		m.publish(view)
+	}
+	return err
+}
+
 // stage adds the writes of one command to a batch.
 func stage(batch *database.Batch, live byte, writes []write) {
 	for _, w := range writes {

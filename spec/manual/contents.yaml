@@ -15,6 +15,6 @@ groups:
   - title: The terminal client
     pages: [client, scripts]
   - title: Operating
-    pages: [operating, store, connections, access, cluster, machines, upgrading, benchmarks]
+    pages: [operating, store, connections, access, cluster, machines, backup, kubernetes, upgrading, benchmarks]
   - title: For developers
     pages: [guest-interface, architecture, development]

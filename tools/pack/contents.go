@@ -22,10 +22,13 @@ var programs = []string{"nervix-cli", "nervix-server"}
 
 // copied maps installed files to those of the checkout.
 var copied = map[string]string{
-	"share/doc/nervix/LICENSE":          "LICENSE",
-	"share/doc/nervix/installing.md":    "spec/manual/installing.md",
-	"share/doc/nervix/upgrading.md":     "spec/manual/upgrading.md",
-	"share/nervix/examples/orders.nspl": "tools/demo/orders.nspl",
+	"share/doc/nervix/LICENSE":                "LICENSE",
+	"share/doc/nervix/installing.md":          "spec/manual/installing.md",
+	"share/doc/nervix/upgrading.md":           "spec/manual/upgrading.md",
+	"share/nervix/examples/orders.nspl":       "tools/demo/orders.nspl",
+	"share/nervix/operations/alarms.yaml":     "tools/operations/alarms.yaml",
+	"share/nervix/operations/dashboard.json":  "tools/operations/dashboard.json",
+	"share/nervix/operations/kubernetes.yaml": "tools/operations/kubernetes.yaml",
 }
 
 // completions maps shells to the places where they look for a program's completion.

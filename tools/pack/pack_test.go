@@ -115,6 +115,7 @@ func TestAnArchiveHasTheProgramsOfItsPlatform(t *testing.T) {
 		require.Equal(t, "zsh for nervix-cli\n", entries[name+"/share/zsh/site-functions/_nervix-cli"].content)
 		require.Equal(t, "page\n", entries[name+"/share/man/man1/nervix-server.1"].content)
 		require.Contains(t, entries[name+"/share/nervix/examples/orders.nspl"].content, "CREATE DOMAIN shop;")
+		require.Contains(t, entries[name+"/share/nervix/operations/kubernetes.yaml"].content, "kind: PodDisruptionBudget")
 		unit := entries[name+"/lib/systemd/system/nervix.service"].content
 		require.Equal(t, strings.HasPrefix(platform, "linux"), strings.Contains(unit, `ExecStart="/usr/local/bin/nervix-server"`))
 		for _, e := range entries {

@@ -101,6 +101,13 @@ func (l *Log) Login(user, address, token string, err error) {
 	l.write("user", user, "address", address, "kind", "LOGIN", "token", token, "result", resultOf(err))
 }
 
+// Recovery writes the line of a start that has given up the log of a cluster.
+func (l *Log) Recovery(kind, birth string) {
+	if l != nil {
+		l.write("kind", kind, "subject", birth, "result", "ok", "note", "answered commands may be missing, and state may be older")
+	}
+}
+
 // Flush writes how many failed logins had no line of their own.
 func (l *Log) Flush() {
 	if l == nil {

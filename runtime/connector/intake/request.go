@@ -148,7 +148,7 @@ func (s *Server) post(w http.ResponseWriter, r *http.Request, candidates []*Sour
 	}
 	for _, source := range in.sources {
 		if source.turnsAway() {
-			in.answer(w, errRejected)
+			in.answer(w, source.rejected())
 			return
 		}
 	}

@@ -146,7 +146,7 @@ func (r *request) bring(i int, payloads connector.Payloads, mayReject bool) erro
 		}
 		s.held.Store(held)
 		if mayReject && s.rejects(held) {
-			return errRejected
+			return s.rejected()
 		}
 		r.standAside()
 		size := int64(payloads.Size())

@@ -70,7 +70,7 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, sources []*Sour
 			return nil
 		}
 		if source.turnsAway() {
-			tally{}.unavailable(w, max(time.Duration(source.quiesce.RetryAfter), time.Second), errRejected)
+			tally{}.unavailable(w, max(time.Duration(source.quiesce.RetryAfter), time.Second), source.rejected())
 			return nil
 		}
 	}

@@ -192,13 +192,14 @@ func (s *Source) turnsAway() bool {
 	return !held.Over() && s.rejects(held)
 }
 
-// rejects counts the request that it refuses.
+// rejected counts a request that the latest hold has turned away.
+func (s *Source) rejected() error {
+	s.held.Load().Rejected.Add(1)
+	return errRejected
+}
+
 func (s *Source) rejects(held *connector.Held) bool {
-	refuses := s.quiesce.Mode == revision.QuiesceModeReject && !held.Lossless
-	if refuses {
-		held.Rejected.Add(1)
-	}
-	return refuses
+	return s.quiesce.Mode == revision.QuiesceModeReject && !held.Lossless
 }
 
 // await waits for the end of a hold, of the request or of the source.

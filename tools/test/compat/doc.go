@@ -14,6 +14,7 @@
 //   - stores: what the release wrote opens whole and goes on (testdata/COMMIT).
 //
 // make compat then upgrades a running cluster of the latest release: TestRollingUpgrade of tools/test/scenario.
+// TestArchivesOfReleasesAreRestored beside it restores the backups in testdata.
 //
 // A deliberate difference stands in corrections.txt with its reason. compat judges nothing else: a script
 // shows what an ordinary user does, not every corner.

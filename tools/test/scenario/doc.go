@@ -10,6 +10,9 @@
 //
 // cluster_log_test.go runs a window over a producer with a log. -log-kills lengthens it.
 //
+// backup_test.go and backup_faults_test.go back up and restore. -restored-nodes, -backup-entries, -archive-mib and
+// -backup-faults give them their full sizes.
+//
 // web_test.go runs HTTP emitters and WebSocket endpoints. -web-kills lengthens its crash test.
 //
 // The files pages*_test.go run the blocks of the README and of the manual; spec/manual/development.md has their rules.

@@ -29,6 +29,9 @@ var (
 )
 
 func TestMain(m *testing.M) {
+	if filepath.Base(os.Args[0]) == "nervix-server" {
+		os.Exit(serveWithPoints())
+	}
 	flag.Parse()
 	os.Exit(run(m))
 }

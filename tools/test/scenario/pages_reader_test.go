@@ -11,6 +11,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -35,6 +36,9 @@ type reader struct {
 	brokers pageBrokers
 	// code is the exit code of the last command, until the page has shown it.
 	code int
+	// moved has the observability addresses of the clusters, by folder, and endJob ends the last command that goes on.
+	moved  map[string][]string
+	endJob func()
 }
 
 // terminal is a command that goes on while later ones run.
@@ -47,7 +51,7 @@ func newReader(t *testing.T) *reader {
 	programs, err := filepath.Abs(binaries)
 	require.NoError(t, err)
 	r := &reader{
-		t: t, folder: folder, ports: p,
+		t: t, folder: folder, ports: p, moved: map[string][]string{},
 		environment: []string{
 			"HOME=" + folder, "PATH=" + programs + string(filepath.ListSeparator) + os.Getenv("PATH"),
 			"NERVIX_ADDRESS=" + p.session, "NERVIX_GRPC_LISTEN=" + p.session, "NERVIX_HTTP_LISTEN=" + p.intake,
@@ -107,10 +111,12 @@ func (r *reader) enter(command, shown string) {
 		r.t.Skip("curl is not installed")
 	}
 	switch {
-	case strings.HasPrefix(command, "nervix-server"):
+	case command == "kill %% && wait":
+		r.endJob()
+	case strings.HasPrefix(command, "nervix-server") && !strings.Contains(command, " --describe-store"):
 		r.serve(command, shown, r.ports.observability)
 	case strings.HasPrefix(command, "nervix-cli cluster run "):
-		r.serve(command, shown, r.moveCluster(strings.Fields(command)[3])...)
+		r.serve(strings.TrimSuffix(command, " &"), shown, r.moveCluster(strings.Fields(command)[3])...)
 	case strings.Contains(command, " subscribe "):
 		require.NoError(r.t, r.ports.subscribed(func() error { r.open(strings.TrimSuffix(command, " &"), shown); return nil }))
 	case strings.Contains(command, " consume "): // its rows wait for it
@@ -143,6 +149,9 @@ func (r *reader) serve(command, shown string, observed ...string) {
 
 // moveCluster gives the nodes of a folder free ports, the first those of the page. It returns their observability addresses.
 func (r *reader) moveCluster(folder string) (observed []string) {
+	if r.moved[folder] != nil {
+		return r.moved[folder]
+	}
 	files, err := filepath.Glob(filepath.Join(r.folder, folder, "*", "server.env"))
 	require.NoError(r.t, err)
 	moved := map[string]string{
@@ -162,6 +171,7 @@ func (r *reader) moveCluster(folder string) (observed []string) {
 		require.NoError(r.t, os.WriteFile(file, []byte(settings+launch.AnyConsolePort+"\n"), 0o600))
 		observed = append(observed, regexp.MustCompile(`NERVIX_OBSERVABILITY_LISTEN=(\S+)`).FindStringSubmatch(settings)[1])
 	}
+	r.moved[folder] = observed
 	return observed
 }
 
@@ -182,9 +192,14 @@ func (r *reader) open(command, shown string) {
 	var log strings.Builder
 	shell.Stderr = &log
 	require.NoError(r.t, shell.Start())
+	wait := sync.OnceValue(shell.Wait)
+	r.endJob = func() {
+		require.NoError(r.t, shell.Process.Signal(syscall.SIGTERM))
+		require.NoError(r.t, wait())
+	}
 	r.t.Cleanup(func() {
 		// The end of the test's context has stopped it.
-		_ = shell.Wait()
+		_ = wait()
 		if r.t.Failed() {
 			r.t.Logf("$ %s\n%s", command, &log)
 		}

@@ -32,6 +32,7 @@ type world struct {
 	machines  []*machine
 	log       transcript
 	snapshots atomic.Int64
+	allVote   atomic.Bool
 }
 
 // machine outlives its processes. Other goroutines than the test's read only running.
@@ -102,7 +103,13 @@ func (w *world) machine(name string, seeds ...string) *machine {
 }
 
 // form returns the voters of a new cluster, each with all others as seeds.
-func (w *world) form(names ...string) (all []*machine) {
+func (w *world) form(names ...string) []*machine {
+	all := w.start(names...)
+	w.agree(all...)
+	return all
+}
+
+func (w *world) start(names ...string) (all []*machine) {
 	var seeds []string
 	for _, name := range names {
 		seeds = append(seeds, name+":1")
@@ -113,7 +120,6 @@ func (w *world) form(names ...string) (all []*machine) {
 		m.start()
 		m.found, all = false, append(all, m)
 	}
-	w.agree(all...)
 	return all
 }
 
@@ -140,7 +146,7 @@ func (m *machine) start() {
 	require.NoError(m.w, err)
 	hub, err := interconnect.New(interconnect.Config{Credentials: credentials, Listener: listener, Dial: m.dialer(host)})
 	require.NoError(m.w, err)
-	c, err := cluster.Start(m.w.Context(), cluster.Config{Hub: hub, Seeds: m.seeds, Found: m.found, Logger: log, Consensus: consensus.Config{
+	c, err := cluster.Start(m.w.Context(), cluster.Config{Hub: hub, Seeds: m.seeds, Found: m.found, AllVote: m.w.allVote.Load, Logger: log, Consensus: consensus.Config{
 		Self: consensus.Member{Node: m.name, Address: m.identity().Endpoint}, Dir: "/consensus", FS: m.disk, StateMachine: m.state,
 		Limits: consensus.Limits{CompactEntries: 32, TailEntries: 8},
 		Events: consensus.Events{
@@ -253,18 +259,18 @@ func (w *world) agree(all ...*machine) (leader *machine) {
 	return leader
 }
 
-// voters reports whether every machine has stored that exactly these processes vote.
+// voters reports whether every machine has stored that exactly these processes are members, and vote as far as there are seats.
 func voters(all []*machine) bool {
 	for _, m := range all {
 		_, stored := m.state.Applied()
-		if m.running.Load() == nil || len(stored.Members) != len(all) || stored.Birth == 0 {
+		if m.running.Load() == nil || len(stored.Members) != len(all) || len(stored.Voters) != min(len(all), cluster.MostVoters) || stored.Birth == 0 {
 			return false
 		}
 	}
 	for _, m := range all {
 		_, stored := m.state.Applied()
 		for _, other := range all {
-			if member, _ := stored.Member(other.status().Self); !stored.IsVoter(member.ID) || member.Address != other.identity().Endpoint {
+			if member, _ := stored.Member(other.status().Self); member.Address != other.identity().Endpoint {
 				return false
 			}
 		}
