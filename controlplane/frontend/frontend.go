@@ -9,6 +9,7 @@ import (
 
 	"nervix/controlplane/command"
 	"nervix/controlplane/inspect"
+	"nervix/controlplane/lsp"
 	"nervix/controlplane/registry/bounds"
 	"nervix/controlplane/session"
 	"nervix/generated/failure"
@@ -37,6 +38,8 @@ type conversation struct {
 	// restore and download are likewise.
 	restore  *restore
 	download *download
+	// editor is nil until the first Edit; only inspections touch it.
+	editor *lsp.Server
 }
 
 // closing bounds the revert of a transaction whose session closed cleanly.

@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "63a3aae6f0e45b3eeae22b5b625ac157008612ebdf95e7bcec6fc72c42d826ea"
+const Fingerprint = "c82f2ca8cfd515d3e143953d8bbee89202769dd3397bbd739aaf2941e975f4cd"

@@ -25,8 +25,8 @@
 // Conversation. The first frame of the client is an Authenticate request and the server answers
 // Welcome, or Refused and the end of the stream. After that requests may be pipelined. The
 // commands of one session (Execute, BeginUpload, UploadPart, EndUpload) run in the order they
-// arrive. Its inspections (Complete, SelectDomain, ListDomains) are answered while a command
-// waits; Credit, Cancel and Close take effect at once. Every command and every inspection gets
+// arrive. Its inspections (Complete, SelectDomain, ListDomains, Edit, Plan) are answered while a
+// command waits; Credit, Cancel and Close take effect at once. Every command and every inspection gets
 // exactly one answering event.
 //
 // Handles. A producer submits batches to a client ingestor, and a consumer takes those of a client
@@ -51,8 +51,8 @@ const Identifier = "NVXS"
 // Fingerprint is the wire-contract fingerprint: the BLAKE3 digest of the schema without its
 // comments and layout. Peers with another fingerprint do not understand each other.
 var Fingerprint = [32]byte{
-	0x47, 0xb3, 0x58, 0x35, 0x42, 0xb9, 0xa8, 0x2b,
-	0x71, 0x58, 0xd2, 0xcf, 0xef, 0xdc, 0x9d, 0xfa,
-	0xf2, 0x71, 0x4f, 0x09, 0x66, 0xef, 0x73, 0xba,
-	0x29, 0xe3, 0x19, 0x15, 0x50, 0xa0, 0xcd, 0x9c,
+	0x1e, 0x0b, 0x0b, 0x47, 0x38, 0xbb, 0x62, 0x56,
+	0xcd, 0x5f, 0x76, 0x30, 0x74, 0x72, 0x3d, 0x06,
+	0x8e, 0xd5, 0x3f, 0xf7, 0x1f, 0x59, 0x62, 0xf7,
+	0x9f, 0xc3, 0x8a, 0x54, 0x97, 0xdb, 0x42, 0x3a,
 }

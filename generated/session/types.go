@@ -278,6 +278,46 @@ type CloseHandle struct {
 	Handle uint64
 }
 
+// Edit: Gives the language server of the session one message. Answered by Edited, or by Result on failure.
+// The server keeps one document of at most 1 MiB, and reads no files.
+type Edit struct {
+	// One message of the language server protocol as JSON, without headers. It may hold credentials.
+	// At most 4194304 bytes.
+	Message string
+	// The domain that the document describes; empty when none is selected.
+	// At most 1024 bytes.
+	Domain string
+}
+
+// String hides the content, which holds a secret.
+func (x Edit) String() string { return "Edit{<masked>}" }
+
+// GoString hides the content, which holds a secret.
+func (x Edit) GoString() string { return "Edit{<masked>}" }
+
+// LogValue hides the content, which holds a secret.
+func (x Edit) LogValue() slog.Value { return slog.StringValue("Edit{<masked>}") }
+
+// Plan: Asks what `nervix-cli apply` would do with a text, and changes nothing. It needs the right of SHOW
+// CREATE DOMAIN. Answered by Result, whose document is a Plan; its failures have spans in the text.
+type Plan struct {
+	// The text of one domain, at most 1 MiB. It may hold credentials.
+	// At most 4194304 bytes.
+	Text string
+	// The domain; empty when the text names it.
+	// At most 1024 bytes.
+	Domain string
+}
+
+// String hides the content, which holds a secret.
+func (x Plan) String() string { return "Plan{<masked>}" }
+
+// GoString hides the content, which holds a secret.
+func (x Plan) GoString() string { return "Plan{<masked>}" }
+
+// LogValue hides the content, which holds a secret.
+func (x Plan) LogValue() slog.Value { return slog.StringValue("Plan{<masked>}") }
+
 // BeginBackup: Runs BACKUP. Answered by Result, whose document has the size and digest of the archive; FetchArchive
 // then gets its bytes.
 type BeginBackup struct {
@@ -387,7 +427,7 @@ type SessionLimits struct {
 	FrameBytes uint64
 	// Commands that may wait or run at once.
 	Commands uint32
-	// Complete, SelectDomain, ListDomains, OpenProducer and OpenConsumer requests that may wait or run at once.
+	// Complete, SelectDomain, ListDomains, Edit, Plan, OpenProducer and OpenConsumer requests that may wait or run at once.
 	Inspections uint32
 	// Subscriptions that may be open at once.
 	Subscriptions uint32
@@ -783,6 +823,22 @@ type HandleEnded struct {
 	Failure *Failure
 }
 
+// Edited: Answers Edit.
+type Edited struct {
+	// The response to a request, and then the diagnostics that are due, each as JSON. There may be none.
+	// At most 16 elements.
+	Messages []string
+}
+
+// String hides the content, which holds a secret.
+func (x Edited) String() string { return "Edited{<masked>}" }
+
+// GoString hides the content, which holds a secret.
+func (x Edited) GoString() string { return "Edited{<masked>}" }
+
+// LogValue hides the content, which holds a secret.
+func (x Edited) LogValue() slog.Value { return slog.StringValue("Edited{<masked>}") }
+
 // ArchivePart: Answers FetchArchive and FetchResource.
 type ArchivePart struct {
 	// The bytes from the offset on; none at the end.
@@ -866,14 +922,18 @@ const (
 	ActionTagSettle ActionTag = 16
 	// ActionTagCloseHandle is the tag of *CloseHandle.
 	ActionTagCloseHandle ActionTag = 17
+	// ActionTagEdit is the tag of *Edit.
+	ActionTagEdit ActionTag = 18
+	// ActionTagPlan is the tag of *Plan.
+	ActionTagPlan ActionTag = 19
 	// ActionTagBeginBackup is the tag of *BeginBackup.
-	ActionTagBeginBackup ActionTag = 18
+	ActionTagBeginBackup ActionTag = 20
 	// ActionTagFetchArchive is the tag of *FetchArchive.
-	ActionTagFetchArchive ActionTag = 19
+	ActionTagFetchArchive ActionTag = 21
 	// ActionTagBeginRestore is the tag of *BeginRestore.
-	ActionTagBeginRestore ActionTag = 20
+	ActionTagBeginRestore ActionTag = 22
 	// ActionTagFetchResource is the tag of *FetchResource.
-	ActionTagFetchResource ActionTag = 21
+	ActionTagFetchResource ActionTag = 23
 )
 
 // ActionVisitor has one method for every variant that Action had in release 1.
@@ -924,6 +984,10 @@ type FullActionVisitor interface {
 	Settle(*Settle)
 	// CloseHandle receives a *CloseHandle.
 	CloseHandle(*CloseHandle)
+	// Edit receives a *Edit.
+	Edit(*Edit)
+	// Plan receives a *Plan.
+	Plan(*Plan)
 	// BeginBackup receives a *BeginBackup.
 	BeginBackup(*BeginBackup)
 	// FetchArchive receives a *FetchArchive.
@@ -992,6 +1056,18 @@ func (x *Settle) visitAction(visitor ActionVisitor) {
 func (x *CloseHandle) visitAction(visitor ActionVisitor) {
 	if full, is := visitor.(FullActionVisitor); is {
 		full.CloseHandle(x)
+	}
+}
+
+func (x *Edit) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.Edit(x)
+	}
+}
+
+func (x *Plan) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.Plan(x)
 	}
 }
 
@@ -1066,8 +1142,10 @@ const (
 	ReportTagSettled ReportTag = 16
 	// ReportTagHandleEnded is the tag of *HandleEnded.
 	ReportTagHandleEnded ReportTag = 17
+	// ReportTagEdited is the tag of *Edited.
+	ReportTagEdited ReportTag = 18
 	// ReportTagArchivePart is the tag of *ArchivePart.
-	ReportTagArchivePart ReportTag = 18
+	ReportTagArchivePart ReportTag = 19
 )
 
 // ReportVisitor has one method for every variant that Report had in release 1.
@@ -1118,6 +1196,8 @@ type FullReportVisitor interface {
 	Settled(*Settled)
 	// HandleEnded receives a *HandleEnded.
 	HandleEnded(*HandleEnded)
+	// Edited receives a *Edited.
+	Edited(*Edited)
 	// ArchivePart receives a *ArchivePart.
 	ArchivePart(*ArchivePart)
 }
@@ -1184,6 +1264,12 @@ func (x *Settled) visitReport(visitor ReportVisitor) {
 func (x *HandleEnded) visitReport(visitor ReportVisitor) {
 	if full, is := visitor.(FullReportVisitor); is {
 		full.HandleEnded(x)
+	}
+}
+
+func (x *Edited) visitReport(visitor ReportVisitor) {
+	if full, is := visitor.(FullReportVisitor); is {
+		full.Edited(x)
 	}
 }
 

@@ -284,6 +284,28 @@ func verifyCloseHandle(v *verifier, at, depth int) error {
 	return v.scalar(t, 0, "handle", 8)
 }
 
+func verifyEdit(v *verifier, at, depth int) error {
+	t, err := v.table("Edit", at, depth, 2)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "message", 4194304, true); err != nil {
+		return err
+	}
+	return v.text(t, 1, "domain", 1024, false)
+}
+
+func verifyPlan(v *verifier, at, depth int) error {
+	t, err := v.table("Plan", at, depth, 2)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "text", 4194304, true); err != nil {
+		return err
+	}
+	return v.text(t, 1, "domain", 1024, false)
+}
+
 func verifyBeginBackup(v *verifier, at, depth int) error {
 	t, err := v.table("BeginBackup", at, depth, 3)
 	if err != nil {
@@ -351,7 +373,7 @@ func verifyRequest(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 0, "id", 8); err != nil {
 		return err
 	}
-	actionTag, actionAt, err := v.union(t, 1, "action", 21, true)
+	actionTag, actionAt, err := v.union(t, 1, "action", 23, true)
 	if err != nil {
 		return err
 	}
@@ -423,6 +445,14 @@ func verifyRequest(v *verifier, at, depth int) error {
 		}
 	case ActionTagCloseHandle:
 		if err := verifyCloseHandle(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagEdit:
+		if err := verifyEdit(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagPlan:
+		if err := verifyPlan(v, actionAt, t.depth-1); err != nil {
 			return err
 		}
 	case ActionTagBeginBackup:
@@ -971,6 +1001,14 @@ func verifyHandleEnded(v *verifier, at, depth int) error {
 	return v.child(t, 2, "failure", false, verifyFailure)
 }
 
+func verifyEdited(v *verifier, at, depth int) error {
+	t, err := v.table("Edited", at, depth, 1)
+	if err != nil {
+		return err
+	}
+	return v.texts(t, 0, "messages", 16, false)
+}
+
 func verifyArchivePart(v *verifier, at, depth int) error {
 	t, err := v.table("ArchivePart", at, depth, 3)
 	if err != nil {
@@ -993,7 +1031,7 @@ func verifyEvent(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 0, "request", 8); err != nil {
 		return err
 	}
-	reportTag, reportAt, err := v.union(t, 1, "report", 18, true)
+	reportTag, reportAt, err := v.union(t, 1, "report", 19, true)
 	if err != nil {
 		return err
 	}
@@ -1065,6 +1103,10 @@ func verifyEvent(v *verifier, at, depth int) error {
 		}
 	case ReportTagHandleEnded:
 		if err := verifyHandleEnded(v, reportAt, t.depth-1); err != nil {
+			return err
+		}
+	case ReportTagEdited:
+		if err := verifyEdited(v, reportAt, t.depth-1); err != nil {
 			return err
 		}
 	case ReportTagArchivePart:

@@ -9,7 +9,7 @@ import enum
 import typing
 
 IDENTIFIER = b"NVXS"
-FINGERPRINT = bytes.fromhex("47b3583542b9a82b7158d2cfefdc9dfaf2714f0966ef73ba29e3191550a0cd9c")
+FINGERPRINT = bytes.fromhex("1e0b0b4738bb6256cd5f763074723d068ed53ff71f5962f79fc38a5497db423a")
 
 
 class Slot(typing.NamedTuple):
@@ -471,6 +471,28 @@ class CloseHandle:
 
 
 @dataclasses.dataclass(kw_only=True, slots=True)
+class Edit:
+    """Gives the language server of the session one message. Answered by Edited, or by Result on failure.
+    The server keeps one document of at most 1 MiB, and reads no files."""
+
+    message: str = dataclasses.field(repr=False)
+    """One message of the language server protocol as JSON, without headers. It may hold credentials."""
+    domain: str = dataclasses.field(default="")
+    """The domain that the document describes; empty when none is selected."""
+
+
+@dataclasses.dataclass(kw_only=True, slots=True)
+class Plan:
+    """Asks what `nervix-cli apply` would do with a text, and changes nothing. It needs the right of SHOW
+    CREATE DOMAIN. Answered by Result, whose document is a Plan; its failures have spans in the text."""
+
+    text: str = dataclasses.field(repr=False)
+    """The text of one domain, at most 1 MiB. It may hold credentials."""
+    domain: str = dataclasses.field(default="")
+    """The domain; empty when the text names it."""
+
+
+@dataclasses.dataclass(kw_only=True, slots=True)
 class BeginBackup:
     """Runs BACKUP. Answered by Result, whose document has the size and digest of the archive; FetchArchive
     then gets its bytes."""
@@ -524,7 +546,7 @@ class FetchResource:
     """The first byte that is wanted."""
 
 
-Action: typing.TypeAlias = Authenticate | Execute | Complete | SelectDomain | ListDomains | Credit | Cancel | Close | BeginUpload | UploadPart | EndUpload | Ping | OpenProducer | Submit | OpenConsumer | Settle | CloseHandle | BeginBackup | FetchArchive | BeginRestore | FetchResource
+Action: typing.TypeAlias = Authenticate | Execute | Complete | SelectDomain | ListDomains | Credit | Cancel | Close | BeginUpload | UploadPart | EndUpload | Ping | OpenProducer | Submit | OpenConsumer | Settle | CloseHandle | Edit | Plan | BeginBackup | FetchArchive | BeginRestore | FetchResource
 """What a client asks for."""
 
 
@@ -582,7 +604,7 @@ class SessionLimits:
     commands: int = dataclasses.field(default=0)
     """Commands that may wait or run at once."""
     inspections: int = dataclasses.field(default=0)
-    """Complete, SelectDomain, ListDomains, OpenProducer and OpenConsumer requests that may wait or run at once."""
+    """Complete, SelectDomain, ListDomains, Edit, Plan, OpenProducer and OpenConsumer requests that may wait or run at once."""
     subscriptions: int = dataclasses.field(default=0)
     """Subscriptions that may be open at once."""
     window: int = dataclasses.field(default=0)
@@ -969,6 +991,14 @@ class HandleEnded:
 
 
 @dataclasses.dataclass(kw_only=True, slots=True)
+class Edited:
+    """Answers Edit."""
+
+    messages: list[str] = dataclasses.field(default_factory=list, repr=False)
+    """The response to a request, and then the diagnostics that are due, each as JSON. There may be none."""
+
+
+@dataclasses.dataclass(kw_only=True, slots=True)
 class ArchivePart:
     """Answers FetchArchive and FetchResource."""
 
@@ -980,7 +1010,7 @@ class ArchivePart:
     """BLAKE3 of a whole archive; the root checksum of a resource version."""
 
 
-Report: typing.TypeAlias = Welcome | Refused | Result | Completions | Domains | SubscriptionOpened | SubscriptionRows | SubscriptionClosed | Notice | Bye | Pong | Opened | Outcome | Admission | Output | Settled | HandleEnded | ArchivePart
+Report: typing.TypeAlias = Welcome | Refused | Result | Completions | Domains | SubscriptionOpened | SubscriptionRows | SubscriptionClosed | Notice | Bye | Pong | Opened | Outcome | Admission | Output | Settled | HandleEnded | Edited | ArchivePart
 """What a server reports."""
 
 
@@ -1104,6 +1134,14 @@ LAYOUTS: dict[type, list[Slot]] = {
     ],
     CloseHandle: [
         Slot("handle", "Q", False, False, None),
+    ],
+    Edit: [
+        Slot("message", str, False, True, 4194304),
+        Slot("domain", str, False, False, 1024),
+    ],
+    Plan: [
+        Slot("text", str, False, True, 4194304),
+        Slot("domain", str, False, False, 1024),
     ],
     BeginBackup: [
         Slot("reference", str, False, True, 64),
@@ -1314,6 +1352,9 @@ LAYOUTS: dict[type, list[Slot]] = {
         Slot("handle", "Q", False, False, None),
         Slot("reason", HandleEnd, False, False, None),
         Slot("failure", Failure, False, False, None),
+    ],
+    Edited: [
+        Slot("messages", str, True, False, 16),
     ],
     ArchivePart: [
         Slot("bytes", memoryview, False, False, 262144),

@@ -1,6 +1,6 @@
 // Generated from generated/session by generate.mjs. DO NOT EDIT.
 
-export const fingerprint = '47b3583542b9a82b7158d2cfefdc9dfaf2714f0966ef73ba29e3191550a0cd9c';
+export const fingerprint = '1e0b0b4738bb6256cd5f763074723d068ed53ff71f5962f79fc38a5497db423a';
 
 /** How a command ended for its waiter. Only Completed, Failed, PreviewRefused and Busy are terminal; the other dispositions leave the execution, or its absence, as it is. */
 export type Disposition =
@@ -303,6 +303,22 @@ export interface CloseHandle {
   handle: bigint;
 }
 
+/** Gives the language server of the session one message. Answered by Edited, or by Result on failure. The server keeps one document of at most 1 MiB, and reads no files. */
+export interface Edit {
+  /** One message of the language server protocol as JSON, without headers. It may hold credentials. */
+  message: string;
+  /** The domain that the document describes; empty when none is selected. */
+  domain: string;
+}
+
+/** Asks what `nervix-cli apply` would do with a text, and changes nothing. It needs the right of SHOW CREATE DOMAIN. Answered by Result, whose document is a Plan; its failures have spans in the text. */
+export interface Plan {
+  /** The text of one domain, at most 1 MiB. It may hold credentials. */
+  text: string;
+  /** The domain; empty when the text names it. */
+  domain: string;
+}
+
 /** Runs BACKUP. Answered by Result, whose document has the size and digest of the archive; FetchArchive then gets its bytes. */
 export interface BeginBackup {
   /** Execution reference, a UUIDv7 in its canonical text form; a backup is repeated under it. */
@@ -364,6 +380,8 @@ export type Action =
   | ({ is: 'OpenConsumer' } & OpenConsumer)
   | ({ is: 'Settle' } & Settle)
   | ({ is: 'CloseHandle' } & CloseHandle)
+  | ({ is: 'Edit' } & Edit)
+  | ({ is: 'Plan' } & Plan)
   | ({ is: 'BeginBackup' } & BeginBackup)
   | ({ is: 'FetchArchive' } & FetchArchive)
   | ({ is: 'BeginRestore' } & BeginRestore)
@@ -413,7 +431,7 @@ export interface SessionLimits {
   frameBytes: bigint;
   /** Commands that may wait or run at once. */
   commands: number;
-  /** Complete, SelectDomain, ListDomains, OpenProducer and OpenConsumer requests that may wait or run at once. */
+  /** Complete, SelectDomain, ListDomains, Edit, Plan, OpenProducer and OpenConsumer requests that may wait or run at once. */
   inspections: number;
   /** Subscriptions that may be open at once. */
   subscriptions: number;
@@ -746,6 +764,12 @@ export interface HandleEnded {
   failure?: Failure;
 }
 
+/** Answers Edit. */
+export interface Edited {
+  /** The response to a request, and then the diagnostics that are due, each as JSON. There may be none. */
+  messages: string[];
+}
+
 /** Answers FetchArchive and FetchResource. */
 export interface ArchivePart {
   /** The bytes from the offset on; none at the end. */
@@ -775,6 +799,7 @@ export type Report =
   | ({ is: 'Output' } & Output)
   | ({ is: 'Settled' } & Settled)
   | ({ is: 'HandleEnded' } & HandleEnded)
+  | ({ is: 'Edited' } & Edited)
   | ({ is: 'ArchivePart' } & ArchivePart);
 
 /** A frame of the server. */
@@ -814,8 +839,8 @@ export const enums: Record<string, string[]> = {
 };
 
 export const unions: Record<string, string[]> = {
-  Action: ['Authenticate', 'Execute', 'Complete', 'SelectDomain', 'ListDomains', 'Credit', 'Cancel', 'Close', 'BeginUpload', 'UploadPart', 'EndUpload', 'Ping', 'OpenProducer', 'Submit', 'OpenConsumer', 'Settle', 'CloseHandle', 'BeginBackup', 'FetchArchive', 'BeginRestore', 'FetchResource'],
-  Report: ['Welcome', 'Refused', 'Result', 'Completions', 'Domains', 'SubscriptionOpened', 'SubscriptionRows', 'SubscriptionClosed', 'Notice', 'Bye', 'Pong', 'Opened', 'Outcome', 'Admission', 'Output', 'Settled', 'HandleEnded', 'ArchivePart'],
+  Action: ['Authenticate', 'Execute', 'Complete', 'SelectDomain', 'ListDomains', 'Credit', 'Cancel', 'Close', 'BeginUpload', 'UploadPart', 'EndUpload', 'Ping', 'OpenProducer', 'Submit', 'OpenConsumer', 'Settle', 'CloseHandle', 'Edit', 'Plan', 'BeginBackup', 'FetchArchive', 'BeginRestore', 'FetchResource'],
+  Report: ['Welcome', 'Refused', 'Result', 'Completions', 'Domains', 'SubscriptionOpened', 'SubscriptionRows', 'SubscriptionClosed', 'Notice', 'Bye', 'Pong', 'Opened', 'Outcome', 'Admission', 'Output', 'Settled', 'HandleEnded', 'Edited', 'ArchivePart'],
   Body: ['Request', 'Event'],
 };
 
@@ -841,6 +866,8 @@ export const tables: Record<string, Record<string, string>> = {
   OpenConsumer: { domain: 'string', emitter: 'string', fields: '[HandleField]', contract: '[ubyte]', batches: 'uint', bytes: 'ulong' },
   Settle: { handle: 'ulong', attempt: 'ulong', verdict: 'Verdict', reason: 'string' },
   CloseHandle: { handle: 'ulong' },
+  Edit: { message: 'string', domain: 'string' },
+  Plan: { text: 'string', domain: 'string' },
   BeginBackup: { reference: 'string', text: 'string', domain: 'string' },
   FetchArchive: { reference: 'string', offset: 'ulong' },
   BeginRestore: { reference: 'string', text: 'string', size: 'ulong', digest: '[ubyte]' },
@@ -875,6 +902,7 @@ export const tables: Record<string, Record<string, string>> = {
   Output: { handle: 'ulong', batch: 'ulong', attempt: 'ulong', tries: 'uint', relay: 'string', branch: '[ubyte]', rows: 'uint', unixNanos: 'long', arrow: '[ubyte]' },
   Settled: { settlement: 'Settlement' },
   HandleEnded: { handle: 'ulong', reason: 'HandleEnd', failure: 'Failure' },
+  Edited: { messages: '[string]' },
   ArchivePart: { bytes: '[ubyte]', size: 'ulong', digest: '[ubyte]' },
   Event: { request: 'ulong', report: 'Report' },
   Frame: { body: 'Body' },
