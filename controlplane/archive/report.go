@@ -47,6 +47,8 @@ type Pause struct {
 	// Dropped counts the records that ON QUIESCE has dropped, and Rejected the requests that it has refused.
 	Dropped  uint64 `json:"dropped"`
 	Rejected uint64 `json:"rejected"`
+	// Waiting counts the rows in REQUIRED WAIT, which are in no state.
+	Waiting uint64 `json:"waiting"`
 }
 
 // VersionReport is one version of a resource.

@@ -225,6 +225,9 @@ func backupOutcome(reference string, written *archive.Archive, pauses map[string
 		if told.Pause = pauses[d.Cut.Domain]; told.Pause != nil {
 			sizes = fmt.Sprintf(" paused=%dms%s dropped=%d rejected=%d", told.Pause.Milliseconds, sizes, told.Pause.Dropped, told.Pause.Rejected)
 		}
+		if told.Pause != nil && told.Pause.Waiting > 0 {
+			report.Warnings = append(report.Warnings, fmt.Sprintf("%d rows of domain '%s' were in REQUIRED WAIT, and are not in the archive", told.Pause.Waiting, d.Cut.Domain))
+		}
 		lines = append(lines, line+sizes)
 	}
 	return outcomeOf(report, lines)

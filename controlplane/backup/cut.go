@@ -325,6 +325,7 @@ func (c *cut) orderOne(ctx context.Context, node string, places []place, pin boo
 	}
 	if c.pause != nil {
 		c.pause.Dropped, c.pause.Rejected = c.pause.Dropped+report.Dropped, c.pause.Rejected+report.Rejected
+		c.pause.Waiting += report.Waiting
 	}
 	return nil
 }

@@ -106,15 +106,15 @@ func TestAFailedRestoreLeavesADomainThatCanOnlyBeDropped(t *testing.T) {
 	l := withRestore(t)
 	l.define()
 	l.ok(&record.Finish{Reference: l.reference, Outcome: record.Outcome{Faults: Faults(&failure.RestoreFailed{})}})
-	for i, effect := range []record.Effect{
+	r := reference(l.at, 900)
+	l.ok(admit(r, &statement.StartDomain{}))
+	for _, effect := range []record.Effect{
 		&record.LifecycleChange{Domain: "d", Base: l.base(), To: record.LifecycleStart}, &record.ModelChange{Domain: "d", Base: l.base()},
 		&record.ResourceImport{Domain: "d", Name: "r", Number: 3}, &record.ResourceRemoval{Domain: "d", Base: l.base(), Name: "r"},
 	} {
-		r := reference(l.at, uint16(900+i))
-		l.ok(admit(r, &statement.StartDomain{}))
 		require.ErrorIs(t, l.apply(&record.Record{Reference: r, Effect: effect, Final: true}).Refusal, failure.CodeRestoreIncomplete)
 	}
-	l.effect(&record.DomainRemoval{Domain: "d", Base: l.base()})
+	l.ok(&record.Record{Reference: r, Effect: &record.DomainRemoval{Domain: "d", Base: l.base()}, Outcome: text("x"), Final: true})
 }
 
 func TestNoRestoreIsProposedBeforeTheRaise(t *testing.T) {

@@ -1083,7 +1083,8 @@ func (a *CutReport) Equal(b *CutReport) bool {
 		a.Rejected == b.Rejected &&
 		slices.EqualFunc(a.Offsets, b.Offsets, func(x, y GroupOffset) bool {
 			return x.Equal(&y)
-		})
+		}) &&
+		a.Waiting == b.Waiting
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "c82f2ca8cfd515d3e143953d8bbee89202769dd3397bbd739aaf2941e975f4cd"
+const Fingerprint = "79f7508f23708ce75f456108fc205b1a4b874736fd5c30a6c6722c7e67f7eb6c"

@@ -1071,6 +1071,8 @@ type CutReport struct {
 	Rejected uint64
 	// Offsets: Where the consumer groups of the node stand.
 	Offsets []GroupOffset
+	// Waiting: The rows in REQUIRED WAIT.
+	Waiting uint64
 }
 
 // GroupOffset: Where a consumer group stands in one partition.

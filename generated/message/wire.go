@@ -1528,6 +1528,7 @@ func (v *CutReport) ToWire(w messagewire.CutReport, e *canonical.Encoder) {
 	w.SetDropped(v.Dropped)
 	w.SetRejected(v.Rejected)
 	canonical.PutStructs(e, "offsets", v.Offsets, w.NewOffsets, (*GroupOffset).ToWire)
+	w.SetWaiting(v.Waiting)
 }
 
 // FromWire reads the wire form of the record.
@@ -1536,6 +1537,7 @@ func (v *CutReport) FromWire(w messagewire.CutReport, d *canonical.Decoder) {
 	v.Dropped = w.Dropped()
 	v.Rejected = w.Rejected()
 	v.Offsets = canonical.Structs(d, "offsets", w.Offsets, (*GroupOffset).FromWire)
+	v.Waiting = w.Waiting()
 }
 
 // ToWire fills the wire form of the record.

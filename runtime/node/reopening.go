@@ -143,6 +143,16 @@ func (s *reopeningSource) Assignment() *connector.Assignment {
 	return nil
 }
 
+// GroupOffsets are those of the opened source.
+func (s *reopeningSource) GroupOffsets() map[int32]int64 {
+	if opened := s.opened.Load(); opened != nil {
+		if grouped, is := (*opened).(connector.Grouped); is {
+			return grouped.GroupOffsets()
+		}
+	}
+	return nil
+}
+
 // watchedAdmission notes whether its source fails.
 type watchedAdmission struct {
 	connector.Admission

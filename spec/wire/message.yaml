@@ -700,6 +700,7 @@ structs:
       - {name: Dropped, type: u64, doc: The records that ON QUIESCE has dropped in the present pause.}
       - {name: Rejected, type: u64, doc: The requests that it has rejected.}
       - {name: Offsets, type: "[]GroupOffset", doc: Where the consumer groups of the node stand.}
+      - {name: Waiting, type: u64, doc: The rows in REQUIRED WAIT.}
   - name: GroupOffset
     doc: Where a consumer group stands in one partition.
     fields:

@@ -1713,6 +1713,7 @@ func DrawCutReport(t *rapid.T, depth int) *message.CutReport {
 		Offsets: canonicaltest.List(t, "Offsets", 0, max(0, min(3, depth)), func() message.GroupOffset {
 			return *DrawGroupOffset(t, depth-1)
 		}),
+		Waiting: rapid.Uint64().Draw(t, "Waiting"),
 	}
 }
 

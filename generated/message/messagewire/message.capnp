@@ -1191,6 +1191,8 @@ struct CutReport {
   # The requests that it has rejected.
   offsets @3 :List(GroupOffset);
   # Where the consumer groups of the node stand.
+  waiting @4 :UInt64;
+  # The rows in REQUIRED WAIT.
 }
 
 struct GroupOffset {

@@ -9970,12 +9970,12 @@ type CutReport capnp.Struct
 const CutReport_TypeID = 0xeeac2562a7597f3f
 
 func NewCutReport(s *capnp.Segment) (CutReport, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2})
 	return CutReport(st), err
 }
 
 func NewRootCutReport(s *capnp.Segment) (CutReport, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2})
 	return CutReport(st), err
 }
 
@@ -10063,13 +10063,20 @@ func (s CutReport) NewOffsets(n int32) (GroupOffset_List, error) {
 	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
 	return l, err
 }
+func (s CutReport) Waiting() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s CutReport) SetWaiting(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
 
 // CutReport_List is a list of CutReport.
 type CutReport_List = capnp.StructList[CutReport]
 
 // NewCutReport creates a new list of CutReport.
 func NewCutReport_List(s *capnp.Segment, sz int32) (CutReport_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 2}, sz)
 	return capnp.StructList[CutReport](l), err
 }
 

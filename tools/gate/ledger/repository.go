@@ -81,7 +81,7 @@ func (r Repository) addGoTests(name string, text []byte) error {
 	for _, declaration := range file.Decls {
 		function, isFunction := declaration.(*ast.FuncDecl)
 		if isFunction && function.Recv == nil && testName.MatchString(function.Name.Name) {
-			r.Tests[path.Dir(name)+"."+function.Name.Name] = Test{StartsCluster: calls(function, append([]string{"startCluster"}, simulators[path.Dir(name)]...))}
+			r.Tests[path.Dir(name)+"."+function.Name.Name] = Test{StartsCluster: calls(function, append([]string{"startCluster", "startPointed"}, simulators[path.Dir(name)]...))}
 		}
 	}
 	return nil

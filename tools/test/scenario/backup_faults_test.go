@@ -14,6 +14,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -288,6 +289,7 @@ func (c *pointed) goRound(at backup.Point, inBackup bool, fault pointFault, rows
 			c.must(err)
 		} else if fault.name == domainDropped.name {
 			require.ErrorIs(c.t, err, failure.CodeRestoreFailed)
+			require.Regexp(c.t, `^restore failed at step '(import resource versions|apply models) of domain 'served''`, err.Error())
 		}
 		c.shows(c.startAll(), "no warning", func(s localcluster.Status) bool { return strings.Join(s.Sections["warnings"], "") == "- none" })
 		return err
@@ -309,6 +311,6 @@ func (c *pointed) goRound(at backup.Point, inBackup bool, fault pointFault, rows
 		}
 	}
 	c.keeps(rows)
-	require.Contains(c.t, c.run("DESCRIBE RESOURCE files VERSION 1;"), "ready: true")
+	c.until("every node has the files", func() bool { return slices.Contains(c.run("DESCRIBE RESOURCE files VERSION 1;"), "ready: true") })
 	c.fill(rows, rows+2)
 }

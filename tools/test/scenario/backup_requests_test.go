@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kgo"
 
+	"nervix/controlplane/archive"
 	"nervix/controlplane/backup"
 	"nervix/controlplane/client"
 	"nervix/generated/failure"
@@ -119,6 +120,13 @@ func TestBackupTellsWhatItsPauseHasCostAndWhereGroupsStood(t *testing.T) {
 func TestDefinitionsAreEqualAfterARestore(t *testing.T) {
 	c := startCluster(t, localcluster.Config{Nodes: 1, Settings: map[string]string{"proposal-size-limit": "64KiB"}})
 	c.run("STOP;", "DROP DOMAIN served;")
+	runOf := func(file []byte) []any {
+		read, err := archive.Read(bytes.NewReader(file))
+		c.must(err)
+		d := read.Domains[0]
+		require.True(t, d.Clock != nil || d.Cut.Domain != "large")
+		return []any{d.Running, d.StartVersion, d.Clock, d.Origin}
+	}
 	roundTrip := func(name string) {
 		show := "SHOW CREATE DOMAIN " + name + ";"
 		before := c.run(show)
@@ -128,6 +136,8 @@ func TestDefinitionsAreEqualAfterARestore(t *testing.T) {
 		stop()
 		require.NotContains(t, c.restore("RESTORE DOMAIN "+name+" FROM 'x' RESUME;", file), "could not make")
 		require.Equal(t, before, c.run(show))
+		again, _ := c.backUp("BACKUP DOMAIN " + name + " TO 'x';")
+		require.Equal(t, runOf(file), runOf(again))
 		stop()
 	}
 	for _, path := range []string{"tools/demo/orders.nspl", "tools/demo/flights.nspl", "tools/demo/shop.nspl", "tools/clientsuite/testdata/graph.nspl"} {
@@ -154,10 +164,10 @@ func TestRestoreMayReplaceItsOwnSender(t *testing.T) {
 	c.run("STOP;", "DROP DOMAIN served;", "CREATE USER ann WITH PASSWORD 'old';", "GRANT ADMIN ON CLUSTER TO ann;", "CREATE DOMAIN served;")
 	file, _ := c.backUp(backUpAll)
 	c.run("DROP DOMAIN served;", "ALTER USER ann SET PASSWORD 'new';", "ALTER USER admin SET PASSWORD 'set';")
-	ann := c.session(client.Config{User: "ann", Password: "new"})
+	ann := c.as("ann", "new")
 	result := c.succeeds(ann.Restore(c.ctx, "RESTORE CLUSTER FROM 'x' ON EXISTING USER REPLACE;", bytes.NewReader(file)))
 	require.Contains(t, result.Lines[0], "users 0 created, 0 skipped, 2 replaced")
-	c.succeeds(c.session(client.Config{User: "ann", Password: "old"}).Backup(c.ctx, backUpAll, io.Discard))
+	c.succeeds(c.as("ann", "old").Backup(c.ctx, backUpAll, io.Discard))
 	_, err := c.Dial(c.ctx, client.Config{})
 	require.ErrorIs(t, err, failure.ClassAuthentication)
 }

@@ -60,6 +60,15 @@ func (c *running) another(config localcluster.Config) *running {
 	return other
 }
 
+// as returns a session of another user than that of the cluster.
+func (c *running) as(user, password string) *client.Client {
+	c.t.Helper()
+	s, err := client.Dial(c.ctx, client.Config{Address: c.Sessions(), Domain: c.domain, User: user, Password: password})
+	c.must(err)
+	c.t.Cleanup(func() { s.Close(c.ctx) })
+	return s
+}
+
 func (c *running) killAll() {
 	for _, n := range c.Running() {
 		c.must(n.Kill())
@@ -348,6 +357,6 @@ func TestArchivesOfReleasesAreRestored(t *testing.T) {
 		require.NotContains(t, c.restore("RESTORE CLUSTER FROM 'x' RESUME ON EXISTING USER REPLACE;", file), "warning")
 		c.materialized("latest", `{"id":9}`)
 		c.keeps(10)
-		require.Contains(t, completed(t, c.ctx, c.session(client.Config{User: "ann", Password: "hers"}), "DESCRIBE RESOURCE files VERSION 1;"), "ready: true")
+		require.Contains(t, completed(t, c.ctx, c.as("ann", "hers"), "DESCRIBE RESOURCE files VERSION 1;"), "ready: true")
 	}
 }
