@@ -177,7 +177,7 @@ func agree(ctx context.Context, nodes []*Node) (leader *Node, _ error) {
 		switch {
 		case err != nil:
 			return nil, err
-		case !slices.Contains(slices.Concat(s.Voters, s.Learners), n.Name) || len(s.Learners) > 0 && len(s.Voters) != 5 || s.State != "leader" && s.State != "follower":
+		case !slices.Contains(slices.Concat(s.Voters, s.Learners), n.Name) || len(s.Learners) > 0 && len(s.Voters) != 5 || !slices.Contains([]string{"leader", "follower", "learner"}, s.State):
 			return nil, fmt.Errorf("%s is a %s with the voters %v and the learners %v", n.Name, s.State, s.Voters, s.Learners)
 		case s.Leader != first.Leader || s.Term != first.Term || !slices.Equal(s.Voters, first.Voters):
 			return nil, fmt.Errorf("%s follows %q in term %d of %v, %s follows %q in term %d of %v",
