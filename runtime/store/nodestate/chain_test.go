@@ -45,13 +45,13 @@ func TestAChainCopiedInPiecesLoadsWholeOrNotAtAll(t *testing.T) {
 	require.NoError(t, to.Write(place, 3, writeOf(t, true, map[uint64]string{9: "older"})))
 	require.NoError(t, from.Write(place, 4, writeOf(t, true, longTexts())))
 	require.NoError(t, from.Write(place, 4, writeOf(t, false, map[uint64]string{1: "changed"})))
-	want, _ := read(t, from, fingerprint)
+	want, _ := readBack(t, from, fingerprint)
 
 	pieces := 0
 	for offset, more := uint64(0), true; more; pieces++ {
 		for _, unsynced := range []int{0, 100} {
 			crashed := open(t, disk.CrashClone(vfs.CrashCloneCfg{UnsyncedDataPercent: unsynced, RNG: rand.New(rand.NewPCG(1, 2))}))
-			got, _ := read(t, crashed, fingerprint)
+			got, _ := readBack(t, crashed, fingerprint)
 			require.Equal(t, map[uint64]string{9: "older"}, got)
 			require.NoError(t, crashed.Close())
 		}
@@ -61,7 +61,7 @@ func TestAChainCopiedInPiecesLoadsWholeOrNotAtAll(t *testing.T) {
 		offset, more = offset+uint64(len(piece.Sections)), piece.More
 	}
 	require.Equal(t, 5, pieces)
-	got, _ := read(t, to, fingerprint)
+	got, _ := readBack(t, to, fingerprint)
 	require.Equal(t, want, got)
 	copied, err := to.Copy(place)
 	require.NoError(t, err)
@@ -87,7 +87,7 @@ func TestAWriteMustFollowTheCopy(t *testing.T) {
 	require.ErrorIs(t, store.Put(place, &Piece{At: Position{Reign: 9, Write: 1}, Offset: 2}), ErrGap, "the first piece never came")
 
 	require.NoError(t, store.Put(place, &Piece{At: Position{Reign: 9, Write: 1}, Sections: writeOf(t, true, map[uint64]string{7: "x"}).Sections, More: true}))
-	got, _ := read(t, store, fingerprint)
+	got, _ := readBack(t, store, fingerprint)
 	require.Equal(t, map[uint64]string{2: "a", 3: "b", 1: "c"}, got)
 	require.NoError(t, store.Purge(place))
 	require.ErrorIs(t, store.Put(place, &Piece{At: Position{Reign: 9, Write: 1}, Offset: 1}), ErrGap, "the first piece was purged")

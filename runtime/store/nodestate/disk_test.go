@@ -42,7 +42,7 @@ func TestFailingDiskSavesNothing(t *testing.T) {
 				offsets, err := crashed.LoadOffsets(source)
 				require.NoError(t, err)
 				require.Equal(t, "saved", offsets.Topic)
-				rows, _ := read(t, crashed, fingerprint)
+				rows, _ := readBack(t, crashed, fingerprint)
 				require.Equal(t, map[uint64]string{1: "saved"}, rows)
 			})
 		}

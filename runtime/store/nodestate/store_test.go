@@ -81,8 +81,8 @@ func (p *texts) Capture(_ context.Context, whole bool) (Changes, error) {
 	return changes, nil
 }
 
-// read returns what a place holds.
-func read(t require.TestingT, store *Store, as Fingerprint) (map[uint64]string, bool) {
+// readBack returns what a place holds.
+func readBack(t require.TestingT, store *Store, as Fingerprint) (map[uint64]string, bool) {
 	all := map[uint64]string{}
 	found, err := store.Load(place, as, numbers, func(s Section) error {
 		for _, incarnation := range s.Gone {
@@ -126,7 +126,7 @@ func TestSavedStateAgainstMap(t *testing.T) {
 			}
 			require.NoError(t, checkpointer.Save(context.Background()))
 			crashed := open(t, fs.CrashClone(vfs.CrashCloneCfg{}))
-			got, found := read(t, crashed, fingerprint)
+			got, found := readBack(t, crashed, fingerprint)
 			require.True(t, found)
 			require.Equal(t, part.all, got)
 			require.NoError(t, crashed.Close())
@@ -168,7 +168,7 @@ func TestLargeStatesAreDivided(t *testing.T) {
 	}
 	checkpointer := store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour})
 	require.NoError(t, checkpointer.Save(t.Context()))
-	got, found := read(t, store, fingerprint)
+	got, found := readBack(t, store, fingerprint)
 	require.True(t, found)
 	require.Len(t, got, len(part.all))
 	require.Equal(t, long, got[2])
@@ -176,13 +176,13 @@ func TestLargeStatesAreDivided(t *testing.T) {
 		part.remove(incarnation)
 	}
 	require.NoError(t, checkpointer.Stop(t.Context(), nil))
-	got, _ = read(t, store, fingerprint)
+	got, _ = readBack(t, store, fingerprint)
 	require.Empty(t, got)
 
 	part.set(1, string(make([]byte, 17<<20)))
 	checkpointer = store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour})
 	require.NoError(t, checkpointer.Stop(t.Context(), nil))
-	got, _ = read(t, store, fingerprint)
+	got, _ = readBack(t, store, fingerprint)
 	require.Len(t, got[1], 17<<20, "a row may be larger than a section")
 }
 
@@ -203,7 +203,7 @@ func TestOtherMeaning(t *testing.T) {
 	two := Fingerprint{Text: "two"}
 	refused(two)
 	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: two, Part: newTexts(), Interval: time.Hour}).Stop(t.Context(), nil))
-	got, found := read(t, store, two)
+	got, found := readBack(t, store, two)
 	require.True(t, found)
 	require.Empty(t, got)
 	refused(fingerprint)
@@ -221,14 +221,14 @@ func TestMeanings(t *testing.T) {
 	part.set(1, "a")
 	released := Fingerprint{Text: "\x01\x02\x03", Run: run(7).Run}
 	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: released, Part: part, Interval: time.Hour}).Stop(t.Context(), nil))
-	got, found := read(t, store, run(7))
+	got, found := readBack(t, store, run(7))
 	require.True(t, found)
 	require.Equal(t, map[uint64]string{1: "a"}, got)
-	_, found = read(t, store, run(8))
+	_, found = readBack(t, store, run(8))
 	require.False(t, found)
 
 	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: run(7), Part: part, Interval: time.Hour}).Stop(t.Context(), nil))
-	_, found = read(t, store, Fingerprint{Text: "rows", Run: run(7).Run})
+	_, found = readBack(t, store, Fingerprint{Text: "rows", Run: run(7).Run})
 	require.True(t, found)
 	_, err := store.Load(place, Fingerprint{Text: "other rows", Run: run(7).Run}, numbers, nil)
 	require.ErrorIs(t, err, failure.CodeForeignState)
