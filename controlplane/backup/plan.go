@@ -75,7 +75,7 @@ func (u *Upload) Plan(ctx context.Context, m *statement.Restore) (*Plan, error) 
 	p := &Plan{Service: u.service, file: u.staged, archive: a, statement: m}
 	u.plan = p
 	if m.Cluster && a.Scope != archive.OfCluster {
-		return nil, &failure.ArchiveUnfit{Reason: "the archive has only domain '" + a.Domains[0].Cut.Domain + "'", Advice: "use RESTORE DOMAIN"}
+		return nil, &failure.ArchiveUnfit{Reason: "it has only domain '" + a.Domains[0].Cut.Domain + "'", Advice: "use RESTORE DOMAIN"}
 	}
 	for _, from := range a.Domains {
 		if m.Cluster || from.Cut.Domain == m.Domain {
@@ -85,7 +85,7 @@ func (u *Upload) Plan(ctx context.Context, m *statement.Restore) (*Plan, error) 
 		}
 	}
 	if !m.Cluster && p.domains == nil {
-		return nil, &failure.ArchiveUnfit{Reason: "the archive has no domain '" + m.Domain + "'", Advice: "DESCRIBE BACKUP lists its domains"}
+		return nil, &failure.ArchiveUnfit{Reason: "it has no domain '" + m.Domain + "'", Advice: "DESCRIBE BACKUP lists its domains"}
 	}
 	return p, nil
 }

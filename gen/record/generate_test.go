@@ -157,6 +157,7 @@ func TestNothingIsUnused(t *testing.T) {
 			"Offer", "Verdict", "Report", "ReportAnswer", "Interests", "Probe", "ProbeAnswer", "Progresses", "BranchQuestion", "BranchAnswer",
 			"Subject", "Moves", "Roll", "Attendance", "Order", "Compliance", "Question", "Readings", "Notices",
 			"Departure", "DepartureStatus", "ClockProgress", "ClockReceipt", "Applied", "StateQuestion", "StateAnswer", "StateWrite", "StatePiece",
+			"CutOrder", "CutReport", "CutQuestion",
 			"PipeOpening", "PipePiece", "ClientOpening", "ClientFrame",
 		},
 	}

@@ -468,7 +468,7 @@ type ArchiveUnfit struct {
 
 // Message gives the text of the failure itself.
 func (f *ArchiveUnfit) Message() string {
-	return f.Reason
+	return "the archive does not fit: " + f.Reason
 }
 
 // Error gives the text of the failure and, after a colon, of its cause.

@@ -888,7 +888,7 @@ func All() []Description {
 			Code:    CodeArchiveUnfit,
 			Hint:    "{Advice}",
 			Meaning: "A sound archive does not fit the statement or the cluster.",
-			Message: "{Reason}",
+			Message: "the archive does not fit: {Reason}",
 			Name:    "ArchiveUnfit",
 			New: func() Failure {
 				return &ArchiveUnfit{}
