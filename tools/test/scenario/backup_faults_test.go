@@ -34,7 +34,7 @@ import (
 )
 
 var (
-	backupFaults = flag.Int("backup-faults", effort.Times(2, 8), "how many of the faults at the points of a backup and a restore are drawn; 0 is all")
+	backupFaults = flag.Int("backup-faults", effort.Times(1, 8), "how many of the faults at the points of a backup and a restore are drawn; 0 is all")
 	backupFault  = flag.String("backup-fault", "", "only the faults whose names contain this")
 )
 

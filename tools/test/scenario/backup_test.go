@@ -142,6 +142,7 @@ func TestRestoredGuestGoesOnAndCanBeReset(t *testing.T) {
 	c.run(slices.Repeat([]string{"CREATE SCHEMA passing (a I64);", "DROP SCHEMA passing;"}, 10)...)
 	c.run(resetOf(0))
 	c.send(3, 1)
+	c.totals() // Their partitions differ, so a later order could overtake them.
 	require.Equal(t, 4, c.next())
 	file, _ := c.backUp("BACKUP DOMAIN TO 'x';")
 	c.killAll()
