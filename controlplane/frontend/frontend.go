@@ -35,6 +35,9 @@ type conversation struct {
 
 	// upload is the one that was begun and not ended; only commands touch it.
 	upload *upload
+	// restore and download are likewise.
+	restore  *restore
+	download *download
 	// editor is nil until the first Edit; only inspections touch it.
 	editor *lsp.Server
 }
@@ -138,6 +141,7 @@ func joined(results []*command.Result) wire.Result {
 			continue
 		}
 		whole.Lines = append(whole.Lines, one.Lines...)
+		whole.Document = one.Document
 		whole.AlreadyExisted = whole.AlreadyExisted || one.AlreadyExisted
 		if one.Level != nil {
 			whole.Quiesce = max(whole.Quiesce, levels[*one.Level])

@@ -78,7 +78,7 @@ func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []st
 
 // readableWarnings returns the warnings that the viewer may read, and the number of the others.
 func (c *Cluster) readableWarnings(view *state.View, mayRead func(domain string) bool) (lines []string, hidden int) {
-	lines = slices.Concat(c.warnings(), c.cordons(view.Cordoned), c.lagging(view), c.draining(view), warningLines(c.Troubles, c.Waits, mayRead))
+	lines = slices.Concat(c.warnings(), c.cordons(view.Cordoned), c.lagging(view), c.draining(view), archiving(view), warningLines(c.Troubles, c.Waits, mayRead))
 	return lines, len(warningLines(c.Troubles, c.Waits, func(domain string) bool { return !mayRead(domain) }))
 }
 
@@ -178,7 +178,7 @@ func (c *Cluster) draining(view *state.View) (lines []string) {
 func (c *Cluster) cordons(cordoned []string) []string {
 	eligible := func(m Member) bool {
 		available := m.Name == c.Self || slices.ContainsFunc(c.Peers, func(p cluster.Peer) bool { return p.Node == m.Name && p.Available })
-		return m.Voter && available && !slices.Contains(cordoned, m.Name)
+		return (m.Voter || len(c.Members) > cluster.MostVoters) && available && !slices.Contains(cordoned, m.Name)
 	}
 	if len(cordoned) == 0 || slices.ContainsFunc(c.Members, eligible) {
 		return nil

@@ -94,6 +94,7 @@ func (m *member) openLog(ctx context.Context, config consensus.Config) (_ *conse
 	}
 	known, group := m.state.View().Membership, m.config.member
 	group.Hub, group.Consensus, group.Unavailability, group.Logger = m.hub, config, m.unavailability, m.log
+	group.AllVote = func() bool { return !m.state.View().Raised() }
 	if m.group, err = cluster.Start(ctx, group); err != nil {
 		return nil, err
 	}
@@ -174,7 +175,7 @@ func (m *member) connect() (err error) {
 	m.export = m.frontend.Notices.Export(&m.frontend.Peers)
 	m.watchInterconnect()
 	m.pacer = &pacing.Pacer{Self: m.settings.NodeID, Hub: m.hub, Others: m.Others, Authority: m.clockAuthority, Clocks: m.domains.PacedClocks}
-	return errors.Join(m.frontend.Serve(), m.commands.Serve(m.hub), m.agent.Serve(m.hub, m.Called), m.pacer.Serve(), m.servePipes())
+	return errors.Join(m.frontend.Serve(), m.commands.Serve(m.hub), m.agent.Serve(m.hub, m.Called), m.pacer.Serve(), m.backups.Serve(m.hub), m.servePipes())
 }
 
 // clockAuthority returns the leader once every node can follow its clocks.

@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "3536e4ed1aa006d2de8d85b97dcc65de85d91917b27a7904680be7c886bb1b53"
+const Fingerprint = "79f7508f23708ce75f456108fc205b1a4b874736fd5c30a6c6722c7e67f7eb6c"

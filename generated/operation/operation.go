@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "4dc55062a4c6d15779eba31d83913c576cb9e736ad9ab4d6fc9df3adc84b881a"
+const Fingerprint = "3f898c8726ef3fb4c29ce4bcd2ca3c2f78ded036c0d4d98109f8bf24dc460b3e"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"
@@ -463,5 +463,19 @@ var StateWrite = &Request[*message.StateWrite, *message.StateAnswer]{
 var StateFetch = &Request[*message.StateQuestion, *message.StatePiece]{
 	Operation: Operation{Name: "state_fetch", Quota: QuotaState, Deadline: 10 * time.Second, Limit: 9216 << 10, Unreleased: true},
 	Request:   message.DecodeStateQuestion,
+	Answer:    message.DecodeStatePiece,
+}
+
+// BackupCut has a node save some states and pin them for the caller, or let them go.
+var BackupCut = &Request[*message.CutOrder, *message.CutReport]{
+	Operation: Operation{Name: "backup_cut", Quota: QuotaState, Deadline: 30 * time.Second, Limit: 1024 << 10, Unreleased: true},
+	Request:   message.DecodeCutOrder,
+	Answer:    message.DecodeCutReport,
+}
+
+// BackupFetch asks for one piece of a pinned state.
+var BackupFetch = &Request[*message.CutQuestion, *message.StatePiece]{
+	Operation: Operation{Name: "backup_fetch", Quota: QuotaState, Deadline: 10 * time.Second, Limit: 9216 << 10, Unreleased: true},
+	Request:   message.DecodeCutQuestion,
 	Answer:    message.DecodeStatePiece,
 }

@@ -318,6 +318,61 @@ func (x Plan) GoString() string { return "Plan{<masked>}" }
 // LogValue hides the content, which holds a secret.
 func (x Plan) LogValue() slog.Value { return slog.StringValue("Plan{<masked>}") }
 
+// BeginBackup: Runs BACKUP. Answered by Result, whose document has the size and digest of the archive; FetchArchive
+// then gets its bytes.
+type BeginBackup struct {
+	// Execution reference, a UUIDv7 in its canonical text form; a backup is repeated under it.
+	// At most 64 bytes.
+	Reference string
+	// The statement. Its file means nothing to the server.
+	// At most 65536 bytes.
+	Text string
+	// Selected domain; empty when none is selected.
+	// At most 1024 bytes.
+	Domain string
+}
+
+// FetchArchive: Asks for the next bytes of the archive of a backup. Answered by ArchivePart, or by Result on failure:
+// one with the disposition Redirect names the node that has the archive.
+type FetchArchive struct {
+	// Execution reference of the backup.
+	// At most 64 bytes.
+	Reference string
+	// The first byte that is wanted. The size of the archive tells that the client has all, and removes it.
+	Offset uint64
+}
+
+// BeginRestore: Begins RESTORE. Answered by Result, like BeginUpload: one that wants content asks for the archive in
+// UploadPart and for EndUpload.
+type BeginRestore struct {
+	// Execution reference, a UUIDv7 in its canonical text form; a restore is repeated under it.
+	// At most 64 bytes.
+	Reference string
+	// The statement. Its file means nothing to the server.
+	// At most 65536 bytes.
+	Text string
+	// Bytes of the archive.
+	Size uint64
+	// Their BLAKE3: 32 bytes.
+	// At most 32 bytes.
+	Digest []byte
+}
+
+// FetchResource: Asks for the next bytes of a resource version: the length of its manifest in eight bytes, the manifest,
+// and its files. Answered by ArchivePart, or by Result on failure.
+type FetchResource struct {
+	// Domain name.
+	// At most 1024 bytes.
+	Domain string
+	// Resource.
+	// At most 1024 bytes.
+	Resource string
+	// Its version, from 1.
+	Version uint64
+	// The first byte that is wanted.
+	Offset uint64
+}
+
 // Request: A frame of the client.
 type Request struct {
 	// Chosen by the client, unique among its unanswered requests; events answer with it. 0 is
@@ -784,6 +839,27 @@ func (x Edited) GoString() string { return "Edited{<masked>}" }
 // LogValue hides the content, which holds a secret.
 func (x Edited) LogValue() slog.Value { return slog.StringValue("Edited{<masked>}") }
 
+// ArchivePart: Answers FetchArchive and FetchResource.
+type ArchivePart struct {
+	// The bytes from the offset on; none at the end.
+	// At most 262144 bytes.
+	Bytes []byte
+	// Bytes of the whole.
+	Size uint64
+	// BLAKE3 of a whole archive; the root checksum of a resource version.
+	// At most 32 bytes.
+	Digest []byte
+}
+
+// String hides the content, which holds a secret.
+func (x ArchivePart) String() string { return "ArchivePart{<masked>}" }
+
+// GoString hides the content, which holds a secret.
+func (x ArchivePart) GoString() string { return "ArchivePart{<masked>}" }
+
+// LogValue hides the content, which holds a secret.
+func (x ArchivePart) LogValue() slog.Value { return slog.StringValue("ArchivePart{<masked>}") }
+
 // Event: A frame of the server.
 type Event struct {
 	// Id of the request that caused or is answered by this event; 0 when there is none. Welcome
@@ -850,6 +926,14 @@ const (
 	ActionTagEdit ActionTag = 18
 	// ActionTagPlan is the tag of *Plan.
 	ActionTagPlan ActionTag = 19
+	// ActionTagBeginBackup is the tag of *BeginBackup.
+	ActionTagBeginBackup ActionTag = 20
+	// ActionTagFetchArchive is the tag of *FetchArchive.
+	ActionTagFetchArchive ActionTag = 21
+	// ActionTagBeginRestore is the tag of *BeginRestore.
+	ActionTagBeginRestore ActionTag = 22
+	// ActionTagFetchResource is the tag of *FetchResource.
+	ActionTagFetchResource ActionTag = 23
 )
 
 // ActionVisitor has one method for every variant that Action had in release 1.
@@ -904,6 +988,14 @@ type FullActionVisitor interface {
 	Edit(*Edit)
 	// Plan receives a *Plan.
 	Plan(*Plan)
+	// BeginBackup receives a *BeginBackup.
+	BeginBackup(*BeginBackup)
+	// FetchArchive receives a *FetchArchive.
+	FetchArchive(*FetchArchive)
+	// BeginRestore receives a *BeginRestore.
+	BeginRestore(*BeginRestore)
+	// FetchResource receives a *FetchResource.
+	FetchResource(*FetchResource)
 }
 
 // VisitAction calls the visitor's method for the variant. The value must not be nil.
@@ -979,6 +1071,30 @@ func (x *Plan) visitAction(visitor ActionVisitor) {
 	}
 }
 
+func (x *BeginBackup) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.BeginBackup(x)
+	}
+}
+
+func (x *FetchArchive) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.FetchArchive(x)
+	}
+}
+
+func (x *BeginRestore) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.BeginRestore(x)
+	}
+}
+
+func (x *FetchResource) visitAction(visitor ActionVisitor) {
+	if full, is := visitor.(FullActionVisitor); is {
+		full.FetchResource(x)
+	}
+}
+
 // Report: What a server reports.
 // It is implemented by pointers to its variants only.
 type Report interface {
@@ -1028,6 +1144,8 @@ const (
 	ReportTagHandleEnded ReportTag = 17
 	// ReportTagEdited is the tag of *Edited.
 	ReportTagEdited ReportTag = 18
+	// ReportTagArchivePart is the tag of *ArchivePart.
+	ReportTagArchivePart ReportTag = 19
 )
 
 // ReportVisitor has one method for every variant that Report had in release 1.
@@ -1080,6 +1198,8 @@ type FullReportVisitor interface {
 	HandleEnded(*HandleEnded)
 	// Edited receives a *Edited.
 	Edited(*Edited)
+	// ArchivePart receives a *ArchivePart.
+	ArchivePart(*ArchivePart)
 }
 
 // VisitReport calls the visitor's method for the variant. The value must not be nil.
@@ -1150,6 +1270,12 @@ func (x *HandleEnded) visitReport(visitor ReportVisitor) {
 func (x *Edited) visitReport(visitor ReportVisitor) {
 	if full, is := visitor.(FullReportVisitor); is {
 		full.Edited(x)
+	}
+}
+
+func (x *ArchivePart) visitReport(visitor ReportVisitor) {
+	if full, is := visitor.(FullReportVisitor); is {
+		full.ArchivePart(x)
 	}
 }
 

@@ -306,6 +306,65 @@ func verifyPlan(v *verifier, at, depth int) error {
 	return v.text(t, 1, "domain", 1024, false)
 }
 
+func verifyBeginBackup(v *verifier, at, depth int) error {
+	t, err := v.table("BeginBackup", at, depth, 3)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "reference", 64, true); err != nil {
+		return err
+	}
+	if err := v.text(t, 1, "text", 65536, true); err != nil {
+		return err
+	}
+	return v.text(t, 2, "domain", 1024, false)
+}
+
+func verifyFetchArchive(v *verifier, at, depth int) error {
+	t, err := v.table("FetchArchive", at, depth, 2)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "reference", 64, true); err != nil {
+		return err
+	}
+	return v.scalar(t, 1, "offset", 8)
+}
+
+func verifyBeginRestore(v *verifier, at, depth int) error {
+	t, err := v.table("BeginRestore", at, depth, 4)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "reference", 64, true); err != nil {
+		return err
+	}
+	if err := v.text(t, 1, "text", 65536, true); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 2, "size", 8); err != nil {
+		return err
+	}
+	return v.data(t, 3, "digest", 32, true)
+}
+
+func verifyFetchResource(v *verifier, at, depth int) error {
+	t, err := v.table("FetchResource", at, depth, 4)
+	if err != nil {
+		return err
+	}
+	if err := v.text(t, 0, "domain", 1024, true); err != nil {
+		return err
+	}
+	if err := v.text(t, 1, "resource", 1024, true); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 2, "version", 8); err != nil {
+		return err
+	}
+	return v.scalar(t, 3, "offset", 8)
+}
+
 func verifyRequest(v *verifier, at, depth int) error {
 	t, err := v.table("Request", at, depth, 3)
 	if err != nil {
@@ -314,7 +373,7 @@ func verifyRequest(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 0, "id", 8); err != nil {
 		return err
 	}
-	actionTag, actionAt, err := v.union(t, 1, "action", 19, true)
+	actionTag, actionAt, err := v.union(t, 1, "action", 23, true)
 	if err != nil {
 		return err
 	}
@@ -394,6 +453,22 @@ func verifyRequest(v *verifier, at, depth int) error {
 		}
 	case ActionTagPlan:
 		if err := verifyPlan(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagBeginBackup:
+		if err := verifyBeginBackup(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagFetchArchive:
+		if err := verifyFetchArchive(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagBeginRestore:
+		if err := verifyBeginRestore(v, actionAt, t.depth-1); err != nil {
+			return err
+		}
+	case ActionTagFetchResource:
+		if err := verifyFetchResource(v, actionAt, t.depth-1); err != nil {
 			return err
 		}
 	}
@@ -934,6 +1009,20 @@ func verifyEdited(v *verifier, at, depth int) error {
 	return v.texts(t, 0, "messages", 16, false)
 }
 
+func verifyArchivePart(v *verifier, at, depth int) error {
+	t, err := v.table("ArchivePart", at, depth, 3)
+	if err != nil {
+		return err
+	}
+	if err := v.data(t, 0, "bytes", 262144, false); err != nil {
+		return err
+	}
+	if err := v.scalar(t, 1, "size", 8); err != nil {
+		return err
+	}
+	return v.data(t, 2, "digest", 32, true)
+}
+
 func verifyEvent(v *verifier, at, depth int) error {
 	t, err := v.table("Event", at, depth, 3)
 	if err != nil {
@@ -942,7 +1031,7 @@ func verifyEvent(v *verifier, at, depth int) error {
 	if err := v.scalar(t, 0, "request", 8); err != nil {
 		return err
 	}
-	reportTag, reportAt, err := v.union(t, 1, "report", 18, true)
+	reportTag, reportAt, err := v.union(t, 1, "report", 19, true)
 	if err != nil {
 		return err
 	}
@@ -1018,6 +1107,10 @@ func verifyEvent(v *verifier, at, depth int) error {
 		}
 	case ReportTagEdited:
 		if err := verifyEdited(v, reportAt, t.depth-1); err != nil {
+			return err
+		}
+	case ReportTagArchivePart:
+		if err := verifyArchivePart(v, reportAt, t.depth-1); err != nil {
 			return err
 		}
 	}

@@ -192,6 +192,12 @@ func (s *Source) turnsAway() bool {
 	return !held.Over() && s.rejects(held)
 }
 
+// rejected counts a request that the latest hold has turned away.
+func (s *Source) rejected() error {
+	s.held.Load().Rejected.Add(1)
+	return errRejected
+}
+
 func (s *Source) rejects(held *connector.Held) bool {
 	return s.quiesce.Mode == revision.QuiesceModeReject && !held.Lossless
 }

@@ -1,6 +1,6 @@
 // Generated from generated/session by generate.mjs. DO NOT EDIT.
 
-export const fingerprint = '36a8b23aa937750c2d83788d65bf2b331d1eb4d584197b9a894af9ce177d9bcd';
+export const fingerprint = '1e0b0b4738bb6256cd5f763074723d068ed53ff71f5962f79fc38a5497db423a';
 
 /** How a command ended for its waiter. Only Completed, Failed, PreviewRefused and Busy are terminal; the other dispositions leave the execution, or its absence, as it is. */
 export type Disposition =
@@ -319,6 +319,48 @@ export interface Plan {
   domain: string;
 }
 
+/** Runs BACKUP. Answered by Result, whose document has the size and digest of the archive; FetchArchive then gets its bytes. */
+export interface BeginBackup {
+  /** Execution reference, a UUIDv7 in its canonical text form; a backup is repeated under it. */
+  reference: string;
+  /** The statement. Its file means nothing to the server. */
+  text: string;
+  /** Selected domain; empty when none is selected. */
+  domain: string;
+}
+
+/** Asks for the next bytes of the archive of a backup. Answered by ArchivePart, or by Result on failure: one with the disposition Redirect names the node that has the archive. */
+export interface FetchArchive {
+  /** Execution reference of the backup. */
+  reference: string;
+  /** The first byte that is wanted. The size of the archive tells that the client has all, and removes it. */
+  offset: bigint;
+}
+
+/** Begins RESTORE. Answered by Result, like BeginUpload: one that wants content asks for the archive in UploadPart and for EndUpload. */
+export interface BeginRestore {
+  /** Execution reference, a UUIDv7 in its canonical text form; a restore is repeated under it. */
+  reference: string;
+  /** The statement. Its file means nothing to the server. */
+  text: string;
+  /** Bytes of the archive. */
+  size: bigint;
+  /** Their BLAKE3: 32 bytes. */
+  digest: Uint8Array;
+}
+
+/** Asks for the next bytes of a resource version: the length of its manifest in eight bytes, the manifest, and its files. Answered by ArchivePart, or by Result on failure. */
+export interface FetchResource {
+  /** Domain name. */
+  domain: string;
+  /** Resource. */
+  resource: string;
+  /** Its version, from 1. */
+  version: bigint;
+  /** The first byte that is wanted. */
+  offset: bigint;
+}
+
 /** What a client asks for. */
 export type Action =
   | ({ is: 'Authenticate' } & Authenticate)
@@ -339,7 +381,11 @@ export type Action =
   | ({ is: 'Settle' } & Settle)
   | ({ is: 'CloseHandle' } & CloseHandle)
   | ({ is: 'Edit' } & Edit)
-  | ({ is: 'Plan' } & Plan);
+  | ({ is: 'Plan' } & Plan)
+  | ({ is: 'BeginBackup' } & BeginBackup)
+  | ({ is: 'FetchArchive' } & FetchArchive)
+  | ({ is: 'BeginRestore' } & BeginRestore)
+  | ({ is: 'FetchResource' } & FetchResource);
 
 /** A frame of the client. */
 export interface Request {
@@ -724,6 +770,16 @@ export interface Edited {
   messages: string[];
 }
 
+/** Answers FetchArchive and FetchResource. */
+export interface ArchivePart {
+  /** The bytes from the offset on; none at the end. */
+  bytes: Uint8Array;
+  /** Bytes of the whole. */
+  size: bigint;
+  /** BLAKE3 of a whole archive; the root checksum of a resource version. */
+  digest: Uint8Array;
+}
+
 /** What a server reports. */
 export type Report =
   | ({ is: 'Welcome' } & Welcome)
@@ -743,7 +799,8 @@ export type Report =
   | ({ is: 'Output' } & Output)
   | ({ is: 'Settled' } & Settled)
   | ({ is: 'HandleEnded' } & HandleEnded)
-  | ({ is: 'Edited' } & Edited);
+  | ({ is: 'Edited' } & Edited)
+  | ({ is: 'ArchivePart' } & ArchivePart);
 
 /** A frame of the server. */
 export interface Event {
@@ -782,8 +839,8 @@ export const enums: Record<string, string[]> = {
 };
 
 export const unions: Record<string, string[]> = {
-  Action: ['Authenticate', 'Execute', 'Complete', 'SelectDomain', 'ListDomains', 'Credit', 'Cancel', 'Close', 'BeginUpload', 'UploadPart', 'EndUpload', 'Ping', 'OpenProducer', 'Submit', 'OpenConsumer', 'Settle', 'CloseHandle', 'Edit', 'Plan'],
-  Report: ['Welcome', 'Refused', 'Result', 'Completions', 'Domains', 'SubscriptionOpened', 'SubscriptionRows', 'SubscriptionClosed', 'Notice', 'Bye', 'Pong', 'Opened', 'Outcome', 'Admission', 'Output', 'Settled', 'HandleEnded', 'Edited'],
+  Action: ['Authenticate', 'Execute', 'Complete', 'SelectDomain', 'ListDomains', 'Credit', 'Cancel', 'Close', 'BeginUpload', 'UploadPart', 'EndUpload', 'Ping', 'OpenProducer', 'Submit', 'OpenConsumer', 'Settle', 'CloseHandle', 'Edit', 'Plan', 'BeginBackup', 'FetchArchive', 'BeginRestore', 'FetchResource'],
+  Report: ['Welcome', 'Refused', 'Result', 'Completions', 'Domains', 'SubscriptionOpened', 'SubscriptionRows', 'SubscriptionClosed', 'Notice', 'Bye', 'Pong', 'Opened', 'Outcome', 'Admission', 'Output', 'Settled', 'HandleEnded', 'Edited', 'ArchivePart'],
   Body: ['Request', 'Event'],
 };
 
@@ -811,6 +868,10 @@ export const tables: Record<string, Record<string, string>> = {
   CloseHandle: { handle: 'ulong' },
   Edit: { message: 'string', domain: 'string' },
   Plan: { text: 'string', domain: 'string' },
+  BeginBackup: { reference: 'string', text: 'string', domain: 'string' },
+  FetchArchive: { reference: 'string', offset: 'ulong' },
+  BeginRestore: { reference: 'string', text: 'string', size: 'ulong', digest: '[ubyte]' },
+  FetchResource: { domain: 'string', resource: 'string', version: 'ulong', offset: 'ulong' },
   Request: { id: 'ulong', action: 'Action' },
   FailureField: { name: 'string', value: 'string' },
   Failure: { code: 'string', class: 'string', message: 'string', hint: 'string', path: 'string', spanStart: 'uint', spanEnd: 'uint', fields: '[FailureField]', causes: '[Failure]' },
@@ -842,6 +903,7 @@ export const tables: Record<string, Record<string, string>> = {
   Settled: { settlement: 'Settlement' },
   HandleEnded: { handle: 'ulong', reason: 'HandleEnd', failure: 'Failure' },
   Edited: { messages: '[string]' },
+  ArchivePart: { bytes: '[ubyte]', size: 'ulong', digest: '[ubyte]' },
   Event: { request: 'ulong', report: 'Report' },
   Frame: { body: 'Body' },
 };
