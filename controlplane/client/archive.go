@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"github.com/google/uuid"
 	"github.com/zeebo/blake3"
@@ -95,21 +96,39 @@ func (c *Client) Restore(ctx context.Context, statement string, from io.ReadSeek
 	begin := &wire.BeginRestore{Reference: reference.String(), Text: statement, Size: uint64(size), Digest: hash.Sum(nil)}
 	return c.aside(ctx, "RESTORE", func(c *Client) (*Result, error) {
 		return c.persist(ctx, begin.Reference, false, func(over *connection) (*Result, error) {
-			return c.upload(ctx, over, begin, func(size int, send func([]byte) error) error {
-				_, err := from.Seek(0, io.SeekStart)
-				for part := make([]byte, size); err == nil; {
-					var n int
-					if n, err = from.Read(part); n > 0 {
-						err = cmp.Or(send(part[:n]), err)
-					}
+			// A restore may apply for longer than the tries last, so the questions whether it has ended are none of them.
+			for {
+				result, err := c.upload(ctx, over, begin, partsOf(from))
+				if err != nil || result.Disposition != wire.DispositionOutcomeUnknown || result.UnknownCause != wire.UnknownCauseStillApplying {
+					return result, err
 				}
-				if err == io.EOF {
-					return nil
+				select {
+				case <-time.After(restorePoll):
+				case <-ctx.Done():
+					return nil, ctx.Err()
 				}
-				return err
-			})
+			}
 		})
 	})
+}
+
+// restorePoll lies between two questions about a restore that still applies.
+const restorePoll = 250 * time.Millisecond
+
+func partsOf(from io.ReadSeeker) content {
+	return func(size int, send func([]byte) error) error {
+		_, err := from.Seek(0, io.SeekStart)
+		for part := make([]byte, size); err == nil; {
+			var n int
+			if n, err = from.Read(part); n > 0 {
+				err = cmp.Or(send(part[:n]), err)
+			}
+		}
+		if err == io.EOF {
+			return nil
+		}
+		return err
+	}
 }
 
 // Download writes the files of a version of a resource of the selected domain into a new directory, which is whole or absent

@@ -104,7 +104,7 @@ func (c *conversation) BeginRestore(ctx context.Context, begin wire.BeginRestore
 	case result != nil || err != nil:
 		return c.uploaded(result, err)
 	case admitted && c.server.Backups.Has(reference):
-		return c.uploaded(c.server.Commands.Execute(ctx, request))
+		return c.uploaded(nil, &failure.StillApplying{Reference: reference}) // CC-062
 	}
 	archive, err := c.server.Backups.Receive(request.Restoration)
 	if err != nil {

@@ -71,6 +71,24 @@ func TestAReferenceNamesOneBackupOrOneRestore(t *testing.T) {
 	require.ErrorIs(t, ask(begin).Err(), failure.CodeExecutionReferenceConflict)
 }
 
+func TestARestoreThatAppliesSaysSoAtOnce(t *testing.T) {
+	c := startPointed(t, alone)
+	file, _ := c.backUp(backUpAll)
+	c.run("STOP;", "DROP DOMAIN served;")
+	first, again, begin := c.asking(c.Nodes[0]), c.asking(c.Nodes[0]), restoreOf(file)
+	h := c.hold(backup.Created, func(context.Context, *client.Client) (*client.Result, error) {
+		first(begin)
+		first(&wire.UploadPart{Bytes: file})
+		return first(&wire.EndUpload{}), nil
+	})
+	repeated := again(begin)
+	h.proceed()
+	require.Equal(t, wire.DispositionOutcomeUnknown, repeated.Disposition)
+	require.Equal(t, wire.UnknownCauseStillApplying, repeated.UnknownCause)
+	c.must(h.result())
+	require.Contains(t, c.succeeds(again(begin), nil).Lines[0], "restored the cluster")
+}
+
 // TestGeneratorGoesOnWithRestoredRows cuts a domain with a generator and with rows that wait, and restores it through a
 // cordoned leader.
 func TestGeneratorGoesOnWithRestoredRows(t *testing.T) {
