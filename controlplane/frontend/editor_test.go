@@ -163,6 +163,17 @@ func TestAReaderLearnsNoSettingByPlanning(t *testing.T) {
 	require.Contains(t, kept.Statements[0], "hunter3", "a mask stands for the present value")
 }
 
+func TestAMaskedSettingIsNoMistake(t *testing.T) {
+	admin, ann, _, anns := editors(t, "READ ON DOMAIN d")
+	must(t, admin, `BEGIN; CREATE CLIENT web TYPE HTTP CONFIG {'endpoint' = 'http://127.0.0.1:1', 'timeout_ms' = '500'};
+CREATE EMITTER posted FROM r TO HTTP web PATH '/' ENCODE JSON;
+CREATE CLIENT broker TYPE MQTT CONFIG {'addr' = 'mqtt://127.0.0.1:1', 'client_id' = 'c{{instance}}'};
+CREATE INGESTOR heard FROM MQTT broker TOPIC 't' INSTANCES 2 DECODE JSON (n I64) INTO told; COMMIT;`)
+	text := textOf(t, ann)
+	require.Empty(t, diagnosed(t, anns, "d.nspl", text))
+	require.Empty(t, decoded[document.Plan](t, anns.plan(text)).Difference.Changes)
+}
+
 func TestASessionEditsOneDocument(t *testing.T) {
 	admin, _, admins, anns := editors(t)
 	const bound = "CREATE SCHEMA s (a I64); CREATE CLIENT c TYPE ZEROMQ MOUNT files VERSION 1 CONFIG {};"

@@ -86,7 +86,7 @@ func (b *batch) VisitCreateModel(s *statement.CreateModel) Outcome {
 }
 
 // Mask stands for a CONFIG value that a user may not see.
-const Mask = "<masked>"
+const Mask = contract.Mask
 
 // HasMask reports whether a model is a client with a hidden value.
 func HasMask(m model.Model) bool {
