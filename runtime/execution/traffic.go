@@ -13,7 +13,7 @@ func (s *Snapshot) Traffic() (nodes []message.NodeReading, branches []message.Br
 	edges := s.summaries.Totals()
 	for i := range s.Revision.Nodes {
 		identity := s.Revision.Nodes[i].Identity
-		reading := message.NodeReading{Kind: uint8(identity.Kind), Name: identity.Name, Edges: edges[identity], Retained: uint64(s.Retained(identity))}
+		reading := message.NodeReading{Kind: uint8(identity.Kind), Name: identity.Name, Edges: edges[identity], Retained: uint64(s.kept(identity))}
 		if found, runs := s.byID[identity]; runs {
 			reading.MessageErrors, reading.GeneralErrors = found.task.Errors()
 			reading.Waiting, reading.Activity = uint64(found.task.Waiting()), s.activity(found)
@@ -28,6 +28,17 @@ func (s *Snapshot) Traffic() (nodes []message.NodeReading, branches []message.Br
 		branches = append(branches, message.BranchReading{Name: name, Live: uint64(registry.Len())})
 	}
 	return nodes, branches
+}
+
+// kept is the size of the state of a step: its rows, or the keys of a deduplicator that runs.
+func (s *Snapshot) kept(identity revision.Identity) int {
+	if identity.Kind != revision.NodeKindDeduplicator {
+		return s.Retained(identity)
+	}
+	if found, runs := s.byID[identity]; runs {
+		return found.task.Remembers()
+	}
+	return 0
 }
 
 func (s *Snapshot) activity(of step) *message.Activity {

@@ -71,7 +71,14 @@ func (d *deduplicator) process(ctx context.Context, r *rows) {
 
 func (d *deduplicator) start() { d.recent.Urge(d.task.writeAhead.urge) }
 
-func (d *deduplicator) holds() (int, int64)       { return 0, d.recent.Size() }
+// Remembers returns the number of keys of a deduplicator. They are no retained rows: nothing waits for them.
+func (t *Task) Remembers() int { return int(t.remembered.Load()) }
+
+func (d *deduplicator) holds() (int, int64) {
+	d.task.remembered.Store(int64(d.recent.Len()))
+	return 0, d.recent.Size()
+}
+
 func (d *deduplicator) savedPart() savedTransform { return d.recent }
 func (d *deduplicator) takeState() stoppedState   { return stoppedKeys{d.recent} }
 

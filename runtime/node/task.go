@@ -100,6 +100,7 @@ type Task struct {
 	pending        atomic.Int64
 	moves          atomic.Uint64
 	retained, late atomic.Int64 // rows; see Retains and Late
+	remembered     atomic.Int64
 	watermark      atomic.Pointer[int64]
 	lost           int // rows that ended with the task for good
 	evicted        int // rows on their way that ended with their branches

@@ -80,6 +80,13 @@ func (k *Keys) Urge(urge func()) {
 	k.urge = urge
 }
 
+// Len is the number of keys. Those beyond MAX TIME count until the next rows come.
+func (k *Keys) Len() int {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	return k.live
+}
+
 // Size is the memory of the history in bytes.
 func (k *Keys) Size() int64 {
 	k.mu.Lock()
