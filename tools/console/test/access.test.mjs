@@ -46,10 +46,13 @@ test('users, rights and tokens are managed by statements that are shown', async 
 test('a reader sees masked text, and is told which grant it lacks', async (t) => {
   await run("CREATE USER rob WITH PASSWORD 'only reading';");
   await run('GRANT READ ON DOMAIN shop TO rob;');
-  const page = await visit(t, 'edit?domain=shop', { user: 'rob', password: 'only reading' });
+  const prepare = (fresh) => fresh.addInitScript(() => sessionStorage.setItem('nervix.draft admin shop', '{}'));
+  const page = await visit(t, 'edit?domain=shop', { user: 'rob', password: 'only reading', prepare });
   await says(page.getByRole('status', { name: 'Draft' }), /read-only/);
+  assert.deepEqual(await page.evaluate(() => Object.keys(sessionStorage)), []);
   await part(page, 'junction large').waitFor();
   await says(editor(page), /<masked>/);
+  assert.equal(await page.getByRole('list', { name: 'Problems' }).count(), 0);
   assert.equal(await editor(page).getAttribute('aria-readonly'), 'true');
   assert.ok(await button(page, 'Stop').isDisabled());
   assert.equal(await button(page, 'Stop').getAttribute('title'), 'Needs GRANT CHANGE ON DOMAIN shop TO rob');

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { order, shop } from './graphs.mjs';
-import { apply, button, editor, enter, feed, part, post, rewrite, run, says, screen, startSink, summary, until, visit } from './support.mjs';
+import { apply, button, editor, enter, feed, intercept, part, post, rewrite, run, says, screen, startSink, summary, until, visit } from './support.mjs';
 
 const draft = (page) => page.getByRole('status', { name: 'Draft' });
 const filtered = (text) => text.replace('DECODE USING orders_in', 'DECODE USING orders_in FILTER WHERE input.amount > 0.0');
 
-async function editing(t, domain, more = '') {
+async function editing(t, domain, more = '', options = {}) {
   const sink = await startSink(t);
-  await apply(shop(domain, sink.url).replace('START;', `${more} START;`));
-  const page = await visit(t, `edit?domain=${domain}`);
+  await apply(shop(domain, sink.url).replace('START;', () => `${more} START;`));
+  const page = await visit(t, `edit?domain=${domain}`, options);
   await says(draft(page), /no changes/);
   return [page, sink];
 }
@@ -72,6 +72,8 @@ test('lost state must be ticked, and Revert changes nothing', async (t) => {
   await until(() => loss.isEnabled());
   assert.ok(await button(page, 'Commit').isDisabled());
   await loss.check();
+  void post('/lossy', [order(4)], { signal: t.signal }).catch(() => {});
+  await page.getByRole('checkbox', { name: /sums: 4 retained rows/ }).waitFor();
   await button(page, 'Commit').click();
   await says(summary(page), /^Committed/);
 });
@@ -85,6 +87,7 @@ test('what another has changed is not overwritten', async (t) => {
   await button(page, 'Commit').click();
   await says(page.getByRole('alert'), /shared has changed since the draft began/);
   assert.match(await run('SHOW CREATE JUNCTION large;', 'shared'), /100\.0/);
+  assert.doesNotMatch(await run('SHOW TRANSACTIONS;'), /domain=shared state=OPEN/);
   await button(page, 'Back').click();
   await says(page.getByRole('textbox', { name: 'The domain now' }), /CREATE RELAY theirs/);
   await says(page.getByRole('textbox', { name: 'Your draft' }), /250\.0/);
@@ -127,4 +130,75 @@ test('a stalled sink is a warning, and a slow commit shows that it runs', async 
   sink.resume();
   await says(summary(page), /^Committed/);
   await says(page.getByRole('complementary'), /orders_in\s+pauses\s+done/);
+});
+
+test('a review commits nothing by accident', async (t) => {
+  await run('CREATE DOMAIN beside;');
+  const [page] = await editing(t, 'wary');
+  await post('/wary', [1, 2, 3, 3].map(order));
+  await rewrite(page, (text) => text.replace('100.0', '250.0'));
+  await button(page, 'Review').click();
+  await button(page, 'Commit').click({ trial: true });
+  await page.mouse.down({ clickCount: 2 });
+  await page.mouse.up({ clickCount: 2 });
+  assert.equal(await summary(page).innerText(), 'Nothing pauses.');
+
+  await page.getByRole('combobox', { name: 'Domain' }).selectOption('beside');
+  await page.getByRole('link', { name: 'Review the change of wary' }).click();
+  await screen(page, 'Edit');
+  await button(page, 'Discard draft').click();
+  await page.getByRole('navigation').getByRole('link', { name: 'Review' }).waitFor({ state: 'hidden' });
+  assert.doesNotMatch(await run('SHOW TRANSACTIONS;'), /domain=wary state=OPEN/);
+
+  await rewrite(page, (text) => text.replace(/DEDUPLICATE ON \S+/, 'DEDUPLICATE ON input.tenant'));
+  await button(page, 'Review').click();
+  await page.getByRole('checkbox', { name: /deduplicator once: 3 remembered keys$/ }).waitFor();
+  // What is typed into its transaction is not reverted by the next review, and does not end the comparison with the base.
+  await screen(page, 'Edit');
+  await enter(page, 'CREATE RELAY mine SCHEMA big UNBRANCHED;');
+  await until(async () => assert.match(await button(page, 'Review').getAttribute('title'), /open transaction/));
+  await run('CREATE RELAY theirs SCHEMA big UNBRANCHED;', 'wary');
+  await screen(page, 'Review');
+  await says(page.getByRole('alert'), /wary has changed since the draft began/);
+});
+
+test('a check that was cut off is repeated, and a commit that cannot be asked for is not called failed', async (t) => {
+  let [cuts, locked] = [2, false];
+  const prepare = intercept((frame) => {
+    if (frame.includes('250.0') && !frame.includes('jsonrpc') && cuts-- > 0) return undefined;
+    if (frame.includes('COMMIT;') && !frame.includes('CREATE')) return void (locked = true);
+    return locked ? Buffer.from(frame.toString('latin1').replace('admin', 'nobod'), 'latin1') : frame;
+  });
+  const [page] = await editing(t, 'cut', '', { prepare });
+  await rewrite(page, (text) => text.replace('100.0', '250.0'));
+  await button(page, 'Review').click();
+  await button(page, 'Commit').click();
+  await says(summary(page), /^Outcome unknown\. SHOW TRANSACTIONS/);
+});
+
+test('the editor changes no character of a string', async (t) => {
+  const [page] = await editing(t, 'exact', 'CREATE JUNCTION breaks FROM big INTO broken SET text = $$a\r\nb\rc$$;');
+  const open = (buffer) => page.locator('input[type=file]').setInputFiles({ name: 'a.nspl', mimeType: 'text/plain', buffer });
+  await open(Buffer.from('// é', 'latin1'));
+  await page.getByText('a.nspl is not UTF-8').waitFor();
+  const text = await run('SHOW CREATE DOMAIN;', 'exact');
+  await open(Buffer.from(`${text}\nCREATE RELAY more SCHEMA big UNBRANCHED;`));
+  await says(draft(page), /^1 change$/);
+  await editor(page).press('Control+End');
+  await page.keyboard.insertText('\nCREATE JUNCTION audit FROM big INTO audited WHERE amout > 1.0;');
+  await says(page.locator('.cm-lintRange-error'), /^amout$/);
+});
+
+test('the review says that a domain stops, and that live branches end', async (t) => {
+  const [page] = await editing(t, 'ending', 'CREATE BRANCH by_tenant (tenant STRING) TTL 10m; CREATE REINGESTOR split FROM fresh INTO tenants BRANCHED BY by_tenant;');
+  await post('/ending', [1, 2, 3].map(order));
+  await rewrite(page, (text) => `${text.replace('TTL 10m', 'TTL 10m MAX INSTANCES 2 EVICT LRU')}START; STOP;`);
+  await button(page, 'Review').click();
+  await says(summary(page), /^ending stops, and takes no records/);
+  const loss = page.getByRole('checkbox', { name: /by_tenant has 3 live instances/ });
+  await loss.waitFor();
+  assert.ok(await button(page, 'Commit').isDisabled());
+  await loss.check();
+  await button(page, 'Commit').click();
+  await says(summary(page), /^Committed\. ending is stopped\.$/);
 });

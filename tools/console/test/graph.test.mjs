@@ -51,6 +51,7 @@ test('errors from before the visit are counted on their part', async (t) => {
   await part(page, 'junction divide, 2 errors').waitFor();
   await page.getByRole('tab', { name: /^Errors/ }).click();
   await says(page.getByRole('row', { name: /divide/ }), /×2[^]*Rows of failed/);
+  await says(page.getByRole('row', { name: /to_db/ }).first(), /not connected now/);
   await page.getByRole('row', { name: /to_db/ }).first().getByRole('link', { name: 'to_db' }).click();
   const details = page.getByRole('complementary', { name: 'Details' });
   await says(details, /refused/);
@@ -58,6 +59,17 @@ test('errors from before the visit are counted on their part', async (t) => {
   await says(details, /CREATE .*EMITTER to_db\s+FROM big/);
   await details.getByRole('tab', { name: 'State' }).click();
   await says(details, /DESCRIBE EMITTER to_db;\s+emitter: to_db/);
+});
+
+test('a part that fails on its rows is named, and markup in its error is text', async (t) => {
+  await apply("CREATE DOMAIN marked; CREATE INGESTOR notes_in FROM ENDPOINT '/marked' DECODE JSON STRICT (n I64) INTO notes; START;");
+  feed(t, '/marked', 20, (n) => ({ n, '<img src=x onerror=alert(1)>': 1 }), { millis: 400 }); // A lull ends a burst, and then it is reported.
+  const page = await visit(t, 'graph?domain=marked');
+  await page.getByRole('link', { name: 'Show the errors of notes_in' }).click();
+  await says(page.getByRole('complementary', { name: 'Details' }), /<img src=x onerror=alert\(1\)>[^]*Last reported at \d/);
+  await page.getByRole('tab', { name: /^Errors/ }).click();
+  await says(page.getByRole('row', { name: /notes_in/ }), /<img src=x onerror=alert\(1\)>/);
+  assert.equal(await page.locator('img').count(), 0);
 });
 
 test('a link, the table and a change all show the same graph', async (t) => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { apply, button, confirm, enter, part, run, says, scratch, screen, summary, textOf, until, visit } from './support.mjs';
+import { apply, button, confirm, enter, intercept, part, run, says, scratch, screen, summary, textOf, until, visit } from './support.mjs';
 
 await run('CREATE DOMAIN bare;');
 await apply(textOf('tools/demo/orders.nspl').replace('START;', ''));
@@ -105,4 +105,15 @@ test('a folder is uploaded, and rebound', async (t) => {
   await button(card, 'Rebind…').click();
   await confirm(page, /REBIND RESOURCE certs TO VERSION 2;/, 'Rebind');
   await says(card.getByRole('row', { name: /^v2/ }), /CLIENT far/);
+});
+
+test('a statement that waits for its turn stays with its domain', async (t) => {
+  await run('CREATE DOMAIN meant;');
+  let held = true;
+  const page = await visit(t, 'graph?domain=meant', { prepare: intercept((frame) => (held && frame.includes('SHOW UDFS') ? undefined : frame)) });
+  const log = await enter(page, 'SHOW UDFS; CREATE SCHEMA here (n I64);');
+  await page.getByRole('combobox', { name: 'Domain' }).selectOption('bare');
+  held = false;
+  await says(log, /meant> CREATE SCHEMA here/);
+  await says(await enter(page, 'USE meant; SHOW CREATE SCHEMA here;'), /meant> SHOW CREATE SCHEMA here;\s+CREATE SCHEMA here/);
 });

@@ -99,3 +99,17 @@ test('a tab keeps 5,000 rows or 16 MiB, draws few, and holds nothing back', asyn
   }
   await page.getByText(/^7 shown/).waitFor();
 });
+
+test('a text that becomes sensitive is drawn as masked', async (t) => {
+  const text = (mark) => `CREATE DOMAIN turned; CREATE INGESTOR entry FROM ENDPOINT '/turned' DECODE JSON (text STRING ${mark}) INTO values; START;`;
+  await apply(text(''));
+  const page = await visit(t, 'graph?domain=turned&part=relay.values');
+  await button(page, 'Rows').click();
+  const newest = (want) => until(async () => {
+    await post('/turned', [{ text: 'plain' }]);
+    assert.deepEqual((await cells(page))[0], [want]);
+  });
+  await newest('plain');
+  await apply(text('SENSITIVE'));
+  await newest('masked');
+});

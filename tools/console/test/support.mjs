@@ -65,6 +65,16 @@ export async function visit(t, place = '', { node = setting.nodes[0], user, pass
   return page;
 }
 
+/** For `prepare`: passes each frame of the page through a function. One that returns nothing cuts the connection after the frame. */
+export const intercept = (pass) => (page) => page.routeWebSocket(/session/, (socket) => {
+  const server = socket.connectToServer();
+  socket.onMessage((frame) => {
+    const passed = pass(frame);
+    server.send(passed ?? frame);
+    if (!passed) void Promise.all([socket.close(), server.close()]);
+  });
+});
+
 export async function signIn(page, user, password) {
   await page.getByLabel('User', { exact: true }).fill(user);
   await page.getByLabel('Password or token').fill(password);

@@ -80,7 +80,7 @@ function Node({ member, alone }: { member: Member; alone: boolean }) {
         {member.cordoned
           ? <AskButton question={ofNode('Uncordon', name, 'It may get new parts again.')}>Uncordon…</AskButton>
           : !alone && <AskButton question={ofNode('Cordon', name, 'It keeps its parts, and gets no new ones.')}>Cordon…</AskButton>}
-        {!alone && <AskButton question={ofNode('Drain', name, 'Its parts move to other nodes with their state, and pause for that.')}>Drain…</AskButton>}
+        {!alone && <AskButton question={ofNode('Drain', name, 'Its parts move to other nodes with their state, and pause for that. The node stays cordoned until you uncordon it.')}>Drain…</AskButton>}
       </td>
     </tr>
   );

@@ -1,4 +1,5 @@
 import { computed } from '@preact/signals';
+import type { ErrorEntry } from '../generated/documents';
 import { idOf } from '../graph/shape';
 import { errors, graph, reading } from '../live/watch';
 import { domain, href } from '../shell/route';
@@ -13,6 +14,14 @@ const deadLetters = computed(() => {
 });
 
 export const errorKinds = computed(() => (errors.value?.errors.length ?? 0) + deadLetters.value.length);
+
+const shortText = 300;
+
+/** A connection that keeps failing is reported once, so its latest entry would look like a thing of the past. */
+function goesOn(entry: ErrorEntry, all: ErrorEntry[]): boolean {
+  const id = entry.part && idOf(entry.part);
+  return id !== null && reading.value?.parts.get(id)?.connection?.ready === false && all.find(({ part }) => part && idOf(part) === id) === entry;
+}
 
 function DeadLetters() {
   return (
@@ -49,7 +58,9 @@ export function Errors() {
                   <td>{entry.part ? <a class="mono" href={href({ screen: 'graph', part: idOf(entry.part) })}>{entry.part.name}</a> : <span class="quiet">domain</span>}</td>
                   <td>{entry.node}</td>
                   <td class="text">
-                    <span class={`badge ${{ error: 'bad', warning: 'warn' }[entry.severity] ?? ''}`}>{entry.code || entry.kind}</span> {cut(entry.text, 2000)}
+                    <span class={`badge ${{ error: 'bad', warning: 'warn' }[entry.severity] ?? ''}`}>{entry.code || entry.kind}</span>{' '}
+                    {goesOn(entry, entries) && <><span class="badge bad">not connected now</span> </>}
+                    {entry.text.length > shortText ? <details><summary>{cut(entry.text, shortText)}</summary>{entry.text}</details> : entry.text}
                     {entry.hint && <p class="quiet">{entry.hint}</p>}
                   </td>
                 </tr>

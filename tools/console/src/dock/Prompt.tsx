@@ -10,16 +10,18 @@ import { openRows } from './state';
 import { record, transcript } from './transcript';
 
 const typed = signal('');
-const running = signal(0);
+/** The texts that have not ended. Each keeps the domain that it was typed for, whatever the page shows when its turn comes. */
+const running = signal<{ domain: string }[]>([]);
 const history: string[] = [];
 let queue = Promise.resolve();
 
 /** Runs the statements of a text after those that were entered before, up to the first that fails. */
 function enter(text: string): void {
-  running.value++;
+  const turn = { domain: domain.peek() };
+  running.value = [...running.peek(), turn];
   queue = queue.then(async () => {
     for (const statement of statements(text)) {
-      const entry = { domain: domain.peek(), text: statement.text };
+      const entry = { domain: turn.domain, text: statement.text };
       try {
         record({ ...entry, lines: await run(statement, entry.domain) });
       } catch (error) {
@@ -27,8 +29,14 @@ function enter(text: string): void {
         break;
       }
     }
-    running.value--;
+    running.value = running.peek().slice(1);
   });
+}
+
+/** A statement that selects a domain does so for all that follow it. */
+function select(name: string): void {
+  for (const turn of running.peek()) turn.domain = name;
+  go({ domain: name });
 }
 
 async function run({ text, words }: Statement, selected: string): Promise<string[]> {
@@ -37,7 +45,7 @@ async function run({ text, words }: Statement, selected: string): Promise<string
   if (words.startsWith('UPLOAD RESOURCE')) throw new Error('A page cannot read a folder by its path. Upload it on the screen Resources.');
   if (/^USE \w+$/.test(words)) {
     await reader.use(words.slice(4).toLowerCase());
-    go({ domain: reader.domain });
+    select(reader.domain);
     return [`using domain '${reader.domain}'`];
   }
   // Whatever it says, it becomes a tab, which never holds its relay back.
@@ -48,7 +56,7 @@ async function run({ text, words }: Statement, selected: string): Promise<string
   }
   const result = await command(text, selected);
   for (const subscription of result.subscriptions) void subscription.close();
-  if (result.selection) go({ domain: result.selection.domain });
+  if (result.selection) select(result.selection.domain);
   return result.lines;
 }
 
@@ -157,7 +165,7 @@ export function Prompt() {
           aria-autocomplete="list" aria-controls={offers && 'offers'} aria-activedescendant={offers && offers.chosen >= 0 ? `offer-${offers.chosen}` : undefined}
           onKeyDown={onKeyDown} onInput={onInput} onBlur={dismiss}
         />
-        {running.value > 0 && <span class="quiet">running…</span>}
+        {running.value.length > 0 && <span class="quiet">running…</span>}
         {transaction.value && <a class="badge warn" href={href({ screen: 'review', domain: transaction.value.domain })}>in a transaction · {String(transaction.value.pending)} queued</a>}
       </div>
     </div>

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { DataType } from '@uwdata/flechette';
 import { NervixError, type Subscription, type SubscriptionRows } from 'nervix-client';
-import { link, read } from '../live/link';
+import { link, passes, read } from '../live/link';
 import { statements } from '../nspl/text';
 import { detached, jsonOf, weightOf } from './values';
 
@@ -36,15 +36,16 @@ const bytesPerSecond = 4 << 20;
 const burst = 0.5;
 const longestRest = 2;
 
+/** A row may really hold the text of the mask, so the schema is not read for each batch. */
+const doubtMillis = 1000;
+
 let serial = 0;
 
 const rest = (millis: number) => new Promise((resolve) => setTimeout(resolve, millis));
 
 /** Whether the same subscription may work in a moment. */
-function passes(error: unknown): boolean {
-  if (!(error instanceof NervixError)) return error instanceof DOMException; // A read has timed out.
-  const ended = ['DomainStopped', 'SchemaChanged'].includes(error.fields.Reason);
-  return ended || ['Unavailable', 'OutcomeUnknown', 'Redirect'].includes(error.class) || error.has('domain_not_running') || passes(error.cause);
+function resumes(error: unknown): boolean {
+  return passes(error) || (error instanceof NervixError && (['DomainStopped', 'SchemaChanged'].includes(error.fields.Reason) || error.has('domain_not_running') || resumes(error.cause)));
 }
 
 export class Feed {
@@ -119,7 +120,7 @@ export class Feed {
       } catch (error) {
         if (life.aborted) return;
         [this.problem.value, this.listening.value] = [error, false];
-        if (!passes(error)) return;
+        if (!resumes(error)) return;
       } finally {
         void subscription?.close();
       }
@@ -137,11 +138,12 @@ export class Feed {
   }
 
   private async drain(subscription: Subscription, life: AbortSignal): Promise<never> {
-    for (let due = 0, schema = ''; ; ) {
+    for (let due = 0, schema = '', asked = 0; ; ) {
       const batch = await subscription.receive({ signal: life, repay: false });
       const { fields } = batch.table.schema;
       const present = JSON.stringify(fields);
-      if (present !== schema) {
+      if (present !== schema || (performance.now() - asked > doubtMillis && this.contradicts(batch))) {
+        asked = performance.now();
         if (schema) await this.readSchema();
         life.throwIfAborted();
         const columns = fields.map(({ name, type }) => ({ name, type, sensitive: this.sensitive.has(name) }));
@@ -158,6 +160,14 @@ export class Feed {
       const ahead = due - performance.now() - 1000 * burst;
       void Promise.all([this.drawing, ahead > 0 && rest(ahead)]).then(() => subscription.repay());
     }
+  }
+
+  /** A text that becomes sensitive, or stops being so, keeps its type. Only its values tell that the schema should be read again. */
+  private contradicts({ table, length }: SubscriptionRows): boolean {
+    return length > 0 && this.columns.some(({ sensitive }, at) => {
+      const value = table.getChildAt(at).at(0);
+      return typeof value === 'string' && sensitive !== (value === '<masked>');
+    });
   }
 
   /** Returns the weight of the batch. */

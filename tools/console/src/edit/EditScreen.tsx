@@ -4,8 +4,8 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/ho
 import { idOf } from '../graph/shape';
 import { lacks } from '../live/rights';
 import { connected, graph } from '../live/watch';
-import { indexOfByte, statements } from '../nspl/text';
-import { review, typedOpen } from '../review/change';
+import { indexOfByte, statements, unified } from '../nspl/text';
+import { review, typedOpen, withdraw } from '../review/change';
 import { ChangeDrawing } from '../review/ChangeDrawing';
 import { noEffect, plannedEffect } from '../review/effect';
 import { tell } from '../shell/Ask';
@@ -36,6 +36,16 @@ function spaced(text: string): string {
   return all.map((each, at) => `${at > 0 && (each.includes('\n') || all[at - 1].includes('\n')) ? '\n' : ''}${each}\n`).join('');
 }
 
+async function contentOf(file: File): Promise<string> {
+  if (file.size > mostBytes) throw new Error('The editor takes at most 1 MiB. Use nervix-cli apply.');
+  const bytes = await file.arrayBuffer();
+  try {
+    return unified(new TextDecoder('utf-8', { fatal: true }).decode(bytes));
+  } catch {
+    throw new Error(`${file.name} is not UTF-8, so it was not opened.`);
+  }
+}
+
 export function EditScreen({ domain }: { domain: string }) {
   const [stored, setStored] = useState<Stored>();
   const [error, setError] = useState<unknown>();
@@ -51,15 +61,19 @@ export function EditScreen({ domain }: { domain: string }) {
     if (!keepDraft(domain, next)) tell('The browser has no room for the draft. Download it before you leave.');
     setDraft(next);
   }
+  function discard() {
+    keep();
+    void withdraw(domain);
+  }
   if (draft && draft.base !== stored.base) {
     return (
       <Conflict
         domain={domain} theirs={stored.text} mine={draft.text}
-        onText={(text) => keep({ base: draft.base, text })} onKeep={() => keep({ base: stored.base, text: draft.text })} onDiscard={() => keep()}
+        onText={(text) => keep({ base: draft.base, text })} onKeep={() => keep({ base: stored.base, text: draft.text })} onDiscard={discard}
       />
     );
   }
-  return <Editor domain={domain} draft={draft ?? stored} onText={(text) => keep(text === stored.text ? undefined : { base: stored.base, text })} onDiscard={draft && (() => keep())} />;
+  return <Editor domain={domain} draft={draft ?? stored} onText={(text) => keep(text === stored.text ? undefined : { base: stored.base, text })} onDiscard={draft && discard} />;
 }
 
 function Editor({ domain, draft: { base, text }, onText, onDiscard }: { domain: string; draft: Draft; onText(text: string): void; onDiscard?: () => void }) {
@@ -68,7 +82,7 @@ function Editor({ domain, draft: { base, text }, onText, onDiscard }: { domain: 
   const latest = useRef(onText);
   latest.current = onText;
   const barred = base ? lacks('CHANGE', domain) : lacks('ADMIN');
-  const check = useCheck(domain, barred ? undefined : text, base);
+  const check = useCheck(domain, text, base);
   const { planned, findings } = check;
   const effect = useMemo(() => (planned ? plannedEffect(graph.value, planned.plan) : graph.value && noEffect(graph.value)), [planned, graph.value]);
 
@@ -100,8 +114,7 @@ function Editor({ domain, draft: { base, text }, onText, onDiscard }: { domain: 
   }
 
   async function open(chosen?: File) {
-    if (chosen && chosen.size > mostBytes) tell('The editor takes at most 1 MiB. Use nervix-cli apply.');
-    else if (chosen) onText((await chosen.text()).replace(/\r\n?/g, '\n'));
+    if (chosen) await contentOf(chosen).then(latest.current, (error) => tell(messageOf(error)));
     file.current!.value = '';
   }
 

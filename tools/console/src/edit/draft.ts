@@ -17,7 +17,13 @@ export async function definitions(domain: string): Promise<string> {
   }
 }
 
-const keyOf = (domain: string) => `nervix.draft ${link.peek()!.user} ${domain}`;
+const prefix = 'nervix.draft ';
+const keyOf = (domain: string) => `${prefix}${link.peek()!.user} ${domain}`;
+
+/** They may hold settings that this user must not see. */
+export function forgetOthersDrafts(): void {
+  for (const key of Object.keys(sessionStorage)) if (key.startsWith(prefix) && !key.startsWith(keyOf(''))) sessionStorage.removeItem(key);
+}
 
 export function keptDraft(domain: string): Draft | undefined {
   return JSON.parse(sessionStorage.getItem(keyOf(domain)) ?? 'null') ?? undefined;

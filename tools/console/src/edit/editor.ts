@@ -4,9 +4,9 @@ import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { lintGutter, lintKeymap } from '@codemirror/lint';
 import { highlightSelectionMatches, search, searchKeymap } from '@codemirror/search';
 import { EditorState, type Extension } from '@codemirror/state';
-import { Decoration, type DecorationSet, drawSelection, EditorView, highlightActiveLineGutter, hoverTooltip, keymap, lineNumbers, ViewPlugin, type ViewUpdate } from '@codemirror/view';
-import { tokens } from '../nspl/text';
-import { inquire, offsets, type Position, type Range } from './language';
+import { Decoration, type DecorationSet, drawSelection, EditorView, highlightActiveLineGutter, highlightSpecialChars, hoverTooltip, keymap, lineNumbers, ViewPlugin, type ViewUpdate } from '@codemirror/view';
+import { tokens, unified } from '../nspl/text';
+import { inquire, offsets, positionOf, type Range } from './language';
 
 /** A string or comment that begins further above the visible lines is coloured wrongly. */
 const lookBack = 50_000;
@@ -56,6 +56,7 @@ const theme = EditorView.theme({
   '&.cm-merge-b .cm-changedLine': { background: 'var(--accent-soft)' },
   '.cm-collapsedLines': { background: 'var(--raised)', color: 'var(--quiet)' },
   '.cm-collapsedLines::before, .cm-collapsedLines::after': { content: 'none' },
+  '.cm-specialChar': { color: 'var(--violet)' },
   '.nspl-keyword': { color: 'var(--accent)' },
   '.nspl-string': { color: 'var(--good)' },
   '.nspl-number': { color: 'var(--violet)' },
@@ -71,10 +72,8 @@ const overtyping = EditorView.domEventHandlers({
   },
 });
 
-function positionOf({ doc }: EditorState, offset: number): Position {
-  const line = doc.lineAt(offset);
-  return { line: line.number - 1, character: offset - line.from };
-}
+/** A CR in a string is part of its value, so it stays and is shown. */
+const exact = [EditorState.lineSeparator.of('\n'), highlightSpecialChars(), EditorView.clipboardInputFilter.of(unified)];
 
 interface Item {
   label: string;
@@ -88,7 +87,7 @@ const completions = (domain: string): CompletionSource => async (context) => {
   const word = context.matchBefore(/\w*/)!;
   if (!explicit && !context.matchBefore(/[\w.]/)) return null;
   const text = state.doc.toString();
-  const answer = await inquire<Item[] | { items: Item[] }>(domain, text, 'completion', { position: positionOf(state, pos) }).catch(() => null);
+  const answer = await inquire<Item[] | { items: Item[] }>(domain, text, 'completion', { position: positionOf(text, pos) }).catch(() => null);
   const items = Array.isArray(answer) ? answer : (answer?.items ?? []);
   const start = items[0]?.textEdit?.range.start;
   return { from: start ? offsets(text)(start) : word.from, options: items.map(({ label, detail, sortText, textEdit }) => ({ label, detail, sortText, apply: textEdit?.newText })) };
@@ -96,14 +95,15 @@ const completions = (domain: string): CompletionSource => async (context) => {
 
 /** The help is Markdown, and is shown as plain text: it may quote anything that a user has written. */
 const help = (domain: string) => hoverTooltip(async ({ state }, pos) => {
-  const answer = await inquire<{ contents: { value: string } }>(domain, state.doc.toString(), 'hover', { position: positionOf(state, pos) }).catch(() => null);
+  const text = state.doc.toString();
+  const answer = await inquire<{ contents: { value: string } }>(domain, text, 'hover', { position: positionOf(text, pos) }).catch(() => null);
   const textContent = answer?.contents.value.replace(/^```.*\n?/gm, '').trim();
   return textContent ? { pos, create: () => ({ dom: Object.assign(document.createElement('div'), { className: 'help', textContent }) }) } : null;
 });
 
 export function reading(label: string, readOnly: boolean): Extension {
   return [
-    theme, colours, overtyping, lineNumbers(), highlightActiveLineGutter(), drawSelection(), history(), search({ top: true }), highlightSelectionMatches(),
+    theme, colours, exact, overtyping, lineNumbers(), highlightActiveLineGutter(), drawSelection(), history(), search({ top: true }), highlightSelectionMatches(),
     EditorView.lineWrapping, EditorState.readOnly.of(readOnly), EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
     EditorState.languageData.of(() => [{ commentTokens: { line: '//' } }]),
     keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap]),

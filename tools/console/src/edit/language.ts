@@ -67,9 +67,16 @@ export function inquire<T>(domain: string, text: string, method: string, params:
   return withText(domain, text, () => send(domain, `textDocument/${method}`, { textDocument, ...params }, true) as Promise<T | null>);
 }
 
+const lineEnd = /\r\n?|\n/g;
+
+export function positionOf(text: string, offset: number): Position {
+  const lines = text.slice(0, offset).split(lineEnd);
+  return { line: lines.length - 1, character: lines.at(-1)!.length };
+}
+
 /** Returns a function that finds positions in a text. */
 export function offsets(text: string): (position: Position) => number {
-  const starts = [0, ...Array.from(text.matchAll(/\n/g), ({ index }) => index + 1)];
+  const starts = [0, ...Array.from(text.matchAll(lineEnd), ({ index, 0: end }) => index + end.length)];
   return ({ line, character }) => Math.min(text.length, (starts[line] ?? text.length) + character);
 }
 

@@ -2,8 +2,7 @@
 import { NervixError } from 'nervix-client';
 import { useEffect, useState } from 'preact/hooks';
 import type { Plan } from '../generated/documents';
-import { link } from '../live/link';
-import { connected } from '../live/watch';
+import { link, passes } from '../live/link';
 import { indexOfByte } from '../nspl/text';
 import { messageOf } from '../ui/Problem';
 import { diagnose, offsets } from './language';
@@ -24,20 +23,19 @@ export interface Check {
 }
 
 const quietMillis = 300;
+const retryMillis = 1000;
 
 export async function planOf(domain: string, text: string): Promise<Plan> {
   return JSON.parse((await link.peek()!.reader.plan(text, { domain })).document) as Plan;
 }
 
-/** A text that cannot be changed is not checked: its masked values would be faults. */
-export function useCheck(domain: string, text: string | undefined, base: string): Check {
+export function useCheck(domain: string, text: string, base: string): Check {
   const [check, setCheck] = useState<Check>({ findings: [] });
   useEffect(() => {
-    if (text === undefined) return;
     let wanted = true;
     const placed = (severity: Finding['severity'], start: number, end: number, message: string, hint?: string): Finding =>
       ({ from: indexOfByte(text, start), to: indexOfByte(text, end), severity, message: hint ? `${message}\n${hint}` : message });
-    const timer = setTimeout(async () => {
+    const run = async () => {
       let findings: Finding[] = [];
       let plan: Plan | undefined;
       try {
@@ -48,15 +46,17 @@ export function useCheck(domain: string, text: string | undefined, base: string)
         const further = plan?.warnings.filter(({ message }) => !findings.some((known) => known.message.includes(message))) ?? [];
         findings.push(...further.map(({ span, message, hint }) => placed('warning', span.start, span.end, message, hint)));
       } catch (error) {
+        if (wanted && passes(error)) timer = setTimeout(run, retryMillis); // The text is not at fault.
         const failures = error instanceof NervixError ? error.result?.failures : undefined;
         findings.push(...(failures?.map(({ spanStart, spanEnd, message, hint }) => placed('error', spanStart, spanEnd, message, hint)) ?? [placed('error', 0, 0, messageOf(error))]));
       }
       if (wanted) setCheck(({ planned }) => ({ text, findings, planned: plan ? { text, plan } : planned }));
-    }, check.text === undefined ? 0 : quietMillis);
+    };
+    let timer = setTimeout(run, check.text === undefined ? 0 : quietMillis);
     return () => {
       wanted = false;
       clearTimeout(timer);
     };
-  }, [text, base, connected.value]);
+  }, [text, base]);
   return check;
 }

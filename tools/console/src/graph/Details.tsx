@@ -11,7 +11,7 @@ import { errors, rates as history } from '../live/watch';
 import { Coloured } from '../nspl/Code';
 import { href } from '../shell/route';
 import { Button, Tabs } from '../ui/controls';
-import { counted, cut, percent, perSecond, size, span, whole } from '../ui/format';
+import { clock, counted, cut, percent, perSecond, size, span, whole } from '../ui/format';
 import { IconButton } from '../ui/Icon';
 import { Problem } from '../ui/Problem';
 import { Chart } from './Chart';
@@ -74,7 +74,8 @@ function Overview({ part, present, figures, onSelect }: Props) {
   const id = idOf(part);
   const rates: PartRates | undefined = figures.parts.get(id);
   const { connection, queue, recent, figures: counts } = rates ?? {};
-  const last = errors.value?.errors.find((entry) => entry.part && idOf(entry.part) === id);
+  // What cost no row on a connection that is ready again is over.
+  const last = errors.value?.errors.find((entry) => entry.part && idOf(entry.part) === id && (entry.rows > 0 || !connection?.ready));
   const relay = part.kind === 'relay';
   const neighbours = (near: 'from' | 'to', far: 'from' | 'to') => {
     const ends = new Map(present.edges.filter((edge) => idOf(edge[near]) === id).map((edge) => [idOf(edge[far]), edge[far].name]));
@@ -91,7 +92,7 @@ function Overview({ part, present, figures, onSelect }: Props) {
     ['Batches', queue && `${whole(queue.batches)} queued, limit ${whole(queue.capacity)}${part.branch ? ' per branch' : ''}`],
     ['Bytes', rates?.bytesIn !== undefined && `${size(rates.bytesIn)}/s${relay ? '' : ` in, ${size(rates.bytesOut ?? 0)}/s out`}`],
     ['Rows so far', counts && (relay ? whole(counts.rows_in) : `${whole(counts.rows_in)} in, ${whole(counts.rows_out)} out`)],
-    ['Retained', counts?.retained_rows ? counted(counts.retained_rows, 'row') : ''],
+    ['Retained', counts?.retained_rows ? counted(counts.retained_rows, part.kind === 'deduplicator' ? 'key' : 'row') : ''],
     ['Errors', errorCount(rates) > 0 && <button class="link" onClick={() => show('errors')}>{counted(errorCount(rates), 'error')}</button>],
     ['Connection', connection?.ready && 'ready'],
     ['In a pause', part.on_quiesce && <code>{part.on_quiesce.text}</code>],
@@ -105,7 +106,7 @@ function Overview({ part, present, figures, onSelect }: Props) {
           <p>{cut(connection.error ?? 'It is not connected.', 400)}</p>
           <p class="quiet">{connection.hint} {connection.next_try_seconds ? `Next try in ${span(connection.next_try_seconds * 1000)}.` : 'It is trying.'}</p>
         </div>
-      ) : rates?.errors && last ? <div class="note bad problem"><p>{cut(last.text, 400)}</p><p class="quiet">{last.hint}</p></div> : null}
+      ) : rates?.errors && last ? <div class="note bad problem"><p>{cut(last.text, 400)}</p><p class="quiet">Last reported at {clock(last.last_unix_millis)}. {last.hint}</p></div> : null}
       <div class="charts">
         {part.kind !== 'generator' && <Chart title={relay ? 'Rows' : 'Rows in'} series={history.series(id, 'rowsIn')} format={perSecond} />}
         {!relay && <Chart title="Rows out" series={history.series(id, 'rowsOut')} format={perSecond} />}

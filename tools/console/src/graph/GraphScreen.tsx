@@ -102,7 +102,9 @@ function Legend({ owners }: { owners: string[] }) {
   return <ul class="legend" aria-label="Legend" hidden={entries.length === 0}>{entries.map(([tone, text]) => <li><span class={`swatch ${tone}`} />{text}</li>)}</ul>;
 }
 
-function Findings({ figures: { traffic } }: { figures: Reading }) {
+function Findings({ figures: { traffic, parts } }: { figures: Reading }) {
+  // It holds nothing up, so it is no cause.
+  const failing = [...parts.values()].filter(({ errors = 0, rowsIn = 0 }) => errors >= 1 && errors >= 0.9 * rowsIn);
   const more = traffic.causes.length - mostCauses;
   return (
     <div role="region" aria-label="Findings">
@@ -113,6 +115,12 @@ function Findings({ figures: { traffic } }: { figures: Reading }) {
         <p class="note bad banner">
           <Icon name="warning" /><span class="spring">{text}{at === mostCauses - 1 && more > 0 && ` (and ${more} more causes)`}</span>
           <a href={href({ part: idOf(part) })} aria-label={`Show ${part.name}`}>Show</a>
+        </p>
+      ))}
+      {failing.slice(0, Math.max(0, -more)).map((part) => (
+        <p class="note bad banner">
+          <Icon name="warning" /><span class="spring">{part.name} fails on most of its rows: {perSecond(part.errors)}</span>
+          <a href={href({ part: idOf(part) })} aria-label={`Show the errors of ${part.name}`}>Show</a>
         </p>
       ))}
     </div>

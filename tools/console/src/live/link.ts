@@ -51,6 +51,14 @@ export function farewell(): string | null {
 
 export const has = (error: unknown, code: string): boolean => error instanceof NervixError && error.has(code);
 
+/** Whether the same request may work in a moment. */
+export function passes(error: unknown): boolean {
+  if (!(error instanceof NervixError)) return error instanceof DOMException; // A read has timed out.
+  return ['Unavailable', 'OutcomeUnknown', 'Redirect'].includes(error.class) || passes(error.cause);
+}
+
+export const uncertain = (error: unknown): error is NervixError => error instanceof NervixError && error.class === 'OutcomeUnknown';
+
 export function read(text: string, domain = '', millis = 10_000): Promise<Result> {
   return link.peek()!.reader.execute(text, { domain, signal: AbortSignal.timeout(millis) });
 }
@@ -65,7 +73,7 @@ export async function commanding<T>(work: (commander: Client) => Promise<T>): Pr
   try {
     return await work(commander);
   } catch (error) {
-    if (!passwordless || !has(error, 'authentication_failed')) throw error;
+    if (!passwordless || uncertain(error) || !has(error, 'authentication_failed')) throw error;
     throw new NervixError({
       code: 'authentication_failed', class: 'Authentication', message: 'another node leads, and a login without a password is not passed on to it',
       hint: 'open the console of the leader, or sign in with a password',

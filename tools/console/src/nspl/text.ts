@@ -69,3 +69,6 @@ export const indexOfByte = (text: string, byte: number): number => new TextDecod
 
 /** Reads a line such as `ann password=set tokens=1`. */
 export const pairsOf = (line: string): Record<string, string> => Object.fromEntries(Array.from(line.matchAll(/(\w+)=(\S*)/g), ([, name, value]) => [name, value]));
+
+/** A text that was saved with CRLF as it is saved with LF, as `nervix-cli apply` reads it. */
+export const unified = (text: string): string => (/^[^\n]*\r\n/.test(text) ? text.replaceAll('\r\n', '\n') : text);

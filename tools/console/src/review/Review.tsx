@@ -2,18 +2,18 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Change as Difference, Graph, QuiesceMode } from '../generated/documents';
 import { idOf } from '../graph/shape';
-import { transaction } from '../live/link';
+import { transaction, uncertain } from '../live/link';
 import type { Reading } from '../live/rates';
 import { lacks } from '../live/rights';
 import { reading } from '../live/watch';
-import { go } from '../shell/route';
+import { go, href, route } from '../shell/route';
 import { Button, Empty } from '../ui/controls';
 import { counted, short, span } from '../ui/format';
 import { Icon } from '../ui/Icon';
 import { Problem } from '../ui/Problem';
 import { adopt, type Change, change, commit, revert, underWay } from './change';
 import { ChangeDrawing } from './ChangeDrawing';
-import { type Effect, plannedEffect, reportedEffect } from './effect';
+import { type Effect, evicting, plannedEffect, reportedEffect } from './effect';
 
 const senders: Record<QuiesceMode, string> = {
   SUSPEND: 'The source is not read, and keeps the records.',
@@ -23,7 +23,10 @@ const senders: Record<QuiesceMode, string> = {
 };
 
 export function Review() {
-  useEffect(() => void adopt(), [transaction.value?.id, transaction.value?.pending]);
+  useEffect(() => void adopt(), [transaction.value?.id, transaction.value?.pending, underWay()]);
+  const of = change.value?.domain;
+  // The header names the selected domain, and Commit must change no other.
+  if (of && of !== route.value.domain) return <Empty title={`The change under review is of ${of}`}><p><a href={href({ domain: of })}>Review the change of {of}</a></p></Empty>;
   if (change.value) return <Reviewed shown={change.value} />;
   return <Empty title="Nothing to review"><p>Change the text in the editor, or type BEGIN at the prompt.</p></Empty>;
 }
@@ -34,12 +37,29 @@ function inflow({ shape, waiting }: Effect, figures?: Reading): number {
   return [...ways].reduce((sum, way) => sum + (figures?.edges.get(way) ?? 0), 0);
 }
 
-function summary({ stage, millis = 0, before }: Change, effect: Effect, figures?: Reading): string {
+/** What becomes of the domain as a whole matters more than any pause. */
+function summary(shown: Change, effect: Effect, figures?: Reading): string {
+  const verbs = shown.described?.report.operations.map(({ summary: text }) => text.split(' ')[0]) ?? shown.plan!.difference.changes.map(({ action }) => action.toUpperCase());
+  const last = verbs.findLast((verb) => verb === 'START' || verb === 'STOP');
+  if (!last || (last === 'START' && verbs.includes('STOP'))) return pauseOf(shown, effect, figures);
+  if (shown.stage === 'committed') return `Committed. ${shown.domain} ${last === 'STOP' ? 'is stopped' : 'runs'}.`;
+  return last === 'STOP' ? `${shown.domain} stops, and takes no records until it is started again.` : `${shown.domain} starts.`;
+}
+
+function pauseOf({ stage, millis = 0, before }: Change, effect: Effect, figures?: Reading): string {
   const { size } = effect.waiting;
   if (stage === 'committed') return size > 0 ? `Committed. ${counted(size, 'part')} waited for at most ${span(millis)}.` : `Committed in ${span(millis)}. Nothing paused.`;
   if (size === 0) return 'Nothing pauses.';
   const [rate, others] = [inflow(effect, figures), (before?.parts.length ?? size) - size];
   return `${counted(size, 'part')} ${size === 1 ? 'waits' : 'wait'}${rate > 0 ? `, about ${short(rate)} rows/s` : ''}.${others > 0 ? ` ${counted(others, 'part')} ${others === 1 ? 'goes' : 'go'} on.` : ''}`;
+}
+
+/** The state grows while the review is open, so the traffic counts before the report. It alone has the keys of a deduplicator. */
+function extent(loss: Effect['losses'][number], figures?: Reading): string {
+  const live = figures?.parts.get(idOf(loss))?.figures?.retained_rows;
+  if (loss.kind === 'deduplicator' && live) return `: ${counted(live, 'remembered key')}`;
+  const rows = live || loss.rows;
+  return rows ? `: ${counted(rows, 'retained row')}` : '';
 }
 
 function Reviewed({ shown }: { shown: Change }) {
@@ -49,9 +69,15 @@ function Reviewed({ shown }: { shown: Change }) {
   const [selected, setSelected] = useState('');
   useEffect(() => setTicked([]), [preview]);
   const figures = reading.value?.traffic.domain === domain ? reading.value : undefined;
+  const ending = effect && figures && stage !== 'committed' ? evicting(effect, figures.traffic.branches, plan) : [];
+  const losses = [
+    ...(effect?.losses ?? []).map((loss) => ({ id: idOf(loss), text: <>Discard the state of {loss.kind} <code>{loss.name}</code>{extent(loss, stage === 'committed' ? undefined : figures)}</> })),
+    ...ending.map(({ name, live }) => ({ id: `branch.${name}`, text: <>Branch <code>{name}</code> has {counted(live, 'live instance')}. Discard the state of those beyond its new limits</> })),
+  ];
   const reason = described?.report.complete === false ? described.report.reason : '';
-  const unready = lacks('CHANGE', domain) || (stage !== 'ready' ? 'It is not ready' : reason || (effect?.losses.some((loss) => !ticked.includes(idOf(loss))) ? 'Tick the state that is lost first' : ''));
-  const waits = { preparing: 'Asking the server what the change would do…', committing: 'Committing…', unknown: 'Outcome unknown. Asking again…', failed: 'The change has failed.' }[stage as string];
+  const unready = lacks('CHANGE', domain) || (stage !== 'ready' ? 'It is not ready' : reason || (losses.some(({ id }) => !ticked.includes(id)) ? 'Tick the state that is lost first' : ''));
+  const failure = uncertain(shown.error) ? 'Outcome unknown. SHOW TRANSACTIONS tells whether it was committed.' : 'The change has failed.';
+  const waits = { preparing: 'Asking the server what the change would do…', committing: 'Committing…', unknown: 'Outcome unknown. Asking again…', failed: failure }[stage as string];
 
   function leave() {
     change.value = undefined;
@@ -85,11 +111,11 @@ function Reviewed({ shown }: { shown: Change }) {
             <div class="body" tabIndex={0}>
               <section>
                 <h2>State that is lost</h2>
-                {effect.losses.length === 0 && <p class="quiet">None.</p>}
-                {effect.losses.map((loss) => (
+                {losses.length === 0 && <p class="quiet">None.</p>}
+                {losses.map(({ id, text }) => (
                   <label class="note bad">
-                    <input type="checkbox" disabled={stage !== 'ready'} checked={stage === 'committed' || ticked.includes(idOf(loss))} onChange={({ currentTarget }) => setTicked(currentTarget.checked ? [...ticked, idOf(loss)] : ticked.filter((id) => id !== idOf(loss)))} />
-                    <span>Discard the state of {loss.kind} <code>{loss.name}</code>{loss.rows !== undefined && `: ${counted(loss.rows, 'retained row')}`}</span>
+                    <input type="checkbox" disabled={stage !== 'ready'} checked={stage === 'committed' || ticked.includes(id)} onChange={({ currentTarget }) => setTicked(currentTarget.checked ? [...ticked, id] : ticked.filter((other) => other !== id))} />
+                    <span>{text}</span>
                   </label>
                 ))}
                 {effect.incomplete.map(({ kind, name }) => <p class="note warn"><span>The rows of {kind} <code>{name}</code> stay, with null in the place of a saved value.</span></p>)}
@@ -140,7 +166,8 @@ function Held({ effect, before }: { effect: Effect; before?: Graph }) {
 
 function Statements({ shown: { plan, described, stage }, selected }: { shown: Change; selected: string }) {
   const { operations = [], steps = [] } = described?.report ?? {};
-  const differenceOf = (summaryText: string) => plan?.difference.changes.find(({ kind, name }) => summaryText.toLowerCase().endsWith(` ${kind} ${name}`));
+  // A changed endpoint is dropped first and made again. Its difference belongs to the second statement.
+  const differenceOf = (text: string) => plan?.difference.changes.find(({ action, kind, name }) => text.toLowerCase().endsWith(` ${kind} ${name}`) && text.startsWith('DROP') === (action === 'drop'));
   const entries = described
     ? operations.map(({ summary: text, step, impact }) => ({
       text, difference: differenceOf(text), outcome: steps.find(({ number }) => number === step)?.outcome,
@@ -172,5 +199,5 @@ function Statements({ shown: { plan, described, stage }, selected }: { shown: Ch
 }
 
 function Diff({ difference: { diff = [] } }: { difference: Difference }) {
-  return <pre class="diff">{diff.map((line) => <span class={{ '+': 'added', '-': 'removed' }[line[0]]}>{line}</span>)}</pre>;
+  return <pre class="diff">{diff.map((line) => <span class={{ '+': 'added', '-': 'removed' }[line[0]]}>{line.replaceAll('\r', '␍')}</span>)}</pre>;
 }

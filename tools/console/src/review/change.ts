@@ -4,8 +4,8 @@ import { type Client, NervixError, type wire } from 'nervix-client';
 import { record } from '../dock/transcript';
 import { definitions, type Draft, keepDraft, keptDraft } from '../edit/draft';
 import type { Graph, Plan, Transaction } from '../generated/documents';
-import { command, has, link, readDocument, transaction } from '../live/link';
-import { go } from '../shell/route';
+import { command, has, link, passes, readDocument, transaction, uncertain } from '../live/link';
+import { go, route } from '../shell/route';
 
 export interface Change {
   domain: string;
@@ -15,6 +15,10 @@ export interface Change {
   plan?: Plan;
   /** The id of its transaction, once that is open. */
   opened?: string;
+  /** The definitions that the draft began with. They guard its transaction also after more was typed into that. */
+  base?: string;
+  /** How many statements the transaction had when it was described. */
+  queued?: bigint;
   before?: Graph;
   described?: Transaction;
   preview?: wire.PreviewIdentity;
@@ -33,11 +37,19 @@ const amend = (more: Partial<Change>) => void (change.value &&= { ...change.valu
 export const underWay = (): boolean => ['preparing', 'committing', 'unknown'].includes(change.value?.stage ?? '');
 
 async function send(text: string, domain: string): Promise<void> {
-  record({ domain, text, lines: (await command(text, domain)).lines });
+  try {
+    record({ domain, text, lines: (await command(text, domain)).lines });
+  } catch (error) {
+    record({ domain, text, error });
+    throw error;
+  }
 }
 
-/** Whether the open transaction is another than that of a draft. */
-export const typedOpen = (): boolean => transaction.value !== undefined && !(change.value?.draft && change.value.opened === transaction.value.id);
+/** Whether the open transaction holds anything but a draft. */
+export function typedOpen(): boolean {
+  const [open, shown] = [transaction.value, change.value];
+  return open !== undefined && !(shown?.draft && shown.opened === open.id && (shown.queued ?? open.pending) === open.pending);
+}
 
 async function revertOpen(id?: string): Promise<void> {
   const open = transaction.peek();
@@ -46,7 +58,13 @@ async function revertOpen(id?: string): Promise<void> {
 }
 
 async function attempt(work: () => Promise<void>): Promise<void> {
-  await work().catch((error) => amend({ stage: 'failed', error }));
+  try {
+    await work();
+  } catch (error) {
+    // A draft that is refused can only be reviewed anew, and its transaction would bar every button. If this fails, Back tries again.
+    if (!typedOpen() && !passes(error)) await revertOpen(change.peek()?.opened).catch(() => {});
+    amend({ stage: 'failed', error });
+  }
 }
 
 /** The preview comes first and the comparison after it, so that the server refuses whatever changes later. */
@@ -56,11 +74,11 @@ async function describe(domain: string, base?: string): Promise<Partial<Change>>
   if (base !== undefined && (await definitions(domain)) !== base) {
     throw new NervixError({ code: 'domain_changed', class: 'State', message: `${domain} has changed since the draft began, so nothing is committed`, hint: 'the editor shows both versions' });
   }
-  // The status of the result has the preview of the last statement, which may be older than this report.
+  // An inspection changes nothing, so the status of the result keeps the preview of the last statement. The report has that of now.
   const described = JSON.parse(result.document) as Transaction;
   const { position, digest } = described.report.basis;
   const basis = Uint8Array.from(digest.match(/../g) ?? [], (digits) => parseInt(digits, 16));
-  return { before, described, preview: { transaction: described.status.transaction, position: BigInt(position), basis } };
+  return { before, described, queued: result.transaction?.pending, preview: { transaction: described.status.transaction, position: BigInt(position), basis } };
 }
 
 async function queue(domain: string, plan: Plan): Promise<void> {
@@ -73,7 +91,7 @@ async function queue(domain: string, plan: Plan): Promise<void> {
 export async function review(domain: string, draft: Draft, plan: Plan): Promise<void> {
   if (underWay()) return go({ screen: 'review' });
   const earlier = change.peek()?.opened;
-  change.value = { domain, draft, plan, stage: 'preparing' };
+  change.value = { domain, draft, plan, base: draft.base, stage: 'preparing' };
   go({ screen: 'review' });
   await attempt(async () => {
     await revertOpen(earlier);
@@ -88,29 +106,41 @@ export async function adopt(): Promise<void> {
   const [open, shown] = [transaction.peek(), change.peek()];
   if (underWay()) return;
   if (!open) return void (shown?.stage === 'ready' && shown.described && (change.value = undefined));
-  if (shown?.opened === open.id && (shown.stage === 'failed' || shown.described?.status.operations === Number(open.pending))) return;
-  change.value = { domain: open.domain, opened: open.id, stage: 'preparing' };
-  await attempt(async () => amend({ ...(await describe(open.domain)), stage: 'ready' }));
+  if (shown?.opened === open.id && (shown.stage === 'failed' || shown.queued === open.pending)) return;
+  const base = shown?.opened === open.id ? shown.base : undefined;
+  change.value = { domain: open.domain, opened: open.id, base, stage: 'preparing' };
+  await attempt(async () => amend({ ...(await describe(open.domain, base)), stage: 'ready' }));
 }
 
-export async function revert(): Promise<void> {
-  const { plan, domain, opened } = change.peek()!;
+/** Ends the review of a draft that is discarded. */
+export async function withdraw(domain: string): Promise<void> {
+  const shown = change.peek();
+  if (!shown?.draft || shown.domain !== domain || underWay() || typedOpen()) return;
+  await end();
+}
+
+async function end(): Promise<void> {
   amend({ stage: 'preparing' });
   await attempt(async () => {
-    await revertOpen(opened);
+    await revertOpen(change.peek()!.opened);
     change.value = undefined;
-    go({ screen: plan ? 'edit' : 'graph', domain });
   });
 }
 
-/** Repeats the reference for as long as the outcome is not known. */
+export async function revert(): Promise<void> {
+  const { base, domain } = change.peek()!;
+  await end();
+  if (!change.peek() && route.peek().screen === 'review') go({ screen: base === undefined ? 'graph' : 'edit', domain });
+}
+
+/** Repeats the reference for as long as the outcome is not known, and the login is good for asking. */
 async function commitOnce(domain: string, expectedPreview?: wire.PreviewIdentity): Promise<string[]> {
   const onUnknown = () => amend({ stage: 'unknown' });
   for (let reference: string | undefined; ; ) {
     try {
       return (await command('COMMIT;', domain, { expectedPreview, reference, onUnknown })).lines;
     } catch (error) {
-      if (!(error instanceof NervixError && error.class === 'OutcomeUnknown' && error.fields.Reference)) throw error;
+      if (!uncertain(error) || !error.fields.Reference || has(error, 'authentication_failed')) throw error;
       reference = error.fields.Reference;
       onUnknown();
       await new Promise((resolve) => setTimeout(resolve, 1000));
@@ -135,7 +165,7 @@ async function follow(id: string, signal: AbortSignal): Promise<void> {
 }
 
 export async function commit(): Promise<void> {
-  const { domain, plan, draft } = change.peek()!;
+  const { domain, plan, draft, base } = change.peek()!;
   amend({ stage: 'committing', stale: false });
   await attempt(async () => {
     if (plan?.preparations.length) {
@@ -153,7 +183,7 @@ export async function commit(): Promise<void> {
       record({ domain, text: 'COMMIT;', lines: await commitOnce(domain, preview).finally(() => waiting.abort()) });
     } catch (error) {
       record({ domain, text: 'COMMIT;', error });
-      if (has(error, 'preview_stale') || has(error, 'preview_mismatch')) return amend({ ...(await describe(domain, draft?.base)), stage: 'ready', stale: true });
+      if (has(error, 'preview_stale') || has(error, 'preview_mismatch')) return amend({ ...(await describe(domain, base)), stage: 'ready', stale: true });
       await outcome();
       throw error;
     }

@@ -1,5 +1,5 @@
 // What a change does to a graph: from the plan of a draft, or from the report of a transaction.
-import type { EdgeKind, Graph, Key, Plan, Report, Topology } from '../generated/documents';
+import type { EdgeKind, Graph, Key, Plan, Report, Topology, Traffic } from '../generated/documents';
 import { edgeOf, idOf, merged, type Shape, type ShapeEdge, shapeOf } from '../graph/shape';
 
 export type Mark = 'new' | 'changed' | 'dropped';
@@ -82,4 +82,19 @@ export function reportedEffect(present: Graph | undefined, report: Report, plan?
     losses: [...new Map(losses.map((loss) => [idOf(loss), loss])).values()],
     incomplete: plan?.difference.replaced ?? report.incomplete?.map(({ node }) => node) ?? [],
   };
+}
+
+/**
+ * The changed branches that may end live instances, whose state goes with them. No report names that, because it happens after the
+ * commit. Only the plan of a draft can show that a change is harmless.
+ */
+export function evicting({ marks }: Effect, branches: Traffic['branches'], plan?: Plan): Traffic['branches'] {
+  return branches.filter(({ name, live }) => {
+    if (live === 0 || marks.get(`branch.${name}`) !== 'changed') return false;
+    const diff = plan?.difference.changes.find((change) => change.kind === 'branch' && change.name === name)?.diff;
+    if (!diff) return true;
+    const [before, after] = ['+', '-'].map((other) => diff.filter((line) => line[0] !== other).map((line) => line.slice(1)).join(' '));
+    const [had, has] = [before, after].map((text) => /\bTTL\s+(\w+)/.exec(text)?.[1]);
+    return had !== has || Number(/\bMAX INSTANCES\s+(\d+)/.exec(after)?.[1]) < live;
+  });
 }

@@ -3,6 +3,7 @@ import { useEffect, useErrorBoundary, useState } from 'preact/hooks';
 import { Access } from '../access/Access';
 import { Cluster } from '../cluster/Cluster';
 import { Dock } from '../dock/Dock';
+import { forgetOthersDrafts } from '../edit/draft';
 import { GraphScreen } from '../graph/GraphScreen';
 import { Welcome } from '../graph/Welcome';
 import { link } from '../live/link';
@@ -26,6 +27,7 @@ export function App() {
 function Frame() {
   const { screen, domain } = route.value;
   useEffect(() => {
+    forgetOthersDrafts();
     void watch();
     // It reverts the open transaction, which would otherwise wait for its timeout.
     addEventListener('pagehide', (event) => event.persisted || void link.value!.commander.close());

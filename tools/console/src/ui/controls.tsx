@@ -11,10 +11,13 @@ interface ButtonProps {
   children: ComponentChildren;
 }
 
-/** A barred button keeps its place in the order of keys, so that its reason can be read. */
+/**
+ * A barred button keeps its place in the order of keys, so that its reason can be read.
+ * The second half of a double click is ignored: it may hit what the first has put there, as Commit in the place of Review.
+ */
 export function Button({ barred, label, onClick, children, ...rest }: ButtonProps) {
   return (
-    <button type="button" class={rest.class} aria-label={label} aria-disabled={barred ? true : undefined} title={barred || label} data-reason={barred || undefined} onClick={() => barred || onClick()}>
+    <button type="button" class={rest.class} aria-label={label} aria-disabled={barred ? true : undefined} title={barred || label} data-reason={barred || undefined} onClick={({ detail }) => barred || detail > 1 || onClick()}>
       {children}
     </button>
   );
