@@ -241,13 +241,15 @@ func (c *conversation) describeTransaction(ctx context.Context, s *statement.Des
 		return wire.Result{}, c.denied(inspection.Domain, s, err)
 	}
 	// A repair can be described without the counts.
+	retained := func(model.Key) int { return 0 }
 	if subject, err := c.server.installed(ctx, inspection.Domain); err == nil && subject.Snapshot != nil {
 		subject.Elsewhere = c.server.survey(ctx, inspection.Domain)
-		inspection.CountDiscards(func(key model.Key) int {
+		retained = func(key model.Key) int {
 			all, _ := subject.Inspect(planner.Identity(key))
 			return all.Retained
-		})
+		}
 	}
+	inspection.CountDiscards(retained)
 	document, err := inspection.JSON()
 	if err != nil {
 		return wire.Result{}, err

@@ -32,6 +32,9 @@ func (r *Inspection) JSON() (string, error) {
 			Before: sideOf(s.Before), After: sideOf(s.After), Engagements: engagementsOf(s.Engagements),
 		})
 	}
+	for _, key := range r.Ended {
+		whole.Report.Ended = append(whole.Report.Ended, keyOf(key))
+	}
 	for _, d := range r.Discards {
 		whole.Report.Discards = append(whole.Report.Discards, document.RetainedRows{Node: keyOf(d.Node), Rows: d.Rows})
 	}

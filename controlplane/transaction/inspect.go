@@ -42,6 +42,8 @@ type Inspection struct {
 	Faults []record.Fault
 	// Discards are empty until CountDiscards, which reads the changes of a complete plan of an open transaction.
 	Discards []Discard
+	// Ended are the dropped or changed nodes whose state ends, whatever it holds.
+	Ended []model.Key
 	// Incomplete are rows that stay, and are null in a new argument of their window or in a column that replaces another.
 	Incomplete []Discard
 	changes    []*topology.Step

@@ -608,8 +608,11 @@ type Report struct {
 	Executed *string `json:"executed_level"`
 	// Pauses: what all steps pause.
 	Pauses Impact `json:"pauses"`
-	// Discards: state that ends.
+	// Discards: retained rows that end.
 	Discards List[RetainedRows] `json:"discards,omitempty"`
+	// Ended: the dropped or changed parts whose state ends, also where that is keys, offsets or
+	// nothing yet.
+	Ended List[Key] `json:"state_ended,omitempty"`
 	// Incomplete: retained rows that lack a new value.
 	Incomplete List[RetainedRows] `json:"incomplete,omitempty"`
 	// Operations: in order.

@@ -346,7 +346,8 @@ objects:
       - {name: level, type: string, doc: The highest planned quiesce level.}
       - {name: executed_level, go: Executed, type: "?string", doc: The highest that was used.}
       - {name: pauses, type: Impact, doc: What all steps pause.}
-      - {name: discards, type: "[]RetainedRows", omit: true, doc: State that ends.}
+      - {name: discards, type: "[]RetainedRows", omit: true, doc: Retained rows that end.}
+      - {name: state_ended, go: Ended, type: "[]Key", omit: true, doc: "The dropped or changed parts whose state ends, also where that is keys, offsets or nothing yet."}
       - {name: incomplete, type: "[]RetainedRows", omit: true, doc: Retained rows that lack a new value.}
       - {name: operations, type: "[]Operation", doc: In order.}
       - {name: steps, type: "[]Step", doc: In order.}

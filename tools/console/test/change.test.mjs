@@ -160,6 +160,10 @@ test('a review commits nothing by accident', async (t) => {
   await run('CREATE RELAY theirs SCHEMA big UNBRANCHED;', 'wary');
   await screen(page, 'Review');
   await says(page.getByRole('alert'), /wary has changed since the draft began/);
+
+  await enter(page, 'REVERT; BEGIN; DROP DEDUPLICATOR once;');
+  await page.getByRole('checkbox', { name: /deduplicator once: 3 remembered keys$/ }).waitFor();
+  assert.ok(await button(page, 'Commit').isDisabled());
 });
 
 test('a check that was cut off is repeated, and a commit that cannot be asked for is not called failed', async (t) => {

@@ -559,8 +559,10 @@ export interface Report {
   executed_level: string | null;
   /** What all steps pause. */
   pauses: Impact;
-  /** State that ends. */
+  /** Retained rows that end. */
   discards?: RetainedRows[];
+  /** The dropped or changed parts whose state ends, also where that is keys, offsets or nothing yet. */
+  state_ended?: Key[];
   /** Retained rows that lack a new value. */
   incomplete?: RetainedRows[];
   /** In order. */

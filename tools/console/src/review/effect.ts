@@ -74,7 +74,7 @@ export function reportedEffect(present: Graph | undefined, report: Report, plan?
   const made = report.steps.flatMap(({ engagements }) => engagements);
   const pauses = report.executed_level && made.length > 0 ? made : [report.pauses];
   const level = plan?.difference.quiesce_level === 'DOMAIN_PAUSE' ? 'DOMAIN_PAUSE' : report.level;
-  const losses = [...impacts.flatMap((impact) => impact.state_reset), ...(plan?.difference.discards ?? []), ...(report.discards ?? []).map(({ node, rows }) => ({ ...node, rows }))];
+  const losses = [...impacts.flatMap((impact) => impact.state_reset), ...(report.state_ended ?? []), ...(plan?.difference.discards ?? []), ...(report.discards ?? []).map(({ node, rows }) => ({ ...node, rows }))];
   return {
     ...compared(before, plan ? shapeOf(plan.graph) : report.steps.reduce(applied, before), impacts.flatMap(({ changed }) => changed), level, pauses.flatMap(({ paused }) => paused)),
     moving: ids(impacts.flatMap((impact) => impact.ownership_moved)),
