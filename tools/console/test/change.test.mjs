@@ -167,7 +167,7 @@ test('a review commits nothing by accident', async (t) => {
 });
 
 test('a check that was cut off is repeated, and a commit that cannot be asked for is not called failed', async (t) => {
-  let [cuts, locked] = [2, false];
+  let [cuts, locked] = [3, false]; // The client itself tries three times.
   const prepare = intercept((frame) => {
     if (frame.includes('250.0') && !frame.includes('jsonrpc') && cuts-- > 0) return undefined;
     if (frame.includes('COMMIT;') && !frame.includes('CREATE')) return void (locked = true);
