@@ -125,8 +125,11 @@ func TestWhatIsParticularToTheBroker(t *testing.T) {
 		}}))
 		await(t, func() bool { return len(e.Headers()) == 1 })
 		require.Equal(t, []connector.Header{
-			{Name: "b", Value: "true"}, {Name: "d", Value: "150e-2"}, {Name: "l", Value: `[1,"x"]`},
-			{Name: "n", Value: "1152921504606846976"}, {Name: "t", Value: "1970-01-01T00:00:00Z"},
+			{Name: "b", Value: "true"},
+			{Name: "d", Value: "150e-2"},
+			{Name: "l", Value: `[1,"x"]`},
+			{Name: "n", Value: "1152921504606846976"},
+			{Name: "t", Value: "1970-01-01T00:00:00Z"},
 		}, e.Headers()[0])
 	})
 	t.Run("a queue that ends while the connection is lost is a gap on both sides", func(t *testing.T) {

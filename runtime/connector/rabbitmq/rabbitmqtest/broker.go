@@ -45,8 +45,9 @@ func New(t testing.TB, lines ...string) *Broker {
 	servertest.New(t, mapper, b.home+"/bin/epmd", "-address", "127.0.0.1", "-port", mapperPort).Start()
 	_, nodePort := servertest.Address(t)
 	b.Address, _ = servertest.Address(t)
-	for name, text := range map[string]string{"plugins": "[].", "rabbitmq.conf": strings.Join(append(lines,
-		"listeners.tcp.default = "+b.Address, "distribution.listener.interface = 127.0.0.1", "max_message_size = 1048576", ""), "\n"),
+	for name, text := range map[string]string{
+		"plugins": "[].", "rabbitmq.conf": strings.Join(append(lines,
+			"listeners.tcp.default = "+b.Address, "distribution.listener.interface = 127.0.0.1", "max_message_size = 1048576", ""), "\n"),
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(directory, name), []byte(text), 0o600))
 	}
