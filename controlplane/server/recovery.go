@@ -1,9 +1,10 @@
 package server
 
 import (
-	"errors"
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 	"strconv"
 	"strings"
 
@@ -45,27 +46,100 @@ func DescribeStore(settings *setting.Server, out io.Writer) error {
 		return err
 	}
 	defer lock.Close()
-	machine, err := state.Open(nil, files.state)
+	applied, m, err := readState(files.state)
 	if err != nil {
 		return err
 	}
-	applied, m := machine.Applied()
 	birth := "none"
 	if m.Birth != 0 {
 		birth = birthText(m.Birth)
 	}
 	_, err = fmt.Fprintf(out, "birth: %s\napplied index: %d\nvoters: %s\n", birth, applied.Index, strings.Join(names(m, m.Voters), ","))
-	return errors.Join(err, machine.Close())
+	if err != nil || applied.Index != 0 {
+		return err
+	}
+	formers, err := files.formerStates()
+	for i := 0; i < len(formers) && err == nil; i++ {
+		if applied, m, err = readState(formers[i]); err == nil {
+			_, err = fmt.Fprintf(out, "set aside in %s: birth %s, applied index %d\n", filepath.Base(formers[i]), birthText(m.Birth), applied.Index)
+		}
+	}
+	return err
 }
 
-// leaveLostCluster obeys --recover-cluster and --rejoin-cluster. The birth in the state goes last, so a start that was
-// interrupted is repeated, and a flag that was forgotten does nothing.
+func readState(dir string) (consensus.Position, consensus.Membership, error) {
+	machine, err := state.Open(nil, dir)
+	if err != nil {
+		return consensus.Position{}, consensus.Membership{}, err
+	}
+	applied, m := machine.Applied()
+	return applied, m, machine.Close()
+}
+
+// formerStates lists the directories that --rejoin-cluster has set aside.
+func (s store) formerStates() (dirs []string, _ error) {
+	entries, err := os.ReadDir(s.root)
+	if err != nil {
+		return nil, database.Unavailable(s.root, err)
+	}
+	for _, entry := range entries {
+		if strings.HasPrefix(entry.Name(), filepath.Base(s.state)+".former-") {
+			dirs = append(dirs, filepath.Join(s.root, entry.Name()))
+		}
+	}
+	return dirs, nil
+}
+
+// recoverStores obeys --recover-cluster and --rejoin-cluster. Until a node that has left its cluster is in another, what it
+// has set aside may be the only copy. It then founds none, which would remove its resources and the state of its steps.
+func (s *Server) recoverStores(config consensus.Config) error {
+	if err := s.takeBack(config.Environment); err != nil {
+		return err
+	}
+	if err := s.leaveLostCluster(config); err != nil || s.state.View().Position.Index != 0 {
+		return err
+	}
+	formers, err := s.config.store.formerStates()
+	if formers != nil {
+		s.config.member.Found = false
+		s.log.Warn("this node has left a cluster and is in no other yet; if no survivor has recovered that cluster, start this one with --recover-cluster", "keep", formers)
+	}
+	return err
+}
+
+// takeBack undoes a --rejoin-cluster that no cluster has answered, for a --recover-cluster of the same birth.
+func (s *Server) takeBack(env *database.Environment) error {
+	if s.settings.RecoverCluster == "" || s.state.View().Position.Index != 0 {
+		return nil
+	}
+	files := s.config.store
+	formers, err := files.formerStates()
+	for i := 0; i < len(formers) && err == nil; i++ {
+		var m consensus.Membership
+		if _, m, err = readState(formers[i]); err == nil && birthText(m.Birth) == s.settings.RecoverCluster {
+			return s.replaceState(env, func() error {
+				_, err := database.SetAside(vfs.Default, files.state, "empty")
+				if err != nil {
+					return err
+				}
+				if err := os.Rename(formers[i], files.state); err != nil {
+					return database.Unavailable(formers[i], err)
+				}
+				return nil
+			})
+		}
+	}
+	return err
+}
+
+// leaveLostCluster changes the birth in the state last, so a start that was interrupted is repeated, and a flag that was
+// forgotten does nothing.
 func (s *Server) leaveLostCluster(config consensus.Config) (err error) {
 	birth := birthText(s.state.View().Membership.Birth)
 	recovers, rejoins := s.settings.RecoverCluster == birth, s.settings.RejoinCluster == birth
 	if !recovers && !rejoins {
 		if s.settings.RecoverCluster+s.settings.RejoinCluster != "" {
-			s.log.Warn("the store is not of the birth that --recover-cluster or --rejoin-cluster names, and stays as it is", "birth", birth)
+			s.log.Warn("the store is not of the birth that --recover-cluster or --rejoin-cluster names, and stays as it is; to leave its present cluster, name its present birth", "birth", birth)
 		}
 		return nil
 	}
@@ -97,16 +171,24 @@ func (s *Server) refound(config consensus.Config) error {
 
 // forgetCluster leaves the state of steps and the resources, which the recovered cluster finds by the name of this node.
 func (s *Server) forgetCluster(env *database.Environment) error {
-	files := s.config.store
-	err := s.state.Close()
-	s.state = nil
-	for _, dir := range []string{files.consensus, files.state} {
-		if err == nil {
-			_, err = database.SetAside(vfs.Default, dir, "former")
+	return s.replaceState(env, func() (err error) {
+		for _, dir := range []string{s.config.store.consensus, s.config.store.state} {
+			if err == nil {
+				_, err = database.SetAside(vfs.Default, dir, "former")
+			}
 		}
+		return err
+	})
+}
+
+// replaceState has the state closed while its directory is moved.
+func (s *Server) replaceState(env *database.Environment, move func() error) error {
+	err := s.state.Close()
+	if s.state = nil; err == nil {
+		err = move()
 	}
 	if err == nil {
-		s.state, err = state.OpenIn(nil, files.state, env)
+		s.state, err = state.OpenIn(nil, s.config.store.state, env)
 	}
 	return err
 }

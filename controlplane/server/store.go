@@ -86,7 +86,7 @@ func (s *Server) openStores(ctx context.Context) (err error) {
 	}
 	config := s.config.consensus
 	config.Environment, config.Events = env, s.consensusEvents()
-	if err := s.leaveLostCluster(config); err != nil {
+	if err := s.recoverStores(config); err != nil {
 		return err
 	}
 	config.StateMachine = s.state

@@ -24,6 +24,11 @@ func (h *Holdings) Cut(ctx context.Context, installed *revision.ExecutionRevisio
 			continue
 		}
 		r := h.reigns[place]
+		if r != nil && !r.loaded {
+			if stalled := r.Standing().Stalled; stalled != nil {
+				return stalled // It names the nodes that have the state.
+			}
+		}
 		if installed == nil || r == nil || !r.loaded || r.Outdated() {
 			return &failure.StateUnavailable{State: place.String(), Nodes: "node '" + h.config.Node + "'"}
 		}

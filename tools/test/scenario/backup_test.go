@@ -254,15 +254,20 @@ func lostMajority(t *testing.T) (*running, string) {
 	c.post(7)
 	c.holds(c.Nodes, "near", "far")
 	c.killAll()
-	shell := (&reader{folder: c.Nodes[0].Folder}).shell(c.ctx, "exec \"$0\" --describe-store")
+	described := c.describeStore(c.Nodes[0])
+	birth := regexp.MustCompile(`^birth: (\w{16})\napplied index: \d+\nvoters: node-1,node-2,node-3\n$`).FindSubmatch(described)
+	require.NotNil(t, birth, "%s", described)
+	return c, string(birth[1])
+}
+
+func (c *running) describeStore(n *localcluster.Node) []byte {
+	shell := (&reader{folder: n.Folder}).shell(c.ctx, "exec \"$0\" --describe-store")
 	program, err := filepath.Abs(filepath.Join(binaries, "nervix-server"))
 	c.must(err)
 	shell.Args = append(shell.Args, program)
 	described, err := shell.Output()
 	c.must(err)
-	birth := regexp.MustCompile(`^birth: (\w{16})\napplied index: \d+\nvoters: node-1,node-2,node-3\n$`).FindSubmatch(described)
-	require.NotNil(t, birth, "%s", described)
-	return c, string(birth[1])
+	return described
 }
 
 func (c *running) materialized(relay, text string) {
@@ -284,6 +289,9 @@ func TestLostMajorityIsRecoveredFromOneDisk(t *testing.T) {
 	require.Contains(t, string(audited), "RECOVER CLUSTER")
 	require.Contains(t, first.Output(), "answered commands may be missing")
 	c.materialized("near", `{"id":7}`)
+	waiting, err := c.session(client.Config{}).Backup(c.ctx, "BACKUP CLUSTER TO 'x' TIMEOUT 1s;", io.Discard)
+	c.must(err)
+	require.ErrorContains(t, waiting.Err(), "node-3")
 	c.run("DROP NODE node-2;")
 	require.Contains(t, c.run("DROP NODE node-3;"), "- domain=served relay 'far' begins without its state")
 	c.post(8, first)
@@ -307,6 +315,23 @@ func TestSurvivorRejoinsWithItsState(t *testing.T) {
 	c.must(c.Nodes[2].Start())
 	c.until("it is refused", func() bool { return strings.Contains(c.Nodes[2].Output(), "founded separately") })
 	require.Equal(t, threeNodes[:2], c.status(first).Voters)
+}
+
+// TestOnlySurvivorRecoversAfterItWasToldToRejoin takes the node that has founded the cluster, and may found another.
+func TestOnlySurvivorRecoversAfterItWasToldToRejoin(t *testing.T) {
+	c, birth := lostMajority(t)
+	first := c.Nodes[0]
+	for starts, flag := range []string{birth, ""} {
+		c.must(errors.Join(first.Set(map[string]string{"rejoin-cluster": flag}), first.Start()))
+		c.until("it founds nothing", func() bool {
+			return strings.Count(first.Output(), "has left a cluster and is in no other yet") > starts
+		})
+		c.must(first.Kill())
+	}
+	require.Regexp(t, `^birth: none\n(.*\n){2}set aside in state.former-1: birth `+birth+`, applied index \d+\n$`, string(c.describeStore(first)))
+	c.must(errors.Join(first.Set(map[string]string{"recover-cluster": birth}), first.Start()))
+	c.settle()
+	c.materialized("near", `{"id":7}`)
 }
 
 // TestMoreThanFiveNodesDoNotAllVote gives the one that does not vote a state, and then needs it for the seat of a lost voter.
