@@ -140,10 +140,13 @@ func TestBrokenDefinitionsAreRefusedAndNotQuoted(t *testing.T) {
 
 func TestMissingSecretsAndFilesRefuseOnlyAResume(t *testing.T) {
 	s, nothing := open(t), archive.Place{Kind: "relay", Name: "fresh"}
-	for setting, code := range map[string]failure.Code{
-		"'sasl.password' = '{{ secret kafka }}'": failure.CodeSecretUnavailable, "'ssl.ca.location' = '/elsewhere/ca.crt'": failure.CodeClientFileOutside,
+	with := func(setting string) string {
+		return strings.Replace(graph, "'127.0.0.1:1'", "'127.0.0.1:1', "+setting, 1)
+	}
+	for models, code := range map[string]failure.Code{
+		with("'sasl.password' = '{{ secret kafka }}'"): failure.CodeSecretUnavailable, with("'ssl.ca.location' = '/elsewhere/ca.crt'"): failure.CodeClientFileOutside,
+		graph + "CREATE JUNCTION signed FROM rows UNBRANCHED TO fresh INHERIT ALL WHERE hmac_sha256(secret('key'), 'a') = 'b' FLUSH IMMEDIATE ON MESSAGE ERROR LOG;": failure.CodeSecretUnavailable,
 	} {
-		models := strings.Replace(graph, "'127.0.0.1:1'", "'127.0.0.1:1', "+setting, 1)
 		plan, err := planned(t, s, &statement.Restore{}, models, nothing)
 		require.NoError(t, err)
 		require.Len(t, plan.warnings, 2)

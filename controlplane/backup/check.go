@@ -20,6 +20,12 @@ import (
 
 // Check tells why the cluster cannot take the plan as it is now. It comes before the admission, and changes nothing.
 func (p *Plan) Check(in transaction.Inputs) error {
+	// An unfinished restore comes first: it is why the other domains and the users exist.
+	for _, d := range p.domains {
+		if err := in.View.Complete(d.record.Name); err != nil {
+			return err
+		}
+	}
 	if p.statement.Cluster {
 		if _, err := p.users(in.View, &record.Execution{}); err != nil {
 			return err
@@ -122,6 +128,10 @@ func (d *domainPlan) place(in transaction.Inputs, previous *record.DomainSchedul
 func (p *Plan) unavailable(d *domainPlan) (faults []error) {
 	secret := func(name string) (string, error) { return p.config.Secrets.Read(d.record.Name, name) }
 	for _, m := range d.graph.Models() {
+		for _, name := range keysOf(m) {
+			_, err := secret(name)
+			faults = append(faults, err)
+		}
 		switch m := m.(type) {
 		case *model.Endpoint:
 			if m.Signature != nil {
@@ -140,6 +150,21 @@ func (p *Plan) unavailable(d *domainPlan) (faults []error) {
 		}
 	}
 	return slices.DeleteFunc(faults, func(err error) bool { return err == nil })
+}
+
+// keysOf lists the secrets that the expressions of a model name, each once.
+func keysOf(m model.Model) (names []string) {
+	model.Expressions(m, func(path string, root model.Expression) {
+		model.WalkExpression(path, root, func(_ string, e model.Expression) bool {
+			if call, is := e.(*model.Call); is && call.Function == "secret" && len(call.Arguments) == 1 {
+				if name, is := call.Arguments[0].(*model.StringLiteral); is && !slices.Contains(names, name.Value) {
+					names = append(names, name.Value)
+				}
+			}
+			return true
+		})
+	})
+	return names
 }
 
 func namesClientID(entry model.ConfigEntry) bool {

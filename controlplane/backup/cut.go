@@ -1,6 +1,7 @@
 package backup
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -52,8 +53,8 @@ func (c *cut) failed(reason string) *failure.CutFailed {
 	return &failure.CutFailed{Domain: c.domain, Reason: reason}
 }
 
-// take adds a domain with its state to the archive. It returns the pause that this has cost, if any.
-func (b *backup) take(ctx context.Context, domain string) (*archive.Pause, error) {
+// take adds a domain with its state to the archive. It returns what the pauses of all attempts have cost, if any.
+func (b *backup) take(ctx context.Context, domain string) (cost *archive.Pause, _ error) {
 	for attempt := 1; ; attempt++ {
 		c, rewind := &cut{backup: b, name: rand.Text(), domain: domain}, b.writer.Mark()
 		err := c.run(ctx)
@@ -61,9 +62,10 @@ func (b *backup) take(ctx context.Context, domain string) (*archive.Pause, error
 		if err != nil {
 			rewind()
 		}
+		cost = added(cost, c.pause)
 		switch {
 		case !is || ctx.Err() != nil:
-			return c.pause, err
+			return cost, err
 		case attempt == cutAttempts:
 			return nil, c.failed(fmt.Sprintf("%d attempts were disturbed; in the last, %s", attempt, again.reason))
 		}
@@ -71,11 +73,17 @@ func (b *backup) take(ctx context.Context, domain string) (*archive.Pause, error
 	}
 }
 
-func (c *cut) run(ctx context.Context) error {
-	if c.statement.Mode == statement.BackupModeWithoutState {
-		c.kind, c.view = archive.Configuration, c.Service.view()
-		return c.describe(nil)
+// added takes the waiting rows from the later pause only: they are no cost, but what its cut lacks.
+func added(earlier, later *archive.Pause) *archive.Pause {
+	if earlier == nil {
+		return later
 	}
+	sum := *cmp.Or(later, &archive.Pause{})
+	sum.Milliseconds, sum.Dropped, sum.Rejected = sum.Milliseconds+earlier.Milliseconds, sum.Dropped+earlier.Dropped, sum.Rejected+earlier.Rejected
+	return &sum
+}
+
+func (c *cut) run(ctx context.Context) error {
 	defer func() {
 		limit, cancel := context.WithTimeout(context.WithoutCancel(ctx), farewell)
 		defer cancel()
@@ -83,6 +91,13 @@ func (c *cut) run(ctx context.Context) error {
 	}()
 	if err := c.pinInTime(ctx); err != nil {
 		return err
+	}
+	// A DROP may come while the states are fetched.
+	for name := range c.view.Resources(c.domain) {
+		declared, _ := c.view.Resource(c.domain, name)
+		for _, v := range declared.Versions {
+			defer c.config.Resources.Hold(v.Root)()
+		}
 	}
 	c.config.Reached(ctx, Released)
 	// The pins of one owner must outlast the fetch from another.
@@ -132,6 +147,10 @@ func (c *cut) pinInTime(ctx context.Context) error {
 		}
 		return late
 	}
+	if c.statement.Mode == statement.BackupModeWithoutState {
+		c.kind, c.places = archive.Configuration, nil
+		return nil
+	}
 	err := c.pin(ctx, limit)
 	switch {
 	case errors.Is(err, failure.ClassTimeout):
@@ -142,25 +161,40 @@ func (c *cut) pinInTime(ctx context.Context) error {
 	return err
 }
 
-// look reads the domain as it is now.
-func (c *cut) look() (*state.Domain, error) {
-	c.view = c.Service.view()
-	d, err := c.view.Domain(c.domain)
-	if err != nil {
-		return nil, err
+var errCommitting = disturbed{"a COMMIT has not ended"}
+
+// look reads the domain as soon as it is not between two steps of a COMMIT.
+func (c *cut) look(ctx context.Context) (*state.Domain, error) {
+	for {
+		view, changed := c.config.State.Watch()
+		d, err := view.Domain(c.domain)
+		if err != nil {
+			return nil, err
+		}
+		if d.Record.Fence == "" {
+			c.view, c.places = view, placesOf(d)
+			return d, view.Complete(c.domain)
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			return nil, errCommitting
+		}
 	}
-	c.places = placesOf(d)
-	return d, c.view.Complete(c.domain)
 }
 
 // awaitOwners returns once every state can be saved, so that nothing pauses for one that cannot. That save also takes a
 // whole write out of the pause, if one is due.
 func (c *cut) awaitOwners(ctx context.Context) (last error) {
+	if c.statement.Mode == statement.BackupModeWithoutState {
+		_, err := c.look(ctx)
+		return err
+	}
 	for waiting := true; waiting; waiting = clock.Sleep(ctx, readyInterval) {
 		if c.leader.Settle(ctx, c.domain) != nil {
 			break
 		}
-		if _, err := c.look(); err != nil {
+		if _, err := c.look(ctx); err != nil {
 			return err
 		}
 		err := c.watching(ctx, func(ctx context.Context) error { return c.orderAll(ctx, false) })
@@ -176,7 +210,7 @@ func (c *cut) awaitOwners(ctx context.Context) (last error) {
 
 // pin has the owners keep all states. The limit has a deadline. A drain ends by that itself, and says what is left.
 func (c *cut) pin(ctx, limit context.Context) error {
-	d, err := c.look()
+	d, err := c.look(limit)
 	if err != nil {
 		return err
 	}
@@ -190,7 +224,11 @@ func (c *cut) pin(ctx, limit context.Context) error {
 	}
 	defer lock.Release()
 	c.config.Reached(ctx, Locked)
-	if d, err = c.look(); err != nil {
+	// A COMMIT that was interrupted has no lock, and needs this one to go on.
+	if now, dropped := c.Service.view().Domain(c.domain); dropped == nil && now.Record.Fence != "" {
+		return errCommitting
+	}
+	if d, err = c.look(limit); err != nil {
 		return err
 	}
 	pinAll := func() error {
@@ -258,7 +296,7 @@ func (c *cut) unchanged(before, now *state.View) error {
 	was, _ := before.Domain(c.domain)
 	d, dropped := now.Domain(c.domain)
 	if dropped != nil || d.Record.Born != was.Record.Born || d.Running() != was.Running() || d.Record.StartVersion != was.Record.StartVersion ||
-		!slices.Equal(d.Schedule.Models, was.Schedule.Models) {
+		d.Record.Fence != "" || !slices.Equal(d.Schedule.Models, was.Schedule.Models) {
 		return disturbed{"the domain was changed"}
 	}
 	for _, p := range placesOf(was) {

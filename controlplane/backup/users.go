@@ -2,7 +2,9 @@ package backup
 
 import (
 	"slices"
+	"strings"
 
+	"nervix/controlplane/access"
 	"nervix/controlplane/archive"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
@@ -74,4 +76,28 @@ func (p *Plan) users(view *state.View, sender *record.Execution) (*record.UserIm
 		change.Users = append(change.Users, u)
 	}
 	return change, nil
+}
+
+// ungranted warns of the users that SKIP keeps without a right which the archive gives them on one of its domains.
+func (p *Plan) ungranted(view *state.View) []string {
+	if !p.statement.Cluster || p.statement.ExistingUser != statement.ExistingUserSkip {
+		return nil
+	}
+	var names []string
+	for i := range p.archive.Users {
+		u := restoredUser(&p.archive.Users[i], p.archive.Manifest.Domains)
+		if _, exists := view.User(u.Name); exists && slices.ContainsFunc(u.Grants, func(g statement.Grant) bool {
+			return g.Domain != "" && !access.Holds(view, u.Name, g.Right, g.Domain)
+		}) {
+			names = append(names, u.Name)
+		}
+	}
+	// The result must fit into one entry of the log.
+	const most = 20
+	if names == nil {
+		return nil
+	} else if len(names) > most {
+		names = append(names[:most], "…")
+	}
+	return []string{"skipped users lack their archived grants on the restored domains: " + strings.Join(names, ", ")}
 }

@@ -108,7 +108,7 @@ func (c *conversation) BeginRestore(ctx context.Context, begin wire.BeginRestore
 	}
 	archive, err := c.server.Backups.Receive(request.Restoration)
 	if err != nil {
-		return c.uploaded(nil, c.refused(request, err))
+		return c.uploaded(nil, c.refused(request, admitted, err))
 	}
 	c.restore = &restore{request, archive, admitted}
 	return wire.Result{WantsContent: true}, nil
@@ -117,7 +117,7 @@ func (c *conversation) BeginRestore(ctx context.Context, begin wire.BeginRestore
 func (c *conversation) restorePart(ctx context.Context, part []byte) error {
 	err := c.restore.archive.Write(ctx, part)
 	if err != nil {
-		err = c.refused(c.restore.request, err)
+		err = c.refused(c.restore.request, c.restore.admitted, err)
 		c.giveUp()
 	}
 	return err
@@ -142,7 +142,7 @@ func (c *conversation) endRestore(ctx context.Context) (wire.Result, error) {
 	case ctx.Err() != nil:
 		return c.uploaded(nil, ctx.Err())
 	case err != nil:
-		return c.uploaded(nil, c.refused(request, err))
+		return c.uploaded(nil, c.refused(request, c.restore.admitted, err))
 	case m.DryRun:
 		c.audit(request, nil)
 		outcome := plan.Trial(c.server.Commands.View())
@@ -156,9 +156,12 @@ func (c *conversation) audit(r command.Request, err error) {
 	c.server.Audit.Statement(audit.Event{User: c.peer.User, Address: c.peer.Address, Statement: r.Statement, Reference: r.Reference, Err: err})
 }
 
-// refused words and audits why a restore is not admitted. An archive of a later release keeps its own exit code.
-func (c *conversation) refused(r command.Request, cause error) error {
-	if !errors.Is(cause, failure.CodeArchiveTooNew) {
+// refused words and audits why an archive is not taken. One of a later release keeps its own exit code. A restore that was
+// admitted may have changed something, which a refusal would deny.
+func (c *conversation) refused(r command.Request, admitted bool, cause error) error {
+	if admitted {
+		cause = new(failure.RestoreFailed{Step: "send the archive again"}).WithCause(cause)
+	} else if !errors.Is(cause, failure.CodeArchiveTooNew) {
 		cause = new(failure.RestoreRefused).WithCause(cause)
 	}
 	c.audit(r, cause)

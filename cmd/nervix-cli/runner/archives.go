@@ -3,6 +3,7 @@ package runner
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"path/filepath"
@@ -21,7 +22,12 @@ func Backup(ctx context.Context, c *client.Client, s *statement.Backup) (*client
 	if info, err := os.Stat(s.Path); err == nil && !info.Mode().IsRegular() {
 		return nil, unwritten(errors.New("it is no regular file"))
 	}
-	file, err := os.CreateTemp(filepath.Dir(s.Path), ".nervix-backup-")
+	// Likewise in the place of a link, whose target would keep an older archive.
+	path := s.Path
+	if target, err := filepath.EvalSymlinks(path); err == nil {
+		path = target
+	}
+	file, err := os.CreateTemp(filepath.Dir(path), ".nervix-backup-")
 	if err != nil {
 		return nil, unwritten(err)
 	}
@@ -32,12 +38,12 @@ func Backup(ctx context.Context, c *client.Client, s *statement.Backup) (*client
 		return result, err
 	}
 	if err = errors.Join(file.Sync(), file.Close()); err == nil {
-		err = os.Rename(file.Name(), s.Path)
+		err = os.Rename(file.Name(), path)
 	}
 	if err != nil {
 		return nil, unwritten(err)
 	}
-	if directory, err := os.Open(filepath.Dir(s.Path)); err == nil {
+	if directory, err := os.Open(filepath.Dir(path)); err == nil {
 		_ = directory.Sync() // Not every system syncs a directory.
 		_ = directory.Close()
 	}
@@ -47,7 +53,13 @@ func Backup(ctx context.Context, c *client.Client, s *statement.Backup) (*client
 
 // BackupTo runs the statement, and writes the archive to a stream.
 func BackupTo(ctx context.Context, c *client.Client, s *statement.Backup, to io.Writer) (*client.Result, error) {
-	return c.Backup(ctx, grammar.RenderStatement(s), destination{to, s.Path})
+	result, err := c.Backup(ctx, grammar.RenderStatement(s), destination{to, s.Path})
+	if errors.Is(err, failure.CodeStillApplying) && ctx.Err() != nil {
+		// Nobody can ask for this result again, so the usual hint would mislead.
+		goesOn := fmt.Errorf("%w; the server goes on with the backup, and a domain that it pauses resumes after TIMEOUT at the latest", ctx.Err())
+		err = new(failure.ArchiveNotWritten{Path: s.Path}).WithCause(goesOn)
+	}
+	return result, err
 }
 
 type destination struct {
