@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nervix/controlplane/state"
+	"nervix/generated/machine"
 	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/statement"
@@ -78,8 +79,13 @@ func linesOrNone(lines []string) []string {
 	return lines
 }
 
-// archiving returns a line for each backup and restore that runs.
+// archiving returns a line for each backup and restore that runs, and for each domain that a failed restore has left.
 func archiving(v *state.View) (lines []string) {
+	for _, d := range v.Domains() {
+		if e, known := v.Execution(d.Record.Restoring); d.Record.Restoring != "" && (!known || machine.CommandState(e.State).Terminal()) {
+			lines = append(lines, "- the restore of domain '"+d.Record.Name+"' has failed; drop the domain, and restore it again")
+		}
+	}
 	for _, e := range v.Unfinished() {
 		switch e.Statement.(type) {
 		case *statement.Backup:

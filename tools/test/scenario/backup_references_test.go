@@ -134,4 +134,5 @@ func TestRestoreWithoutLeaderAndClientFailsInTime(t *testing.T) {
 		})
 	})
 	refused(t, c.ctx, c.session(client.Config{}), "START;", failure.CodeRestoreIncomplete)
+	require.Contains(t, strings.Join(c.status(c.Running()[0]).Sections["warnings"], ""), "the restore of domain 'served' has failed")
 }
