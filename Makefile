@@ -133,6 +133,20 @@ rabbitmq: build $(BIN)/rabbitmq ## Test the connector against RabbitMQ; KILLS=30
 	RABBITMQ=$(abspath $(BIN))/rabbitmq $(TEST) -count=1 '-run=^Test(WhatIsParticularToTheBroker|RabbitMQ|EveryRunningConnectorConforms)$$' \
 	  -skip='Conforms/^([^R]|RE)' ./runtime/connector/rabbitmq ./runtime/connector/connectortest ./tools/test/scenario
 
+$(BIN)/lake:
+	micromamba create -q -y -p $(abspath $@) -c conda-forge seaweedfs=4.18 python=3.13 pyiceberg=0.11 pyarrow
+
+.PHONY: lake lake-emulators
+lake: export TEST_BINARIES := $(abspath $(BIN))
+lake: build $(BIN)/lake ## Test Iceberg and objects against SeaweedFS, PyIceberg and PyArrow; KILLS=30 kills each side so often; needs micromamba
+	LAKE=$(abspath $(BIN))/lake $(TEST) -count=1 '-run=^Test(ForeignReadersSeeWhatWasWritten|SeaweedFS)$$' ./runtime/connector/lake ./tools/test/scenario
+
+lake-emulators: ## Test the stores of Azure and GCS against Azurite and fake-gcs-server; needs node and npm
+	test -d $(BIN)/azurite || npm install --prefix $(BIN)/azurite --ignore-scripts --no-audit --no-fund azurite@3.37
+	test -d $(BIN)/gcs || GOBIN=$(abspath $(BIN))/gcs go install github.com/fsouza/fake-gcs-server@v1.56.1
+	AZURITE=$(abspath $(BIN))/azurite/node_modules/.bin/azurite-blob FAKE_GCS=$(abspath $(BIN))/gcs/fake-gcs-server \
+	  $(TEST) -count=1 -run=^TestEmulator ./runtime/connector/lake/storage
+
 CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd/*.go' 'controlplane/*.go' 'runtime/*.go' ':!*_test.go')))
 race: ## Run the packages with goroutines of their own under the race detector
 	CGO_ENABLED=1 $(TEST) -race $(addprefix ./,$(CONCURRENT))

@@ -294,9 +294,12 @@ func (b *builder) values(path string, tree nspl.IValuesMapContext) []model.Colum
 		return nil
 	}
 	b.mark(join(path, "values"), tree)
-	var all []model.ColumnValue
-	for i, item := range tree.AllValueItem() {
-		at := list(path, "values", i)
+	return b.valueItems(path, "values", tree.AllValueItem())
+}
+
+func (b *builder) valueItems(path, field string, items []nspl.IValueItemContext) (all []model.ColumnValue) {
+	for i, item := range items {
+		at := list(path, field, i)
 		b.mark(at, item)
 		all = append(all, model.ColumnValue{
 			Column: b.unquoted(item.QUOTED().GetSymbol()), Value: b.expr(join(at, "value"), item.Expr(), 0),

@@ -141,7 +141,7 @@ func expressSink(m *model.Emitter) {
 	m.Batch = nil
 	m.Codec, m.Construction = "", model.Construction{Where: m.Construction.Where}
 	switch sink := m.Sink.(type) {
-	case *model.ClickhouseSink, *model.IcebergSink:
+	case *model.ClickhouseSink, *model.IcebergSink, *model.ParquetSink:
 	case *model.PostgresSink:
 		if sink.Conflict != nil {
 			sink.Conflict.Columns = nil

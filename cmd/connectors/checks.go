@@ -4,6 +4,7 @@ import (
 	"nervix/generated/driver"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/kafka"
+	"nervix/runtime/connector/lake"
 	"nervix/runtime/connector/mqtt"
 	"nervix/runtime/connector/mysql"
 	"nervix/runtime/connector/nats"
@@ -19,6 +20,7 @@ func Checks() connector.Checks {
 	c := connector.NewChecks(checks{})
 	c.SourceRules = map[string]connector.Rules{kafka.Name: kafka.Rules(), mqtt.Name: mqtt.SourceRules(), nats.Name: nats.SourceRules()}
 	c.SinkRules = map[string]connector.Rules{kafka.Name: kafka.Rules(), mqtt.Name: mqtt.SinkRules(), nats.Name: nats.SinkRules()}
+	c.SinkRules[driver.Iceberg] = connector.Rules{Catalog: lake.CheckCatalog}
 	c.SourceRules[driver.RabbitMQ], c.SinkRules[driver.RabbitMQ] = rabbitmq.Rules(), rabbitmq.Rules()
 	return c
 }
@@ -29,6 +31,9 @@ func (checks) EndpointSource() connector.Check   { return nil }
 func (checks) HTTPSource() connector.Check       { return web.CheckPoll }
 func (checks) HTTPSink() connector.Check         { return web.CheckSink }
 func (checks) WebsocketsSource() connector.Check { return web.CheckSocket }
+func (checks) IcebergSink() connector.Check      { return lake.CheckIceberg }
+func (checks) ParquetSink() connector.Check      { return lake.CheckObjects }
+func (checks) LinesSink() connector.Check        { return lake.CheckObjects }
 func (checks) KafkaSource() connector.Check      { return kafka.CheckSource }
 func (checks) KafkaSink() connector.Check        { return kafka.CheckSink }
 func (checks) MQTTSource() connector.Check       { return mqtt.Check }

@@ -115,8 +115,9 @@ func TestEveryRunningConnectorJudgesItsClientBeforehand(t *testing.T) {
 			conform(name, sources[name])
 		}
 	}
+	ofFiles := map[string]bool{"ICEBERG": true, "PARQUET": true, "LINES": true} // their clients need no address; see lake_test.go
 	for name, judge := range Checks().Sinks {
-		if judge != nil {
+		if judge != nil && !ofFiles[name] {
 			conform(name, sinks[name])
 		}
 	}

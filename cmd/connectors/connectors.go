@@ -5,6 +5,7 @@ import (
 	"nervix/runtime/connector/application"
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/connector/kafka"
+	"nervix/runtime/connector/lake"
 	"nervix/runtime/connector/mqtt"
 	"nervix/runtime/connector/mysql"
 	"nervix/runtime/connector/nats"
@@ -18,12 +19,20 @@ import (
 type connectors struct {
 	table   *intake.Table
 	clients *application.Table
+	folders lake.Folders
 }
 
 // Registry returns the openers. Endpoints take their records from one table, and handles meet their steps in the other.
-func Registry(table *intake.Table, clients *application.Table) connector.Registry {
-	return connector.NewRegistry(connectors{table, clients})
+// Emitters may write files within the folders.
+func Registry(folders ...string) func(*intake.Table, *application.Table) connector.Registry {
+	return func(table *intake.Table, clients *application.Table) connector.Registry {
+		return connector.NewRegistry(connectors{table, clients, folders})
+	}
 }
+
+func (connectors) IcebergSink() connector.SinkOpener   { return lake.OpenIceberg }
+func (c connectors) ParquetSink() connector.SinkOpener { return c.folders.OpenParquet }
+func (c connectors) LinesSink() connector.SinkOpener   { return c.folders.OpenLines }
 
 func (connectors) HTTPSource() connector.SourceOpener       { return web.OpenPoll }
 func (connectors) HTTPSink() connector.SinkOpener           { return web.OpenSink }

@@ -100,6 +100,30 @@ CREATE UDF half WITH ROTO_0_11 ARGS (v I64) RETURNS I64 CODE 'fn half(v: i64) ->
 	}
 }
 
+func TestSinksOfFilesWaitForTheRaise(t *testing.T) {
+	n, upgrade := startUpgrading(t)
+	n.must("s", "", "CREATE DOMAIN d;")
+	const commit = " COMMIT EACH 1s MAX SIZE 1MiB"
+	for _, text := range split(t, `
+CREATE SCHEMA s (a I64); CREATE RELAY r SCHEMA s UNBRANCHED; CREATE WIRE JSON SCHEMA w MODE STRICT (a INTEGER); CREATE CODEC c FROM WIRE JSON SCHEMA w TO SCHEMA s;
+CREATE CLIENT store TYPE S3 CONFIG {'allow_anonymous' = 'true', 'endpoint' = 'http://127.0.0.1:1'}; CREATE CLIENT tables TYPE ICEBERG_REST CONFIG {'uri' = 'http://127.0.0.1:1'};
+CREATE EMITTER i FROM r TO ICEBERG ON S3 store TABLE t VALUES {'a' = a} LOCATION 's3://b/t' CATALOG tables`+commit+";") {
+		n.must("s", "d", text)
+	}
+	newer := []string{
+		"CREATE CLIENT disk TYPE FOLDER CONFIG {'path' = '/lake'};", "CREATE EMITTER p FROM r TO PARQUET ON S3 store LOCATION 's3://b' VALUES {'a' = a}" + commit + ";",
+		"CREATE EMITTER l FROM r TO LINES ON S3 store LOCATION 's3://b'" + commit + " ENCODE USING c INHERIT ALL;",
+	}
+	for _, text := range append(newer, "START;") {
+		_, err := n.run("s", "d", text)
+		require.ErrorIs(t, err, failure.CodeReleasePending, text)
+	}
+	upgrade()
+	for _, text := range newer {
+		n.must("s", "d", text)
+	}
+}
+
 func TestNothingIsHandedOverBeforeTheRaise(t *testing.T) {
 	n, upgrade := startUpgrading(t)
 	n.must("s", "", "CREATE DOMAIN d;")

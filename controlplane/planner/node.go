@@ -175,6 +175,10 @@ func (t *tables) emitter(m *contract.Emitter) *revision.Emitter {
 		lowered.Delivery = revision.Delivery{Mode: revision.AckModeSequential, Window: 1, Retry: retry(request.Retry)}
 		lowerBody(m, lowered.Sink.(*revision.HTTPSink))
 	}
+	if lines, is := m.Model.Sink.(*model.LinesSink); is {
+		lowered.Delivery = revision.Delivery{Mode: revision.AckModeSequential, Window: 1, Retry: retry(lines.Retry)}
+		lowered.Sink.(*revision.LinesSink).Extension = contract.Extension(m.Codec)
+	}
 	if client, is := lowered.Sink.(*revision.ClientSink); is {
 		t.sealEmitter(client, m.Model)
 	}

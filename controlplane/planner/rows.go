@@ -28,7 +28,7 @@ func (t *tables) rowEmitter(m *contract.Emitter) *revision.Emitter {
 	codec := uint32(len(t.codecs) - 1) // lowering the expressions may add the codecs of hash maps
 	return &revision.Emitter{
 		Detached: m.Model.Detached, Inputs: t.inputs(m.Inputs, m.Model.Collect), Schema: t.schema(m.Inputs[0].Relay.Model.Schema),
-		States: t.states(m.States), Codec: codec, Construction: t.construction(&built, nil), Flush: *flush(m.Model.Flush),
+		States: t.states(m.States), Codec: codec, Construction: t.construction(partitioned(&built, m), nil), Flush: *flush(m.Model.Flush),
 		OnError: t.policy(&m.OnError), GeneralError: errorAction(m.Model.GeneralError),
 		Sink:     connector.LowerSink(m.Model.Sink, connectorLowering{t}),
 		Delivery: revision.Delivery{Mode: revision.AckModeSequential, Window: 1, Retry: retry(*connector.UseSink(m.Model.Sink).Retry)},

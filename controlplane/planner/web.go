@@ -11,7 +11,7 @@ import (
 // published returns the construction of an emitter. Method and path of a request follow its INVOKE list.
 func published(m *contract.Emitter) *contract.Construction {
 	if m.Method == nil {
-		return &m.Construction
+		return partitioned(&m.Construction, m)
 	}
 	whole, next := m.Construction, len(m.Construction.Headers)+len(m.Construction.Attributes)
 	whole.Attributes = append(slices.Clone(whole.Attributes),

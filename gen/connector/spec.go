@@ -31,6 +31,7 @@ type System struct {
 	Type     string    `yaml:"type"`
 	Open     bool      `yaml:"open"` // further settings are passed on
 	Groups   []string  `yaml:"groups"`
+	Prefixes []string  `yaml:"prefixes"` // its own settings may have one in front, and dashes for underscores
 	Settings []Setting `yaml:"settings"`
 }
 
@@ -47,6 +48,8 @@ type Setting struct {
 	// Query allows a secret as the value of a parameter of the URL.
 	Query bool   `yaml:"query"`
 	Alias string `yaml:"alias"`
+	// Spellings are the further names that the prefixes of its client give.
+	Spellings []string `yaml:"-"`
 	// Needs is another setting, and then the values of it without which this one has no effect.
 	Needs []string `yaml:"needs"`
 	// Only is ingestor or emitter where the other does not read the setting.
@@ -202,6 +205,9 @@ func load(root string) (*catalog, error) {
 			if slices.ContainsFunc(c.Clients, func(known System) bool { return known.Type == system.Type }) {
 				faults = append(faults, f.At("$.clients[%d]", i).Errorf("client type %q twice", system.Type))
 			}
+			for i := range system.Settings {
+				system.Settings[i].spell(system.Prefixes)
+			}
 			for _, name := range system.Groups {
 				if groups[name] == nil {
 					faults = append(faults, f.At("$.clients[%d]", i).Errorf("client type %q: unknown group %q", system.Type, name))
@@ -212,6 +218,21 @@ func load(root string) (*catalog, error) {
 		}
 	}
 	return c, errors.Join(faults...)
+}
+
+func (s *Setting) spell(prefixes []string) {
+	if len(prefixes) == 0 {
+		return
+	}
+	for _, prefix := range append([]string{""}, prefixes...) {
+		for name := range strings.FieldsSeq(s.Name + " " + s.Alias) {
+			for _, spelling := range []string{prefix + name, prefix + strings.ReplaceAll(name, "_", "-")} {
+				if spelling != name && !slices.Contains(s.Spellings, spelling) {
+					s.Spellings = append(s.Spellings, spelling)
+				}
+			}
+		}
+	}
 }
 
 func (c *Common) complete() bool { return emit.IsCamel(c.Variant) && c.Name != "" && c.Doc != "" }

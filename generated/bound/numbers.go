@@ -616,6 +616,10 @@ func modelSink(v model.Sink, path string, visit func(Number)) {
 		modelHTTPSink(v, path, visit)
 	case *model.ClientSink:
 		modelClientSink(v, path, visit)
+	case *model.ParquetSink:
+		modelParquetSink(v, path, visit)
+	case *model.LinesSink:
+		modelLinesSink(v, path, visit)
 	}
 }
 
@@ -996,6 +1000,21 @@ func modelClientSink(v *model.ClientSink, path string, visit func(Number)) {
 	modelSinkMode(v.Mode, path+"mode.", visit)
 }
 
+// modelParquetSink visits the numbers in field order; their paths begin with path.
+func modelParquetSink(v *model.ParquetSink, path string, visit func(Number)) {
+	for i := range v.Values {
+		modelColumnValue(&v.Values[i], path+"values["+strconv.Itoa(i)+"].", visit)
+	}
+	modelObjects(&v.Objects, path+"objects.", visit)
+	modelRetry(&v.Retry, path+"retry.", visit)
+}
+
+// modelLinesSink visits the numbers in field order; their paths begin with path.
+func modelLinesSink(v *model.LinesSink, path string, visit func(Number)) {
+	modelObjects(&v.Objects, path+"objects.", visit)
+	modelRetry(&v.Retry, path+"retry.", visit)
+}
+
 // modelSinkNoAck visits the numbers in field order; their paths begin with path.
 func modelSinkNoAck(v *model.SinkNoAck, path string, visit func(Number)) {
 	modelRetry(&v.Retry, path+"retry.", visit)
@@ -1333,6 +1352,14 @@ func modelFIFOGroup(v model.FIFOGroup, path string, visit func(Number)) {
 // modelColumnValue visits the numbers in field order; their paths begin with path.
 func modelColumnValue(v *model.ColumnValue, path string, visit func(Number)) {
 	modelExpression(v.Value, path+"value.", visit)
+}
+
+// modelObjects visits the numbers in field order; their paths begin with path.
+func modelObjects(v *model.Objects, path string, visit func(Number)) {
+	for i := range v.Partitions {
+		modelColumnValue(&v.Partitions[i], path+"partitions["+strconv.Itoa(i)+"].", visit)
+	}
+	modelCommitPolicy(&v.Commit, path+"commit.", visit)
 }
 
 // modelDecimalEncoding visits the numbers in field order; their paths begin with path.

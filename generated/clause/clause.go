@@ -422,6 +422,17 @@ var (
 			model.ScopeRelayState: State,
 		},
 	}
+	// Partition: a level of the folders of objects.
+	Partition = &Clause{
+		Context: function.ContextPartition,
+		Text:    "PARTITION BY",
+		readings: map[model.Scope]Reading{
+			model.ScopeBare:       Input,
+			model.ScopeInput:      Input,
+			model.ScopeMessage:    Input,
+			model.ScopeRelayState: State,
+		},
+	}
 	// Subscription: WHERE of a session subscription.
 	Subscription = &Clause{
 		Context: function.ContextSubscription,
@@ -489,5 +500,5 @@ var (
 
 // All lists the clauses in the order of the reference page.
 func All() []*Clause {
-	return []*Clause{IngestorFilter, IngestorSet, IngestorWhere, IngestorBranch, SourcePredicate, Filter, DeduplicateKey, OrderKey, RouteSet, RouteWhere, ReingestorBranch, GeneratorSet, GeneratorWhere, AggregateArgument, WindowSet, WindowWhere, TensorInput, GeneratedSet, GeneratedWhere, LeftPredicate, RightPredicate, Correlation, CorrelatorSet, CorrelatorWhere, EmitterPredicate, EmitterSet, EmitterWhere, HeaderArgument, RequestPart, Values, DirectWhere, GroupKey, Subscription, ErrorSet, GeneralErrorSet, StateDefault, Invoke, RankingKey, FunctionBody}
+	return []*Clause{IngestorFilter, IngestorSet, IngestorWhere, IngestorBranch, SourcePredicate, Filter, DeduplicateKey, OrderKey, RouteSet, RouteWhere, ReingestorBranch, GeneratorSet, GeneratorWhere, AggregateArgument, WindowSet, WindowWhere, TensorInput, GeneratedSet, GeneratedWhere, LeftPredicate, RightPredicate, Correlation, CorrelatorSet, CorrelatorWhere, EmitterPredicate, EmitterSet, EmitterWhere, HeaderArgument, RequestPart, Values, DirectWhere, GroupKey, Partition, Subscription, ErrorSet, GeneralErrorSet, StateDefault, Invoke, RankingKey, FunctionBody}
 }

@@ -313,7 +313,15 @@ var (
 		Modes: []string{"ACK"},
 	}
 	icebergSink = Sink{
-		Name: "ICEBERG", Runs: false, Codec: CodecForbidden, Values: true, Headers: false, Batched: false,
+		Name: "ICEBERG", Runs: true, Codec: CodecForbidden, Values: true, Headers: false, Batched: false,
+		Modes: []string{"ACK"},
+	}
+	parquetSink = Sink{
+		Name: "PARQUET", Runs: true, Codec: CodecForbidden, Values: true, Headers: false, Batched: false,
+		Modes: []string{"ACK"},
+	}
+	linesSink = Sink{
+		Name: "LINES", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"ACK"},
 	}
 	hTTPSink = Sink{
@@ -335,7 +343,7 @@ func Sources() []*Source {
 // Sinks lists what every sink offers, in the order of the spec. The list is new, its entries are
 // shared.
 func Sinks() []*Sink {
-	return []*Sink{&kafkaSink, &pulsarSink, &rabbitMQSink, &redisSink, &mQTTSink, &natsSink, &zeroMQSink, &sQSSink, &sentrySink, &syslogSink, &clickhouseSink, &postgresSink, &mySQLSink, &mongoDBSink, &icebergSink, &hTTPSink, &clientSink}
+	return []*Sink{&kafkaSink, &pulsarSink, &rabbitMQSink, &redisSink, &mQTTSink, &natsSink, &zeroMQSink, &sQSSink, &sentrySink, &syslogSink, &clickhouseSink, &postgresSink, &mySQLSink, &mongoDBSink, &icebergSink, &parquetSink, &linesSink, &hTTPSink, &clientSink}
 }
 
 // UseSource describes a source; it is nil for none. The result shares its lists with the
@@ -411,6 +419,9 @@ type SinkLowering interface {
 	SyslogSink(*model.SyslogSink) *revision.SyslogSink
 	PostgresSink(*model.PostgresSink) *revision.PostgresSink
 	MySQLSink(*model.MySQLSink) *revision.MySQLSink
+	IcebergSink(*model.IcebergSink) *revision.IcebergSink
+	ParquetSink(*model.ParquetSink) *revision.ParquetSink
+	LinesSink(*model.LinesSink) *revision.LinesSink
 	HTTPSink(*model.HTTPSink) *revision.HTTPSink
 	ClientSink(*model.ClientSink) *revision.ClientSink
 }
@@ -436,6 +447,12 @@ func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
 		return lowering.PostgresSink(m)
 	case *model.MySQLSink:
 		return lowering.MySQLSink(m)
+	case *model.IcebergSink:
+		return lowering.IcebergSink(m)
+	case *model.ParquetSink:
+		return lowering.ParquetSink(m)
+	case *model.LinesSink:
+		return lowering.LinesSink(m)
 	case *model.HTTPSink:
 		return lowering.HTTPSink(m)
 	case *model.ClientSink:
@@ -716,6 +733,23 @@ func (sinks) VisitIcebergSink(m *model.IcebergSink) *SinkUse {
 	return use
 }
 
+// VisitParquetSink describes a sink.
+func (sinks) VisitParquetSink(m *model.ParquetSink) *SinkUse {
+	use := &SinkUse{Sink: &parquetSink}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: among(int(m.Storage), model.ClientTypeS3, model.ClientTypeGcs, model.ClientTypeAzureBlob, model.ClientTypeFolder)})
+	use.Retry = &m.Retry
+	use.Columns = m.Values
+	return use
+}
+
+// VisitLinesSink describes a sink.
+func (sinks) VisitLinesSink(m *model.LinesSink) *SinkUse {
+	use := &SinkUse{Sink: &linesSink}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: among(int(m.Storage), model.ClientTypeS3, model.ClientTypeGcs, model.ClientTypeAzureBlob, model.ClientTypeFolder)})
+	use.Retry = &m.Retry
+	return use
+}
+
 // VisitHTTPSink describes a sink.
 func (sinks) VisitHTTPSink(m *model.HTTPSink) *SinkUse {
 	use := &SinkUse{Sink: &hTTPSink}
@@ -764,6 +798,10 @@ var Most = map[Setting]uint64{
 	{model.ClientTypeMqtt, "keep_alive_seconds"}:                  65535,
 	{model.ClientTypeMqtt, "max_packet_bytes"}:                    268435455,
 	{model.ClientTypeSqs, "timeout_ms"}:                           2147483647,
+	{model.ClientTypeS3, "timeout_ms"}:                            2147483647,
+	{model.ClientTypeGcs, "timeout_ms"}:                           2147483647,
+	{model.ClientTypeAzureBlob, "timeout_ms"}:                     2147483647,
+	{model.ClientTypeIcebergRest, "timeout_ms"}:                   2147483647,
 	{model.ClientTypeClickhouse, "timeout_ms"}:                    2147483647,
 	{model.ClientTypePostgres, "timeout_ms"}:                      2147483647,
 	{model.ClientTypeMysql, "timeout_ms"}:                         2147483647,
@@ -805,6 +843,18 @@ var Files = map[Setting]bool{
 	{model.ClientTypeNats, "tls_cert_file"}:                             true,
 	{model.ClientTypeNats, "tls_key_file"}:                              true,
 	{model.ClientTypeSqs, "tls_ca_file"}:                                true,
+	{model.ClientTypeS3, "tls_ca_file"}:                                 true,
+	{model.ClientTypeS3, "tls_cert_file"}:                               true,
+	{model.ClientTypeS3, "tls_key_file"}:                                true,
+	{model.ClientTypeGcs, "tls_ca_file"}:                                true,
+	{model.ClientTypeGcs, "tls_cert_file"}:                              true,
+	{model.ClientTypeGcs, "tls_key_file"}:                               true,
+	{model.ClientTypeAzureBlob, "tls_ca_file"}:                          true,
+	{model.ClientTypeAzureBlob, "tls_cert_file"}:                        true,
+	{model.ClientTypeAzureBlob, "tls_key_file"}:                         true,
+	{model.ClientTypeIcebergRest, "tls_ca_file"}:                        true,
+	{model.ClientTypeIcebergRest, "tls_cert_file"}:                      true,
+	{model.ClientTypeIcebergRest, "tls_key_file"}:                       true,
 	{model.ClientTypeClickhouse, "tls_ca_file"}:                         true,
 	{model.ClientTypeClickhouse, "tls_cert_file"}:                       true,
 	{model.ClientTypeClickhouse, "tls_key_file"}:                        true,
@@ -850,6 +900,10 @@ var Credentials = map[Setting]bool{
 	{model.ClientTypeGcs, "credentials_json"}:                       true,
 	{model.ClientTypeAzureBlob, "account_key"}:                      true,
 	{model.ClientTypeAzureBlob, "sas_token"}:                        true,
+	{model.ClientTypeAzureBlob, "client_secret"}:                    true,
+	{model.ClientTypeAzureBlob, "connection_string"}:                true,
+	{model.ClientTypeIcebergRest, "token"}:                          true,
+	{model.ClientTypeIcebergRest, "credential"}:                     true,
 	{model.ClientTypeClickhouse, "user"}:                            true,
 	{model.ClientTypeClickhouse, "password"}:                        true,
 	{model.ClientTypeWebsockets, "authorization"}:                   true,
@@ -896,9 +950,10 @@ var Names = map[model.ClientType][]string{
 	model.ClientTypeNats:       {"addr", "credentials_file", "credentials", "nkey_file", "nkey", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeZeromq:     {"addr", "bind"},
 	model.ClientTypeSqs:        {"endpoint", "region", "access_key_id", "secret_access_key", "timeout_ms", "tls_ca_file"},
-	model.ClientTypeS3:         {"endpoint", "region", "access_key_id", "secret_access_key", "session_token", "path_style_access", "allow_anonymous"},
-	model.ClientTypeGcs:        {"service_path", "token", "credentials_json", "no_auth", "allow_anonymous"},
-	model.ClientTypeAzureBlob:  {"account_name", "account_key", "sas_token", "tenant_id", "client_id", "client_secret", "authority_host", "connection_string"},
+	model.ClientTypeS3:         {"endpoint", "region", "access_key_id", "secret_access_key", "session_token", "path_style_access", "allow_anonymous", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeGcs:        {"service_path", "token", "credentials_json", "no_auth", "allow_anonymous", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeAzureBlob:  {"account_name", "account_key", "sas_token", "tenant_id", "client_id", "client_secret", "authority_host", "connection_string", "endpoint", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeFolder:     {"path"},
 	model.ClientTypeClickhouse: {"addr", "user", "password", "database", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypePostgres:   {"addr", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeMysql:      {"addr", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
@@ -909,11 +964,84 @@ var Names = map[model.ClientType][]string{
 
 // Aliases maps other names of settings to those in Names.
 var Aliases = map[Setting]string{
-	{model.ClientTypeKafka, "metadata.broker.list"}:  "bootstrap.servers",
-	{model.ClientTypeKafka, "sasl.mechanisms"}:       "sasl.mechanism",
-	{model.ClientTypeKafka, "request.required.acks"}: "acks",
-	{model.ClientTypeKafka, "compression.codec"}:     "compression.type",
-	{model.ClientTypeGcs, "endpoint"}:                "service_path",
+	{model.ClientTypeKafka, "metadata.broker.list"}:        "bootstrap.servers",
+	{model.ClientTypeKafka, "sasl.mechanisms"}:             "sasl.mechanism",
+	{model.ClientTypeKafka, "request.required.acks"}:       "acks",
+	{model.ClientTypeKafka, "compression.codec"}:           "compression.type",
+	{model.ClientTypeS3, "s3.endpoint"}:                    "endpoint",
+	{model.ClientTypeS3, "s3.region"}:                      "region",
+	{model.ClientTypeS3, "access-key-id"}:                  "access_key_id",
+	{model.ClientTypeS3, "s3.access_key_id"}:               "access_key_id",
+	{model.ClientTypeS3, "s3.access-key-id"}:               "access_key_id",
+	{model.ClientTypeS3, "secret-access-key"}:              "secret_access_key",
+	{model.ClientTypeS3, "s3.secret_access_key"}:           "secret_access_key",
+	{model.ClientTypeS3, "s3.secret-access-key"}:           "secret_access_key",
+	{model.ClientTypeS3, "session-token"}:                  "session_token",
+	{model.ClientTypeS3, "s3.session_token"}:               "session_token",
+	{model.ClientTypeS3, "s3.session-token"}:               "session_token",
+	{model.ClientTypeS3, "path-style-access"}:              "path_style_access",
+	{model.ClientTypeS3, "s3.path_style_access"}:           "path_style_access",
+	{model.ClientTypeS3, "s3.path-style-access"}:           "path_style_access",
+	{model.ClientTypeS3, "allow-anonymous"}:                "allow_anonymous",
+	{model.ClientTypeS3, "s3.allow_anonymous"}:             "allow_anonymous",
+	{model.ClientTypeS3, "s3.allow-anonymous"}:             "allow_anonymous",
+	{model.ClientTypeGcs, "endpoint"}:                      "service_path",
+	{model.ClientTypeGcs, "service-path"}:                  "service_path",
+	{model.ClientTypeGcs, "gcs.service_path"}:              "service_path",
+	{model.ClientTypeGcs, "gcs.service-path"}:              "service_path",
+	{model.ClientTypeGcs, "gcs.endpoint"}:                  "service_path",
+	{model.ClientTypeGcs, "gcs.token"}:                     "token",
+	{model.ClientTypeGcs, "credentials-json"}:              "credentials_json",
+	{model.ClientTypeGcs, "gcs.credentials_json"}:          "credentials_json",
+	{model.ClientTypeGcs, "gcs.credentials-json"}:          "credentials_json",
+	{model.ClientTypeGcs, "no-auth"}:                       "no_auth",
+	{model.ClientTypeGcs, "gcs.no_auth"}:                   "no_auth",
+	{model.ClientTypeGcs, "gcs.no-auth"}:                   "no_auth",
+	{model.ClientTypeGcs, "allow-anonymous"}:               "allow_anonymous",
+	{model.ClientTypeGcs, "gcs.allow_anonymous"}:           "allow_anonymous",
+	{model.ClientTypeGcs, "gcs.allow-anonymous"}:           "allow_anonymous",
+	{model.ClientTypeAzureBlob, "account-name"}:            "account_name",
+	{model.ClientTypeAzureBlob, "azure.account_name"}:      "account_name",
+	{model.ClientTypeAzureBlob, "azure.account-name"}:      "account_name",
+	{model.ClientTypeAzureBlob, "adls.account_name"}:       "account_name",
+	{model.ClientTypeAzureBlob, "adls.account-name"}:       "account_name",
+	{model.ClientTypeAzureBlob, "account-key"}:             "account_key",
+	{model.ClientTypeAzureBlob, "azure.account_key"}:       "account_key",
+	{model.ClientTypeAzureBlob, "azure.account-key"}:       "account_key",
+	{model.ClientTypeAzureBlob, "adls.account_key"}:        "account_key",
+	{model.ClientTypeAzureBlob, "adls.account-key"}:        "account_key",
+	{model.ClientTypeAzureBlob, "sas-token"}:               "sas_token",
+	{model.ClientTypeAzureBlob, "azure.sas_token"}:         "sas_token",
+	{model.ClientTypeAzureBlob, "azure.sas-token"}:         "sas_token",
+	{model.ClientTypeAzureBlob, "adls.sas_token"}:          "sas_token",
+	{model.ClientTypeAzureBlob, "adls.sas-token"}:          "sas_token",
+	{model.ClientTypeAzureBlob, "tenant-id"}:               "tenant_id",
+	{model.ClientTypeAzureBlob, "azure.tenant_id"}:         "tenant_id",
+	{model.ClientTypeAzureBlob, "azure.tenant-id"}:         "tenant_id",
+	{model.ClientTypeAzureBlob, "adls.tenant_id"}:          "tenant_id",
+	{model.ClientTypeAzureBlob, "adls.tenant-id"}:          "tenant_id",
+	{model.ClientTypeAzureBlob, "client-id"}:               "client_id",
+	{model.ClientTypeAzureBlob, "azure.client_id"}:         "client_id",
+	{model.ClientTypeAzureBlob, "azure.client-id"}:         "client_id",
+	{model.ClientTypeAzureBlob, "adls.client_id"}:          "client_id",
+	{model.ClientTypeAzureBlob, "adls.client-id"}:          "client_id",
+	{model.ClientTypeAzureBlob, "client-secret"}:           "client_secret",
+	{model.ClientTypeAzureBlob, "azure.client_secret"}:     "client_secret",
+	{model.ClientTypeAzureBlob, "azure.client-secret"}:     "client_secret",
+	{model.ClientTypeAzureBlob, "adls.client_secret"}:      "client_secret",
+	{model.ClientTypeAzureBlob, "adls.client-secret"}:      "client_secret",
+	{model.ClientTypeAzureBlob, "authority-host"}:          "authority_host",
+	{model.ClientTypeAzureBlob, "azure.authority_host"}:    "authority_host",
+	{model.ClientTypeAzureBlob, "azure.authority-host"}:    "authority_host",
+	{model.ClientTypeAzureBlob, "adls.authority_host"}:     "authority_host",
+	{model.ClientTypeAzureBlob, "adls.authority-host"}:     "authority_host",
+	{model.ClientTypeAzureBlob, "connection-string"}:       "connection_string",
+	{model.ClientTypeAzureBlob, "azure.connection_string"}: "connection_string",
+	{model.ClientTypeAzureBlob, "azure.connection-string"}: "connection_string",
+	{model.ClientTypeAzureBlob, "adls.connection_string"}:  "connection_string",
+	{model.ClientTypeAzureBlob, "adls.connection-string"}:  "connection_string",
+	{model.ClientTypeAzureBlob, "azure.endpoint"}:          "endpoint",
+	{model.ClientTypeAzureBlob, "adls.endpoint"}:           "endpoint",
 }
 
 // Only has the kind of step that alone reads a setting.

@@ -13,10 +13,13 @@ const (
 	Client     = "CLIENT"
 	Endpoint   = "ENDPOINT"
 	HTTP       = "HTTP"
+	Iceberg    = "ICEBERG"
 	Kafka      = "KAFKA"
+	Lines      = "LINES"
 	MQTT       = "MQTT"
 	MySQL      = "MYSQL"
 	Nats       = "NATS"
+	Parquet    = "PARQUET"
 	Postgres   = "POSTGRES"
 	Prometheus = "PROMETHEUS"
 	RabbitMQ   = "RABBITMQ"
@@ -39,10 +42,11 @@ var Files = map[string][]string{
 	"NATS":         {"credentials_file", "nkey_file", "tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"ZEROMQ":       {},
 	"SQS":          {"tls_ca_file"},
-	"S3":           {},
-	"GCS":          {},
-	"AZURE_BLOB":   {},
-	"ICEBERG_REST": {},
+	"S3":           {"tls_ca_file", "tls_cert_file", "tls_key_file"},
+	"GCS":          {"tls_ca_file", "tls_cert_file", "tls_key_file"},
+	"AZURE_BLOB":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
+	"FOLDER":       {},
+	"ICEBERG_REST": {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"CLICKHOUSE":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"POSTGRES":     {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"MYSQL":        {"tls_ca_file", "tls_cert_file", "tls_key_file"},
@@ -115,6 +119,9 @@ type Set[ForSource, ForSink any] interface {
 	SyslogSink() ForSink
 	PostgresSink() ForSink
 	MySQLSink() ForSink
+	IcebergSink() ForSink
+	ParquetSink() ForSink
+	LinesSink() ForSink
 	HTTPSink() ForSink
 	ClientSink() ForSink
 }
@@ -141,6 +148,9 @@ func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Sour
 	sink(&syslogSink, set.SyslogSink())
 	sink(&postgresSink, set.PostgresSink())
 	sink(&mySQLSink, set.MySQLSink())
+	sink(&icebergSink, set.IcebergSink())
+	sink(&parquetSink, set.ParquetSink())
+	sink(&linesSink, set.LinesSink())
 	sink(&hTTPSink, set.HTTPSink())
 	sink(&clientSink, set.ClientSink())
 }
@@ -336,6 +346,27 @@ var mySQLSink = Sink{Name: "MYSQL", Headers: false, Rows: true, Modes: []string{
 // VisitMySQLSink describes a sink.
 func (uses) VisitMySQLSink(p *revision.MySQLSink) SinkUse {
 	return SinkUse{Sink: &mySQLSink, Client: &p.Client}
+}
+
+var icebergSink = Sink{Name: "ICEBERG", Headers: false, Rows: true, Modes: []string{"ACK"}}
+
+// VisitIcebergSink describes a sink.
+func (uses) VisitIcebergSink(p *revision.IcebergSink) SinkUse {
+	return SinkUse{Sink: &icebergSink, Client: &p.Client}
+}
+
+var parquetSink = Sink{Name: "PARQUET", Headers: false, Rows: true, Modes: []string{"ACK"}}
+
+// VisitParquetSink describes a sink.
+func (uses) VisitParquetSink(p *revision.ParquetSink) SinkUse {
+	return SinkUse{Sink: &parquetSink, Client: &p.Client}
+}
+
+var linesSink = Sink{Name: "LINES", Headers: false, Rows: false, Modes: []string{"ACK"}}
+
+// VisitLinesSink describes a sink.
+func (uses) VisitLinesSink(p *revision.LinesSink) SinkUse {
+	return SinkUse{Sink: &linesSink, Client: &p.Client}
 }
 
 var hTTPSink = Sink{Name: "HTTP", Headers: true, Rows: false, Modes: []string{"ACK"}}

@@ -1223,6 +1223,240 @@ func (f *RowRefused) WithCause(cause error) *RowRefused {
 	return f
 }
 
+// UnfitLocation reports: an emitter cannot write files at the place that it names.
+//
+// Code unfit_location, class External.
+type UnfitLocation struct {
+	Location string
+	// Reason: the rule it breaks, as a predicate.
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnfitLocation) Message() string {
+	return "LOCATION '" + f.Location + "' " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnfitLocation) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unfit_location.
+func (f *UnfitLocation) Code() Code {
+	return CodeUnfitLocation
+}
+
+// Class gives External.
+func (f *UnfitLocation) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *UnfitLocation) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnfitLocation) Fields() []Field {
+	return []Field{
+		{"Location", f.Location},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnfitLocation) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnfitLocation) Is(target error) bool {
+	return target == CodeUnfitLocation || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnfitLocation) WithCause(cause error) *UnfitLocation {
+	f.cause = cause
+	return f
+}
+
+// UnfitTable reports: an Iceberg table is missing, or could take no row as it is. The rows wait.
+//
+// Code unfit_table, class External.
+type UnfitTable struct {
+	Table string
+	// Reason: what is wrong, as a predicate.
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnfitTable) Message() string {
+	return "table '" + f.Table + "' " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnfitTable) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unfit_table.
+func (f *UnfitTable) Code() Code {
+	return CodeUnfitTable
+}
+
+// Class gives External.
+func (f *UnfitTable) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *UnfitTable) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnfitTable) Fields() []Field {
+	return []Field{
+		{"Table", f.Table},
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnfitTable) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnfitTable) Is(target error) bool {
+	return target == CodeUnfitTable || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnfitTable) WithCause(cause error) *UnfitTable {
+	f.cause = cause
+	return f
+}
+
+// StorageRefusal reports: an object store, a catalogue or their login turned a request down; it
+// is asked again with backoff.
+//
+// Code storage_refusal, class External.
+type StorageRefusal struct {
+	Service string
+	// Status: number, standard name and the code of the service.
+	Status string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *StorageRefusal) Message() string {
+	return f.Service + " answered with status " + f.Status
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *StorageRefusal) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives storage_refusal.
+func (f *StorageRefusal) Code() Code {
+	return CodeStorageRefusal
+}
+
+// Class gives External.
+func (f *StorageRefusal) Class() Class {
+	return ClassExternal
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *StorageRefusal) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *StorageRefusal) Fields() []Field {
+	return []Field{
+		{"Service", f.Service},
+		{"Status", f.Status},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *StorageRefusal) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *StorageRefusal) Is(target error) bool {
+	return target == CodeStorageRefusal || target == ClassExternal
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *StorageRefusal) WithCause(cause error) *StorageRefusal {
+	f.cause = cause
+	return f
+}
+
+// UnfitForObject reports: a record has a line break, or its partition makes too long a name.
+//
+// Code unfit_for_object, class Row.
+type UnfitForObject struct {
+	Reason string
+	cause  error
+}
+
+// Message gives the text of the failure itself.
+func (f *UnfitForObject) Message() string {
+	return "no object can hold the record: " + f.Reason
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *UnfitForObject) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives unfit_for_object.
+func (f *UnfitForObject) Code() Code {
+	return CodeUnfitForObject
+}
+
+// Class gives Row.
+func (f *UnfitForObject) Class() Class {
+	return ClassRow
+}
+
+// Hint gives an empty text: there is no advice for this failure.
+func (f *UnfitForObject) Hint() string {
+	return ""
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *UnfitForObject) Fields() []Field {
+	return []Field{
+		{"Reason", f.Reason},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *UnfitForObject) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *UnfitForObject) Is(target error) bool {
+	return target == CodeUnfitForObject || target == ClassRow
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *UnfitForObject) WithCause(cause error) *UnfitForObject {
+	f.cause = cause
+	return f
+}
+
 // EveryRowRefused reports: a warning: no row gets through, so the fault is probably not that of
 // the rows.
 //

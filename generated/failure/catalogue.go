@@ -135,6 +135,10 @@ const (
 	CodeSignalingFailed           Code = "signaling_failed"
 	CodeMessageTooLarge           Code = "message_too_large"
 	CodeRowRefused                Code = "row_refused"
+	CodeUnfitLocation             Code = "unfit_location"
+	CodeUnfitTable                Code = "unfit_table"
+	CodeStorageRefusal            Code = "storage_refusal"
+	CodeUnfitForObject            Code = "unfit_for_object"
 	CodeEveryRowRefused           Code = "every_row_refused"
 	CodeUnconfirmed               Code = "unconfirmed"
 	CodeConnectorMissing          Code = "connector_missing"
@@ -1832,6 +1836,50 @@ func All() []Description {
 			Name:    "RowRefused",
 			New: func() Failure {
 				return &RowRefused{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeUnfitLocation,
+			Meaning: "An emitter cannot write files at the place that it names.",
+			Message: "LOCATION '{Location}' {Reason}",
+			Name:    "UnfitLocation",
+			New: func() Failure {
+				return &UnfitLocation{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeUnfitTable,
+			Meaning: "An Iceberg table is missing, or could take no row as it is. The rows wait.",
+			Message: "table '{Table}' {Reason}",
+			Name:    "UnfitTable",
+			New: func() Failure {
+				return &UnfitTable{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassExternal,
+			Code:    CodeStorageRefusal,
+			Meaning: "An object store, a catalogue or their login turned a request down; it is asked again with backoff.",
+			Message: "{Service} answered with status {Status}",
+			Name:    "StorageRefusal",
+			New: func() Failure {
+				return &StorageRefusal{}
+			},
+		},
+		{
+			Area:    "connector",
+			Class:   ClassRow,
+			Code:    CodeUnfitForObject,
+			Meaning: "A record has a line break, or its partition makes too long a name.",
+			Message: "no object can hold the record: {Reason}",
+			Name:    "UnfitForObject",
+			New: func() Failure {
+				return &UnfitForObject{}
 			},
 		},
 		{

@@ -1531,6 +1531,46 @@ func (v *IcebergSink) Clone() *IcebergSink {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Objects) Clone() *Objects {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Partitions = slices.Clone(v.Partitions)
+	for i := range c.Partitions {
+		c.Partitions[i] = *v.Partitions[i].Clone()
+	}
+	c.Commit = *v.Commit.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ParquetSink) Clone() *ParquetSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Values = slices.Clone(v.Values)
+	for i := range c.Values {
+		c.Values[i] = *v.Values[i].Clone()
+	}
+	c.Objects = *v.Objects.Clone()
+	c.Retry = *v.Retry.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *LinesSink) Clone() *LinesSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Objects = *v.Objects.Clone()
+	c.Retry = *v.Retry.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *HTTPSink) Clone() *HTTPSink {
 	if v == nil {
 		return nil
@@ -2190,6 +2230,10 @@ func CloneSink(value Sink) Sink {
 	case *HTTPSink:
 		return v.Clone()
 	case *ClientSink:
+		return v.Clone()
+	case *ParquetSink:
+		return v.Clone()
+	case *LinesSink:
 		return v.Clone()
 	}
 	return nil

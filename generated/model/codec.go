@@ -2510,6 +2510,63 @@ func (v *IcebergSink) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Objects) Encode() ([]byte, error) {
+	return canonical.Encode("Objects", modelwire.NewRootObjects, v.ToWire)
+}
+
+// DecodeObjects reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeObjects(data []byte) (*Objects, error) {
+	v := new(Objects)
+	if err := canonical.Decode("Objects", data, modelwire.ReadRootObjects, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Objects) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ParquetSink) Encode() ([]byte, error) {
+	return canonical.Encode("ParquetSink", modelwire.NewRootParquetSink, v.ToWire)
+}
+
+// DecodeParquetSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeParquetSink(data []byte) (*ParquetSink, error) {
+	v := new(ParquetSink)
+	if err := canonical.Decode("ParquetSink", data, modelwire.ReadRootParquetSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ParquetSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *LinesSink) Encode() ([]byte, error) {
+	return canonical.Encode("LinesSink", modelwire.NewRootLinesSink, v.ToWire)
+}
+
+// DecodeLinesSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeLinesSink(data []byte) (*LinesSink, error) {
+	v := new(LinesSink)
+	if err := canonical.Decode("LinesSink", data, modelwire.ReadRootLinesSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *LinesSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *HTTPSink) Encode() ([]byte, error) {
 	return canonical.Encode("HTTPSink", modelwire.NewRootHTTPSink, v.ToWire)
 }

@@ -1135,6 +1135,33 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*model.IcebergSink).Equal,
 		})
 	})
+	t.Run("Objects", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Objects]{
+			Clone:  (*model.Objects).Clone,
+			Decode: model.DecodeObjects,
+			Draw:   modeltest.Objects(),
+			Encode: (*model.Objects).Encode,
+			Equal:  (*model.Objects).Equal,
+		})
+	})
+	t.Run("ParquetSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.ParquetSink]{
+			Clone:  (*model.ParquetSink).Clone,
+			Decode: model.DecodeParquetSink,
+			Draw:   modeltest.ParquetSink(),
+			Encode: (*model.ParquetSink).Encode,
+			Equal:  (*model.ParquetSink).Equal,
+		})
+	})
+	t.Run("LinesSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.LinesSink]{
+			Clone:  (*model.LinesSink).Clone,
+			Decode: model.DecodeLinesSink,
+			Draw:   modeltest.LinesSink(),
+			Encode: (*model.LinesSink).Encode,
+			Equal:  (*model.LinesSink).Equal,
+		})
+	})
 	t.Run("HTTPSink", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.HTTPSink]{
 			Clone:  (*model.HTTPSink).Clone,

@@ -1193,10 +1193,12 @@ const (
 	ClientTypeSyslog
 	// A WebSocket server.
 	ClientTypeWebsockets
+	// A folder of the node.
+	ClientTypeFolder
 )
 
 // clientTypeTotal is the number of values of ClientType.
-const clientTypeTotal = 21
+const clientTypeTotal = 22
 
 var clientTypeNames = [clientTypeTotal]string{
 	"KAFKA",
@@ -1220,6 +1222,7 @@ var clientTypeNames = [clientTypeTotal]string{
 	"MONGODB",
 	"SYSLOG",
 	"WEBSOCKETS",
+	"FOLDER",
 }
 var clientTypeTexts = [clientTypeTotal]string{
 	"KAFKA",
@@ -1243,6 +1246,7 @@ var clientTypeTexts = [clientTypeTotal]string{
 	"MONGODB",
 	"SYSLOG",
 	"WEBSOCKETS",
+	"FOLDER",
 }
 
 // Valid tells whether v is a declared value.
@@ -1561,6 +1565,130 @@ func ParseIcebergStorage(name string) (IcebergStorage, bool) {
 	for i, candidate := range icebergStorageNames {
 		if candidate == name {
 			return IcebergStorage(i), true
+		}
+	}
+	return 0, false
+}
+
+// ObjectStorage: Where an emitter puts its objects.
+type ObjectStorage uint8
+
+// Values of ObjectStorage.
+const (
+	// Amazon S3.
+	ObjectStorageS3 ObjectStorage = iota
+	// Google Cloud Storage.
+	ObjectStorageGcs
+	// Azure Blob Storage.
+	ObjectStorageAzureBlob
+	// A folder of the node.
+	ObjectStorageFolder
+)
+
+// objectStorageTotal is the number of values of ObjectStorage.
+const objectStorageTotal = 4
+
+var objectStorageNames = [objectStorageTotal]string{
+	"S3",
+	"GCS",
+	"AZURE_BLOB",
+	"FOLDER",
+}
+var objectStorageTexts = [objectStorageTotal]string{
+	"S3",
+	"GCS",
+	"AZURE_BLOB",
+	"FOLDER",
+}
+
+// Valid tells whether v is a declared value.
+func (v ObjectStorage) Valid() bool {
+	return int(v) < objectStorageTotal
+}
+
+// String gives the name in the spec.
+func (v ObjectStorage) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("ObjectStorage(%d)", uint8(v))
+	}
+	return objectStorageNames[v]
+}
+
+// Text gives the form that people read.
+func (v ObjectStorage) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("ObjectStorage(%d)", uint8(v))
+	}
+	return objectStorageTexts[v]
+}
+
+// ParseObjectStorage finds a value by the name in the spec.
+func ParseObjectStorage(name string) (ObjectStorage, bool) {
+	for i, candidate := range objectStorageNames {
+		if candidate == name {
+			return ObjectStorage(i), true
+		}
+	}
+	return 0, false
+}
+
+// Compression: How objects are compressed.
+type Compression uint8
+
+// Values of Compression.
+const (
+	// Not at all.
+	CompressionNone Compression = iota
+	// With gzip.
+	CompressionGzip
+	// With Snappy; only Parquet.
+	CompressionSnappy
+	// With Zstandard.
+	CompressionZstd
+)
+
+// compressionTotal is the number of values of Compression.
+const compressionTotal = 4
+
+var compressionNames = [compressionTotal]string{
+	"NONE",
+	"GZIP",
+	"SNAPPY",
+	"ZSTD",
+}
+var compressionTexts = [compressionTotal]string{
+	"NONE",
+	"GZIP",
+	"SNAPPY",
+	"ZSTD",
+}
+
+// Valid tells whether v is a declared value.
+func (v Compression) Valid() bool {
+	return int(v) < compressionTotal
+}
+
+// String gives the name in the spec.
+func (v Compression) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Compression(%d)", uint8(v))
+	}
+	return compressionNames[v]
+}
+
+// Text gives the form that people read.
+func (v Compression) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Compression(%d)", uint8(v))
+	}
+	return compressionTexts[v]
+}
+
+// ParseCompression finds a value by the name in the spec.
+func ParseCompression(name string) (Compression, bool) {
+	for i, candidate := range compressionNames {
+		if candidate == name {
+			return Compression(i), true
 		}
 	}
 	return 0, false

@@ -1408,6 +1408,44 @@ func (a *IcebergSink) Equal(b *IcebergSink) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Objects) Equal(b *Objects) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Location == b.Location &&
+		slices.EqualFunc(a.Partitions, b.Partitions, func(x, y ColumnValue) bool {
+			return x.Equal(&y)
+		}) &&
+		a.Compression == b.Compression &&
+		a.Commit.Equal(&b.Commit)
+}
+
+// Equal compares all fields deeply.
+func (a *ParquetSink) Equal(b *ParquetSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Storage == b.Storage &&
+		a.Client == b.Client &&
+		slices.EqualFunc(a.Values, b.Values, func(x, y ColumnValue) bool {
+			return x.Equal(&y)
+		}) &&
+		a.Objects.Equal(&b.Objects) &&
+		a.Retry.Equal(&b.Retry)
+}
+
+// Equal compares all fields deeply.
+func (a *LinesSink) Equal(b *LinesSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Storage == b.Storage &&
+		a.Client == b.Client &&
+		a.Objects.Equal(&b.Objects) &&
+		a.Retry.Equal(&b.Retry)
+}
+
+// Equal compares all fields deeply.
 func (a *HTTPSink) Equal(b *HTTPSink) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -2130,6 +2168,12 @@ func EqualSink(a, b Sink) bool {
 		return same && x.Equal(y)
 	case *ClientSink:
 		y, same := b.(*ClientSink)
+		return same && x.Equal(y)
+	case *ParquetSink:
+		y, same := b.(*ParquetSink)
+		return same && x.Equal(y)
+	case *LinesSink:
+		y, same := b.(*LinesSink)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

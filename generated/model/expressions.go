@@ -420,6 +420,23 @@ func (v *IcebergSink) expressions(path string, visit func(path string, e Express
 	}
 }
 
+func (v *Objects) expressions(path string, visit func(path string, e Expression)) {
+	for i := range v.Partitions {
+		v.Partitions[i].expressions(path+"partitions["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+func (v *ParquetSink) expressions(path string, visit func(path string, e Expression)) {
+	for i := range v.Values {
+		v.Values[i].expressions(path+"values["+strconv.Itoa(i)+"].", visit)
+	}
+	v.Objects.expressions(path+"objects.", visit)
+}
+
+func (v *LinesSink) expressions(path string, visit func(path string, e Expression)) {
+	v.Objects.expressions(path+"objects.", visit)
+}
+
 func (v *HTTPSink) expressions(path string, visit func(path string, e Expression)) {
 	if v.Method != nil {
 		visit(path+"method", v.Method)
@@ -594,6 +611,10 @@ func expressionsSink(value Sink, path string, visit func(path string, e Expressi
 	case *IcebergSink:
 		v.expressions(path, visit)
 	case *HTTPSink:
+		v.expressions(path, visit)
+	case *ParquetSink:
+		v.expressions(path, visit)
+	case *LinesSink:
 		v.expressions(path, visit)
 	}
 }

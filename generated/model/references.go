@@ -732,6 +732,39 @@ func (v *IcebergSink) references(path string, visit func(Reference)) {
 	}
 }
 
+func (v *Objects) references(path string, visit func(Reference)) {
+	for i := range v.Partitions {
+		v.Partitions[i].references(path+"partitions["+strconv.Itoa(i)+"].", visit)
+	}
+}
+
+func (v *ParquetSink) references(path string, visit func(Reference)) {
+	if v.Client != "" {
+		visit(Reference{
+			Kind: KindClient,
+			Name: v.Client,
+			Path: path + "client",
+			Role: "client",
+		})
+	}
+	for i := range v.Values {
+		v.Values[i].references(path+"values["+strconv.Itoa(i)+"].", visit)
+	}
+	v.Objects.references(path+"objects.", visit)
+}
+
+func (v *LinesSink) references(path string, visit func(Reference)) {
+	if v.Client != "" {
+		visit(Reference{
+			Kind: KindClient,
+			Name: v.Client,
+			Path: path + "client",
+			Role: "client",
+		})
+	}
+	v.Objects.references(path+"objects.", visit)
+}
+
 func (v *HTTPSink) references(path string, visit func(Reference)) {
 	if v.Client != "" {
 		visit(Reference{
@@ -1174,6 +1207,10 @@ func referencesSink(value Sink, path string, visit func(Reference)) {
 	case *HTTPSink:
 		v.references(path, visit)
 	case *ClientSink:
+		v.references(path, visit)
+	case *ParquetSink:
+		v.references(path, visit)
+	case *LinesSink:
 		v.references(path, visit)
 	}
 }

@@ -1657,7 +1657,7 @@ type MongoDBSink struct {
 	Retry Retry
 }
 
-// CommitPolicy: COMMIT EACH of an Iceberg sink.
+// CommitPolicy: COMMIT EACH of a sink that writes files.
 type CommitPolicy struct {
 	// Interval: Time from the first buffered row.
 	Interval Duration
@@ -1681,6 +1681,44 @@ type IcebergSink struct {
 	Catalog string
 	// Commit: When files become visible.
 	Commit CommitPolicy
+	// Retry: Infrastructure retry of a request.
+	Retry Retry
+}
+
+// Objects: Where, how and when a sink writes objects.
+type Objects struct {
+	// Location: Verbatim place below which the objects lie.
+	Location string
+	// Partitions: Levels of folders in written order.
+	Partitions []ColumnValue
+	// Compression: Of each object.
+	Compression Compression
+	// Commit: When objects are written.
+	Commit CommitPolicy
+}
+
+// ParquetSink: TO PARQUET.
+type ParquetSink struct {
+	// Storage: Where the objects go.
+	Storage ObjectStorage
+	// Client: A client of the storage.
+	Client string
+	// Values: Columns in written order.
+	Values []ColumnValue
+	// Objects: What is written.
+	Objects Objects
+	// Retry: Infrastructure retry of a request.
+	Retry Retry
+}
+
+// LinesSink: TO LINES; each line is what the emitter's codec makes.
+type LinesSink struct {
+	// Storage: Where the objects go.
+	Storage ObjectStorage
+	// Client: A client of the storage.
+	Client string
+	// Objects: What is written.
+	Objects Objects
 	// Retry: Infrastructure retry of a request.
 	Retry Retry
 }

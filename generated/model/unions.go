@@ -525,6 +525,8 @@ func (*MongoDBSink) isSink()    {}
 func (*IcebergSink) isSink()    {}
 func (*HTTPSink) isSink()       {}
 func (*ClientSink) isSink()     {}
+func (*ParquetSink) isSink()    {}
+func (*LinesSink) isSink()      {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -546,6 +548,8 @@ type SinkVisitor[R any] interface {
 	VisitIcebergSink(*IcebergSink) R
 	VisitHTTPSink(*HTTPSink) R
 	VisitClientSink(*ClientSink) R
+	VisitParquetSink(*ParquetSink) R
+	VisitLinesSink(*LinesSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -585,6 +589,10 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitHTTPSink(v)
 	case *ClientSink:
 		return visitor.VisitClientSink(v)
+	case *ParquetSink:
+		return visitor.VisitParquetSink(v)
+	case *LinesSink:
+		return visitor.VisitLinesSink(v)
 	}
 	panic("model: nil Sink")
 }

@@ -13,6 +13,15 @@ func (v BinaryOperator) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v ClientType) Unreleased() string {
+	if v >= 21 {
+		return "ClientType." + v.String()
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v Credential) Unreleased() string {
 	if v >= 3 {
 		return "Credential." + v.String()
@@ -85,6 +94,15 @@ func (v *Codec) Unreleased() string {
 	}
 	if len(v.Decimals) > 0 {
 		return "Codec.Decimals"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Client) Unreleased() string {
+	if name := v.Type.Unreleased(); name != "" {
+		return name
 	}
 	return ""
 }
@@ -955,6 +973,8 @@ func UnreleasedModel(v Model) string {
 		return v.Unreleased()
 	case *Codec:
 		return v.Unreleased()
+	case *Client:
+		return v.Unreleased()
 	case *Endpoint:
 		return v.Unreleased()
 	case *UDF:
@@ -1015,6 +1035,10 @@ func UnreleasedSink(v Sink) string {
 		return v.Unreleased()
 	case *ClientSink:
 		return v.Unreleased()
+	case *ParquetSink:
+		return "ParquetSink"
+	case *LinesSink:
+		return "LinesSink"
 	}
 	return ""
 }

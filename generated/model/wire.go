@@ -2016,6 +2016,56 @@ func (v *IcebergSink) FromWire(w modelwire.IcebergSink, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *Objects) ToWire(w modelwire.Objects, e *canonical.Encoder) {
+	e.Text("location", v.Location, w.SetLocation)
+	canonical.PutStructs(e, "partitions", v.Partitions, w.NewPartitions, (*ColumnValue).ToWire)
+	canonical.PutEnum(e, "compression", v.Compression, w.SetCompression)
+	canonical.PutStruct(e, "commit", w.NewCommit, v.Commit.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Objects) FromWire(w modelwire.Objects, d *canonical.Decoder) {
+	v.Location = d.Text("location", w.Location)
+	v.Partitions = canonical.Structs(d, "partitions", w.Partitions, (*ColumnValue).FromWire)
+	v.Compression = canonical.Enum[Compression](d, "compression", w.Compression())
+	canonical.Struct(d, "commit", w.Commit, v.Commit.FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *ParquetSink) ToWire(w modelwire.ParquetSink, e *canonical.Encoder) {
+	canonical.PutEnum(e, "storage", v.Storage, w.SetStorage)
+	e.Text("client", v.Client, w.SetClient)
+	canonical.PutStructs(e, "values", v.Values, w.NewValues, (*ColumnValue).ToWire)
+	canonical.PutStruct(e, "objects", w.NewObjects, v.Objects.ToWire)
+	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ParquetSink) FromWire(w modelwire.ParquetSink, d *canonical.Decoder) {
+	v.Storage = canonical.Enum[ObjectStorage](d, "storage", w.Storage())
+	v.Client = d.Text("client", w.Client)
+	v.Values = canonical.Structs(d, "values", w.Values, (*ColumnValue).FromWire)
+	canonical.Struct(d, "objects", w.Objects, v.Objects.FromWire)
+	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *LinesSink) ToWire(w modelwire.LinesSink, e *canonical.Encoder) {
+	canonical.PutEnum(e, "storage", v.Storage, w.SetStorage)
+	e.Text("client", v.Client, w.SetClient)
+	canonical.PutStruct(e, "objects", w.NewObjects, v.Objects.ToWire)
+	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *LinesSink) FromWire(w modelwire.LinesSink, d *canonical.Decoder) {
+	v.Storage = canonical.Enum[ObjectStorage](d, "storage", w.Storage())
+	v.Client = d.Text("client", w.Client)
+	canonical.Struct(d, "objects", w.Objects, v.Objects.FromWire)
+	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
+}
+
+// ToWire fills the wire form of the record.
 func (v *HTTPSink) ToWire(w modelwire.HTTPSink, e *canonical.Encoder) {
 	e.Text("client", v.Client, w.SetClient)
 	canonical.PutUnion(e, "method", v.Method, w.NewMethod, ExpressionToWire)
@@ -3200,6 +3250,10 @@ func SinkToWire(value Sink, w modelwire.Sink, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewHttpSink, v.ToWire)
 	case *ClientSink:
 		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetClientSink), v.ToWire)
+	case *ParquetSink:
+		canonical.PutVariant(e, w.NewParquetSink, v.ToWire)
+	case *LinesSink:
+		canonical.PutVariant(e, w.NewLinesSink, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -3275,6 +3329,14 @@ func SinkFromWire(w modelwire.Sink, d *canonical.Decoder) Sink {
 	case modelwire.Sink_Which_clientSink:
 		v := new(ClientSink)
 		canonical.Variant(d, w.ClientSink, v.FromWire)
+		return v
+	case modelwire.Sink_Which_parquetSink:
+		v := new(ParquetSink)
+		canonical.Variant(d, w.ParquetSink, v.FromWire)
+		return v
+	case modelwire.Sink_Which_linesSink:
+		v := new(LinesSink)
+		canonical.Variant(d, w.LinesSink, v.FromWire)
 		return v
 	}
 	d.Missing()

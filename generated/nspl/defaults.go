@@ -70,6 +70,12 @@ var DefaultTableFlush = Default[IFlushContext]{"FLUSH EACH 10ms MAX BATCH SIZE 1
 // DefaultMaxBatch stands for a missing WITH MAX BATCH.
 var DefaultMaxBatch = Default[IMaxBatchContext]{"WITH MAX BATCH 1000", (*NsplParser).MaxBatch}
 
+// DefaultParquetCompression stands for a missing COMPRESSION of TO PARQUET.
+var DefaultParquetCompression = Default[ICompressionContext]{"COMPRESSION SNAPPY", (*NsplParser).Compression}
+
+// DefaultLinesCompression stands for a missing COMPRESSION of TO LINES.
+var DefaultLinesCompression = Default[ICompressionContext]{"COMPRESSION GZIP", (*NsplParser).Compression}
+
 // DefaultMethod stands for a missing METHOD.
 var DefaultMethod = Default[IMethodContext]{"METHOD 'POST'", (*NsplParser).Method}
 

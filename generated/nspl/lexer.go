@@ -65,10 +65,10 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "", "", "", "", "", "", "", "", "'{'", "'}'", "'['", "']'",
-		"'('", "')'", "','", "';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='",
-		"'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'", "'%'", "'=='", "'<>'",
-		"'||'",
+		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
+		"", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','", "';'",
+		"'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='",
+		"'+'", "'*'", "'/'", "'%'", "'=='", "'<>'", "'||'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -122,11 +122,12 @@ func nspllexerLexerInit() {
 		"DISTINCT", "ILIKE", "IS", "LIKE", "ASC", "DESC", "GAP", "LIMIT", "ORDER",
 		"ADMIN", "CERTIFICATE", "CHANGE", "EXPIRES", "GRANT", "GRANTS", "READ",
 		"REVOKE", "TOKEN", "TOKENS", "USERS", "MODELS", "REBALANCE", "ROTO_0_13",
-		"GRAPH", "TRAFFIC", "ERRORS", "CASE", "WHEN", "THEN", "ELSE", "END",
-		"INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8",
-		"UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64", "FLOAT32",
-		"FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE",
-		"COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
+		"COMPRESSION", "FOLDER", "GZIP", "LINES", "NONE", "PARQUET", "PARTITION",
+		"SNAPPY", "ZSTD", "GRAPH", "TRAFFIC", "ERRORS", "CASE", "WHEN", "THEN",
+		"ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE",
+		"UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64",
+		"FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED",
+		"SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
 		"LEFT_PARENTHESIS", "RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK",
 		"COLON", "DOT", "MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
 		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL",
@@ -142,7 +143,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 427, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 436, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -161,11 +162,11 @@ func nspllexerLexerInit() {
 		18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20, 1, 20, 1, 21, 1, 21, 1, 22, 1, 22,
 		1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1, 24, 1, 25, 1, 25, 1, 26, 1, 26, 1,
 		27, 1, 27, 1, 28, 1, 28, 1, 28, 1, 29, 1, 29, 1, 29, 1, 30, 1, 30, 1, 30,
-		1, 31, 1, 31, 0, 0, 32, 1, 396, 3, 397, 5, 398, 7, 399, 9, 400, 11, 401,
-		13, 402, 15, 403, 17, 404, 19, 405, 21, 406, 23, 407, 25, 408, 27, 409,
-		29, 410, 31, 411, 33, 412, 35, 413, 37, 414, 39, 415, 41, 416, 43, 417,
-		45, 418, 47, 419, 49, 420, 51, 421, 53, 422, 55, 423, 57, 424, 59, 425,
-		61, 426, 63, 427, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
+		1, 31, 1, 31, 0, 0, 32, 1, 405, 3, 406, 5, 407, 7, 408, 9, 409, 11, 410,
+		13, 411, 15, 412, 17, 413, 19, 414, 21, 415, 23, 416, 25, 417, 27, 418,
+		29, 419, 31, 420, 33, 421, 35, 422, 37, 423, 39, 424, 41, 425, 43, 426,
+		45, 427, 47, 428, 49, 429, 51, 430, 53, 431, 55, 432, 57, 433, 59, 434,
+		61, 435, 63, 436, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
 		65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57, 2, 0, 10, 10, 39,
 		39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133, 133, 160, 160, 5760,
 		5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287, 12288, 12288, 2,
@@ -642,61 +643,70 @@ const (
 	NsplLexerMODELS            = 370
 	NsplLexerREBALANCE         = 371
 	NsplLexerROTO_0_13         = 372
-	NsplLexerGRAPH             = 373
-	NsplLexerTRAFFIC           = 374
-	NsplLexerERRORS            = 375
-	NsplLexerCASE              = 376
-	NsplLexerWHEN              = 377
-	NsplLexerTHEN              = 378
-	NsplLexerELSE              = 379
-	NsplLexerEND               = 380
-	NsplLexerINPUT             = 381
-	NsplLexerMETADATA          = 382
-	NsplLexerPARTIAL_OUTPUT    = 383
-	NsplLexerRELAY_STATE       = 384
-	NsplLexerUINT8             = 385
-	NsplLexerINT8              = 386
-	NsplLexerUINT16            = 387
-	NsplLexerINT16             = 388
-	NsplLexerUINT32            = 389
-	NsplLexerINT32             = 390
-	NsplLexerUINT64            = 391
-	NsplLexerINT64             = 392
-	NsplLexerFLOAT32           = 393
-	NsplLexerFLOAT64           = 394
-	NsplLexerUTF8              = 395
-	NsplLexerWORD              = 396
-	NsplLexerNUMERAL           = 397
-	NsplLexerQUOTED            = 398
-	NsplLexerDOLLAR_QUOTED     = 399
-	NsplLexerSPACE             = 400
-	NsplLexerCOMMENT           = 401
-	NsplLexerLEFT_BRACE        = 402
-	NsplLexerRIGHT_BRACE       = 403
-	NsplLexerLEFT_BRACKET      = 404
-	NsplLexerRIGHT_BRACKET     = 405
-	NsplLexerLEFT_PARENTHESIS  = 406
-	NsplLexerRIGHT_PARENTHESIS = 407
-	NsplLexerCOMMA             = 408
-	NsplLexerSEMICOLON         = 409
-	NsplLexerSCOPE_MARK        = 410
-	NsplLexerCOLON             = 411
-	NsplLexerDOT               = 412
-	NsplLexerMINUS             = 413
-	NsplLexerEQUAL             = 414
-	NsplLexerNOT_EQUAL         = 415
-	NsplLexerGREATER           = 416
-	NsplLexerLESS              = 417
-	NsplLexerGREATER_OR_EQUAL  = 418
-	NsplLexerLESS_OR_EQUAL     = 419
-	NsplLexerPLUS              = 420
-	NsplLexerSTAR              = 421
-	NsplLexerSLASH             = 422
-	NsplLexerPERCENT           = 423
-	NsplLexerDOUBLE_EQUAL      = 424
-	NsplLexerLESS_OR_GREATER   = 425
-	NsplLexerDOUBLE_BAR        = 426
-	NsplLexerUNKNOWN           = 427
+	NsplLexerCOMPRESSION       = 373
+	NsplLexerFOLDER            = 374
+	NsplLexerGZIP              = 375
+	NsplLexerLINES             = 376
+	NsplLexerNONE              = 377
+	NsplLexerPARQUET           = 378
+	NsplLexerPARTITION         = 379
+	NsplLexerSNAPPY            = 380
+	NsplLexerZSTD              = 381
+	NsplLexerGRAPH             = 382
+	NsplLexerTRAFFIC           = 383
+	NsplLexerERRORS            = 384
+	NsplLexerCASE              = 385
+	NsplLexerWHEN              = 386
+	NsplLexerTHEN              = 387
+	NsplLexerELSE              = 388
+	NsplLexerEND               = 389
+	NsplLexerINPUT             = 390
+	NsplLexerMETADATA          = 391
+	NsplLexerPARTIAL_OUTPUT    = 392
+	NsplLexerRELAY_STATE       = 393
+	NsplLexerUINT8             = 394
+	NsplLexerINT8              = 395
+	NsplLexerUINT16            = 396
+	NsplLexerINT16             = 397
+	NsplLexerUINT32            = 398
+	NsplLexerINT32             = 399
+	NsplLexerUINT64            = 400
+	NsplLexerINT64             = 401
+	NsplLexerFLOAT32           = 402
+	NsplLexerFLOAT64           = 403
+	NsplLexerUTF8              = 404
+	NsplLexerWORD              = 405
+	NsplLexerNUMERAL           = 406
+	NsplLexerQUOTED            = 407
+	NsplLexerDOLLAR_QUOTED     = 408
+	NsplLexerSPACE             = 409
+	NsplLexerCOMMENT           = 410
+	NsplLexerLEFT_BRACE        = 411
+	NsplLexerRIGHT_BRACE       = 412
+	NsplLexerLEFT_BRACKET      = 413
+	NsplLexerRIGHT_BRACKET     = 414
+	NsplLexerLEFT_PARENTHESIS  = 415
+	NsplLexerRIGHT_PARENTHESIS = 416
+	NsplLexerCOMMA             = 417
+	NsplLexerSEMICOLON         = 418
+	NsplLexerSCOPE_MARK        = 419
+	NsplLexerCOLON             = 420
+	NsplLexerDOT               = 421
+	NsplLexerMINUS             = 422
+	NsplLexerEQUAL             = 423
+	NsplLexerNOT_EQUAL         = 424
+	NsplLexerGREATER           = 425
+	NsplLexerLESS              = 426
+	NsplLexerGREATER_OR_EQUAL  = 427
+	NsplLexerLESS_OR_EQUAL     = 428
+	NsplLexerPLUS              = 429
+	NsplLexerSTAR              = 430
+	NsplLexerSLASH             = 431
+	NsplLexerPERCENT           = 432
+	NsplLexerDOUBLE_EQUAL      = 433
+	NsplLexerLESS_OR_GREATER   = 434
+	NsplLexerDOUBLE_BAR        = 435
+	NsplLexerUNKNOWN           = 436
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

@@ -1176,6 +1176,7 @@ type CodecSinkVisitor[R any] interface {
 	VisitSqsSink(ISqsSinkContext) R
 	VisitSentrySink(ISentrySinkContext) R
 	VisitSyslogSink(ISyslogSinkContext) R
+	VisitLinesSink(ILinesSinkContext) R
 }
 
 // VisitCodecSink calls the method of the tree's alternative. The tree must have parsed without
@@ -1202,6 +1203,8 @@ func VisitCodecSink[R any](tree ICodecSinkContext, visitor CodecSinkVisitor[R]) 
 		return visitor.VisitSentrySink(tree.SentrySink())
 	case hasRule(tree, NsplParserRULE_syslogSink):
 		return visitor.VisitSyslogSink(tree.SyslogSink())
+	case hasRule(tree, NsplParserRULE_linesSink):
+		return visitor.VisitLinesSink(tree.LinesSink())
 	}
 	panic("nspl: incomplete codecSink")
 }
@@ -1213,6 +1216,7 @@ type RowSinkVisitor[R any] interface {
 	VisitMysqlSink(IMysqlSinkContext) R
 	VisitMongodbSink(IMongodbSinkContext) R
 	VisitIcebergSink(IIcebergSinkContext) R
+	VisitParquetSink(IParquetSinkContext) R
 }
 
 // VisitRowSink calls the method of the tree's alternative. The tree must have parsed without
@@ -1229,6 +1233,8 @@ func VisitRowSink[R any](tree IRowSinkContext, visitor RowSinkVisitor[R]) R {
 		return visitor.VisitMongodbSink(tree.MongodbSink())
 	case hasRule(tree, NsplParserRULE_icebergSink):
 		return visitor.VisitIcebergSink(tree.IcebergSink())
+	case hasRule(tree, NsplParserRULE_parquetSink):
+		return visitor.VisitParquetSink(tree.ParquetSink())
 	}
 	panic("nspl: incomplete rowSink")
 }

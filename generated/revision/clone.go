@@ -1388,6 +1388,56 @@ func (v *SyslogSink) Clone() *SyslogSink {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *Commit) Clone() *Commit {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *IcebergSink) Clone() *IcebergSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Commit = *v.Commit.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *Objects) Clone() *Objects {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Partitions = slices.Clone(v.Partitions)
+	c.Commit = *v.Commit.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ParquetSink) Clone() *ParquetSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Objects = *v.Objects.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *LinesSink) Clone() *LinesSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Objects = *v.Objects.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Emitter) Clone() *Emitter {
 	if v == nil {
 		return nil
@@ -1651,6 +1701,12 @@ func CloneSink(value Sink) Sink {
 	case *SentrySink:
 		return v.Clone()
 	case *SyslogSink:
+		return v.Clone()
+	case *IcebergSink:
+		return v.Clone()
+	case *ParquetSink:
+		return v.Clone()
+	case *LinesSink:
 		return v.Clone()
 	}
 	return nil

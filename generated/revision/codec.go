@@ -2574,6 +2574,101 @@ func (v *SyslogSink) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Commit) Encode() ([]byte, error) {
+	return canonical.Encode("Commit", revisionwire.NewRootCommit, v.ToWire)
+}
+
+// DecodeCommit reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeCommit(data []byte) (*Commit, error) {
+	v := new(Commit)
+	if err := canonical.Decode("Commit", data, revisionwire.ReadRootCommit, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Commit) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *IcebergSink) Encode() ([]byte, error) {
+	return canonical.Encode("IcebergSink", revisionwire.NewRootIcebergSink, v.ToWire)
+}
+
+// DecodeIcebergSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeIcebergSink(data []byte) (*IcebergSink, error) {
+	v := new(IcebergSink)
+	if err := canonical.Decode("IcebergSink", data, revisionwire.ReadRootIcebergSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *IcebergSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *Objects) Encode() ([]byte, error) {
+	return canonical.Encode("Objects", revisionwire.NewRootObjects, v.ToWire)
+}
+
+// DecodeObjects reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeObjects(data []byte) (*Objects, error) {
+	v := new(Objects)
+	if err := canonical.Decode("Objects", data, revisionwire.ReadRootObjects, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *Objects) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ParquetSink) Encode() ([]byte, error) {
+	return canonical.Encode("ParquetSink", revisionwire.NewRootParquetSink, v.ToWire)
+}
+
+// DecodeParquetSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeParquetSink(data []byte) (*ParquetSink, error) {
+	v := new(ParquetSink)
+	if err := canonical.Decode("ParquetSink", data, revisionwire.ReadRootParquetSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ParquetSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *LinesSink) Encode() ([]byte, error) {
+	return canonical.Encode("LinesSink", revisionwire.NewRootLinesSink, v.ToWire)
+}
+
+// DecodeLinesSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeLinesSink(data []byte) (*LinesSink, error) {
+	v := new(LinesSink)
+	if err := canonical.Decode("LinesSink", data, revisionwire.ReadRootLinesSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *LinesSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Emitter) Encode() ([]byte, error) {
 	return canonical.Encode("Emitter", revisionwire.NewRootEmitter, v.ToWire)
 }

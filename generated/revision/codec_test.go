@@ -1099,6 +1099,51 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.SyslogSink).Equal,
 		})
 	})
+	t.Run("Commit", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Commit]{
+			Clone:  (*revision.Commit).Clone,
+			Decode: revision.DecodeCommit,
+			Draw:   revisiontest.Commit(),
+			Encode: (*revision.Commit).Encode,
+			Equal:  (*revision.Commit).Equal,
+		})
+	})
+	t.Run("IcebergSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.IcebergSink]{
+			Clone:  (*revision.IcebergSink).Clone,
+			Decode: revision.DecodeIcebergSink,
+			Draw:   revisiontest.IcebergSink(),
+			Encode: (*revision.IcebergSink).Encode,
+			Equal:  (*revision.IcebergSink).Equal,
+		})
+	})
+	t.Run("Objects", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Objects]{
+			Clone:  (*revision.Objects).Clone,
+			Decode: revision.DecodeObjects,
+			Draw:   revisiontest.Objects(),
+			Encode: (*revision.Objects).Encode,
+			Equal:  (*revision.Objects).Equal,
+		})
+	})
+	t.Run("ParquetSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ParquetSink]{
+			Clone:  (*revision.ParquetSink).Clone,
+			Decode: revision.DecodeParquetSink,
+			Draw:   revisiontest.ParquetSink(),
+			Encode: (*revision.ParquetSink).Encode,
+			Equal:  (*revision.ParquetSink).Equal,
+		})
+	})
+	t.Run("LinesSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.LinesSink]{
+			Clone:  (*revision.LinesSink).Clone,
+			Decode: revision.DecodeLinesSink,
+			Draw:   revisiontest.LinesSink(),
+			Encode: (*revision.LinesSink).Encode,
+			Equal:  (*revision.LinesSink).Equal,
+		})
+	})
 	t.Run("Emitter", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Emitter]{
 			Clone:  (*revision.Emitter).Clone,

@@ -19,7 +19,7 @@ const (
 	RecordAttributeKeyBase64
 	// A STRING; of a request.
 	RecordAttributeMethod
-	// A STRING; of a request.
+	// A STRING; of a request, or one level of that of an object.
 	RecordAttributePath
 	// A STRING; of a message.
 	RecordAttributeTopic
@@ -441,6 +441,68 @@ func ParseScriptOperation(name string) (ScriptOperation, bool) {
 	for i, candidate := range scriptOperationNames {
 		if candidate == name {
 			return ScriptOperation(i), true
+		}
+	}
+	return 0, false
+}
+
+// Compression: How objects are compressed.
+type Compression uint8
+
+// Values of Compression.
+const (
+	// Not at all.
+	CompressionNone Compression = iota
+	// With gzip.
+	CompressionGzip
+	// With Snappy.
+	CompressionSnappy
+	// With Zstandard.
+	CompressionZstd
+)
+
+// compressionTotal is the number of values of Compression.
+const compressionTotal = 4
+
+var compressionNames = [compressionTotal]string{
+	"NONE",
+	"GZIP",
+	"SNAPPY",
+	"ZSTD",
+}
+var compressionTexts = [compressionTotal]string{
+	"NONE",
+	"GZIP",
+	"SNAPPY",
+	"ZSTD",
+}
+
+// Valid tells whether v is a declared value.
+func (v Compression) Valid() bool {
+	return int(v) < compressionTotal
+}
+
+// String gives the name in the spec.
+func (v Compression) String() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Compression(%d)", uint8(v))
+	}
+	return compressionNames[v]
+}
+
+// Text gives the form that people read.
+func (v Compression) Text() string {
+	if !v.Valid() {
+		return fmt.Sprintf("Compression(%d)", uint8(v))
+	}
+	return compressionTexts[v]
+}
+
+// ParseCompression finds a value by the name in the spec.
+func ParseCompression(name string) (Compression, bool) {
+	for i, candidate := range compressionNames {
+		if candidate == name {
+			return Compression(i), true
 		}
 	}
 	return 0, false

@@ -1319,6 +1319,57 @@ func (a *SyslogSink) Equal(b *SyslogSink) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *Commit) Equal(b *Commit) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Interval == b.Interval &&
+		a.MaxBytes == b.MaxBytes
+}
+
+// Equal compares all fields deeply.
+func (a *IcebergSink) Equal(b *IcebergSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Catalog == b.Catalog &&
+		a.Table == b.Table &&
+		a.Location == b.Location &&
+		a.Commit.Equal(&b.Commit)
+}
+
+// Equal compares all fields deeply.
+func (a *Objects) Equal(b *Objects) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Location == b.Location &&
+		slices.Equal(a.Partitions, b.Partitions) &&
+		a.Compression == b.Compression &&
+		a.Commit.Equal(&b.Commit)
+}
+
+// Equal compares all fields deeply.
+func (a *ParquetSink) Equal(b *ParquetSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Objects.Equal(&b.Objects)
+}
+
+// Equal compares all fields deeply.
+func (a *LinesSink) Equal(b *LinesSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Objects.Equal(&b.Objects) &&
+		a.Extension == b.Extension
+}
+
+// Equal compares all fields deeply.
 func (a *Emitter) Equal(b *Emitter) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1633,6 +1684,15 @@ func EqualSink(a, b Sink) bool {
 		return same && x.Equal(y)
 	case *SyslogSink:
 		y, same := b.(*SyslogSink)
+		return same && x.Equal(y)
+	case *IcebergSink:
+		y, same := b.(*IcebergSink)
+		return same && x.Equal(y)
+	case *ParquetSink:
+		y, same := b.(*ParquetSink)
+		return same && x.Equal(y)
+	case *LinesSink:
+		y, same := b.(*LinesSink)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -1288,6 +1288,58 @@ type SyslogSink struct {
 	Client uint32
 }
 
+// Commit: When the staged rows of a sink are stored.
+type Commit struct {
+	// Interval: Nanoseconds from the first staged row.
+	Interval int64
+	// MaxBytes: Staged bytes that force it.
+	MaxBytes uint64
+}
+
+// IcebergSink: Iceberg table.
+type IcebergSink struct {
+	// Client: Index in Clients; of the storage.
+	Client uint32
+	// Catalog: Index in Clients.
+	Catalog uint32
+	// Table: Verbatim table.
+	Table string
+	// Location: Verbatim location.
+	Location string
+	// Commit: When a snapshot is added.
+	Commit Commit
+}
+
+// Objects: Where, how and when a sink writes objects.
+type Objects struct {
+	// Location: Verbatim location.
+	Location string
+	// Partitions: Names of the levels of folders, whose values are the attributes of a record.
+	Partitions []string
+	// Compression: Of each object.
+	Compression Compression
+	// Commit: When objects are written.
+	Commit Commit
+}
+
+// ParquetSink: Parquet objects.
+type ParquetSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Objects: What is written.
+	Objects Objects
+}
+
+// LinesSink: Objects with a record on each line.
+type LinesSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Objects: What is written.
+	Objects Objects
+	// Extension: Of the records, such as jsonl.
+	Extension string
+}
+
 // Emitter: Emitter plan.
 type Emitter struct {
 	// Detached: Upstream is acknowledged at fan-out.

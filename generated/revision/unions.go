@@ -340,6 +340,9 @@ func (*ClientSink) isSink()   {}
 func (*RabbitMQSink) isSink() {}
 func (*SentrySink) isSink()   {}
 func (*SyslogSink) isSink()   {}
+func (*IcebergSink) isSink()  {}
+func (*ParquetSink) isSink()  {}
+func (*LinesSink) isSink()    {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -355,6 +358,9 @@ type SinkVisitor[R any] interface {
 	VisitRabbitMQSink(*RabbitMQSink) R
 	VisitSentrySink(*SentrySink) R
 	VisitSyslogSink(*SyslogSink) R
+	VisitIcebergSink(*IcebergSink) R
+	VisitParquetSink(*ParquetSink) R
+	VisitLinesSink(*LinesSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -382,6 +388,12 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitSentrySink(v)
 	case *SyslogSink:
 		return visitor.VisitSyslogSink(v)
+	case *IcebergSink:
+		return visitor.VisitIcebergSink(v)
+	case *ParquetSink:
+		return visitor.VisitParquetSink(v)
+	case *LinesSink:
+		return visitor.VisitLinesSink(v)
 	}
 	panic("revision: nil Sink")
 }

@@ -1973,6 +1973,78 @@ func (v *SyslogSink) FromWire(w revisionwire.SyslogSink, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *Commit) ToWire(w revisionwire.Commit, e *canonical.Encoder) {
+	w.SetInterval(v.Interval)
+	w.SetMaxBytes(v.MaxBytes)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Commit) FromWire(w revisionwire.Commit, d *canonical.Decoder) {
+	v.Interval = w.Interval()
+	v.MaxBytes = w.MaxBytes()
+}
+
+// ToWire fills the wire form of the record.
+func (v *IcebergSink) ToWire(w revisionwire.IcebergSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	w.SetCatalog(v.Catalog)
+	e.Text("table", v.Table, w.SetTable)
+	e.Text("location", v.Location, w.SetLocation)
+	canonical.PutStruct(e, "commit", w.NewCommit, v.Commit.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *IcebergSink) FromWire(w revisionwire.IcebergSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Catalog = w.Catalog()
+	v.Table = d.Text("table", w.Table)
+	v.Location = d.Text("location", w.Location)
+	canonical.Struct(d, "commit", w.Commit, v.Commit.FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *Objects) ToWire(w revisionwire.Objects, e *canonical.Encoder) {
+	e.Text("location", v.Location, w.SetLocation)
+	canonical.PutTexts(e, "partitions", v.Partitions, w.NewPartitions)
+	canonical.PutEnum(e, "compression", v.Compression, w.SetCompression)
+	canonical.PutStruct(e, "commit", w.NewCommit, v.Commit.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *Objects) FromWire(w revisionwire.Objects, d *canonical.Decoder) {
+	v.Location = d.Text("location", w.Location)
+	v.Partitions = canonical.Texts(d, "partitions", w.Partitions)
+	v.Compression = canonical.Enum[Compression](d, "compression", w.Compression())
+	canonical.Struct(d, "commit", w.Commit, v.Commit.FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *ParquetSink) ToWire(w revisionwire.ParquetSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	canonical.PutStruct(e, "objects", w.NewObjects, v.Objects.ToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ParquetSink) FromWire(w revisionwire.ParquetSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	canonical.Struct(d, "objects", w.Objects, v.Objects.FromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *LinesSink) ToWire(w revisionwire.LinesSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	canonical.PutStruct(e, "objects", w.NewObjects, v.Objects.ToWire)
+	e.Text("extension", v.Extension, w.SetExtension)
+}
+
+// FromWire reads the wire form of the record.
+func (v *LinesSink) FromWire(w revisionwire.LinesSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	canonical.Struct(d, "objects", w.Objects, v.Objects.FromWire)
+	v.Extension = d.Text("extension", w.Extension)
+}
+
+// ToWire fills the wire form of the record.
 func (v *Emitter) ToWire(w revisionwire.Emitter, e *canonical.Encoder) {
 	w.SetDetached(v.Detached)
 	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*Input).ToWire)
@@ -2516,6 +2588,12 @@ func SinkToWire(value Sink, w revisionwire.Sink, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewSentrySink, v.ToWire)
 	case *SyslogSink:
 		canonical.PutVariant(e, w.NewSyslogSink, v.ToWire)
+	case *IcebergSink:
+		canonical.PutVariant(e, w.NewIcebergSink, v.ToWire)
+	case *ParquetSink:
+		canonical.PutVariant(e, w.NewParquetSink, v.ToWire)
+	case *LinesSink:
+		canonical.PutVariant(e, w.NewLinesSink, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2567,6 +2645,18 @@ func SinkFromWire(w revisionwire.Sink, d *canonical.Decoder) Sink {
 	case revisionwire.Sink_Which_syslogSink:
 		v := new(SyslogSink)
 		canonical.Variant(d, w.SyslogSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_icebergSink:
+		v := new(IcebergSink)
+		canonical.Variant(d, w.IcebergSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_parquetSink:
+		v := new(ParquetSink)
+		canonical.Variant(d, w.ParquetSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_linesSink:
+		v := new(LinesSink)
+		canonical.Variant(d, w.LinesSink, v.FromWire)
 		return v
 	}
 	d.Missing()

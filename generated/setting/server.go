@@ -124,6 +124,10 @@ type Server struct {
 	// SecretsDir: directory of the secrets that clients and expressions name, each in a file
 	// DOMAIN/NAME. Flag --secrets-dir, environment NERVIX_SECRETS_DIR, empty by default.
 	SecretsDir string
+	// SinkFolders: folder within which clients of TYPE FOLDER may write; may be repeated, or
+	// separated by commas. Without one they may write nowhere. Flag --sink-folders, environment
+	// NERVIX_SINK_FOLDERS, empty by default.
+	SinkFolders []string
 	// AuditLog: file to which logins and changes are appended as JSON lines; it may be rotated by
 	// renaming. Empty writes them to standard error, whatever the log level. Flag --audit-log,
 	// environment NERVIX_AUDIT_LOG, empty by default.
@@ -411,6 +415,7 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.StringVarP(&s.SuperuserPasswordFile, "superuser-password-file", "", s.SuperuserPasswordFile, "File whose first line is the password of the superuser. Environment: NERVIX_SUPERUSER_PASSWORD_FILE")
 	flags.BoolVarP(&s.NewUsersAreAdmins, "new-users-are-admins", "", s.NewUsersAreAdmins, "CREATE USER grants ADMIN on the cluster, for scripts that know no GRANT. Otherwise a new user has no right. Environment: NERVIX_NEW_USERS_ARE_ADMINS")
 	flags.StringVarP(&s.SecretsDir, "secrets-dir", "", s.SecretsDir, "Directory of the secrets that clients and expressions name, each in a file DOMAIN/NAME. Environment: NERVIX_SECRETS_DIR")
+	flags.StringArrayVarP(&s.SinkFolders, "sink-folders", "", s.SinkFolders, "Folder within which clients of TYPE FOLDER may write; may be repeated, or separated by commas. Without one they may write nowhere. Environment: NERVIX_SINK_FOLDERS")
 	flags.StringVarP(&s.AuditLog, "audit-log", "", s.AuditLog, "File to which logins and changes are appended as JSON lines; it may be rotated by renaming. Empty writes them to standard error, whatever the log level. Environment: NERVIX_AUDIT_LOG")
 	flags.IntVarP(&s.SessionLimit, "session-limit", "", s.SessionLimit, "Sessions one node holds at a time. Environment: NERVIX_SESSION_LIMIT")
 	flags.IntVarP(&s.SessionLoginLimit, "session-login-limit", "", s.SessionLoginLimit, "Connections without a session, and streams that have not authenticated, that one node holds of each. A further one displaces the idlest of the address that holds the most. Environment: NERVIX_SESSION_LOGIN_LIMIT")
@@ -901,6 +906,12 @@ func ServerSettings() []Description {
 			Flag:        "secrets-dir",
 			Group:       "Access",
 			Type:        "path",
+		},
+		{
+			Environment: "NERVIX_SINK_FOLDERS",
+			Flag:        "sink-folders",
+			Group:       "Access",
+			Type:        "list",
 		},
 		{
 			Environment: "NERVIX_AUDIT_LOG",

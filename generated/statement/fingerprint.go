@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "7ea3a78b15caf3ed0101ab3c3c8e546e3286705f3ff643c18b22dc3d7f68dc57"
+const Fingerprint = "7d56111b059d2f3280ac40ece2fa636abf9725aca90e71d9e67814cb290db223"

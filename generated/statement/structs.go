@@ -343,7 +343,7 @@ type SetFlush struct {
 	Flush model.Flush
 }
 
-// SetCommit: SET COMMIT EACH of an Iceberg emitter.
+// SetCommit: SET COMMIT EACH of an emitter that writes files.
 type SetCommit struct {
 	// Commit: The new policy.
 	Commit model.CommitPolicy

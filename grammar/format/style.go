@@ -62,6 +62,7 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_nervixType:  {tight: true},
 		nspl.NsplParserRULE_branchSet:   {spelling: lower},
 		nspl.NsplParserRULE_configBlock: {tight: true, clause: true},
+		nspl.NsplParserRULE_partitionBy: {tight: true, clause: true},
 		nspl.NsplParserRULE_valuesMap:   {tight: true, clause: true},
 
 		// Statements.
@@ -149,6 +150,9 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_mysqlSink:          {words: []int{nspl.NsplParserON}},
 		nspl.NsplParserRULE_mongodbSink:        {words: []int{nspl.NsplParserON}},
 		nspl.NsplParserRULE_icebergSink:        {words: []int{nspl.NsplParserTABLE, nspl.NsplParserLOCATION, nspl.NsplParserCATALOG}},
+		nspl.NsplParserRULE_objectPlace:        {words: []int{nspl.NsplParserLOCATION}},
+		nspl.NsplParserRULE_linesSink:          {words: []int{nspl.NsplParserMODE}},
+		nspl.NsplParserRULE_compression:        {clause: true},
 		nspl.NsplParserRULE_maxBatch:           {clause: true},
 		nspl.NsplParserRULE_commitPolicy:       {clause: true},
 

@@ -30,6 +30,8 @@ type Checks struct {
 type Rules struct {
 	// Topic returns why the system never takes a topic or subject, as a predicate; empty when it may.
 	Topic func(name string) string
+	// Catalog judges the second client of a step.
+	Catalog Check
 	// Claim returns the client ids that a step takes with an outline of its client. No other step can have them.
 	Claim func(outline *revision.Client, step string, instances uint64) Claim
 }

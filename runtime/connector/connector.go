@@ -179,6 +179,8 @@ type Message struct {
 	Row *Row
 	// Batch describes the payload for a BatchSink.
 	Batch *Batch
+	// Part stands in for the payload of a sink with COMMIT EACH.
+	Part *Part
 }
 
 // Attributes are what an emitted record has beside its payload and headers.
@@ -231,6 +233,8 @@ type SinkConfig struct {
 	Notices *Notices
 	// Columns are the names and types of VALUES, for a sink that takes rows.
 	Columns []revision.Field
+	// Catalog is the second client of an Iceberg sink, made by Instantiate.
+	Catalog *revision.Client
 }
 
 // RecordError marks a failure of one record that no retry can cure.

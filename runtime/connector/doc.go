@@ -37,7 +37,7 @@
 //     spec/revision, and run "make generate". A system that the language lacks first needs its variant in
 //     spec/model and its rule in spec/nspl.
 //  2. Write a package below this one with a SourceOpener or a SinkOpener. A sink with VALUES gets a Row in
-//     each message; it implements table.Database and leaves the rest to table.NewSink.
+//     each message; it implements table.Database and leaves the rest to table.NewSink. One with COMMIT EACH gets a Part.
 //  3. Add the four methods that the compiler asks for: the lowering in controlplane/planner/connector.go, the
 //     opener and the Check in cmd/connectors, and the fixture in the tests of package connectortest.
 //  4. Pass the conformance suite: go test ./runtime/connector/connectortest. It runs every mode and every form of

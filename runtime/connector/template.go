@@ -90,13 +90,19 @@ func instantiate(client *revision.Client, secret func(name string) (string, erro
 	return &instance, nil
 }
 
-// Version tells apart what an instantiated client stands for at different times: its secrets, and the local files
-// that it names. It changes when one of them is renewed.
-func Version(client *revision.Client) (version [sha256.Size]byte) {
-	if client == nil {
-		return version
-	}
+// Version tells apart what instantiated clients stand for at different times: their secrets, and the local files
+// that they name. It changes when one of them is renewed. A client may be nil.
+func Version(clients ...*revision.Client) [sha256.Size]byte {
 	var all []byte
+	for _, client := range clients {
+		if client != nil {
+			all = appendVersion(all, client)
+		}
+	}
+	return sha256.Sum256(all)
+}
+
+func appendVersion(all []byte, client *revision.Client) []byte {
 	for _, setting := range client.Settings {
 		all = fmt.Appendf(all, "%q", setting.Value) // a whole Setting is printed without its value
 	}
@@ -106,7 +112,7 @@ func Version(client *revision.Client) (version [sha256.Size]byte) {
 			all = fmt.Append(all, name, info.Size(), info.ModTime().UnixNano())
 		}
 	}
-	return sha256.Sum256(all)
+	return all
 }
 
 // mounted tells which template would have been right: the one that was written may be part of a secret.

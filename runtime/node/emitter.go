@@ -57,6 +57,7 @@ type emitter struct {
 	refusals   refusals
 	table      *tableRows // nil unless the sink takes rows
 	offers     offers
+	stage      stage
 }
 
 // recordWidth returns the number of buffered columns that are published: fields, headers and attributes.
@@ -163,6 +164,10 @@ func (e *emitter) publish(ctx context.Context, b *batch.Batch) {
 		}
 		if e.offers.sink != nil {
 			e.offerAll(ctx, sending, b)
+			return
+		}
+		if e.stage.used {
+			e.putOnStage(ctx, b)
 			return
 		}
 		if e.table != nil {
@@ -429,13 +434,20 @@ func (e *emitter) deadline() (int64, bool) {
 	if e.diversion.due() || e.collectable() {
 		return 0, true
 	}
-	return e.buffer.Deadline()
+	deadline, pending := e.buffer.Deadline()
+	if due, staged := e.commitDeadline(); staged && (!pending || due < deadline) {
+		return due, true
+	}
+	return deadline, pending
 }
 
-func (e *emitter) tick(ctx context.Context, _ int64) bool {
+func (e *emitter) tick(ctx context.Context, now int64) bool {
 	e.collect(ctx)
 	e.replay(ctx)
 	e.publishDue(ctx)
+	if due, staged := e.commitDeadline(); staged && due <= now {
+		e.commit(ctx)
+	}
 	return false
 }
 
@@ -446,6 +458,7 @@ func (e *emitter) drop(keys []*branch.Key) {
 func (e *emitter) flush(ctx context.Context) {
 	e.replay(ctx)
 	e.publishAll(ctx)
+	e.commit(ctx)
 	e.awaitConsumers(ctx, func() bool { return true })
 }
 
@@ -455,6 +468,7 @@ func (e *emitter) publishAll(ctx context.Context) {
 
 func (e *emitter) stop(err error) {
 	e.task.giveUpAll(e.withdraw(), err)
+	e.task.giveUpAll(e.stage.take(), err)
 	e.refusals.end(e.task.notices)
 	e.diversion.take(func(_ int, b *batch.Batch) { e.task.giveUp(b, err) })
 	e.task.giveUpAll(e.buffer.TakeAll(), err)
@@ -463,11 +477,11 @@ func (e *emitter) stop(err error) {
 // held is the number of rows that wait to be published.
 func (e *emitter) held() int {
 	if e.diversion.on.Load() {
-		return e.buffer.Rows() + e.offers.rows
+		return e.buffer.Rows() + e.stage.rows + e.offers.rows
 	}
-	return e.buffer.Rows() + e.offers.rows + e.diversion.rows
+	return e.buffer.Rows() + e.stage.rows + e.offers.rows + e.diversion.rows
 }
 
 func (e *emitter) unpublished() int64 {
-	return e.buffer.Bytes() + e.publishing + e.diversion.bytes + e.offers.bytes
+	return e.buffer.Bytes() + e.publishing + e.diversion.bytes + e.offers.bytes + e.stage.held
 }

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 
 	"nervix/generated/metric"
@@ -64,6 +65,7 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 		return nil, openingFailure(planned.Identity, err)
 	}
 	work.sink = sink
+	work.stage.policy, work.stage.used = commitOf(env, plan.Sink)
 	work.offers.bind(sink.current(), plan.Sink, output)
 	if fault != nil {
 		work.unready(fault, 0, 0)
@@ -74,9 +76,9 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 // Readiness returns the state of the connection; nil before the first publication.
 func (e *Emitter) Readiness() *Readiness {
 	status := e.work.status.Load()
-	if status != nil && status.Ready {
+	if status == nil || status.Ready {
 		if err := troubleOf(e.work.sink); err != nil {
-			return &Readiness{Err: err, Since: status.Since}
+			return &Readiness{Err: err, Since: cmp.Or(status, &Readiness{}).Since}
 		}
 	}
 	return status

@@ -20,6 +20,14 @@ func (e *Environment) instantiate(client *uint32) (*revision.Client, error) {
 	return connector.Instantiate(&e.Revision.Clients[*client], e.files())
 }
 
+// catalog is instantiate for the second client of a sink.
+func (e *Environment) catalog(sink revision.Sink) (*revision.Client, error) {
+	if table, is := sink.(*revision.IcebergSink); is {
+		return e.instantiate(&table.Catalog)
+	}
+	return nil, nil
+}
+
 // curable reports whether the fault of an opening lies in a client and what it names. Such a node runs
 // without its system, shows why and tries again, because a file may appear or be replaced. Everything
 // else fails the build.
@@ -77,7 +85,8 @@ func openSink(ctx context.Context, env *Environment, task *Task, plan *revision.
 	task.notices = newNotices(env, task.identity)
 	declared := driver.UseSink(plan.Sink).Client
 	sink := &reopeningSink{emitter: task.identity.Name, lost: task.loseQueued, opener: opener[connector.Sink]{
-		client: func() (*revision.Client, error) { return env.instantiate(declared) },
+		client:  func() (*revision.Client, error) { return env.instantiate(declared) },
+		catalog: func() (*revision.Client, error) { return env.catalog(plan.Sink) },
 		with: func(ctx context.Context, client *revision.Client) (connector.Sink, error) {
 			return makeSink(ctx, env, task, plan, client)
 		},
@@ -93,9 +102,13 @@ func openSink(ctx context.Context, env *Environment, task *Task, plan *revision.
 }
 
 func makeSink(ctx context.Context, env *Environment, task *Task, plan *revision.Emitter, client *revision.Client) (connector.Sink, error) {
+	catalog, err := env.catalog(plan.Sink)
+	if err != nil {
+		return nil, err
+	}
 	config := connector.SinkConfig{
 		Domain: env.Revision.Domain, Emitter: task.identity.Name, Sink: plan.Sink, Delivery: plan.Delivery,
-		Holding: env.holding(task.identity), Notices: task.notices, Client: client,
+		Holding: env.holding(task.identity), Notices: task.notices, Client: client, Catalog: catalog,
 	}
 	use := driver.UseSink(plan.Sink)
 	if use.Rows {

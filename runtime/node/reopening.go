@@ -29,23 +29,33 @@ const (
 type opener[T any] struct {
 	client func() (*revision.Client, error)
 	with   func(context.Context, *revision.Client) (T, error)
+	// catalog gives the second client, which with instantiates for itself; it may be nil.
+	catalog func() (*revision.Client, error)
+}
+
+// current returns the client, and the version of both.
+func (o opener[T]) current() (client *revision.Client, version [sha256.Size]byte, err error) {
+	var catalog *revision.Client
+	if client, err = o.client(); err == nil && o.catalog != nil {
+		catalog, err = o.catalog()
+	}
+	return client, connector.Version(client, catalog), err
 }
 
 // open also returns the version of the client that it has used.
 func (o opener[T]) open(ctx context.Context) (opened T, version [sha256.Size]byte, err error) {
-	client, err := o.client()
+	client, version, err := o.current() // before the files are read, so that no renewal goes unseen
 	if err != nil {
 		return opened, version, err
 	}
-	version = connector.Version(client) // before the files are read, so that no renewal goes unseen
 	opened, err = o.with(ctx, client)
 	return opened, version, err
 }
 
 // renewed reports whether the client has another version now. A secret that is missing for a moment is none.
 func (o opener[T]) renewed(since [sha256.Size]byte) bool {
-	client, err := o.client()
-	return err == nil && connector.Version(client) != since
+	_, version, err := o.current()
+	return err == nil && version != since
 }
 
 // reopeningSource is what an ingestor runs.

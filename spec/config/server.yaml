@@ -49,6 +49,7 @@ settings:
   - {flag: superuser-password-file, type: path, group: Access, doc: "File whose first line is the password of the superuser."}
   - {flag: new-users-are-admins, type: bool, group: Access, default: "false", doc: "CREATE USER grants ADMIN on the cluster, for scripts that know no GRANT. Otherwise a new user has no right."}
   - {flag: secrets-dir, type: path, group: Access, doc: "Directory of the secrets that clients and expressions name, each in a file DOMAIN/NAME."}
+  - {flag: sink-folders, type: list, group: Access, doc: "Folder within which clients of TYPE FOLDER may write; may be repeated, or separated by commas. Without one they may write nowhere."}
   - {flag: audit-log, type: path, group: Access, doc: "File to which logins and changes are appended as JSON lines; it may be rotated by renaming. Empty writes them to standard error, whatever the log level."}
   - {flag: session-limit, type: int, group: Sessions, default: "1024", minimum: "1", maximum: "65536", doc: "Sessions one node holds at a time."}
   - {flag: session-login-limit, type: int, group: Sessions, default: "1024", minimum: "1", maximum: "65536", doc: "Connections without a session, and streams that have not authenticated, that one node holds of each. A further one displaces the idlest of the address that holds the most."}

@@ -5,6 +5,7 @@
 # {{ secret name }} may stand in a `credential`, in the login of a `url`, and as a value in its `query`; connectors never print those.
 # `alias` is another name. `needs` is a further setting, and then the values of it without which this one has no effect.
 # `only` is ingestor or emitter where the other does not read the setting.
+# The own settings of a client with `prefixes` may have one of them in front, and dashes for underscores.
 # A client that is `open` passes further settings on to its system.
 groups:
   - {name: tls, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}, {name: tls_cert_file, file: true, doc: Own certificate; only with tls_key_file.}, {name: tls_key_file, file: true, doc: Key of the own certificate.}, {name: tls_hostname_verification_enabled, default: "true", doc: "false takes every certificate that an authority of tls_ca_file has signed, whatever host it names."}]}
@@ -105,10 +106,54 @@ clients:
       - {name: nkey, credential: true, doc: Such a seed as text.}
   - {type: ZEROMQ, settings: [{name: addr, url: true, required: true, doc: Address of the socket.}, {name: bind, default: "false", doc: Bind instead of connect.}]}
   - {type: SQS, groups: [timeout, authority], settings: [{name: endpoint, url: true, required: true, doc: URL of the service.}, {name: region, default: us-east-1, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}]}
-  - {type: S3, settings: [{name: endpoint, url: true, doc: URL of the service.}, {name: region, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}, {name: session_token, credential: true, doc: Token of a session.}, {name: path_style_access, doc: Buckets in the path.}, {name: allow_anonymous, doc: Send no credentials.}]}
-  - {type: GCS, settings: [{name: service_path, alias: endpoint, doc: URL of the service.}, {name: token, credential: true, doc: Access token.}, {name: credentials_json, credential: true, doc: Service account.}, {name: no_auth, doc: Send no credentials.}, {name: allow_anonymous, doc: Send no credentials.}]}
-  - {type: AZURE_BLOB, settings: [{name: account_name, doc: Account.}, {name: account_key, credential: true, doc: Key of the account.}, {name: sas_token, credential: true, doc: Shared access signature.}, {name: tenant_id, doc: Tenant.}, {name: client_id, doc: Application.}, {name: client_secret, doc: Secret of the application.}, {name: authority_host, doc: Host of the authority.}, {name: connection_string, doc: All of it in one text.}]}
-  - {type: ICEBERG_REST, open: true, settings: [{name: uri, required: true, doc: URL of the catalogue.}, {name: warehouse, doc: "Warehouse; further properties go to the catalogue."}]}
+  - type: S3
+    groups: [timeout, tls]
+    prefixes: [s3.]
+    settings:
+      - {name: endpoint, url: true, doc: "URL of the service; without it, that of Amazon for the region."}
+      - {name: region, default: us-east-1, doc: Region.}
+      - {name: access_key_id, credential: true, doc: Access key.}
+      - {name: secret_access_key, credential: true, doc: Secret of the access key.}
+      - {name: session_token, credential: true, doc: Token of a session.}
+      - {name: path_style_access, doc: "true puts the bucket into the path, false into the host name. Without it, true if there is an endpoint."}
+      - {name: allow_anonymous, default: "false", doc: "true sends requests unsigned if there is no access key."}
+  - type: GCS
+    groups: [timeout, tls]
+    prefixes: [gcs.]
+    settings:
+      - {name: service_path, alias: endpoint, default: "https://storage.googleapis.com", doc: URL of the service.}
+      - {name: token, credential: true, doc: Access token.}
+      - {name: credentials_json, credential: true, doc: "Key of a service account, as JSON or as that in Base64."}
+      - {name: no_auth, default: "false", doc: "true sends no credentials."}
+      - {name: allow_anonymous, default: "false", doc: "true sends no credentials if there are none."}
+  - type: AZURE_BLOB
+    groups: [timeout, tls]
+    prefixes: [azure., adls.]
+    settings:
+      - {name: account_name, doc: "Account; without it, that of the LOCATION."}
+      - {name: account_key, credential: true, doc: Key of the account.}
+      - {name: sas_token, credential: true, doc: Shared access signature.}
+      - {name: tenant_id, doc: Tenant of the application.}
+      - {name: client_id, doc: Application.}
+      - {name: client_secret, credential: true, doc: Secret of the application.}
+      - {name: authority_host, default: "https://login.microsoftonline.com", doc: URL of the authority.}
+      - {name: connection_string, credential: true, doc: "Account, key or signature, and BlobEndpoint in one text."}
+      - {name: endpoint, doc: "URL of the blobs of the account; without it, that of Azure's public cloud."}
+  - {type: FOLDER, settings: [{name: path, required: true, doc: "Absolute path of a folder that exists, within one that the server's --sink-folders allows."}]}
+  - type: ICEBERG_REST
+    open: true
+    groups: [timeout, tls]
+    settings:
+      - {name: uri, required: true, doc: "URL of the catalogue, without /v1. Each further setting header.NAME is a header of its requests."}
+      - {name: warehouse, doc: Warehouse that the catalogue is asked for.}
+      - {name: prefix, doc: "Part of the paths behind /v1, unless the catalogue overrides it."}
+      - {name: token, credential: true, doc: Bearer token.}
+      - {name: credential, credential: true, doc: "client_id:client_secret, with which tokens are fetched."}
+      - {name: oauth2-server-uri, doc: "Where tokens are fetched; without it, /v1/oauth/tokens of the catalogue."}
+      - {name: scope, default: catalog, doc: Scope of those tokens.}
+      - {name: rest.sigv4-enabled, default: "false", doc: "true signs requests with the keys of the S3 client, as Glue and S3 Tables demand."}
+      - {name: rest.signing-name, default: execute-api, doc: "Service of that signature, such as glue or s3tables."}
+      - {name: rest.signing-region, doc: "Region of that signature; without it, that of the S3 client."}
   - {type: CLICKHOUSE, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: URL of the server.}, {name: user, credential: true, doc: User.}, {name: password, credential: true, doc: Password.}, {name: database, doc: Database.}]}
   - {type: POSTGRES, groups: [table, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "postgres://user:password@host:5432/database, or host=… user=… dbname=…; sslmode as in libpq."}]}
   - {type: MYSQL, groups: [table, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "mysql://user:password@host:3306/database; ?ssl-mode=REQUIRED, ?require_ssl=true or TLS files make TLS obligatory."}]}

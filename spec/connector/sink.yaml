@@ -140,6 +140,7 @@ sinks:
     construction: VALUES
   - variant: IcebergSink
     name: ICEBERG
+    runs: true
     doc: An Iceberg table in object storage.
     clients: [{field: Client, by: Storage, types: [S3, GCS, AZURE_BLOB]}, {field: Catalog, type: ICEBERG_REST, clause: CATALOG}]
     names: [{field: Table, clause: TABLE}, {field: Location, clause: LOCATION}]
@@ -147,6 +148,24 @@ sinks:
     retry: true
     codec: FORBIDDEN
     construction: VALUES
+  - variant: ParquetSink
+    name: PARQUET
+    runs: true
+    doc: Parquet files in object storage or a folder.
+    clients: [{field: Client, by: Storage, types: [S3, GCS, AZURE_BLOB, FOLDER]}]
+    mode: {offered: [ACK]}
+    retry: true
+    codec: FORBIDDEN
+    construction: VALUES
+  - variant: LinesSink
+    name: LINES
+    runs: true
+    doc: Files with a record on each line, in object storage or a folder.
+    clients: [{field: Client, by: Storage, types: [S3, GCS, AZURE_BLOB, FOLDER]}]
+    mode: {offered: [ACK]}
+    retry: true
+    codec: REQUIRED
+    construction: FULL
   - variant: HTTPSink
     name: HTTP
     runs: true

@@ -48,6 +48,7 @@ contexts:
   - {name: Values, text: VALUES, doc: "A column of a row sink.", scopes: {bare: Input, message: Input, input: Input, relay_state: State}}
   - {name: DirectWhere, text: WHERE, doc: "WHERE of an emitter that constructs no row.", scopes: {bare: Input, message: Input, input: Input, relay_state: State}}
   - {name: GroupKey, text: FIFO GROUP, doc: "Message group of a FIFO queue.", scopes: {bare: Input, message: Input, input: Input, relay_state: State}}
+  - {name: Partition, text: PARTITION BY, doc: "A level of the folders of objects.", scopes: {bare: Input, message: Input, input: Input, relay_state: State}}
   - {name: Subscription, text: a subscription, doc: "WHERE of a session subscription.", scopes: {bare: Input, message: Input, input: Input}}
   - {name: ErrorSet, text: ON MESSAGE ERROR, doc: "SET of a message-error route; relay_state is the captured snapshot.", scopes: {bare: Built, input: Input, left: Left, right: Right, relay_state: State, error: Error, partial_output: Partial}}
   - {name: GeneralErrorSet, text: ON GENERAL ERROR, doc: "SET of the route for records that an ingestor refuses.", scopes: {bare: Built, error: Error}}

@@ -84,6 +84,7 @@ enums:
       - {name: MONGODB, doc: MongoDB.}
       - {name: SYSLOG, doc: Syslog.}
       - {name: WEBSOCKETS, doc: A WebSocket server.}
+      - {name: FOLDER, doc: A folder of the node.}
   - name: PlacementPolicy
     doc: What a placement asks of the nodes it pairs.
     values: [{name: NEUTRAL, doc: Nothing.}, {name: REQUIRE_COLOCATION, text: REQUIRE COLOCATION, doc: Always on one server.}, {name: PREFER_COLOCATION, text: PREFER COLOCATION, doc: On one server where possible.}, {name: SUGGEST_SEPARATION, text: SUGGEST SEPARATION, doc: On different servers where possible.}]
@@ -99,6 +100,12 @@ enums:
   - name: IcebergStorage
     doc: Where an Iceberg table keeps its files.
     values: [{name: S3, doc: Amazon S3.}, {name: GCS, doc: Google Cloud Storage.}, {name: AZURE_BLOB, doc: Azure Blob Storage.}]
+  - name: ObjectStorage
+    doc: Where an emitter puts its objects.
+    values: [{name: S3, doc: Amazon S3.}, {name: GCS, doc: Google Cloud Storage.}, {name: AZURE_BLOB, doc: Azure Blob Storage.}, {name: FOLDER, doc: A folder of the node.}]
+  - name: Compression
+    doc: How objects are compressed.
+    values: [{name: NONE, doc: Not at all.}, {name: GZIP, doc: With gzip.}, {name: SNAPPY, doc: With Snappy; only Parquet.}, {name: ZSTD, doc: With Zstandard.}]
   - name: Tombstones
     doc: What becomes of a Kafka record without a value.
     values: [{name: SKIP, doc: It is acknowledged and makes no row.}, {name: KEEP, doc: It becomes a row whose fields are all null.}, {name: FAIL, doc: It is a general error of the ingestor.}]

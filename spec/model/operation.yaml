@@ -57,7 +57,7 @@ structs:
   - {name: SetClient, doc: SET CLIENT of an emitter., fields: [{name: Client, type: string, pattern: name, doc: The new client.}]}
   - {name: SetEncoding, doc: SET ENCODE USING or DROP ENCODE of an emitter., fields: [{name: Codec, type: string, pattern: "(name)?", doc: "The codec; empty for DROP."}]}
   - {name: SetFlush, doc: SET FLUSH of an emitter., fields: [{name: Flush, type: model.Flush, doc: The new flush.}]}
-  - {name: SetCommit, doc: SET COMMIT EACH of an Iceberg emitter., fields: [{name: Commit, type: model.CommitPolicy, doc: The new policy.}]}
+  - {name: SetCommit, doc: SET COMMIT EACH of an emitter that writes files., fields: [{name: Commit, type: model.CommitPolicy, doc: The new policy.}]}
 
   - {name: SetPlacementPolicy, doc: SET POLICY of a placement., fields: [{name: Policy, type: model.PlacementPolicy, doc: The new policy.}]}
   - {name: SetRank, doc: SET or DROP RANK of a placement., fields: [{name: Rank, type: u64, bound: Compared, doc: "The rank; 0 for DROP."}]}

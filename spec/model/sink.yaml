@@ -76,7 +76,7 @@ structs:
     doc: TO MONGODB.
     fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A MONGODB client.}, {name: Collection, type: string, pattern: external, doc: Verbatim collection.}, {name: Values, type: "[]ColumnValue", min: 1, doc: Fields in written order.}, {name: Conflict, type: "?Conflict", doc: With columns.}, {name: MaxBatch, type: u64, bound: Count, min: 1, doc: Most rows of a request.}, {name: Retry, type: Retry, doc: Infrastructure retry of a request.}]
   - name: CommitPolicy
-    doc: COMMIT EACH of an Iceberg sink.
+    doc: COMMIT EACH of a sink that writes files.
     fields: [{name: Interval, type: Duration, doc: Time from the first buffered row.}, {name: MaxSize, type: ByteSize, doc: Bytes that force a commit.}]
   - name: IcebergSink
     doc: TO ICEBERG.
@@ -88,6 +88,28 @@ structs:
       - {name: Location, type: string, doc: Verbatim location of the table.}
       - {name: Catalog, type: string, ref: CLIENT, role: catalog, doc: An ICEBERG_REST client.}
       - {name: Commit, type: CommitPolicy, doc: When files become visible.}
+      - {name: Retry, type: Retry, doc: Infrastructure retry of a request.}
+  - name: Objects
+    doc: Where, how and when a sink writes objects.
+    fields:
+      - {name: Location, type: string, doc: Verbatim place below which the objects lie.}
+      - {name: Partitions, type: "[]ColumnValue", doc: Levels of folders in written order.}
+      - {name: Compression, type: Compression, doc: Of each object.}
+      - {name: Commit, type: CommitPolicy, doc: When objects are written.}
+  - name: ParquetSink
+    doc: TO PARQUET.
+    fields:
+      - {name: Storage, type: ObjectStorage, doc: Where the objects go.}
+      - {name: Client, type: string, ref: CLIENT, role: client, doc: A client of the storage.}
+      - {name: Values, type: "[]ColumnValue", min: 1, doc: Columns in written order.}
+      - {name: Objects, type: Objects, doc: What is written.}
+      - {name: Retry, type: Retry, doc: Infrastructure retry of a request.}
+  - name: LinesSink
+    doc: TO LINES; each line is what the emitter's codec makes.
+    fields:
+      - {name: Storage, type: ObjectStorage, doc: Where the objects go.}
+      - {name: Client, type: string, ref: CLIENT, role: client, doc: A client of the storage.}
+      - {name: Objects, type: Objects, doc: What is written.}
       - {name: Retry, type: Retry, doc: Infrastructure retry of a request.}
   - name: HTTPSink
     doc: TO HTTP; the body is what the emitter's codec makes.
@@ -126,4 +148,4 @@ structs:
 unions:
   - {name: SinkMode, doc: How a sink publishes., variants: [SinkNoAck, SinkAckSequential, SinkAckParallel]}
   - {name: FIFOGroup, doc: Message group of an SQS FIFO queue., variants: [FIFOGroupBranch, FIFOGroupValue]}
-  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PulsarSink, RabbitMQSink, RedisSink, MQTTSink, ZeroMQSink, SQSSink, SentrySink, SyslogSink, ClickhouseSink, PostgresSink, MySQLSink, MongoDBSink, IcebergSink, HTTPSink, ClientSink]}
+  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PulsarSink, RabbitMQSink, RedisSink, MQTTSink, ZeroMQSink, SQSSink, SentrySink, SyslogSink, ClickhouseSink, PostgresSink, MySQLSink, MongoDBSink, IcebergSink, HTTPSink, ClientSink, ParquetSink, LinesSink]}

@@ -131,6 +131,7 @@ codecSink
     | sqsSink
     | sentrySink
     | syslogSink
+    | linesSink
     ;
 kafkaSink : KAFKA clientRef TOPIC externalName ( MODE brokerMode )? ;
 natsSink : NATS clientRef SUBJECT externalName MODE natsSinkMode ;
@@ -157,6 +158,7 @@ rowSink
     | mysqlSink
     | mongodbSink
     | icebergSink
+    | parquetSink
     ;
 clickhouseSink : CLICKHOUSE clientRef INSERT TO TABLE externalName valuesMap? maxBatch? ;
 postgresSink
@@ -174,6 +176,11 @@ icebergSink
     : ICEBERG ON ( S3 | GCS | AZURE_BLOB ) clientRef TABLE externalName valuesMap?
       LOCATION QUOTED CATALOG clientRef commitPolicy
     ;
+parquetSink : PARQUET objectPlace valuesMap? partitionBy? compression? commitPolicy ;
+linesSink : LINES objectPlace partitionBy? compression? commitPolicy ( MODE requestMode )? ;
+objectPlace : ON ( S3 | GCS | AZURE_BLOB | FOLDER ) clientRef LOCATION QUOTED ;
+partitionBy : PARTITION BY '{' valueItem ( ',' valueItem )* ','? '}' ;
+compression : COMPRESSION ( NONE | GZIP | SNAPPY | ZSTD ) ;
 conflictAction : DO ( NOTHING | UPDATE ) ;
 valuesMap : VALUES '{' valueItem ( ',' valueItem )* ','? '}' ;
 valueItem : QUOTED '=' expr ;

@@ -286,7 +286,7 @@ relayOperation
 createClient : CLIENT freshName TYPE clientType mount? configBlock ;
 clientType
     : KAFKA | NATS | PULSAR | HTTP | SENTRY | PROMETHEUS | RABBITMQ | REDIS | MQTT | ZEROMQ | SQS | S3 | GCS
-    | AZURE_BLOB | ICEBERG_REST | CLICKHOUSE | POSTGRES | MYSQL | MONGODB | SYSLOG
+    | AZURE_BLOB | ICEBERG_REST | CLICKHOUSE | POSTGRES | MYSQL | MONGODB | SYSLOG | FOLDER
     | WEBSOCKETS withSignaling?
     ;
 mount : MOUNT resourceRef versionSelector? ;

@@ -21,6 +21,8 @@ defaults:
   - {name: Flush, rule: flush, text: FLUSH IMMEDIATE, without: "`FLUSH`"}
   - {name: TableFlush, rule: flush, text: FLUSH EACH 10ms MAX BATCH SIZE 1MiB, without: "`FLUSH` of an emitter to a table"}
   - {name: MaxBatch, rule: maxBatch, text: WITH MAX BATCH 1000, without: "`WITH MAX BATCH`"}
+  - {name: ParquetCompression, rule: compression, text: COMPRESSION SNAPPY, without: "`COMPRESSION` of `TO PARQUET`"}
+  - {name: LinesCompression, rule: compression, text: COMPRESSION GZIP, without: "`COMPRESSION` of `TO LINES`"}
   - {name: Method, rule: method, text: METHOD 'POST', without: "`METHOD`"}
   - {name: MessageError, rule: messageError, text: ON MESSAGE ERROR LOG, without: "`ON MESSAGE ERROR`"}
   - {name: GeneralError, rule: generalError, text: ON GENERAL ERROR LOG, without: "`ON GENERAL ERROR`"}

@@ -1,6 +1,9 @@
 package: revision
 imports: [datatype]
 enums:
+  - name: Compression
+    doc: How objects are compressed.
+    values: [{name: NONE, doc: Not at all.}, {name: GZIP, doc: With gzip.}, {name: SNAPPY, doc: With Snappy.}, {name: ZSTD, doc: With Zstandard.}]
   - name: NodeKind
     doc: Kinds of scheduled nodes.
     values:
@@ -472,6 +475,21 @@ structs:
   - name: SyslogSink
     doc: Syslog receiver.
     fields: [{name: Client, type: u32, doc: Index in Clients.}]
+  - name: Commit
+    doc: When the staged rows of a sink are stored.
+    fields: [{name: Interval, type: i64, doc: Nanoseconds from the first staged row.}, {name: MaxBytes, type: u64, doc: Staged bytes that force it.}]
+  - name: IcebergSink
+    doc: Iceberg table.
+    fields: [{name: Client, type: u32, doc: Index in Clients; of the storage.}, {name: Catalog, type: u32, doc: Index in Clients.}, {name: Table, type: string, doc: Verbatim table.}, {name: Location, type: string, doc: Verbatim location.}, {name: Commit, type: Commit, doc: When a snapshot is added.}]
+  - name: Objects
+    doc: Where, how and when a sink writes objects.
+    fields: [{name: Location, type: string, doc: Verbatim location.}, {name: Partitions, type: "[]string", doc: "Names of the levels of folders, whose values are the attributes of a record."}, {name: Compression, type: Compression, doc: Of each object.}, {name: Commit, type: Commit, doc: When objects are written.}]
+  - name: ParquetSink
+    doc: Parquet objects.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Objects, type: Objects, doc: What is written.}]
+  - name: LinesSink
+    doc: Objects with a record on each line.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Objects, type: Objects, doc: What is written.}, {name: Extension, type: string, doc: "Of the records, such as jsonl."}]
   - name: Emitter
     doc: Emitter plan.
     fields:
@@ -525,5 +543,5 @@ unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire, TextWire]}
   - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource, PrometheusSource, RabbitMQSource, SyslogSource]}
   - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest, Inference]}
-  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink, ClientSink, RabbitMQSink, SentrySink, SyslogSink]}
+  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink, ClientSink, RabbitMQSink, SentrySink, SyslogSink, IcebergSink, ParquetSink, LinesSink]}
   - {name: Plan, doc: The typed plan of a node., variants: [RelayNode, Ingestor, Processor, Emitter]}

@@ -165,6 +165,14 @@ func (sinks) VisitIcebergSink(s *model.IcebergSink) sink {
 	return request("ICEBERG", &s.Client, &s.Retry)
 }
 
+// VisitParquetSink describes TO PARQUET.
+func (sinks) VisitParquetSink(s *model.ParquetSink) sink {
+	return request("PARQUET", &s.Client, &s.Retry)
+}
+
+// VisitLinesSink describes TO LINES.
+func (sinks) VisitLinesSink(s *model.LinesSink) sink { return request("LINES", &s.Client, &s.Retry) }
+
 // VisitHTTPSink describes TO HTTP.
 func (sinks) VisitHTTPSink(s *model.HTTPSink) sink { return request("HTTP", &s.Client, &s.Retry) }
 
@@ -273,16 +281,21 @@ func (c *candidate) VisitSetFlush(o *statement.SetFlush) failure.Placed {
 	return nil
 }
 
-// VisitSetCommit changes when the files of an Iceberg emitter become visible.
+// VisitSetCommit changes when the files of an emitter become visible.
 func (c *candidate) VisitSetCommit(o *statement.SetCommit) failure.Placed {
 	m, ok := c.model.(*model.Emitter)
 	if !ok {
 		return c.foreign("SET COMMIT EACH")
 	}
-	target, ok := m.Sink.(*model.IcebergSink)
-	if !ok {
-		return c.unfit("commit", "SET COMMIT EACH", m, "only ICEBERG commits files")
+	switch target := m.Sink.(type) {
+	case *model.IcebergSink:
+		target.Commit = o.Commit
+	case *model.ParquetSink:
+		target.Objects.Commit = o.Commit
+	case *model.LinesSink:
+		target.Objects.Commit = o.Commit
+	default:
+		return c.unfit("commit", "SET COMMIT EACH", m, "only ICEBERG, PARQUET and LINES commit files")
 	}
-	target.Commit = o.Commit
 	return nil
 }

@@ -57,7 +57,7 @@ func (c Checker) faults(graph *registry.Graph, m model.Model, provisional bool) 
 	if !is {
 		return nil
 	}
-	faults := append(s.unfitClient(graph), s.unfitTopic()...)
+	faults := slices.Concat(s.unfitClient(graph), s.unfitCatalog(graph), s.unfitTopic())
 	if !provisional {
 		faults = append(faults, c.sharedIDs(graph, s)...)
 	}
@@ -70,7 +70,7 @@ func templates(domain string, m *model.Client) (faults []failure.Placed) {
 		if !strings.Contains(entry.Value, "{{") {
 			continue
 		}
-		setting, place := catalogue.Setting{Client: m.Type, Name: strings.ToLower(entry.Key)}, failure.AtPath(fmt.Sprintf("config[%d]", i))
+		setting, place := catalogue.Setting{Client: m.Type, Name: nameOf(m, entry)}, failure.AtPath(fmt.Sprintf("config[%d]", i))
 		if connector.SecretsOf(entry.Value) > allowed(setting) {
 			faults = append(faults, &failure.MisplacedSecret{Client: m.Name, Setting: setting.Name, Place: place})
 			continue

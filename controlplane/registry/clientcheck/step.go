@@ -20,6 +20,7 @@ type step struct {
 	// path leads to its source or sink.
 	path      string
 	client    catalogue.Client
+	further   []catalogue.Client
 	externals []catalogue.External
 	instances uint64
 	confirms  bool
@@ -48,7 +49,7 @@ func (c Checker) step(m model.Model) (s step, is bool) {
 	if s.check == nil || len(clients) == 0 {
 		return s, false
 	}
-	s.key, s.client = m.ModelKey(), clients[0]
+	s.key, s.client, s.further = m.ModelKey(), clients[0], clients[1:]
 	return s, true
 }
 
@@ -81,6 +82,15 @@ func (s step) unfitClient(graph *registry.Graph) []failure.Placed {
 		return []failure.Placed{s.fault(template.Setting, "has a template that "+template.Reason)}
 	}
 	return nil
+}
+
+// unfitCatalog is unfitClient for the second client.
+func (s step) unfitCatalog(graph *registry.Graph) []failure.Placed {
+	if s.Catalog == nil {
+		return nil
+	}
+	s.client, s.check = s.further[0], s.Catalog
+	return s.unfitClient(graph)
 }
 
 // unfitTopic returns why the system never takes the first name of the step.

@@ -177,6 +177,9 @@ func (c *completer) closeEmitter() {
 	if values := valuesOf(emitter.Sink); values != nil && len(*values) == 0 {
 		if input := c.relay(c.step.input); input != nil {
 			for _, field := range input.Shape.Fields {
+				if parquet, is := emitter.Sink.(*model.ParquetSink); is && hasColumn(parquet.Objects.Partitions, field.Name) {
+					continue
+				}
 				*values = append(*values, model.ColumnValue{Column: field.Name, Value: &model.FieldReference{Scope: model.ScopeInput, Field: field.Name}})
 			}
 		}
@@ -215,6 +218,8 @@ func valuesOf(sink model.Sink) *[]model.ColumnValue {
 	case *model.MongoDBSink:
 		return &sink.Values
 	case *model.IcebergSink:
+		return &sink.Values
+	case *model.ParquetSink:
 		return &sink.Values
 	default:
 		return nil

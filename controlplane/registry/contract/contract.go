@@ -153,6 +153,8 @@ type Emitter struct {
 	Columns []Column
 	// Method and Path are present for TO HTTP.
 	Method, Path typing.Expression
+	// Partitions are the values of PARTITION BY.
+	Partitions []typing.Expression
 	// Group is the message group of a FIFO queue; nil without an expression.
 	Group   typing.Expression
 	OnError ErrorPolicy

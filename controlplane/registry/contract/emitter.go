@@ -172,6 +172,11 @@ func (r *resolver) publish(resolved *Emitter, sink model.Sink, use *connector.Si
 		resolved.Method = r.text("sink.method", "METHOD", clause.RequestPart, around, sink.Method)
 		resolved.Path = r.text("sink.path", "PATH", clause.RequestPart, around, sink.Path)
 		r.request(sink, resolved)
+	case *model.ParquetSink:
+		resolved.Partitions = r.partitions(&sink.Objects, around)
+	case *model.LinesSink:
+		resolved.Partitions = r.partitions(&sink.Objects, around)
+		r.lines(sink, resolved.Codec)
 	default:
 	}
 }

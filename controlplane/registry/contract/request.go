@@ -27,6 +27,7 @@ func (r *resolver) request(m *model.HTTPSink, resolved *Emitter) {
 const (
 	jsonType = "application/json"
 	textType = "text/plain; charset=utf-8"
+	csvType  = "text/csv; charset=utf-8"
 )
 
 // MediaType returns the media type of the payloads of a codec; empty for nil.
@@ -45,7 +46,7 @@ func MediaType(codec *Codec) string {
 		return "application/x-protobuf"
 	case *model.WireText:
 		if wire.Format == model.TextFormatCsv {
-			return "text/csv; charset=utf-8"
+			return csvType
 		}
 		return textType
 	case *model.WireSyslog:

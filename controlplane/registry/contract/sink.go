@@ -43,8 +43,11 @@ func (r *resolver) sink(m model.Sink) *connector.SinkUse {
 		r.conflict("ON CONFLICT", m.Conflict, m.Values, true)
 		r.mapped(m.Conflict, m.Values)
 	case *model.IcebergSink:
-		r.positive("sink.commit.interval", "COMMIT EACH", m.Commit.Interval.Nanoseconds)
-		r.atLeastOne("sink.commit.max_size", "MAX SIZE", m.Commit.MaxSize.Bytes)
+		r.commit("sink.commit", m.Commit)
+	case *model.ParquetSink:
+		r.objects(m.Storage, &m.Objects, m.Values)
+	case *model.LinesSink:
+		r.objects(m.Storage, &m.Objects, nil)
 	case *model.HTTPSink:
 		r.origin(m.Client)
 	default:

@@ -397,7 +397,7 @@ func Client() *rapid.Generator[*model.Client] {
 func DrawClient(t *rapid.T, depth int) *model.Client {
 	v := &model.Client{
 		Name: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Name"),
-		Type: model.ClientType(rapid.Uint8Range(0, 20).Draw(t, "Type")),
+		Type: model.ClientType(rapid.Uint8Range(0, 21).Draw(t, "Type")),
 		Mount: canonicaltest.Maybe(t, "Mount", depth > 0, func() *model.ResourceBinding {
 			return DrawResourceBinding(t, depth-1)
 		}),
@@ -2315,6 +2315,62 @@ func DrawIcebergSink(t *rapid.T, depth int) *model.IcebergSink {
 	}
 }
 
+// Objects draws values of any shape.
+func Objects() *rapid.Generator[*model.Objects] {
+	return rapid.Custom(func(t *rapid.T) *model.Objects {
+		return DrawObjects(t, canonicaltest.Depth)
+	})
+}
+
+// DrawObjects draws a value that nests freely for depth levels.
+func DrawObjects(t *rapid.T, depth int) *model.Objects {
+	return &model.Objects{
+		Location: canonicaltest.Text().Draw(t, "Location"),
+		Partitions: canonicaltest.List(t, "Partitions", 0, max(0, min(3, depth)), func() model.ColumnValue {
+			return *DrawColumnValue(t, depth-1)
+		}),
+		Compression: model.Compression(rapid.Uint8Range(0, 3).Draw(t, "Compression")),
+		Commit:      *DrawCommitPolicy(t, depth-1),
+	}
+}
+
+// ParquetSink draws values of any shape.
+func ParquetSink() *rapid.Generator[*model.ParquetSink] {
+	return rapid.Custom(func(t *rapid.T) *model.ParquetSink {
+		return DrawParquetSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawParquetSink draws a value that nests freely for depth levels.
+func DrawParquetSink(t *rapid.T, depth int) *model.ParquetSink {
+	return &model.ParquetSink{
+		Storage: model.ObjectStorage(rapid.Uint8Range(0, 3).Draw(t, "Storage")),
+		Client:  rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Client"),
+		Values: canonicaltest.List(t, "Values", 1, max(1, min(3, depth)), func() model.ColumnValue {
+			return *DrawColumnValue(t, depth-1)
+		}),
+		Objects: *DrawObjects(t, depth-1),
+		Retry:   *DrawRetry(t, depth-1),
+	}
+}
+
+// LinesSink draws values of any shape.
+func LinesSink() *rapid.Generator[*model.LinesSink] {
+	return rapid.Custom(func(t *rapid.T) *model.LinesSink {
+		return DrawLinesSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawLinesSink draws a value that nests freely for depth levels.
+func DrawLinesSink(t *rapid.T, depth int) *model.LinesSink {
+	return &model.LinesSink{
+		Storage: model.ObjectStorage(rapid.Uint8Range(0, 3).Draw(t, "Storage")),
+		Client:  rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Client"),
+		Objects: *DrawObjects(t, depth-1),
+		Retry:   *DrawRetry(t, depth-1),
+	}
+}
+
 // HTTPSink draws values of any shape.
 func HTTPSink() *rapid.Generator[*model.HTTPSink] {
 	return rapid.Custom(func(t *rapid.T) *model.HTTPSink {
@@ -3288,7 +3344,7 @@ func Sink() *rapid.Generator[model.Sink] {
 
 // DrawSink draws a value that nests freely for depth levels.
 func DrawSink(t *rapid.T, depth int) model.Sink {
-	variants := 17
+	variants := 19
 	if depth <= 0 {
 		variants = 8
 	}
@@ -3325,8 +3381,12 @@ func DrawSink(t *rapid.T, depth int) model.Sink {
 		return DrawZeroMQSink(t, depth-1)
 	case 15:
 		return DrawSyslogSink(t, depth-1)
-	default:
+	case 16:
 		return DrawClientSink(t, depth-1)
+	case 17:
+		return DrawParquetSink(t, depth-1)
+	default:
+		return DrawLinesSink(t, depth-1)
 	}
 }
 

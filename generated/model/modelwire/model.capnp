@@ -322,6 +322,8 @@ enum ClientType {
   # Syslog.
   websockets @20;
   # A WebSocket server.
+  folder @21;
+  # A folder of the node.
 }
 
 enum PlacementPolicy {
@@ -372,6 +374,30 @@ enum IcebergStorage {
   # Google Cloud Storage.
   azureBlob @2;
   # Azure Blob Storage.
+}
+
+enum ObjectStorage {
+  # Where an emitter puts its objects.
+  s3 @0;
+  # Amazon S3.
+  gcs @1;
+  # Google Cloud Storage.
+  azureBlob @2;
+  # Azure Blob Storage.
+  folder @3;
+  # A folder of the node.
+}
+
+enum Compression {
+  # How objects are compressed.
+  none @0;
+  # Not at all.
+  gzip @1;
+  # With gzip.
+  snappy @2;
+  # With Snappy; only Parquet.
+  zstd @3;
+  # With Zstandard.
 }
 
 enum Tombstones {
@@ -1692,7 +1718,7 @@ struct MongoDBSink {
 }
 
 struct CommitPolicy {
-  # COMMIT EACH of an Iceberg sink.
+  # COMMIT EACH of a sink that writes files.
   interval @0 :Duration;
   # Time from the first buffered row.
   maxSize @1 :ByteSize;
@@ -1716,6 +1742,44 @@ struct IcebergSink {
   commit @6 :CommitPolicy;
   # When files become visible.
   retry @7 :Retry;
+  # Infrastructure retry of a request.
+}
+
+struct Objects {
+  # Where, how and when a sink writes objects.
+  location @0 :Text;
+  # Verbatim place below which the objects lie.
+  partitions @1 :List(ColumnValue);
+  # Levels of folders in written order.
+  compression @2 :Compression;
+  # Of each object.
+  commit @3 :CommitPolicy;
+  # When objects are written.
+}
+
+struct ParquetSink {
+  # TO PARQUET.
+  storage @0 :ObjectStorage;
+  # Where the objects go.
+  client @1 :Text;
+  # A client of the storage.
+  values @2 :List(ColumnValue);
+  # Columns in written order.
+  objects @3 :Objects;
+  # What is written.
+  retry @4 :Retry;
+  # Infrastructure retry of a request.
+}
+
+struct LinesSink {
+  # TO LINES; each line is what the emitter's codec makes.
+  storage @0 :ObjectStorage;
+  # Where the objects go.
+  client @1 :Text;
+  # A client of the storage.
+  objects @2 :Objects;
+  # What is written.
+  retry @3 :Retry;
   # Infrastructure retry of a request.
 }
 
@@ -2267,6 +2331,8 @@ struct Sink {
     icebergSink @15 :IcebergSink;
     httpSink @16 :HTTPSink;
     clientSink @17 :ClientSink;
+    parquetSink @18 :ParquetSink;
+    linesSink @19 :LinesSink;
   }
 }
 

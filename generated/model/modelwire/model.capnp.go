@@ -1067,6 +1067,7 @@ const (
 	ClientType_mongodb     ClientType = 18
 	ClientType_syslog      ClientType = 19
 	ClientType_websockets  ClientType = 20
+	ClientType_folder      ClientType = 21
 )
 
 // String returns the enum's constant name.
@@ -1114,6 +1115,8 @@ func (c ClientType) String() string {
 		return "syslog"
 	case ClientType_websockets:
 		return "websockets"
+	case ClientType_folder:
+		return "folder"
 
 	default:
 		return ""
@@ -1166,6 +1169,8 @@ func ClientTypeFromString(c string) ClientType {
 		return ClientType_syslog
 	case "websockets":
 		return ClientType_websockets
+	case "folder":
+		return ClientType_folder
 
 	default:
 		return 0
@@ -1421,6 +1426,114 @@ type IcebergStorage_List = capnp.EnumList[IcebergStorage]
 
 func NewIcebergStorage_List(s *capnp.Segment, sz int32) (IcebergStorage_List, error) {
 	return capnp.NewEnumList[IcebergStorage](s, sz)
+}
+
+type ObjectStorage uint16
+
+// ObjectStorage_TypeID is the unique identifier for the type ObjectStorage.
+const ObjectStorage_TypeID = 0x926eb57aa3aaa3b5
+
+// Values of ObjectStorage.
+const (
+	ObjectStorage_s3        ObjectStorage = 0
+	ObjectStorage_gcs       ObjectStorage = 1
+	ObjectStorage_azureBlob ObjectStorage = 2
+	ObjectStorage_folder    ObjectStorage = 3
+)
+
+// String returns the enum's constant name.
+func (c ObjectStorage) String() string {
+	switch c {
+	case ObjectStorage_s3:
+		return "s3"
+	case ObjectStorage_gcs:
+		return "gcs"
+	case ObjectStorage_azureBlob:
+		return "azureBlob"
+	case ObjectStorage_folder:
+		return "folder"
+
+	default:
+		return ""
+	}
+}
+
+// ObjectStorageFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func ObjectStorageFromString(c string) ObjectStorage {
+	switch c {
+	case "s3":
+		return ObjectStorage_s3
+	case "gcs":
+		return ObjectStorage_gcs
+	case "azureBlob":
+		return ObjectStorage_azureBlob
+	case "folder":
+		return ObjectStorage_folder
+
+	default:
+		return 0
+	}
+}
+
+type ObjectStorage_List = capnp.EnumList[ObjectStorage]
+
+func NewObjectStorage_List(s *capnp.Segment, sz int32) (ObjectStorage_List, error) {
+	return capnp.NewEnumList[ObjectStorage](s, sz)
+}
+
+type Compression uint16
+
+// Compression_TypeID is the unique identifier for the type Compression.
+const Compression_TypeID = 0xc79d7bf67203a9aa
+
+// Values of Compression.
+const (
+	Compression_none   Compression = 0
+	Compression_gzip   Compression = 1
+	Compression_snappy Compression = 2
+	Compression_zstd   Compression = 3
+)
+
+// String returns the enum's constant name.
+func (c Compression) String() string {
+	switch c {
+	case Compression_none:
+		return "none"
+	case Compression_gzip:
+		return "gzip"
+	case Compression_snappy:
+		return "snappy"
+	case Compression_zstd:
+		return "zstd"
+
+	default:
+		return ""
+	}
+}
+
+// CompressionFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func CompressionFromString(c string) Compression {
+	switch c {
+	case "none":
+		return Compression_none
+	case "gzip":
+		return Compression_gzip
+	case "snappy":
+		return Compression_snappy
+	case "zstd":
+		return Compression_zstd
+
+	default:
+		return 0
+	}
+}
+
+type Compression_List = capnp.EnumList[Compression]
+
+func NewCompression_List(s *capnp.Segment, sz int32) (Compression_List, error) {
+	return capnp.NewEnumList[Compression](s, sz)
 }
 
 type Tombstones uint16
@@ -15500,6 +15613,403 @@ func NewIcebergSink_List(s *capnp.Segment, sz int32) (IcebergSink_List, error) {
 	return capnp.StructList[IcebergSink](l), err
 }
 
+type Objects capnp.Struct
+
+// Objects_TypeID is the unique identifier for the type Objects.
+const Objects_TypeID = 0xe0b7707533e5b582
+
+func NewObjects(s *capnp.Segment) (Objects, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return Objects(st), err
+}
+
+func NewRootObjects(s *capnp.Segment) (Objects, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return Objects(st), err
+}
+
+func ReadRootObjects(msg *capnp.Message) (Objects, error) {
+	root, err := msg.Root()
+	return Objects(root.Struct()), err
+}
+
+func (s Objects) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Objects) DecodeFromPtr(p capnp.Ptr) Objects {
+	return Objects(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Objects) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Objects) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Objects) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Objects) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Objects) Location() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Objects) HasLocation() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Objects) LocationBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Objects) SetLocation(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Objects) Partitions() (ColumnValue_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return ColumnValue_List(p.List()), err
+}
+
+func (s Objects) HasPartitions() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Objects) SetPartitions(v ColumnValue_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewPartitions sets the partitions field to a newly
+// allocated ColumnValue_List, preferring placement in s's segment.
+func (s Objects) NewPartitions(n int32) (ColumnValue_List, error) {
+	l, err := NewColumnValue_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return ColumnValue_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s Objects) Compression() Compression {
+	return Compression(capnp.Struct(s).Uint16(0))
+}
+
+func (s Objects) SetCompression(v Compression) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+func (s Objects) Commit() (CommitPolicy, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return CommitPolicy(p.Struct()), err
+}
+
+func (s Objects) HasCommit() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Objects) SetCommit(v CommitPolicy) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewCommit sets the commit field to a newly
+// allocated CommitPolicy struct, preferring placement in s's segment.
+func (s Objects) NewCommit() (CommitPolicy, error) {
+	ss, err := NewCommitPolicy(capnp.Struct(s).Segment())
+	if err != nil {
+		return CommitPolicy{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// Objects_List is a list of Objects.
+type Objects_List = capnp.StructList[Objects]
+
+// NewObjects creates a new list of Objects.
+func NewObjects_List(s *capnp.Segment, sz int32) (Objects_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
+	return capnp.StructList[Objects](l), err
+}
+
+type ParquetSink capnp.Struct
+
+// ParquetSink_TypeID is the unique identifier for the type ParquetSink.
+const ParquetSink_TypeID = 0x8f4c828ca8c22b0b
+
+func NewParquetSink(s *capnp.Segment) (ParquetSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	return ParquetSink(st), err
+}
+
+func NewRootParquetSink(s *capnp.Segment) (ParquetSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4})
+	return ParquetSink(st), err
+}
+
+func ReadRootParquetSink(msg *capnp.Message) (ParquetSink, error) {
+	root, err := msg.Root()
+	return ParquetSink(root.Struct()), err
+}
+
+func (s ParquetSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ParquetSink) DecodeFromPtr(p capnp.Ptr) ParquetSink {
+	return ParquetSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ParquetSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ParquetSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ParquetSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ParquetSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ParquetSink) Storage() ObjectStorage {
+	return ObjectStorage(capnp.Struct(s).Uint16(0))
+}
+
+func (s ParquetSink) SetStorage(v ObjectStorage) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+func (s ParquetSink) Client() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s ParquetSink) HasClient() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ParquetSink) ClientBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s ParquetSink) SetClient(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s ParquetSink) Values() (ColumnValue_List, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return ColumnValue_List(p.List()), err
+}
+
+func (s ParquetSink) HasValues() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s ParquetSink) SetValues(v ColumnValue_List) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewValues sets the values field to a newly
+// allocated ColumnValue_List, preferring placement in s's segment.
+func (s ParquetSink) NewValues(n int32) (ColumnValue_List, error) {
+	l, err := NewColumnValue_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return ColumnValue_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s ParquetSink) Objects() (Objects, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Objects(p.Struct()), err
+}
+
+func (s ParquetSink) HasObjects() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s ParquetSink) SetObjects(v Objects) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewObjects sets the objects field to a newly
+// allocated Objects struct, preferring placement in s's segment.
+func (s ParquetSink) NewObjects() (Objects, error) {
+	ss, err := NewObjects(capnp.Struct(s).Segment())
+	if err != nil {
+		return Objects{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s ParquetSink) Retry() (Retry, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return Retry(p.Struct()), err
+}
+
+func (s ParquetSink) HasRetry() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s ParquetSink) SetRetry(v Retry) error {
+	return capnp.Struct(s).SetPtr(3, capnp.Struct(v).ToPtr())
+}
+
+// NewRetry sets the retry field to a newly
+// allocated Retry struct, preferring placement in s's segment.
+func (s ParquetSink) NewRetry() (Retry, error) {
+	ss, err := NewRetry(capnp.Struct(s).Segment())
+	if err != nil {
+		return Retry{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// ParquetSink_List is a list of ParquetSink.
+type ParquetSink_List = capnp.StructList[ParquetSink]
+
+// NewParquetSink creates a new list of ParquetSink.
+func NewParquetSink_List(s *capnp.Segment, sz int32) (ParquetSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 4}, sz)
+	return capnp.StructList[ParquetSink](l), err
+}
+
+type LinesSink capnp.Struct
+
+// LinesSink_TypeID is the unique identifier for the type LinesSink.
+const LinesSink_TypeID = 0xc8c99b7e32b2a4c4
+
+func NewLinesSink(s *capnp.Segment) (LinesSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return LinesSink(st), err
+}
+
+func NewRootLinesSink(s *capnp.Segment) (LinesSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return LinesSink(st), err
+}
+
+func ReadRootLinesSink(msg *capnp.Message) (LinesSink, error) {
+	root, err := msg.Root()
+	return LinesSink(root.Struct()), err
+}
+
+func (s LinesSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (LinesSink) DecodeFromPtr(p capnp.Ptr) LinesSink {
+	return LinesSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s LinesSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s LinesSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s LinesSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s LinesSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s LinesSink) Storage() ObjectStorage {
+	return ObjectStorage(capnp.Struct(s).Uint16(0))
+}
+
+func (s LinesSink) SetStorage(v ObjectStorage) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+func (s LinesSink) Client() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s LinesSink) HasClient() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s LinesSink) ClientBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s LinesSink) SetClient(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s LinesSink) Objects() (Objects, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Objects(p.Struct()), err
+}
+
+func (s LinesSink) HasObjects() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s LinesSink) SetObjects(v Objects) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewObjects sets the objects field to a newly
+// allocated Objects struct, preferring placement in s's segment.
+func (s LinesSink) NewObjects() (Objects, error) {
+	ss, err := NewObjects(capnp.Struct(s).Segment())
+	if err != nil {
+		return Objects{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s LinesSink) Retry() (Retry, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Retry(p.Struct()), err
+}
+
+func (s LinesSink) HasRetry() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s LinesSink) SetRetry(v Retry) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewRetry sets the retry field to a newly
+// allocated Retry struct, preferring placement in s's segment.
+func (s LinesSink) NewRetry() (Retry, error) {
+	ss, err := NewRetry(capnp.Struct(s).Segment())
+	if err != nil {
+		return Retry{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// LinesSink_List is a list of LinesSink.
+type LinesSink_List = capnp.StructList[LinesSink]
+
+// NewLinesSink creates a new list of LinesSink.
+func NewLinesSink_List(s *capnp.Segment, sz int32) (LinesSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
+	return capnp.StructList[LinesSink](l), err
+}
+
 type HTTPSink capnp.Struct
 
 // HTTPSink_TypeID is the unique identifier for the type HTTPSink.
@@ -22747,10 +23257,12 @@ const (
 	Sink_Which_icebergSink    Sink_Which = 15
 	Sink_Which_httpSink       Sink_Which = 16
 	Sink_Which_clientSink     Sink_Which = 17
+	Sink_Which_parquetSink    Sink_Which = 18
+	Sink_Which_linesSink      Sink_Which = 19
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSinkpulsarSinkrabbitMqSinkredisSinkmqttSinkzeroMqSinksqsSinksentrySinksyslogSinkclickhouseSinkpostgresSinkmySqlSinkmongoDbSinkicebergSinkhttpSinkclientSink"
+	const s = "nonekafkaSinknatsSinkpulsarSinkrabbitMqSinkredisSinkmqttSinkzeroMqSinksqsSinksentrySinksyslogSinkclickhouseSinkpostgresSinkmySqlSinkmongoDbSinkicebergSinkhttpSinkclientSinkparquetSinklinesSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -22788,6 +23300,10 @@ func (w Sink_Which) String() string {
 		return s[154:162]
 	case Sink_Which_clientSink:
 		return s[162:172]
+	case Sink_Which_parquetSink:
+		return s[172:183]
+	case Sink_Which_linesSink:
+		return s[183:192]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -23381,6 +23897,70 @@ func (s Sink) NewClientSink() (ClientSink, error) {
 	ss, err := NewClientSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return ClientSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) ParquetSink() (ParquetSink, error) {
+	if capnp.Struct(s).Uint16(0) != 18 {
+		panic("Which() != parquetSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ParquetSink(p.Struct()), err
+}
+
+func (s Sink) HasParquetSink() bool {
+	if capnp.Struct(s).Uint16(0) != 18 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetParquetSink(v ParquetSink) error {
+	capnp.Struct(s).SetUint16(0, 18)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewParquetSink sets the parquetSink field to a newly
+// allocated ParquetSink struct, preferring placement in s's segment.
+func (s Sink) NewParquetSink() (ParquetSink, error) {
+	capnp.Struct(s).SetUint16(0, 18)
+	ss, err := NewParquetSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return ParquetSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) LinesSink() (LinesSink, error) {
+	if capnp.Struct(s).Uint16(0) != 19 {
+		panic("Which() != linesSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return LinesSink(p.Struct()), err
+}
+
+func (s Sink) HasLinesSink() bool {
+	if capnp.Struct(s).Uint16(0) != 19 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetLinesSink(v LinesSink) error {
+	capnp.Struct(s).SetUint16(0, 19)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewLinesSink sets the linesSink field to a newly
+// allocated LinesSink struct, preferring placement in s's segment.
+func (s Sink) NewLinesSink() (LinesSink, error) {
+	capnp.Struct(s).SetUint16(0, 19)
+	ss, err := NewLinesSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return LinesSink{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -2161,6 +2161,89 @@ func DrawSyslogSink(t *rapid.T, _ int) *revision.SyslogSink {
 	}
 }
 
+// Commit draws values of any shape.
+func Commit() *rapid.Generator[*revision.Commit] {
+	return rapid.Custom(func(t *rapid.T) *revision.Commit {
+		return DrawCommit(t, canonicaltest.Depth)
+	})
+}
+
+// DrawCommit draws a value that nests freely for depth levels.
+func DrawCommit(t *rapid.T, _ int) *revision.Commit {
+	return &revision.Commit{
+		Interval: rapid.Int64().Draw(t, "Interval"),
+		MaxBytes: rapid.Uint64().Draw(t, "MaxBytes"),
+	}
+}
+
+// IcebergSink draws values of any shape.
+func IcebergSink() *rapid.Generator[*revision.IcebergSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.IcebergSink {
+		return DrawIcebergSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawIcebergSink draws a value that nests freely for depth levels.
+func DrawIcebergSink(t *rapid.T, depth int) *revision.IcebergSink {
+	return &revision.IcebergSink{
+		Client:   rapid.Uint32().Draw(t, "Client"),
+		Catalog:  rapid.Uint32().Draw(t, "Catalog"),
+		Table:    canonicaltest.Text().Draw(t, "Table"),
+		Location: canonicaltest.Text().Draw(t, "Location"),
+		Commit:   *DrawCommit(t, depth-1),
+	}
+}
+
+// Objects draws values of any shape.
+func Objects() *rapid.Generator[*revision.Objects] {
+	return rapid.Custom(func(t *rapid.T) *revision.Objects {
+		return DrawObjects(t, canonicaltest.Depth)
+	})
+}
+
+// DrawObjects draws a value that nests freely for depth levels.
+func DrawObjects(t *rapid.T, depth int) *revision.Objects {
+	return &revision.Objects{
+		Location: canonicaltest.Text().Draw(t, "Location"),
+		Partitions: canonicaltest.List(t, "Partitions", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Partitions")
+		}),
+		Compression: revision.Compression(rapid.Uint8Range(0, 3).Draw(t, "Compression")),
+		Commit:      *DrawCommit(t, depth-1),
+	}
+}
+
+// ParquetSink draws values of any shape.
+func ParquetSink() *rapid.Generator[*revision.ParquetSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.ParquetSink {
+		return DrawParquetSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawParquetSink draws a value that nests freely for depth levels.
+func DrawParquetSink(t *rapid.T, depth int) *revision.ParquetSink {
+	return &revision.ParquetSink{
+		Client:  rapid.Uint32().Draw(t, "Client"),
+		Objects: *DrawObjects(t, depth-1),
+	}
+}
+
+// LinesSink draws values of any shape.
+func LinesSink() *rapid.Generator[*revision.LinesSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.LinesSink {
+		return DrawLinesSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawLinesSink draws a value that nests freely for depth levels.
+func DrawLinesSink(t *rapid.T, depth int) *revision.LinesSink {
+	return &revision.LinesSink{
+		Client:    rapid.Uint32().Draw(t, "Client"),
+		Objects:   *DrawObjects(t, depth-1),
+		Extension: canonicaltest.Text().Draw(t, "Extension"),
+	}
+}
+
 // Emitter draws values of any shape.
 func Emitter() *rapid.Generator[*revision.Emitter] {
 	return rapid.Custom(func(t *rapid.T) *revision.Emitter {
@@ -2489,7 +2572,7 @@ func Sink() *rapid.Generator[revision.Sink] {
 
 // DrawSink draws a value that nests freely for depth levels.
 func DrawSink(t *rapid.T, depth int) revision.Sink {
-	variants := 11
+	variants := 14
 	if depth <= 0 {
 		variants = 10
 	}
@@ -2514,8 +2597,14 @@ func DrawSink(t *rapid.T, depth int) revision.Sink {
 		return DrawSentrySink(t, depth-1)
 	case 9:
 		return DrawSyslogSink(t, depth-1)
-	default:
+	case 10:
 		return DrawClientSink(t, depth-1)
+	case 11:
+		return DrawIcebergSink(t, depth-1)
+	case 12:
+		return DrawParquetSink(t, depth-1)
+	default:
+		return DrawLinesSink(t, depth-1)
 	}
 }
 

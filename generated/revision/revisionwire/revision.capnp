@@ -22,7 +22,7 @@ enum RecordAttribute {
   method @4;
   # A STRING; of a request.
   path @5;
-  # A STRING; of a request.
+  # A STRING; of a request, or one level of that of an object.
   topic @6;
   # A STRING; of a message.
   retain @7;
@@ -133,6 +133,18 @@ enum ScriptOperation {
   # Logical negation.
   binary @18;
   # The BinaryOperation Bits; integers wrap, and AND and OR stop early.
+}
+
+enum Compression {
+  # How objects are compressed.
+  none @0;
+  # Not at all.
+  gzip @1;
+  # With gzip.
+  snappy @2;
+  # With Snappy.
+  zstd @3;
+  # With Zstandard.
 }
 
 enum NodeKind {
@@ -1662,6 +1674,58 @@ struct SyslogSink {
   # Index in Clients.
 }
 
+struct Commit {
+  # When the staged rows of a sink are stored.
+  interval @0 :Int64;
+  # Nanoseconds from the first staged row.
+  maxBytes @1 :UInt64;
+  # Staged bytes that force it.
+}
+
+struct IcebergSink {
+  # Iceberg table.
+  client @0 :UInt32;
+  # Index in Clients; of the storage.
+  catalog @1 :UInt32;
+  # Index in Clients.
+  table @2 :Text;
+  # Verbatim table.
+  location @3 :Text;
+  # Verbatim location.
+  commit @4 :Commit;
+  # When a snapshot is added.
+}
+
+struct Objects {
+  # Where, how and when a sink writes objects.
+  location @0 :Text;
+  # Verbatim location.
+  partitions @1 :List(Text);
+  # Names of the levels of folders, whose values are the attributes of a record.
+  compression @2 :Compression;
+  # Of each object.
+  commit @3 :Commit;
+  # When objects are written.
+}
+
+struct ParquetSink {
+  # Parquet objects.
+  client @0 :UInt32;
+  # Index in Clients.
+  objects @1 :Objects;
+  # What is written.
+}
+
+struct LinesSink {
+  # Objects with a record on each line.
+  client @0 :UInt32;
+  # Index in Clients.
+  objects @1 :Objects;
+  # What is written.
+  extension @2 :Text;
+  # Of the records, such as jsonl.
+}
+
 struct Emitter {
   # Emitter plan.
   detached @0 :Bool;
@@ -1868,6 +1932,9 @@ struct Sink {
     rabbitMqSink @9 :RabbitMQSink;
     sentrySink @10 :SentrySink;
     syslogSink @11 :SyslogSink;
+    icebergSink @12 :IcebergSink;
+    parquetSink @13 :ParquetSink;
+    linesSink @14 :LinesSink;
   }
 }
 

@@ -444,6 +444,60 @@ func NewScriptOperation_List(s *capnp.Segment, sz int32) (ScriptOperation_List, 
 	return capnp.NewEnumList[ScriptOperation](s, sz)
 }
 
+type Compression uint16
+
+// Compression_TypeID is the unique identifier for the type Compression.
+const Compression_TypeID = 0x91c94b8e9823e032
+
+// Values of Compression.
+const (
+	Compression_none   Compression = 0
+	Compression_gzip   Compression = 1
+	Compression_snappy Compression = 2
+	Compression_zstd   Compression = 3
+)
+
+// String returns the enum's constant name.
+func (c Compression) String() string {
+	switch c {
+	case Compression_none:
+		return "none"
+	case Compression_gzip:
+		return "gzip"
+	case Compression_snappy:
+		return "snappy"
+	case Compression_zstd:
+		return "zstd"
+
+	default:
+		return ""
+	}
+}
+
+// CompressionFromString returns the enum value with a name,
+// or the zero value if there's no such value.
+func CompressionFromString(c string) Compression {
+	switch c {
+	case "none":
+		return Compression_none
+	case "gzip":
+		return Compression_gzip
+	case "snappy":
+		return Compression_snappy
+	case "zstd":
+		return Compression_zstd
+
+	default:
+		return 0
+	}
+}
+
+type Compression_List = capnp.EnumList[Compression]
+
+func NewCompression_List(s *capnp.Segment, sz int32) (Compression_List, error) {
+	return capnp.NewEnumList[Compression](s, sz)
+}
+
 type NodeKind uint16
 
 // NodeKind_TypeID is the unique identifier for the type NodeKind.
@@ -13368,6 +13422,508 @@ func NewSyslogSink_List(s *capnp.Segment, sz int32) (SyslogSink_List, error) {
 	return capnp.StructList[SyslogSink](l), err
 }
 
+type Commit capnp.Struct
+
+// Commit_TypeID is the unique identifier for the type Commit.
+const Commit_TypeID = 0xe3c7e8f314da06cc
+
+func NewCommit(s *capnp.Segment) (Commit, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return Commit(st), err
+}
+
+func NewRootCommit(s *capnp.Segment) (Commit, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	return Commit(st), err
+}
+
+func ReadRootCommit(msg *capnp.Message) (Commit, error) {
+	root, err := msg.Root()
+	return Commit(root.Struct()), err
+}
+
+func (s Commit) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Commit) DecodeFromPtr(p capnp.Ptr) Commit {
+	return Commit(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Commit) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Commit) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Commit) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Commit) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Commit) Interval() int64 {
+	return int64(capnp.Struct(s).Uint64(0))
+}
+
+func (s Commit) SetInterval(v int64) {
+	capnp.Struct(s).SetUint64(0, uint64(v))
+}
+
+func (s Commit) MaxBytes() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s Commit) SetMaxBytes(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// Commit_List is a list of Commit.
+type Commit_List = capnp.StructList[Commit]
+
+// NewCommit creates a new list of Commit.
+func NewCommit_List(s *capnp.Segment, sz int32) (Commit_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0}, sz)
+	return capnp.StructList[Commit](l), err
+}
+
+type IcebergSink capnp.Struct
+
+// IcebergSink_TypeID is the unique identifier for the type IcebergSink.
+const IcebergSink_TypeID = 0x8faaa7bc232084d5
+
+func NewIcebergSink(s *capnp.Segment) (IcebergSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return IcebergSink(st), err
+}
+
+func NewRootIcebergSink(s *capnp.Segment) (IcebergSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return IcebergSink(st), err
+}
+
+func ReadRootIcebergSink(msg *capnp.Message) (IcebergSink, error) {
+	root, err := msg.Root()
+	return IcebergSink(root.Struct()), err
+}
+
+func (s IcebergSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (IcebergSink) DecodeFromPtr(p capnp.Ptr) IcebergSink {
+	return IcebergSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s IcebergSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s IcebergSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s IcebergSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s IcebergSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s IcebergSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s IcebergSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s IcebergSink) Catalog() uint32 {
+	return capnp.Struct(s).Uint32(4)
+}
+
+func (s IcebergSink) SetCatalog(v uint32) {
+	capnp.Struct(s).SetUint32(4, v)
+}
+
+func (s IcebergSink) Table() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s IcebergSink) HasTable() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s IcebergSink) TableBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s IcebergSink) SetTable(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s IcebergSink) Location() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s IcebergSink) HasLocation() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s IcebergSink) LocationBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s IcebergSink) SetLocation(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s IcebergSink) Commit() (Commit, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Commit(p.Struct()), err
+}
+
+func (s IcebergSink) HasCommit() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s IcebergSink) SetCommit(v Commit) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewCommit sets the commit field to a newly
+// allocated Commit struct, preferring placement in s's segment.
+func (s IcebergSink) NewCommit() (Commit, error) {
+	ss, err := NewCommit(capnp.Struct(s).Segment())
+	if err != nil {
+		return Commit{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// IcebergSink_List is a list of IcebergSink.
+type IcebergSink_List = capnp.StructList[IcebergSink]
+
+// NewIcebergSink creates a new list of IcebergSink.
+func NewIcebergSink_List(s *capnp.Segment, sz int32) (IcebergSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
+	return capnp.StructList[IcebergSink](l), err
+}
+
+type Objects capnp.Struct
+
+// Objects_TypeID is the unique identifier for the type Objects.
+const Objects_TypeID = 0xfebba04f6fada42a
+
+func NewObjects(s *capnp.Segment) (Objects, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return Objects(st), err
+}
+
+func NewRootObjects(s *capnp.Segment) (Objects, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	return Objects(st), err
+}
+
+func ReadRootObjects(msg *capnp.Message) (Objects, error) {
+	root, err := msg.Root()
+	return Objects(root.Struct()), err
+}
+
+func (s Objects) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (Objects) DecodeFromPtr(p capnp.Ptr) Objects {
+	return Objects(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s Objects) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s Objects) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s Objects) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s Objects) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s Objects) Location() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s Objects) HasLocation() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Objects) LocationBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s Objects) SetLocation(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s Objects) Partitions() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Objects) HasPartitions() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Objects) SetPartitions(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(1, v.ToPtr())
+}
+
+// NewPartitions sets the partitions field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Objects) NewPartitions(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, l.ToPtr())
+	return l, err
+}
+func (s Objects) Compression() Compression {
+	return Compression(capnp.Struct(s).Uint16(0))
+}
+
+func (s Objects) SetCompression(v Compression) {
+	capnp.Struct(s).SetUint16(0, uint16(v))
+}
+
+func (s Objects) Commit() (Commit, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Commit(p.Struct()), err
+}
+
+func (s Objects) HasCommit() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Objects) SetCommit(v Commit) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewCommit sets the commit field to a newly
+// allocated Commit struct, preferring placement in s's segment.
+func (s Objects) NewCommit() (Commit, error) {
+	ss, err := NewCommit(capnp.Struct(s).Segment())
+	if err != nil {
+		return Commit{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// Objects_List is a list of Objects.
+type Objects_List = capnp.StructList[Objects]
+
+// NewObjects creates a new list of Objects.
+func NewObjects_List(s *capnp.Segment, sz int32) (Objects_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
+	return capnp.StructList[Objects](l), err
+}
+
+type ParquetSink capnp.Struct
+
+// ParquetSink_TypeID is the unique identifier for the type ParquetSink.
+const ParquetSink_TypeID = 0xfc3234aa310abc8e
+
+func NewParquetSink(s *capnp.Segment) (ParquetSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return ParquetSink(st), err
+}
+
+func NewRootParquetSink(s *capnp.Segment) (ParquetSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return ParquetSink(st), err
+}
+
+func ReadRootParquetSink(msg *capnp.Message) (ParquetSink, error) {
+	root, err := msg.Root()
+	return ParquetSink(root.Struct()), err
+}
+
+func (s ParquetSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ParquetSink) DecodeFromPtr(p capnp.Ptr) ParquetSink {
+	return ParquetSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ParquetSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ParquetSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ParquetSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ParquetSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ParquetSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s ParquetSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s ParquetSink) Objects() (Objects, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Objects(p.Struct()), err
+}
+
+func (s ParquetSink) HasObjects() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ParquetSink) SetObjects(v Objects) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewObjects sets the objects field to a newly
+// allocated Objects struct, preferring placement in s's segment.
+func (s ParquetSink) NewObjects() (Objects, error) {
+	ss, err := NewObjects(capnp.Struct(s).Segment())
+	if err != nil {
+		return Objects{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// ParquetSink_List is a list of ParquetSink.
+type ParquetSink_List = capnp.StructList[ParquetSink]
+
+// NewParquetSink creates a new list of ParquetSink.
+func NewParquetSink_List(s *capnp.Segment, sz int32) (ParquetSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[ParquetSink](l), err
+}
+
+type LinesSink capnp.Struct
+
+// LinesSink_TypeID is the unique identifier for the type LinesSink.
+const LinesSink_TypeID = 0x8eed00c8d62b1d01
+
+func NewLinesSink(s *capnp.Segment) (LinesSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return LinesSink(st), err
+}
+
+func NewRootLinesSink(s *capnp.Segment) (LinesSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return LinesSink(st), err
+}
+
+func ReadRootLinesSink(msg *capnp.Message) (LinesSink, error) {
+	root, err := msg.Root()
+	return LinesSink(root.Struct()), err
+}
+
+func (s LinesSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (LinesSink) DecodeFromPtr(p capnp.Ptr) LinesSink {
+	return LinesSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s LinesSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s LinesSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s LinesSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s LinesSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s LinesSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s LinesSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s LinesSink) Objects() (Objects, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return Objects(p.Struct()), err
+}
+
+func (s LinesSink) HasObjects() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s LinesSink) SetObjects(v Objects) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewObjects sets the objects field to a newly
+// allocated Objects struct, preferring placement in s's segment.
+func (s LinesSink) NewObjects() (Objects, error) {
+	ss, err := NewObjects(capnp.Struct(s).Segment())
+	if err != nil {
+		return Objects{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s LinesSink) Extension() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s LinesSink) HasExtension() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s LinesSink) ExtensionBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s LinesSink) SetExtension(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// LinesSink_List is a list of LinesSink.
+type LinesSink_List = capnp.StructList[LinesSink]
+
+// NewLinesSink creates a new list of LinesSink.
+func NewLinesSink_List(s *capnp.Segment, sz int32) (LinesSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[LinesSink](l), err
+}
+
 type Emitter capnp.Struct
 
 // Emitter_TypeID is the unique identifier for the type Emitter.
@@ -16500,10 +17056,13 @@ const (
 	Sink_Which_rabbitMqSink Sink_Which = 9
 	Sink_Which_sentrySink   Sink_Which = 10
 	Sink_Which_syslogSink   Sink_Which = 11
+	Sink_Which_icebergSink  Sink_Which = 12
+	Sink_Which_parquetSink  Sink_Which = 13
+	Sink_Which_linesSink    Sink_Which = 14
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSink"
+	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSinkicebergSinkparquetSinklinesSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -16529,6 +17088,12 @@ func (w Sink_Which) String() string {
 		return s[89:99]
 	case Sink_Which_syslogSink:
 		return s[99:109]
+	case Sink_Which_icebergSink:
+		return s[109:120]
+	case Sink_Which_parquetSink:
+		return s[120:131]
+	case Sink_Which_linesSink:
+		return s[131:140]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -16930,6 +17495,102 @@ func (s Sink) NewSyslogSink() (SyslogSink, error) {
 	ss, err := NewSyslogSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return SyslogSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) IcebergSink() (IcebergSink, error) {
+	if capnp.Struct(s).Uint16(0) != 12 {
+		panic("Which() != icebergSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return IcebergSink(p.Struct()), err
+}
+
+func (s Sink) HasIcebergSink() bool {
+	if capnp.Struct(s).Uint16(0) != 12 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetIcebergSink(v IcebergSink) error {
+	capnp.Struct(s).SetUint16(0, 12)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewIcebergSink sets the icebergSink field to a newly
+// allocated IcebergSink struct, preferring placement in s's segment.
+func (s Sink) NewIcebergSink() (IcebergSink, error) {
+	capnp.Struct(s).SetUint16(0, 12)
+	ss, err := NewIcebergSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return IcebergSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) ParquetSink() (ParquetSink, error) {
+	if capnp.Struct(s).Uint16(0) != 13 {
+		panic("Which() != parquetSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ParquetSink(p.Struct()), err
+}
+
+func (s Sink) HasParquetSink() bool {
+	if capnp.Struct(s).Uint16(0) != 13 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetParquetSink(v ParquetSink) error {
+	capnp.Struct(s).SetUint16(0, 13)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewParquetSink sets the parquetSink field to a newly
+// allocated ParquetSink struct, preferring placement in s's segment.
+func (s Sink) NewParquetSink() (ParquetSink, error) {
+	capnp.Struct(s).SetUint16(0, 13)
+	ss, err := NewParquetSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return ParquetSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) LinesSink() (LinesSink, error) {
+	if capnp.Struct(s).Uint16(0) != 14 {
+		panic("Which() != linesSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return LinesSink(p.Struct()), err
+}
+
+func (s Sink) HasLinesSink() bool {
+	if capnp.Struct(s).Uint16(0) != 14 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetLinesSink(v LinesSink) error {
+	capnp.Struct(s).SetUint16(0, 14)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewLinesSink sets the linesSink field to a newly
+// allocated LinesSink struct, preferring placement in s's segment.
+func (s Sink) NewLinesSink() (LinesSink, error) {
+	capnp.Struct(s).SetUint16(0, 14)
+	ss, err := NewLinesSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return LinesSink{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

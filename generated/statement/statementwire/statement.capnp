@@ -464,7 +464,7 @@ struct SetFlush {
 }
 
 struct SetCommit {
-  # SET COMMIT EACH of an Iceberg emitter.
+  # SET COMMIT EACH of an emitter that writes files.
   commit @0 :Model.CommitPolicy;
   # The new policy.
 }

@@ -85,10 +85,11 @@ func batchesOf(d *dataset, schema *arrow.Schema, size int) (batches []arrow.Reco
 func checkBatches(batches []arrow.RecordBatch, d *dataset) {
 	judge := judgeOnce(d)
 	for _, b := range batches {
+		unit := b.Column(4).DataType().(*arrow.TimestampType).Unit
 		for i := range int(b.NumRows()) {
 			judge(item{
 				ID: int(b.Column(0).(*array.Int64).Value(i)), Value: b.Column(1).(*array.String).Value(i), Tenant: b.Column(2).(*array.String).Value(i),
-				Amount: b.Column(3).(*array.Float64).Value(i), TS: b.Column(4).(*array.Timestamp).Value(i).ToTime(arrow.Nanosecond),
+				Amount: b.Column(3).(*array.Float64).Value(i), TS: b.Column(4).(*array.Timestamp).Value(i).ToTime(unit),
 			})
 		}
 	}

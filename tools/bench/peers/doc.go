@@ -35,6 +35,11 @@
 // Each is a whole process, and the first result of each is checked record by record. The command fails when a
 // result is wrong or run takes 150 MB. make bench installs the three from conda-forge if it finds micromamba.
 //
+// # Into Parquet
+//
+// The row parquet (parquet.go) posts the records to a server that writes objects into a folder, and gives DuckDB the same
+// records as a file. Every row of both is checked.
+//
 // # A model
 //
 // The row trees (trees.go) gives one batch of 1,000 rows again and again to an XGBoost model of 100 trees, in this process

@@ -130,6 +130,8 @@ func openSink(r *row, d *dataset, s *setting) *sink {
 		return &sink{} // exchange fills it, once the server runs
 	case byHTTP:
 		return receive(d)
+	case byParquet:
+		return watchFolder(s.out, d)
 	case byPostgres:
 		return watchTable(s.broker, d)
 	case byNATS:

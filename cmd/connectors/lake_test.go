@@ -1,0 +1,44 @@
+package connectors
+
+import "testing"
+
+func TestSinksOfFilesAreJudgedBeforehand(t *testing.T) {
+	const commit, keys = " COMMIT EACH 1s MAX SIZE 1MiB", "'access_key_id' = 'a', 'secret_access_key' = '{{ secret a }}'"
+	script := func(kind, config, sink string) string {
+		return "CREATE RELAY r (id I64, name STRING, note STRING OPTIONAL, card STRING SENSITIVE); CREATE CLIENT c TYPE " + kind + " CONFIG {" + config + "};" +
+			"CREATE EMITTER e FROM r TO " + sink + ";"
+	}
+	parquet := func(clauses string) string {
+		return script("S3", keys, "PARQUET ON S3 c LOCATION 's3://b/p' VALUES {'id' = id} "+clauses+commit)
+	}
+	lines := func(kind, config, location string) string {
+		return script(kind, config, "LINES ON "+kind+" c LOCATION '"+location+"'"+commit+" ENCODE JSON INHERIT id")
+	}
+	catalog := func(config string) string {
+		return "CREATE CLIENT k TYPE ICEBERG_REST CONFIG {" + config + "};" + script("S3", "", "ICEBERG ON S3 c TABLE t VALUES {'id' = id} LOCATION 's3://b/t' CATALOG k"+commit)
+	}
+	for _, c := range [][2]string{
+		{parquet("PARTITION BY {'name' = name} COMPRESSION ZSTD"), ""},
+		{parquet("PARTITION BY {'id' = name}"), "'id'"},
+		{parquet("PARTITION BY {'_a' = name}"), "must not begin with . or _"},
+		{parquet("PARTITION BY {'a' = id}"), "STRING"},
+		{parquet("PARTITION BY {'a' = note}"), "null"},
+		{parquet("PARTITION BY {'a' = card}"), "sensitive"},
+		{script("S3", keys, "PARQUET ON S3 c LOCATION 's3://b'"+commit), "sensitive"},
+		{script("S3", keys, "PARQUET ON GCS c LOCATION 'gs://b' VALUES {'id' = id}"+commit), "GCS"},
+		{script("S3", keys, "LINES ON S3 c LOCATION 's3://b' COMPRESSION SNAPPY"+commit+" ENCODE JSON INHERIT id"), "is not available for TO LINES"},
+		{lines("S3", keys, "gs://b"), "must start with s3://"},
+		{lines("S3", "", "s3://b"), "setting 'access_key_id' of client 'c' is required"},
+		{lines("S3", keys+", 's3.path-style-access' = 'maybe'", "s3://b"), "must be true or false"},
+		{lines("GCS", "'credentials_json' = '{{ secret a }}'", "gs://b"), ""},
+		{lines("AZURE_BLOB", "'connection_string' = '{{ secret a }}'", "abfss://b"), ""},
+		{lines("AZURE_BLOB", "'account_key' = '!'", "abfss://b"), "must have a key in Base64"},
+		{lines("FOLDER", "'path' = '/var/lake'", "a/b"), ""},
+		{lines("FOLDER", "'path' = '/var/lake'", "a/../../b"), "must have no level that is empty, . or .."},
+		{lines("FOLDER", "'path' = 'lake'", "a"), "must be absolute"},
+		{catalog("'uri' = 'https://h', 'credential' = '{{ secret a }}'"), ""},
+		{catalog("'uri' = 'ftp://h'"), "setting 'uri' of client 'k' must be a URL"},
+	} {
+		says(t, c[0], c[1])
+	}
+}

@@ -1,0 +1,60 @@
+package contract
+
+import (
+	"slices"
+	"strings"
+
+	"nervix/controlplane/registry/typing"
+	"nervix/generated/clause"
+	"nervix/generated/failure"
+	"nervix/generated/model"
+	"nervix/runtime/net/location"
+)
+
+func (r *resolver) commit(path string, m model.CommitPolicy) {
+	r.positive(path+".interval", "COMMIT EACH", m.Interval.Nanoseconds)
+	r.atLeastOne(path+".max_size", "MAX SIZE", m.MaxSize.Bytes)
+}
+
+// objects checks what TO PARQUET and TO LINES share.
+func (r *resolver) objects(storage model.ObjectStorage, m *model.Objects, columns []model.ColumnValue) {
+	r.commit("sink.objects.commit", m.Commit)
+	if _, fault := location.Parse(storage.String(), m.Location); fault != "" {
+		r.report.Add("sink.objects.location", &failure.MisplacedClause{Clause: "LOCATION", Requirement: fault})
+	}
+	for i, level := range m.Partitions {
+		path := at("sink.objects", ".partitions", i)
+		r.external(path+".column", "the name of a partition", level.Column)
+		// Readers make a column of each level, and skip folders that begin with these marks.
+		if hasColumn(m.Partitions[:i], level.Column) || hasColumn(columns, level.Column) {
+			r.report.Add(path, &failure.DuplicateItem{Item: "column", Name: level.Column})
+		} else if strings.IndexAny(level.Column, "._") == 0 {
+			r.report.Add(path, &failure.MisplacedClause{Clause: "the name of a partition", Requirement: "must not begin with . or _"})
+		}
+	}
+}
+
+func hasColumn(columns []model.ColumnValue, name string) bool {
+	return slices.ContainsFunc(columns, func(column model.ColumnValue) bool { return column.Column == name })
+}
+
+func (r *resolver) partitions(m *model.Objects, around *frame) (levels []typing.Expression) {
+	for i, level := range m.Partitions {
+		levels = append(levels, r.text(at("sink.objects", ".partitions", i)+".value", level.Column, clause.Partition, around, level.Value))
+	}
+	return levels
+}
+
+func (r *resolver) lines(m *model.LinesSink, codec *Codec) {
+	if m.Objects.Compression == model.CompressionSnappy {
+		r.report.Add("sink.objects.compression", &failure.MisplacedClause{Clause: "COMPRESSION SNAPPY", Requirement: "is not available for TO LINES"})
+	}
+	if codec != nil && Extension(codec) == "" {
+		r.report.Add("codec", &failure.MisplacedClause{Clause: "ENCODE USING", Requirement: "needs a JSON, CSV, text or SYSLOG codec for TO LINES"})
+	}
+}
+
+// Extension returns that of a file with a record of a codec on each line; empty if its records are no lines.
+func Extension(codec *Codec) string {
+	return map[string]string{jsonType: "jsonl", csvType: "csv", textType: "txt"}[MediaType(codec)]
+}

@@ -1,0 +1,151 @@
+package lake
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/clock"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/lake/storage"
+)
+
+// races is how often a commit that others overtake is tried at once, before the retry policy takes over.
+const races = 5
+
+// CheckIceberg is the Check of the storage of TO ICEBERG. Only the opener misses credentials: releases took such a client.
+func CheckIceberg(client *revision.Client, _ bool) error {
+	if err := storage.Check(client); !errors.Is(err, failure.CodeConnectorSettingMissing) {
+		return err
+	}
+	return nil
+}
+
+// appender adds one snapshot to a table for each commit.
+type appender struct {
+	*sink
+	plan    *revision.IcebergSink
+	remote  storage.Remote
+	catalog *catalog
+	draft   draft
+
+	// endProbe waits for the goroutine that looks at the table until the first commit. trouble is what that has found.
+	endProbe func()
+	trouble  atomic.Pointer[error]
+}
+
+// OpenIceberg opens TO ICEBERG.
+func OpenIceberg(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
+	a := &appender{plan: config.Sink.(*revision.IcebergSink)}
+	below, err := storage.Locate(config.Client, a.plan.Location)
+	if err != nil {
+		return nil, err
+	}
+	if a.remote, err = storage.OpenRemote(config.Client, below); err != nil {
+		return nil, err
+	}
+	name := strings.Split(a.plan.Table, ".")
+	if len(name) == 1 || slices.Contains(name, "") {
+		name = []string{config.Domain, a.plan.Table}
+	}
+	if a.catalog, err = openCatalog(config.Catalog, config.Client, name); err != nil {
+		return nil, err
+	}
+	a.sink = newSink(config, a.remote)
+	var probe sync.WaitGroup
+	probing, cancel := context.WithCancel(context.Background())
+	probe.Go(func() { a.probe(probing) })
+	a.endProbe = func() { cancel(); probe.Wait() }
+	return a, nil
+}
+
+// probe lets DESCRIBE tell of a missing or unfit table long before the first commit is due.
+func (a *appender) probe(ctx context.Context) {
+	defer a.trouble.Store(nil)
+	for backoff := connector.NewBackoff(a.config.Delivery.Retry); ; {
+		loaded, err := a.catalog.load(ctx)
+		if err == nil {
+			_, err = a.table(loaded)
+		}
+		if err == nil || ctx.Err() != nil {
+			return
+		}
+		err = (&failure.SinkNotStarted{Emitter: a.config.Emitter}).WithCause(err)
+		if a.trouble.Store(&err); !clock.Sleep(ctx, backoff.Next()) {
+			return
+		}
+	}
+}
+
+// Trouble implements connector.TroubledSink.
+func (a *appender) Trouble() error {
+	if err := a.trouble.Load(); err != nil {
+		return *err
+	}
+	return nil
+}
+
+// table judges a table as it is defined now.
+func (a *appender) table(loaded *metadata) (*table, error) {
+	if strings.TrimRight(loaded.Location, "/") != strings.TrimRight(a.plan.Location, "/") {
+		return nil, a.catalog.unfit("lies at '" + loaded.Location + "', and LOCATION names another place")
+	}
+	t, fault := newTable(strings.Join(a.catalog.name, "."), loaded, a.config.Columns)
+	if fault != "" {
+		return nil, a.catalog.unfit(fault)
+	}
+	return t, nil
+}
+
+// Publish implements connector.Sink.
+func (a *appender) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
+	a.endProbe()
+	a.publish(messages, outcomes, func(parts []*connector.Part) (err error) {
+		for range races {
+			if err = a.attempt(ctx, parts); !errors.Is(err, errOvertaken) {
+				break
+			}
+		}
+		if err == nil && a.drafted == parts[0].Commit {
+			a.report(a.draft.files)
+		}
+		return err
+	})
+}
+
+// attempt never appends twice. An earlier attempt that has succeeded is found in the table. One that is still on its
+// way builds on the same head as this one, or on an older, so the catalogue takes at most one of them.
+func (a *appender) attempt(ctx context.Context, parts []*connector.Part) error {
+	loaded, err := a.catalog.load(ctx)
+	if err != nil || loaded.has(parts[0].Commit) {
+		return err
+	}
+	if a.drafted != parts[0].Commit || a.draft.table != loaded.UUID || a.draft.version != loaded.Version {
+		if err := a.encode(ctx, loaded, parts); err != nil {
+			return err
+		}
+	}
+	if a.rows == 0 {
+		return nil
+	}
+	if err := a.upload(ctx); err != nil {
+		return err
+	}
+	added, err := a.snapshotOn(ctx, loaded)
+	if err != nil {
+		return err
+	}
+	return a.catalog.commit(ctx, loaded, added)
+}
+
+// Close implements connector.Sink.
+func (a *appender) Close(ctx context.Context) error {
+	a.endProbe()
+	a.catalog.Close()
+	return a.sink.Close(ctx)
+}

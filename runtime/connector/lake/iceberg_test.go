@@ -1,0 +1,298 @@
+package lake
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"nervix/generated/datatype"
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/connectortest"
+	"nervix/runtime/connector/lake/laketest"
+	"nervix/runtime/connector/table/tabletest"
+)
+
+var idTable = laketest.Table{Name: "d.t", Columns: []string{"id long"}}
+
+// tableConfig is that of a sink to the table d.t. The pairs are settings of the catalogue.
+func tableConfig(cloud *laketest.Cloud, system string, columns []revision.Field, pairs ...string) connector.SinkConfig {
+	return connector.SinkConfig{
+		Client: cloud.Client(system), Catalog: cloud.Client("ICEBERG_REST", pairs...), Columns: columns,
+		Sink: &revision.IcebergSink{Table: "t", Location: buckets[system] + "/d.t"},
+	}
+}
+
+func openTable(t *testing.T, table laketest.Table, columns ...revision.Field) (*laketest.Cloud, *subject) {
+	cloud := laketest.NewCloud(t, nil)
+	cloud.Create("s3://lake", table)
+	return cloud, open(t, OpenIceberg, tableConfig(cloud, "S3", columns))
+}
+
+func isCommit(r *http.Request) bool {
+	return r.Method == http.MethodPost && strings.Contains(r.URL.Path, "/tables/")
+}
+
+func TestEachCommitAppendsOneSnapshot(t *testing.T) {
+	for system, bucket := range buckets {
+		for version := 1; version <= 3; version++ {
+			t.Run(fmt.Sprint(system, " in format ", version), func(t *testing.T) {
+				cloud := laketest.NewCloud(t, nil)
+				cloud.Create(bucket, laketest.Table{Name: "d.t", Columns: []string{"note string", "id long"}, Version: version})
+				s := open(t, OpenIceberg, tableConfig(cloud, system, ids))
+				require.NoError(t, s.commit(s.rows(`[1,2]`)))
+				cloud.Change("d.t", "next-row-id", 2)
+				require.NoError(t, s.commit(s.rows(`[3]`)))
+				require.Equal(t, []string{`{"id":1}`, `{"id":2}`, `{"id":3}`}, cloud.Scan("d.t"))
+				snapshots := cloud.Snapshots("d.t")
+				require.Len(t, snapshots, 2)
+				require.Equal(t, snapshots[0]["snapshot-id"], snapshots[1]["parent-snapshot-id"])
+				require.Subset(t, snapshots[1]["summary"], map[string]any{"operation": "append", "added-records": "1", "total-records": "3", "total-data-files": "2"})
+				if version == 3 {
+					require.Subset(t, snapshots[1], map[string]any{"first-row-id": json.Number("2"), "added-rows": json.Number("1")})
+				}
+				for _, content := range cloud.Objects("d.t/data/") {
+					id, _ := laketest.Parquet(t, content).Schema().Field(0).Metadata.GetValue("PARQUET:field_id")
+					require.Equal(t, "2", id)
+				}
+			})
+		}
+	}
+}
+
+func TestAnUnknownOutcomeNeverAppendsTwice(t *testing.T) {
+	t.Run("the commit has succeeded", func(t *testing.T) {
+		cloud, s := openTable(t, idTable, ids...)
+		part, mend := s.rows(`[1]`), cloud.Play(loseAnswers(isCommit))
+		require.ErrorIs(t, s.commit(part), failure.CodeSinkUnavailable)
+		mend()
+		other := open(t, OpenIceberg, s.config)
+		require.NoError(t, other.commit(other.rows(`[2]`)))
+		require.NoError(t, s.commit(part))
+		require.NoError(t, other.commit(part), "a sink that was opened anew")
+		require.Equal(t, []string{`{"id":1}`, `{"id":2}`}, cloud.Scan("d.t"))
+	})
+	t.Run("it arrives just before its repetition", func(t *testing.T) {
+		cloud, s := openTable(t, idTable, ids...)
+		var late atomic.Pointer[http.Request]
+		cloud.Play(func(w http.ResponseWriter, r *http.Request, serve http.HandlerFunc) {
+			if isCommit(r) && late.Load() == nil {
+				body, _ := io.ReadAll(r.Body)
+				late.Store(httptest.NewRequest(r.Method, r.RequestURI, bytes.NewReader(body)))
+				w.WriteHeader(http.StatusGatewayTimeout)
+				return
+			}
+			if isCommit(r) {
+				serve(httptest.NewRecorder(), late.Load())
+			}
+			serve(w, r)
+		})
+		part := s.rows(`[1]`)
+		require.ErrorContains(t, s.commit(part), "504")
+		require.NoError(t, s.commit(part))
+		require.Equal(t, []string{`{"id":1}`}, cloud.Scan("d.t"))
+	})
+	t.Run("it is refused for long", func(t *testing.T) {
+		cloud, s := openTable(t, idTable, ids...)
+		mend := cloud.Play(func(w http.ResponseWriter, r *http.Request, serve http.HandlerFunc) {
+			if isCommit(r) {
+				http.Error(w, `{"error":{"message":"private","type":"ForbiddenException"}}`, http.StatusForbidden)
+				return
+			}
+			serve(w, r)
+		})
+		part := s.rows(`[1]`)
+		for range 3 {
+			require.EqualError(t, s.commit(part), "sink of emitter 'e' is not available: the catalogue answered with status 403 Forbidden (ForbiddenException)")
+		}
+		mend()
+		require.NoError(t, s.commit(part))
+		require.Len(t, cloud.Objects(""), 3, "data, manifest and list, each once")
+	})
+}
+
+func TestWritersThatOvertakeEachOtherKeepTheirFiles(t *testing.T) {
+	cloud, first := openTable(t, idTable, ids...)
+	var writers sync.WaitGroup
+	var want []string
+	for writer := range 4 {
+		s := open(t, OpenIceberg, first.config)
+		var parts []*connector.Part
+		for n := range 10 {
+			parts, want = append(parts, s.rows(fmt.Sprintf("[%d]", 10*writer+n))), append(want, fmt.Sprintf(`{"id":%d}`, 10*writer+n))
+		}
+		writers.Go(func() {
+			for tries := 0; len(parts) > 0 && tries < 100; tries++ {
+				if s.commit(parts[0]) == nil {
+					parts = parts[1:]
+				}
+			}
+		})
+	}
+	writers.Wait()
+	require.ElementsMatch(t, want, cloud.Scan("d.t"))
+	require.Len(t, cloud.Objects("d.t/data/"), len(want))
+}
+
+func TestATableThatIsMadeAnewGetsNewFiles(t *testing.T) {
+	cloud, s := openTable(t, idTable, ids...)
+	remake := sync.OnceFunc(func() { cloud.Create("s3://lake", laketest.Table{Name: "d.t", Columns: []string{"note string", "id int"}}) })
+	cloud.Play(func(w http.ResponseWriter, r *http.Request, serve http.HandlerFunc) {
+		if isCommit(r) {
+			remake()
+		}
+		serve(w, r)
+	})
+	require.NoError(t, s.commit(s.rows(`[1]`)))
+	require.Equal(t, map[int]int64{2: 1}, cloud.Files("d.t")[0].ValueCounts())
+}
+
+func TestAnUnfitTableKeepsTheRowsWaiting(t *testing.T) {
+	for reason, spoil := range map[string]any{
+		"does not exist in the catalogue": nil,
+		"has no column 'id'":              []string{"other long"},
+		"has the column 'more', which is required or has a default, and VALUES lacks it": []string{"id long", "more long required"},
+		"has the column 'id' of type boolean, which takes no I64":                        []string{"id boolean"},
+		"has the column 'id' of type variant, which cannot be written":                   []string{"id variant"},
+		"lies at 's3://lake/elsewhere', and LOCATION names another place":                map[string]any{"location": "s3://lake/elsewhere"},
+		"has format version 4, and only 1 to 3 are written":                              map[string]any{"format-version": 4},
+		"is encrypted":                     map[string]any{"properties": map[string]string{"encryption.key-id": "k"}},
+		"has a schema that cannot be read": map[string]any{"current-schema-id": 7},
+		"has the partition 'id_part', whose transform cannot be computed": laketest.Table{Name: "d.t", Columns: idTable.Columns, Partitions: []string{"id day"}},
+	} {
+		t.Run(reason, func(t *testing.T) {
+			cloud := laketest.NewCloud(t, nil)
+			switch spoil := spoil.(type) {
+			case laketest.Table:
+				cloud.Create("s3://lake", spoil)
+			case []string:
+				cloud.Create("s3://lake", laketest.Table{Name: "d.t", Columns: spoil})
+			case map[string]any:
+				cloud.Create("s3://lake", idTable)
+				for member, value := range spoil {
+					cloud.Change("d.t", member, value)
+				}
+			}
+			s := open(t, OpenIceberg, tableConfig(cloud, "S3", ids))
+			trouble := s.Sink.(connector.TroubledSink).Trouble
+			require.Eventually(t, func() bool { return trouble() != nil }, connectortest.Patience, time.Millisecond)
+			require.ErrorContains(t, trouble(), "table 'd.t' "+reason)
+			part := s.rows(`[1]`)
+			require.ErrorIs(t, s.commit(part), failure.CodeUnfitTable)
+			require.Empty(t, cloud.Objects(""))
+			cloud.Create("s3://lake", idTable)
+			require.NoError(t, s.commit(part))
+			require.NoError(t, trouble())
+			require.Equal(t, []string{`{"id":1}`}, cloud.Scan("d.t"))
+		})
+	}
+}
+
+func TestAValueThatItsColumnCannotHoldFailsItsRowAlone(t *testing.T) {
+	for _, c := range []struct {
+		column         string
+		from           []datatype.Kind
+		values, stored string
+		reason         string
+	}{
+		{"long required", []datatype.Kind{datatype.KindI8}, `[-1,null]`, `-1`, "is null, and the column is required"},
+		{"long", []datatype.Kind{datatype.KindU64}, `[9223372036854775807,9223372036854775808]`, `9223372036854775807`, outOfRange},
+		{"int", []datatype.Kind{datatype.KindU32}, `[2147483647,2147483648]`, `2147483647`, outOfRange},
+		{"decimal(4,2)", []datatype.Kind{datatype.KindF64}, `[1.005,99.995]`, `"1.01"`, outOfRange},
+		{"decimal(20,0)", []datatype.Kind{datatype.KindString}, `["-18446744073709551616","1e3"]`, `"-18446744073709551616"`, "is no decimal number"},
+		{"decimal(3,1)", []datatype.Kind{datatype.KindI16}, `[-99,100]`, `"-99"`, outOfRange},
+		{"date", []datatype.Kind{datatype.KindString}, `["1969-12-31","soon"]`, `"1969-12-31"`, "is no date"},
+		{"time", []datatype.Kind{datatype.KindString}, `["09:30:00.25","24:00:00"]`, `"09:30:00.25"`, "is no time"},
+		{"uuid", []datatype.Kind{datatype.KindString}, `["f79c3e09-677c-4bbd-a479-3f349cb785e7","f7"]`, `"f79c3e09-677c-4bbd-a479-3f349cb785e7"`, "is no UUID"},
+		{"fixed[2]", []datatype.Kind{datatype.KindString}, `["ab","abc"]`, `"YWI="`, "has another length"},
+		{"[int]", []datatype.Kind{datatype.KindVec, datatype.KindI64}, `[[1,2],[3,4294967296]]`, `[1,2]`, "has an element that " + outOfRange},
+	} {
+		t.Run(c.column, func(t *testing.T) {
+			cloud, s := openTable(t, laketest.Table{Name: "d.t", Columns: []string{"v " + c.column}}, tabletest.Column("v", c.from...))
+			part := s.rows(c.values)
+			require.NoError(t, s.commit(part))
+			require.Equal(t, []string{`{"v":` + c.stored + `}`}, cloud.Scan("d.t"))
+			require.Len(t, part.Left, 1)
+			require.ErrorIs(t, part.Left[1], failure.CodeRowRefused)
+			require.ErrorContains(t, part.Left[1], c.reason)
+		})
+	}
+	cloud, s := openTable(t, laketest.Table{Name: "d.t", Columns: []string{"id long required"}}, ids...)
+	require.NoError(t, s.commit(s.rows(`[null]`)))
+	require.Empty(t, cloud.Snapshots("d.t"), "a commit without a row")
+}
+
+func TestEachPartitionHasItsFile(t *testing.T) {
+	cloud, s := openTable(t, laketest.Table{Name: "d.t", Columns: []string{"id long", "at timestamptz"}, Partitions: []string{"id truncate[10]", "at hour"}},
+		ids[0], tabletest.Column("at", datatype.KindDatetime))
+	require.NoError(t, s.commit(s.rows(`[11,-1,19,null]`, `["1970-01-01T01:00:00Z","1969-12-31T23:59:59Z","1970-01-01T01:59:59Z",null]`)))
+	var got []string
+	for _, file := range cloud.Files("d.t") {
+		got = append(got, fmt.Sprint(file.Partition(), file.Count(), file.LowerBoundValues()[1], file.NullValueCounts()[1]))
+	}
+	require.Equal(t, []string{
+		"map[1000:10 1001:1] 2 [11 0 0 0 0 0 0 0] 0", "map[1000:-10 1001:-1] 1 [255 255 255 255 255 255 255 255] 0", "map[1000:<nil> 1001:<nil>] 1 [] 1",
+	}, got)
+}
+
+func TestLoginsOfACatalogue(t *testing.T) {
+	for name, c := range map[string]struct {
+		settings      []string
+		header, shape string
+	}{
+		"token":      {[]string{"token", "abc"}, "Authorization", "^Bearer abc$"},
+		"credential": {[]string{"credential", "me:a:b", "scope", "all"}, "Authorization", "^Bearer me/a:b/all$"},
+		"signature":  {[]string{"rest.sigv4-enabled", "true", "rest.signing-name", "glue", "rest.signing-region", "eu"}, "Authorization", `^AWS4-HMAC-SHA256 Credential=test/\d+/eu/glue/`},
+		"header":     {[]string{"header.X-Realm", "shop"}, "X-Realm", "^shop$"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			cloud := laketest.NewCloud(t, nil)
+			cloud.Create("s3://lake", laketest.Table{Name: "a.b.t", Columns: idTable.Columns})
+			var header, warehouse atomic.Value
+			cloud.Play(func(w http.ResponseWriter, r *http.Request, serve http.HandlerFunc) {
+				switch {
+				case r.URL.Path == "/v1/oauth/tokens":
+					w.Header().Set("Content-Type", "application/json")
+					fmt.Fprintf(w, `{"access_token":"%s/%s/%s"}`, r.FormValue("client_id"), r.FormValue("client_secret"), r.FormValue("scope"))
+					return
+				case r.URL.Path == "/v1/config":
+					warehouse.Store(r.FormValue("warehouse"))
+				case isCommit(r):
+					header.Store(r.Header.Get(c.header))
+				}
+				serve(w, r)
+			})
+			config := tableConfig(cloud, "S3", ids, append(c.settings, "warehouse", "a&b")...)
+			config.Sink = &revision.IcebergSink{Table: "a.b.t", Location: "s3://lake/a.b.t/"}
+			s := open(t, OpenIceberg, config)
+			require.NoError(t, s.commit(s.rows(`[1]`)))
+			require.Regexp(t, c.shape, header.Load())
+			require.Equal(t, "a&b", warehouse.Load())
+		})
+	}
+}
+
+func TestAnAnswerOfAnotherServerIsNoCommit(t *testing.T) {
+	for _, body := range []string{"<html>", "{}", `{"metadata":{}}`} {
+		cloud, s := openTable(t, idTable, ids...)
+		cloud.Play(func(w http.ResponseWriter, r *http.Request, serve http.HandlerFunc) {
+			if isCommit(r) {
+				fmt.Fprint(w, body)
+				return
+			}
+			serve(w, r)
+		})
+		require.ErrorIs(t, s.commit(s.rows(`[1]`)), failure.CodeBrokerProtocol)
+	}
+}

@@ -1,0 +1,132 @@
+package lake
+
+import (
+	"context"
+	"encoding/binary"
+	"strings"
+	"time"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/lake/storage"
+	"nervix/runtime/net/location"
+)
+
+const (
+	// mostKey is the limit of S3, GCS and Azure, and mostLevel that of file systems.
+	mostKey, mostLevel = 1024, 255
+	// noValue is what readers know as a partition without a value.
+	noValue = "__HIVE_DEFAULT_PARTITION__"
+	// nameLength is that of the longest name of an object.
+	nameLength = len("20060102T150405Z-01234567-0123-0123-0123-0123456789ab.jsonl.zst")
+)
+
+// Folders are those within which clients of TYPE FOLDER may write.
+type Folders []string
+
+// CheckObjects is the Check of TO PARQUET and TO LINES.
+func CheckObjects(client *revision.Client, _ bool) error { return storage.Check(client) }
+
+// format turns rows into files.
+type format interface {
+	// sift leaves out the rows that no file can hold.
+	sift(part *connector.Part)
+	encode(ctx context.Context, rows *group) ([]byte, error)
+}
+
+// objects writes one object for each partition of a commit.
+type objects struct {
+	*sink
+	format    format
+	extension string
+	below     location.Location
+	levels    []string
+}
+
+func (f Folders) open(config connector.SinkConfig, plan *revision.Objects, format format, extension string) (connector.Sink, error) {
+	below, err := storage.Locate(config.Client, plan.Location)
+	if err != nil {
+		return nil, err
+	}
+	if len(below.Key)+1+nameLength > mostKey {
+		return nil, &failure.UnfitLocation{Location: plan.Location, Reason: "is too long"}
+	}
+	store, err := storage.Open(config.Client, below, f)
+	if err != nil {
+		return nil, err
+	}
+	return &objects{sink: newSink(config, store), format: format, extension: extension, below: below, levels: plan.Partitions}, nil
+}
+
+// Publish implements connector.Sink.
+func (o *objects) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
+	o.publish(messages, outcomes, func(parts []*connector.Part) error {
+		if o.drafted != parts[0].Commit {
+			if err := o.draft(ctx, parts); err != nil {
+				return err
+			}
+		}
+		if err := o.upload(ctx); err != nil {
+			return err
+		}
+		o.report(len(o.files))
+		return nil
+	})
+}
+
+// draft encodes the files. Their names follow from the commit, so that a repetition makes no further ones.
+func (o *objects) draft(ctx context.Context, parts []*connector.Part) error {
+	o.discard()
+	id := parts[0].Commit
+	name := time.Unix(id.Time().UnixTime()).UTC().Format("20060102T150405Z-") + id.String() + "." + o.extension
+	for _, rows := range groupRows(parts, o.prepare) {
+		path, fits := o.path(rows.key)
+		at := o.below.Below(path + name)
+		if !fits || len(at.Key) > mostKey {
+			rows.leave(&failure.UnfitForObject{Reason: "its partition makes a level of more than 255 bytes, or a name of more than 1,024"})
+			continue
+		}
+		content, err := o.format.encode(ctx, rows)
+		if err != nil {
+			return err
+		}
+		o.add(at, content, rows.rows)
+	}
+	o.drafted = id
+	return nil
+}
+
+func (o *objects) prepare(part *connector.Part) keyer {
+	if o.format.sift(part); len(part.Partitions) == 0 {
+		return nil
+	}
+	return func(key []byte, row int32) []byte {
+		for _, level := range part.Partitions {
+			value := level.Value(int(row))
+			if value == noValue {
+				value = "" // both have the same object
+			}
+			key = append(binary.LittleEndian.AppendUint32(key, uint32(len(value))), value...)
+		}
+		return key
+	}
+}
+
+// path returns the folders of a partition, each with its slash.
+func (o *objects) path(key string) (path string, fits bool) {
+	var levels strings.Builder
+	for _, name := range o.levels {
+		end := 4 + binary.LittleEndian.Uint32([]byte(key[:4]))
+		value := noValue
+		if end > 4 {
+			value = storage.Escape(key[4:end])
+		}
+		level := storage.Escape(name) + "=" + value
+		if key = key[end:]; len(level) > mostLevel {
+			return "", false
+		}
+		levels.WriteString(level + "/")
+	}
+	return levels.String(), true
+}

@@ -1,0 +1,42 @@
+package connector
+
+import (
+	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/apache/arrow-go/v18/arrow/array"
+	"github.com/google/uuid"
+)
+
+// Part is a run of rows for a sink with COMMIT EACH. The messages of one Publish are the parts of one commit, and all have
+// the same outcome, which is never a RecordError. A commit that fails is published again with the same parts.
+type Part struct {
+	// Commit is the same in each repetition, also to a sink that was opened anew. Later commits have higher ones.
+	Commit uuid.UUID
+	Rows   int
+	// Columns hold the values of SinkConfig.Columns. With a codec, record i is Text[Ends[i-1]:Ends[i]] instead.
+	Columns []arrow.Array
+	Text    []byte
+	Ends    []int32
+	// Partitions hold the values of PARTITION BY.
+	Partitions []*array.String
+	// Left has the rows that are not to be written, with why. A row never comes back from there, because an attempt
+	// without it may have succeeded unnoticed.
+	Left map[int32]error
+}
+
+// Leave fails a row. Its first failure counts.
+func (p *Part) Leave(row int32, why error) {
+	if p.Left == nil {
+		p.Left = map[int32]error{}
+	}
+	if p.Left[row] == nil {
+		p.Left[row] = why
+	}
+}
+
+// Record returns the encoded record of a row.
+func (p *Part) Record(row int32) []byte {
+	if row == 0 {
+		return p.Text[:p.Ends[0]]
+	}
+	return p.Text[p.Ends[row-1]:p.Ends[row]]
+}
