@@ -53,7 +53,7 @@ install: ## Install the programs, completions, manual pages and the systemd unit
 	umask 022 && $(PACK) -destdir '$(DESTDIR)' -prefix '$(patsubst ~/%,$(HOME)/%,$(or $(PREFIX),/))'
 
 # Tests start the programs of `make build`, which are the shipped ones. Their own code checks its invariants.
-test scenarios-on-three mysql rabbitmq duckdb compat crowd: export TEST_BINARIES := $(abspath $(BIN))
+test scenarios-on-three mysql mongodb rabbitmq duckdb compat crowd: export TEST_BINARIES := $(abspath $(BIN))
 SUITE := go run ./tools/gate/suite
 TEST := $(SUITE) -vet=off -tags=invariants,$(TAGS) -timeout=40m
 # The packages that mostly wait start first, and have places beside those that compute.
@@ -118,6 +118,14 @@ console: build ## Drive the web console in Chromium against one node and three; 
 
 console-load: build ## Measure what an open console costs a server at full load, and watch its heap for ten minutes; needs Linux
 	go test -vet=off -tags=invariants,$(TAGS) -count=1 -timeout 30m -v -run TestUnderLoad ./tools/console -load 10m
+
+$(BIN)/mongodb:
+	micromamba create -q -y -p $(abspath $@) -c conda-forge mongodb=8
+
+.PHONY: mongodb
+mongodb: build $(BIN)/mongodb ## Test the connector against MongoDB; KILLS=30 kills each side so often; needs micromamba
+	MONGOD=$(abspath $(BIN))/mongodb/bin/mongod $(TEST) -count=1 '-run=^Test(AgainstMongoDB|MongoDB)$$|Conforms/MONGODB' \
+	  ./runtime/connector/mongodb ./runtime/connector/connectortest ./tools/test/scenario
 
 $(BIN)/duckdb:
 	micromamba create -q -y -p $(abspath $@) -c conda-forge duckdb-cli

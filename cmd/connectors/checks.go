@@ -4,6 +4,7 @@ import (
 	"nervix/generated/driver"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/kafka"
+	"nervix/runtime/connector/mongodb"
 	"nervix/runtime/connector/mqtt"
 	"nervix/runtime/connector/mysql"
 	"nervix/runtime/connector/nats"
@@ -39,6 +40,7 @@ func (checks) RedisSource() connector.Check      { return redis.Check }
 func (checks) RedisSink() connector.Check        { return redis.Check }
 func (checks) PostgresSink() connector.Check     { return postgres.Check }
 func (checks) MySQLSink() connector.Check        { return mysql.Check }
+func (checks) MongoDBSink() connector.Check      { return mongodb.Check }
 func (checks) PrometheusSource() connector.Check { return web.CheckQuery }
 func (checks) SentrySink() connector.Check       { return web.CheckSentry }
 func (checks) RabbitMQSource() connector.Check   { return rabbitmq.Check }

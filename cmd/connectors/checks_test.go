@@ -36,7 +36,7 @@ func emitter(sink string) string {
 type use struct{ step, client, setting, address string }
 
 // required holds what a client needs beside its address.
-var required = map[string][]string{"SYSLOG": {"protocol", "tls", "tls_cert_file", "/c", "tls_key_file", "/k"}}
+var required = map[string][]string{"MONGODB": {"database", "d"}, "SYSLOG": {"protocol", "tls", "tls_cert_file", "/c", "tls_key_file", "/k"}}
 
 var (
 	rows    = " c INSERT TO TABLE t VALUES {'id' = input.id} WITH MAX BATCH 9 MODE ACK" + retry
@@ -65,6 +65,7 @@ var (
 		},
 		"POSTGRES": {emitter("POSTGRES" + rows), "POSTGRES", "addr", "postgres://u:{{ secret a }}@h/db"},
 		"MYSQL":    {emitter("MYSQL" + rows), "MYSQL", "addr", "mysql://u@h/db"},
+		"MONGODB":  {emitter("MONGODB" + strings.Replace(rows, "TABLE", "COLLECTION", 1)), "MONGODB", "addr", "mongodb+srv://u:{{ secret a }}@a.b.example"},
 	}
 )
 

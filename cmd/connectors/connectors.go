@@ -5,6 +5,7 @@ import (
 	"nervix/runtime/connector/application"
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/connector/kafka"
+	"nervix/runtime/connector/mongodb"
 	"nervix/runtime/connector/mqtt"
 	"nervix/runtime/connector/mysql"
 	"nervix/runtime/connector/nats"
@@ -48,6 +49,7 @@ func (connectors) RedisSink() connector.SinkOpener          { return redis.Syste
 
 func (connectors) PostgresSink() connector.SinkOpener { return postgres.Open }
 func (connectors) MySQLSink() connector.SinkOpener    { return mysql.Open }
+func (connectors) MongoDBSink() connector.SinkOpener  { return mongodb.Open }
 
 func (c connectors) ClientSource() connector.SourceOpener { return c.clients.OpenSource }
 func (c connectors) ClientSink() connector.SinkOpener     { return c.clients.OpenSink }

@@ -309,7 +309,7 @@ var (
 		Modes: []string{"ACK"},
 	}
 	mongoDBSink = Sink{
-		Name: "MONGODB", Runs: false, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
+		Name: "MONGODB", Runs: true, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
 		Modes: []string{"ACK"},
 	}
 	icebergSink = Sink{
@@ -411,6 +411,7 @@ type SinkLowering interface {
 	SyslogSink(*model.SyslogSink) *revision.SyslogSink
 	PostgresSink(*model.PostgresSink) *revision.PostgresSink
 	MySQLSink(*model.MySQLSink) *revision.MySQLSink
+	MongoDBSink(*model.MongoDBSink) *revision.MongoDBSink
 	HTTPSink(*model.HTTPSink) *revision.HTTPSink
 	ClientSink(*model.ClientSink) *revision.ClientSink
 }
@@ -436,6 +437,8 @@ func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
 		return lowering.PostgresSink(m)
 	case *model.MySQLSink:
 		return lowering.MySQLSink(m)
+	case *model.MongoDBSink:
+		return lowering.MongoDBSink(m)
 	case *model.HTTPSink:
 		return lowering.HTTPSink(m)
 	case *model.ClientSink:
@@ -767,6 +770,7 @@ var Most = map[Setting]uint64{
 	{model.ClientTypeClickhouse, "timeout_ms"}:                    2147483647,
 	{model.ClientTypePostgres, "timeout_ms"}:                      2147483647,
 	{model.ClientTypeMysql, "timeout_ms"}:                         2147483647,
+	{model.ClientTypeMongodb, "timeout_ms"}:                       2147483647,
 	{model.ClientTypeSyslog, "max_message_size"}:                  2147483647,
 	{model.ClientTypeWebsockets, "timeout_ms"}:                    2147483647,
 }
@@ -815,6 +819,8 @@ var Files = map[Setting]bool{
 	{model.ClientTypeMysql, "tls_cert_file"}:                            true,
 	{model.ClientTypeMysql, "tls_key_file"}:                             true,
 	{model.ClientTypeMongodb, "tls_ca_file"}:                            true,
+	{model.ClientTypeMongodb, "tls_cert_file"}:                          true,
+	{model.ClientTypeMongodb, "tls_key_file"}:                           true,
 	{model.ClientTypeSyslog, "tls_ca_file"}:                             true,
 	{model.ClientTypeSyslog, "tls_cert_file"}:                           true,
 	{model.ClientTypeSyslog, "tls_key_file"}:                            true,
@@ -902,7 +908,7 @@ var Names = map[model.ClientType][]string{
 	model.ClientTypeClickhouse: {"addr", "user", "password", "database", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypePostgres:   {"addr", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeMysql:      {"addr", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
-	model.ClientTypeMongodb:    {"addr", "database", "tls_ca_file"},
+	model.ClientTypeMongodb:    {"addr", "database", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeSyslog:     {"protocol", "addr", "max_message_size", "framing", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeWebsockets: {"endpoint", "authorization", "headers", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 }

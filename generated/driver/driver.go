@@ -15,6 +15,7 @@ const (
 	HTTP       = "HTTP"
 	Kafka      = "KAFKA"
 	MQTT       = "MQTT"
+	MongoDB    = "MONGODB"
 	MySQL      = "MYSQL"
 	Nats       = "NATS"
 	Postgres   = "POSTGRES"
@@ -46,7 +47,7 @@ var Files = map[string][]string{
 	"CLICKHOUSE":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"POSTGRES":     {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"MYSQL":        {"tls_ca_file", "tls_cert_file", "tls_key_file"},
-	"MONGODB":      {"tls_ca_file"},
+	"MONGODB":      {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"SYSLOG":       {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"WEBSOCKETS":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 }
@@ -115,6 +116,7 @@ type Set[ForSource, ForSink any] interface {
 	SyslogSink() ForSink
 	PostgresSink() ForSink
 	MySQLSink() ForSink
+	MongoDBSink() ForSink
 	HTTPSink() ForSink
 	ClientSink() ForSink
 }
@@ -141,6 +143,7 @@ func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Sour
 	sink(&syslogSink, set.SyslogSink())
 	sink(&postgresSink, set.PostgresSink())
 	sink(&mySQLSink, set.MySQLSink())
+	sink(&mongoDBSink, set.MongoDBSink())
 	sink(&hTTPSink, set.HTTPSink())
 	sink(&clientSink, set.ClientSink())
 }
@@ -336,6 +339,13 @@ var mySQLSink = Sink{Name: "MYSQL", Headers: false, Rows: true, Modes: []string{
 // VisitMySQLSink describes a sink.
 func (uses) VisitMySQLSink(p *revision.MySQLSink) SinkUse {
 	return SinkUse{Sink: &mySQLSink, Client: &p.Client}
+}
+
+var mongoDBSink = Sink{Name: "MONGODB", Headers: false, Rows: true, Modes: []string{"ACK"}}
+
+// VisitMongoDBSink describes a sink.
+func (uses) VisitMongoDBSink(p *revision.MongoDBSink) SinkUse {
+	return SinkUse{Sink: &mongoDBSink, Client: &p.Client}
 }
 
 var hTTPSink = Sink{Name: "HTTP", Headers: true, Rows: false, Modes: []string{"ACK"}}

@@ -1325,6 +1325,16 @@ func (v *MySQLSink) Clone() *MySQLSink {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *MongoDBSink) Clone() *MongoDBSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Conflict = v.Conflict.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *KafkaSink) Clone() *KafkaSink {
 	if v == nil {
 		return nil
@@ -1651,6 +1661,8 @@ func CloneSink(value Sink) Sink {
 	case *SentrySink:
 		return v.Clone()
 	case *SyslogSink:
+		return v.Clone()
+	case *MongoDBSink:
 		return v.Clone()
 	}
 	return nil

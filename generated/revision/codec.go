@@ -2441,6 +2441,25 @@ func (v *MySQLSink) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *MongoDBSink) Encode() ([]byte, error) {
+	return canonical.Encode("MongoDBSink", revisionwire.NewRootMongoDBSink, v.ToWire)
+}
+
+// DecodeMongoDBSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeMongoDBSink(data []byte) (*MongoDBSink, error) {
+	v := new(MongoDBSink)
+	if err := canonical.Decode("MongoDBSink", data, revisionwire.ReadRootMongoDBSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *MongoDBSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *KafkaSink) Encode() ([]byte, error) {
 	return canonical.Encode("KafkaSink", revisionwire.NewRootKafkaSink, v.ToWire)
 }

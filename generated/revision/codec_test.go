@@ -1036,6 +1036,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.MySQLSink).Equal,
 		})
 	})
+	t.Run("MongoDBSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.MongoDBSink]{
+			Clone:  (*revision.MongoDBSink).Clone,
+			Decode: revision.DecodeMongoDBSink,
+			Draw:   revisiontest.MongoDBSink(),
+			Encode: (*revision.MongoDBSink).Encode,
+			Equal:  (*revision.MongoDBSink).Equal,
+		})
+	})
 	t.Run("KafkaSink", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.KafkaSink]{
 			Clone:  (*revision.KafkaSink).Clone,

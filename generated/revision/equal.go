@@ -1257,6 +1257,17 @@ func (a *MySQLSink) Equal(b *MySQLSink) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *MongoDBSink) Equal(b *MongoDBSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Collection == b.Collection &&
+		a.Conflict.Equal(b.Conflict) &&
+		a.MaxBatch == b.MaxBatch
+}
+
+// Equal compares all fields deeply.
 func (a *KafkaSink) Equal(b *KafkaSink) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1633,6 +1644,9 @@ func EqualSink(a, b Sink) bool {
 		return same && x.Equal(y)
 	case *SyslogSink:
 		y, same := b.(*SyslogSink)
+		return same && x.Equal(y)
+	case *MongoDBSink:
+		y, same := b.(*MongoDBSink)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -1234,6 +1234,18 @@ type MySQLSink struct {
 	MaxBatch uint64
 }
 
+// MongoDBSink: MongoDB collection.
+type MongoDBSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Collection: Verbatim collection.
+	Collection string
+	// Conflict: Absent when a conflict fails the row.
+	Conflict *Conflict
+	// MaxBatch: Rows of one command.
+	MaxBatch uint64
+}
+
 // KafkaSink: Kafka topic.
 type KafkaSink struct {
 	// Client: Index in Clients.

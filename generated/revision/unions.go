@@ -340,6 +340,7 @@ func (*ClientSink) isSink()   {}
 func (*RabbitMQSink) isSink() {}
 func (*SentrySink) isSink()   {}
 func (*SyslogSink) isSink()   {}
+func (*MongoDBSink) isSink()  {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -355,6 +356,7 @@ type SinkVisitor[R any] interface {
 	VisitRabbitMQSink(*RabbitMQSink) R
 	VisitSentrySink(*SentrySink) R
 	VisitSyslogSink(*SyslogSink) R
+	VisitMongoDBSink(*MongoDBSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -382,6 +384,8 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitSentrySink(v)
 	case *SyslogSink:
 		return visitor.VisitSyslogSink(v)
+	case *MongoDBSink:
+		return visitor.VisitMongoDBSink(v)
 	}
 	panic("revision: nil Sink")
 }

@@ -1891,6 +1891,27 @@ func (v *MySQLSink) FromWire(w revisionwire.MySQLSink, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *MongoDBSink) ToWire(w revisionwire.MongoDBSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("collection", v.Collection, w.SetCollection)
+	if v.Conflict != nil {
+		canonical.PutStruct(e, "conflict", w.NewConflict, v.Conflict.ToWire)
+	}
+	w.SetMaxBatch(v.MaxBatch)
+}
+
+// FromWire reads the wire form of the record.
+func (v *MongoDBSink) FromWire(w revisionwire.MongoDBSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Collection = d.Text("collection", w.Collection)
+	if w.HasConflict() {
+		v.Conflict = new(Conflict)
+		canonical.Struct(d, "conflict", w.Conflict, v.Conflict.FromWire)
+	}
+	v.MaxBatch = w.MaxBatch()
+}
+
+// ToWire fills the wire form of the record.
 func (v *KafkaSink) ToWire(w revisionwire.KafkaSink, e *canonical.Encoder) {
 	w.SetClient(v.Client)
 	e.Text("topic", v.Topic, w.SetTopic)
@@ -2516,6 +2537,8 @@ func SinkToWire(value Sink, w revisionwire.Sink, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewSentrySink, v.ToWire)
 	case *SyslogSink:
 		canonical.PutVariant(e, w.NewSyslogSink, v.ToWire)
+	case *MongoDBSink:
+		canonical.PutVariant(e, w.NewMongoDbSink, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2567,6 +2590,10 @@ func SinkFromWire(w revisionwire.Sink, d *canonical.Decoder) Sink {
 	case revisionwire.Sink_Which_syslogSink:
 		v := new(SyslogSink)
 		canonical.Variant(d, w.SyslogSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_mongoDbSink:
+		v := new(MongoDBSink)
+		canonical.Variant(d, w.MongoDbSink, v.FromWire)
 		return v
 	}
 	d.Missing()

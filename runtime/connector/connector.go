@@ -179,6 +179,8 @@ type Message struct {
 	Row *Row
 	// Batch describes the payload for a BatchSink.
 	Batch *Batch
+	// Identity is zero at first. A sink may set it, and finds it again when the message is repeated.
+	Identity Identity
 }
 
 // Attributes are what an emitted record has beside its payload and headers.

@@ -23,6 +23,7 @@
 //   - Holdback applies ON QUIESCE for a source whose system does not, and Backlog passes its rest to a successor.
 //   - Package pushed is the whole source of a system that pushes messages, but for its protocol.
 //   - Window bounds the unconfirmed records of a sink, and Chunk those of one request.
+//   - Identity lets a system know the repetition of a record.
 //
 // # Whose fault it is
 //

@@ -130,6 +130,7 @@ sinks:
     construction: VALUES
   - variant: MongoDBSink
     name: MONGODB
+    runs: true
     doc: A MongoDB collection.
     clients: [{field: Client, type: MONGODB}]
     names: [{field: Collection, clause: COLLECTION}]

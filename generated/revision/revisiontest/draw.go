@@ -2057,6 +2057,25 @@ func DrawMySQLSink(t *rapid.T, depth int) *revision.MySQLSink {
 	}
 }
 
+// MongoDBSink draws values of any shape.
+func MongoDBSink() *rapid.Generator[*revision.MongoDBSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.MongoDBSink {
+		return DrawMongoDBSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawMongoDBSink draws a value that nests freely for depth levels.
+func DrawMongoDBSink(t *rapid.T, depth int) *revision.MongoDBSink {
+	return &revision.MongoDBSink{
+		Client:     rapid.Uint32().Draw(t, "Client"),
+		Collection: canonicaltest.Text().Draw(t, "Collection"),
+		Conflict: canonicaltest.Maybe(t, "Conflict", depth > 0, func() *revision.Conflict {
+			return DrawConflict(t, depth-1)
+		}),
+		MaxBatch: rapid.Uint64().Draw(t, "MaxBatch"),
+	}
+}
+
 // KafkaSink draws values of any shape.
 func KafkaSink() *rapid.Generator[*revision.KafkaSink] {
 	return rapid.Custom(func(t *rapid.T) *revision.KafkaSink {
@@ -2489,9 +2508,9 @@ func Sink() *rapid.Generator[revision.Sink] {
 
 // DrawSink draws a value that nests freely for depth levels.
 func DrawSink(t *rapid.T, depth int) revision.Sink {
-	variants := 11
+	variants := 12
 	if depth <= 0 {
-		variants = 10
+		variants = 11
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Sink") {
 	case 0:
@@ -2514,6 +2533,8 @@ func DrawSink(t *rapid.T, depth int) revision.Sink {
 		return DrawSentrySink(t, depth-1)
 	case 9:
 		return DrawSyslogSink(t, depth-1)
+	case 10:
+		return DrawMongoDBSink(t, depth-1)
 	default:
 		return DrawClientSink(t, depth-1)
 	}

@@ -1608,6 +1608,18 @@ struct MySQLSink {
   # Rows of one statement.
 }
 
+struct MongoDBSink {
+  # MongoDB collection.
+  client @0 :UInt32;
+  # Index in Clients.
+  collection @1 :Text;
+  # Verbatim collection.
+  conflict @2 :Conflict;
+  # Absent when a conflict fails the row.
+  maxBatch @3 :UInt64;
+  # Rows of one command.
+}
+
 struct KafkaSink {
   # Kafka topic.
   client @0 :UInt32;
@@ -1868,6 +1880,7 @@ struct Sink {
     rabbitMqSink @9 :RabbitMQSink;
     sentrySink @10 :SentrySink;
     syslogSink @11 :SyslogSink;
+    mongoDbSink @12 :MongoDBSink;
   }
 }
 

@@ -12857,6 +12857,115 @@ func NewMySQLSink_List(s *capnp.Segment, sz int32) (MySQLSink_List, error) {
 	return capnp.StructList[MySQLSink](l), err
 }
 
+type MongoDBSink capnp.Struct
+
+// MongoDBSink_TypeID is the unique identifier for the type MongoDBSink.
+const MongoDBSink_TypeID = 0x9e76f9a26d42cb8d
+
+func NewMongoDBSink(s *capnp.Segment) (MongoDBSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return MongoDBSink(st), err
+}
+
+func NewRootMongoDBSink(s *capnp.Segment) (MongoDBSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return MongoDBSink(st), err
+}
+
+func ReadRootMongoDBSink(msg *capnp.Message) (MongoDBSink, error) {
+	root, err := msg.Root()
+	return MongoDBSink(root.Struct()), err
+}
+
+func (s MongoDBSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (MongoDBSink) DecodeFromPtr(p capnp.Ptr) MongoDBSink {
+	return MongoDBSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s MongoDBSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s MongoDBSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s MongoDBSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s MongoDBSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s MongoDBSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s MongoDBSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s MongoDBSink) Collection() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s MongoDBSink) HasCollection() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s MongoDBSink) CollectionBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s MongoDBSink) SetCollection(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s MongoDBSink) Conflict() (Conflict, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Conflict(p.Struct()), err
+}
+
+func (s MongoDBSink) HasConflict() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s MongoDBSink) SetConflict(v Conflict) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewConflict sets the conflict field to a newly
+// allocated Conflict struct, preferring placement in s's segment.
+func (s MongoDBSink) NewConflict() (Conflict, error) {
+	ss, err := NewConflict(capnp.Struct(s).Segment())
+	if err != nil {
+		return Conflict{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s MongoDBSink) MaxBatch() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s MongoDBSink) SetMaxBatch(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// MongoDBSink_List is a list of MongoDBSink.
+type MongoDBSink_List = capnp.StructList[MongoDBSink]
+
+// NewMongoDBSink creates a new list of MongoDBSink.
+func NewMongoDBSink_List(s *capnp.Segment, sz int32) (MongoDBSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
+	return capnp.StructList[MongoDBSink](l), err
+}
+
 type KafkaSink capnp.Struct
 
 // KafkaSink_TypeID is the unique identifier for the type KafkaSink.
@@ -16500,10 +16609,11 @@ const (
 	Sink_Which_rabbitMqSink Sink_Which = 9
 	Sink_Which_sentrySink   Sink_Which = 10
 	Sink_Which_syslogSink   Sink_Which = 11
+	Sink_Which_mongoDbSink  Sink_Which = 12
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSink"
+	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSinkmongoDbSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -16529,6 +16639,8 @@ func (w Sink_Which) String() string {
 		return s[89:99]
 	case Sink_Which_syslogSink:
 		return s[99:109]
+	case Sink_Which_mongoDbSink:
+		return s[109:120]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -16930,6 +17042,38 @@ func (s Sink) NewSyslogSink() (SyslogSink, error) {
 	ss, err := NewSyslogSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return SyslogSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) MongoDbSink() (MongoDBSink, error) {
+	if capnp.Struct(s).Uint16(0) != 12 {
+		panic("Which() != mongoDbSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return MongoDBSink(p.Struct()), err
+}
+
+func (s Sink) HasMongoDbSink() bool {
+	if capnp.Struct(s).Uint16(0) != 12 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetMongoDbSink(v MongoDBSink) error {
+	capnp.Struct(s).SetUint16(0, 12)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewMongoDbSink sets the mongoDbSink field to a newly
+// allocated MongoDBSink struct, preferring placement in s's segment.
+func (s Sink) NewMongoDbSink() (MongoDBSink, error) {
+	capnp.Struct(s).SetUint16(0, 12)
+	ss, err := NewMongoDBSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return MongoDBSink{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -92,7 +92,7 @@ type sink struct {
 	transactional bool
 	chunk         connector.Chunk
 	rows          []int32
-	skips         skips
+	skips         Skips
 	// example is a row that was stored, for the experiments of blame; nil before the first.
 	example []arrow.Array
 }
@@ -102,7 +102,7 @@ func NewSink(config connector.SinkConfig, options Options, table string, maxBatc
 	s := &sink{
 		emitter: config.Emitter, table: table, maxBatch: int(min(max(maxBatch, 1), 1<<30)), database: database,
 		timeout: cmp.Or(options.Timeout, time.Duration(config.Delivery.AckTimeout), DefaultTimeout),
-		skips:   skips{notices: config.Notices, table: table},
+		skips:   NewSkips(config.Notices, table),
 	}
 	s.unwatch = config.Holding.Watch(s.held.Load)
 	return s
@@ -149,7 +149,7 @@ func (s *sink) write(ctx context.Context, columns []arrow.Array, rows []int32, c
 	switch {
 	case err == nil:
 		s.chunk.Succeeded(count)
-		s.skips.note(count, stored)
+		s.skips.Note(count, stored)
 		clear(outcomes[:count])
 		return count, nil
 	case !isAnswer(err):
@@ -204,7 +204,7 @@ func (s *sink) Close(ctx context.Context) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.disconnect(ctx)
-	s.skips.end()
+	s.skips.End()
 	s.unwatch()
 	return nil
 }

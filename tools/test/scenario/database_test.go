@@ -102,14 +102,19 @@ COMMIT;`
 
 // kills crashes the database and then the server in each round, while senders post to an endpoint in ACK mode.
 func (d dialect) kills(t *testing.T, database *tabletest.Database) {
-	p := begun(t)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Duration(2+*databaseKills)*patience)
-	defer cancel()
 	table := database.Create(t, "id bigint PRIMARY KEY")
-	completed(t, ctx, sessionOf(t, ctx, p, client.Config{Domain: "served"}),
-		"CREATE DOMAIN served;", fmt.Sprintf(storingGraph, d.system, database.URL(database.Address), table), "START;")
+	graph := fmt.Sprintf(storingGraph, d.system, database.URL(database.Address), table)
+	killsLoseNoRow(t, database, *databaseKills, graph, func() []string { return database.Must(t, "SELECT id FROM "+table) })
+}
+
+// killsLoseNoRow runs a form of storingGraph. ids reads what the database has.
+func killsLoseNoRow(t *testing.T, database *tabletest.Database, kills int, graph string, ids func() []string) {
+	p := begun(t)
+	ctx, cancel := context.WithTimeout(t.Context(), time.Duration(2+kills)*patience)
+	defer cancel()
+	completed(t, ctx, sessionOf(t, ctx, p, client.Config{Domain: "served"}), "CREATE DOMAIN served;", graph, "START;")
 	senders := []confirmedSender{{first: 0}, {first: 1 << 32}, {first: 2 << 32}, {first: 3 << 32}}
-	for round := range *databaseKills {
+	for round := range kills {
 		if round > 0 {
 			require.NoError(t, p.start())
 		}
@@ -117,7 +122,7 @@ func (d dialect) kills(t *testing.T, database *tabletest.Database) {
 	}
 
 	stored, confirmed := map[string]bool{}, 0
-	for _, id := range database.Must(t, "SELECT id FROM "+table) {
+	for _, id := range ids() {
 		stored[`{"id":`+id+`}`] = true
 	}
 	for _, s := range senders {
@@ -127,7 +132,7 @@ func (d dialect) kills(t *testing.T, database *tabletest.Database) {
 		confirmed += len(s.confirmed)
 	}
 	require.NotContains(t, p.written(), "message error", "an outage was blamed on a row")
-	t.Logf("%d kills of each side: %d records were answered 200, %d are in the table", *databaseKills, confirmed, len(stored))
+	t.Logf("%d kills of each side: %d records were answered 200, %d are in the table", kills, confirmed, len(stored))
 }
 
 // crashAmongSenders ends each side at a random moment after some answers. Those after the first crash show that the
