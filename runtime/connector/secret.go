@@ -9,8 +9,8 @@ import (
 var (
 	secretVariable = regexp.MustCompile(`^(?i:secret)\s+(\S.*)$`)
 	// address finds the start of a URL, login its user and password, and parameter a value in its query.
-	address   = regexp.MustCompile(`^\s*\w+://`)
-	login     = regexp.MustCompile(`(^|,)\s*\w+://[^/?#@,]*@`)
+	address   = regexp.MustCompile(`^\s*[\w+]+://`)
+	login     = regexp.MustCompile(`(^|,)\s*[\w+]+://[^/?#@,]*@`)
 	parameter = regexp.MustCompile(`=[^&#]*`)
 )
 
