@@ -5,6 +5,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/kafka"
 	"nervix/runtime/connector/lake"
+	"nervix/runtime/connector/mongodb"
 	"nervix/runtime/connector/mqtt"
 	"nervix/runtime/connector/mysql"
 	"nervix/runtime/connector/nats"
@@ -44,6 +45,7 @@ func (checks) RedisSource() connector.Check      { return redis.Check }
 func (checks) RedisSink() connector.Check        { return redis.Check }
 func (checks) PostgresSink() connector.Check     { return postgres.Check }
 func (checks) MySQLSink() connector.Check        { return mysql.Check }
+func (checks) MongoDBSink() connector.Check      { return mongodb.Check }
 func (checks) PrometheusSource() connector.Check { return web.CheckQuery }
 func (checks) SentrySink() connector.Check       { return web.CheckSentry }
 func (checks) RabbitMQSource() connector.Check   { return rabbitmq.Check }

@@ -17,6 +17,7 @@ const (
 	Kafka      = "KAFKA"
 	Lines      = "LINES"
 	MQTT       = "MQTT"
+	MongoDB    = "MONGODB"
 	MySQL      = "MYSQL"
 	Nats       = "NATS"
 	Parquet    = "PARQUET"
@@ -50,7 +51,7 @@ var Files = map[string][]string{
 	"CLICKHOUSE":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"POSTGRES":     {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"MYSQL":        {"tls_ca_file", "tls_cert_file", "tls_key_file"},
-	"MONGODB":      {"tls_ca_file"},
+	"MONGODB":      {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"SYSLOG":       {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"WEBSOCKETS":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 }
@@ -119,6 +120,7 @@ type Set[ForSource, ForSink any] interface {
 	SyslogSink() ForSink
 	PostgresSink() ForSink
 	MySQLSink() ForSink
+	MongoDBSink() ForSink
 	IcebergSink() ForSink
 	ParquetSink() ForSink
 	LinesSink() ForSink
@@ -148,6 +150,7 @@ func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Sour
 	sink(&syslogSink, set.SyslogSink())
 	sink(&postgresSink, set.PostgresSink())
 	sink(&mySQLSink, set.MySQLSink())
+	sink(&mongoDBSink, set.MongoDBSink())
 	sink(&icebergSink, set.IcebergSink())
 	sink(&parquetSink, set.ParquetSink())
 	sink(&linesSink, set.LinesSink())
@@ -346,6 +349,13 @@ var mySQLSink = Sink{Name: "MYSQL", Headers: false, Rows: true, Modes: []string{
 // VisitMySQLSink describes a sink.
 func (uses) VisitMySQLSink(p *revision.MySQLSink) SinkUse {
 	return SinkUse{Sink: &mySQLSink, Client: &p.Client}
+}
+
+var mongoDBSink = Sink{Name: "MONGODB", Headers: false, Rows: true, Modes: []string{"ACK"}}
+
+// VisitMongoDBSink describes a sink.
+func (uses) VisitMongoDBSink(p *revision.MongoDBSink) SinkUse {
+	return SinkUse{Sink: &mongoDBSink, Client: &p.Client}
 }
 
 var icebergSink = Sink{Name: "ICEBERG", Headers: false, Rows: true, Modes: []string{"ACK"}}

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "cbae97e048fbad47ff5d8fd0820f7569e5613ae9f670e174f63e3ff2fd337d08"
+const Fingerprint = "a137028dbd448664ee5fc570e826a47cac576aef41394adfe24d4399a745bc90"

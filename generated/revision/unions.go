@@ -340,6 +340,7 @@ func (*ClientSink) isSink()   {}
 func (*RabbitMQSink) isSink() {}
 func (*SentrySink) isSink()   {}
 func (*SyslogSink) isSink()   {}
+func (*MongoDBSink) isSink()  {}
 func (*IcebergSink) isSink()  {}
 func (*ParquetSink) isSink()  {}
 func (*LinesSink) isSink()    {}
@@ -358,6 +359,7 @@ type SinkVisitor[R any] interface {
 	VisitRabbitMQSink(*RabbitMQSink) R
 	VisitSentrySink(*SentrySink) R
 	VisitSyslogSink(*SyslogSink) R
+	VisitMongoDBSink(*MongoDBSink) R
 	VisitIcebergSink(*IcebergSink) R
 	VisitParquetSink(*ParquetSink) R
 	VisitLinesSink(*LinesSink) R
@@ -388,6 +390,8 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitSentrySink(v)
 	case *SyslogSink:
 		return visitor.VisitSyslogSink(v)
+	case *MongoDBSink:
+		return visitor.VisitMongoDBSink(v)
 	case *IcebergSink:
 		return visitor.VisitIcebergSink(v)
 	case *ParquetSink:

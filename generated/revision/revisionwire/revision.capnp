@@ -1620,6 +1620,18 @@ struct MySQLSink {
   # Rows of one statement.
 }
 
+struct MongoDBSink {
+  # MongoDB collection.
+  client @0 :UInt32;
+  # Index in Clients.
+  collection @1 :Text;
+  # Verbatim collection.
+  conflict @2 :Conflict;
+  # Absent when a conflict fails the row.
+  maxBatch @3 :UInt64;
+  # Rows of one command.
+}
+
 struct KafkaSink {
   # Kafka topic.
   client @0 :UInt32;
@@ -1932,9 +1944,10 @@ struct Sink {
     rabbitMqSink @9 :RabbitMQSink;
     sentrySink @10 :SentrySink;
     syslogSink @11 :SyslogSink;
-    icebergSink @12 :IcebergSink;
-    parquetSink @13 :ParquetSink;
-    linesSink @14 :LinesSink;
+    mongoDbSink @12 :MongoDBSink;
+    icebergSink @13 :IcebergSink;
+    parquetSink @14 :ParquetSink;
+    linesSink @15 :LinesSink;
   }
 }
 

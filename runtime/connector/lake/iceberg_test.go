@@ -147,7 +147,9 @@ func TestWritersThatOvertakeEachOtherKeepTheirFiles(t *testing.T) {
 
 func TestATableThatIsMadeAnewGetsNewFiles(t *testing.T) {
 	cloud, s := openTable(t, idTable, ids...)
-	remake := sync.OnceFunc(func() { cloud.Create("s3://lake", laketest.Table{Name: "d.t", Columns: []string{"note string", "id int"}}) })
+	remake := sync.OnceFunc(func() {
+		cloud.Create("s3://lake", laketest.Table{Name: "d.t", Columns: []string{"note string", "id int"}})
+	})
 	cloud.Play(func(w http.ResponseWriter, r *http.Request, serve http.HandlerFunc) {
 		if isCommit(r) {
 			remake()

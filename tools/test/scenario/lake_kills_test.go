@@ -83,7 +83,7 @@ func (p plant) killsDuringCommits(weed *laketest.Seaweed) (acknowledged []int, s
 		recovers()
 		began := time.Now()
 		require.True(p.t, post(func() {}))
-		within := time.Duration(random.Float64()*float64(time.Since(began)))
+		within := time.Duration(random.Float64() * float64(time.Since(began)))
 		post(func() {
 			if <-time.After(within); round%2 == 0 {
 				require.NoError(p.t, p.kill())

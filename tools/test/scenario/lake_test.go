@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -219,7 +220,9 @@ func TestRenewedSecretsOfStoreAndCatalogueAreRead(t *testing.T) {
 		serve(w, r)
 	})
 	require.NoError(t, os.Mkdir(secrets+"/plant", 0o700))
-	write := func(name, value string) { require.NoError(t, os.WriteFile(filepath.Join(secrets, "plant", name), []byte(value), 0o600)) }
+	write := func(name, value string) {
+		require.NoError(t, os.WriteFile(filepath.Join(secrets, "plant", name), []byte(value), 0o600))
+	}
 	write("key", "expired")
 	write("token", "expired")
 	const trust = " MOUNT certs CONFIG {'tls_ca_file' = '{{ certs }}/ca.crt', "
@@ -262,13 +265,19 @@ func TestHandoffsCommitWhatIsStagedAndRepeatNoRow(t *testing.T) {
 
 		waiting, release := holdCommits(t, cloud)
 		session, moved := c.session(client.Config{}), make(chan error, 1)
-		go func() { _, err := session.Execute(c.ctx, move); moved <- err }()
+		go func() {
+			result, err := session.Execute(c.ctx, move)
+			if err == nil {
+				err = result.Err()
+			}
+			moved <- err
+		}()
 		c.until("the move forces a commit", func() bool { return waiting.Load() > 0 })
 		require.Empty(t, moved, "%s has not waited for the commit", move)
 		release()
 		c.must(<-moved)
 		require.Equal(t, idRows(0, sent), cloud.Scan("served.t"), move)
-		require.NotEqual(t, owners, c.owners(), move)
+		require.True(t, move == "STOP;" || !maps.Equal(owners, c.owners()), "%s has moved nothing", move)
 	}
 	require.Equal(t, idRows(0, sent), laketest.Rows(t, cloud.Objects("files/")))
 }

@@ -61,7 +61,9 @@ func NewSeaweed(t testing.TB) *Seaweed {
 		}
 	})
 	s.Start()
-	both := func(part string) string { return "-" + part + "=127.0.0.1:" + ports[part+".port"] + "." + ports[part+".port.grpc"] }
+	both := func(part string) string {
+		return "-" + part + "=127.0.0.1:" + ports[part+".port"] + "." + ports[part+".port.grpc"]
+	}
 	shell := exec.Command(command[0], "shell", both("master"), both("filer"))
 	shell.Env, shell.Stdin = environment, strings.NewReader("s3tables.bucket -create -name lake -account 000000000000\ns3.bucket.create -name objects\n")
 	output, err := shell.CombinedOutput()
