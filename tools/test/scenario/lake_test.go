@@ -34,9 +34,9 @@ const lakeIntake = "CREATE INGESTOR rows FROM ENDPOINT '/rows' MODE ACK PARALLEL
 
 // startLake runs statements in the domain plant.
 func startLake(t *testing.T, p *process, statements ...string) plant {
-	running := plant{p, t}
-	running.run("-c", "CREATE DOMAIN plant;")
-	running.cli(strings.Join(statements, "\n") + "START;")
+	running, file := plant{p, t}, filepath.Join(t.TempDir(), "plant.nspl")
+	require.NoError(t, os.WriteFile(file, []byte("CREATE DOMAIN plant; USE plant;"+strings.Join(statements, "\n")+"START;"), 0o600))
+	running.run("--file", file)
 	return running
 }
 
@@ -135,9 +135,9 @@ func TestEmittersOfFilesSayWhyTheyCannotStart(t *testing.T) {
 		"CREATE EMITTER missing FROM rows TO ICEBERG ON S3 store TABLE t LOCATION 's3://lake/plant.t' CATALOG tables "+rarely+";",
 		"CREATE EMITTER astray FROM rows TO ICEBERG ON S3 store TABLE t LOCATION 'gs://lake/plant.t' CATALOG tables "+rarely+";",
 		"CREATE EMITTER barred FROM rows TO PARQUET ON FOLDER disk LOCATION 'a' "+rarely+";")
-	running.shows("EMITTER missing", `transient error: .*start.*table 'plant\.t' does not exist in the catalogue$`)
-	running.shows("EMITTER astray", `transient error: .*start.*LOCATION 'gs://lake/plant\.t' must start with s3:// or s3a:// for ON S3$`)
-	running.shows("EMITTER barred", `transient error: .*start.*lies within no folder that the server's --sink-folders allows$`)
+	running.shows("EMITTER missing", `transient error: failed to initialize .*table 'plant\.t' does not exist in the catalogue$`)
+	running.shows("EMITTER astray", `transient error: failed to initialize .*LOCATION 'gs://lake/plant\.t' must start with s3:// or s3a:// for ON S3$`)
+	running.shows("EMITTER barred", `transient error: failed to initialize .*lies within no folder that the server's --sink-folders allows$`)
 	require.Empty(t, cloud.Objects(""))
 	require.Empty(t, laketest.Folder(t, folder))
 	cloud.Create("s3://lake", laketest.Table{Name: "plant.t", Columns: []string{"id long"}})
