@@ -53,7 +53,7 @@ install: ## Install the programs, completions, manual pages and the systemd unit
 	umask 022 && $(PACK) -destdir '$(DESTDIR)' -prefix '$(patsubst ~/%,$(HOME)/%,$(or $(PREFIX),/))'
 
 # Tests start the programs of `make build`, which are the shipped ones. Their own code checks its invariants.
-test scenarios-on-three mysql mongodb rabbitmq duckdb compat crowd: export TEST_BINARIES := $(abspath $(BIN))
+test scenarios-on-three mysql mongodb clickhouse rabbitmq duckdb compat crowd: export TEST_BINARIES := $(abspath $(BIN))
 SUITE := go run ./tools/gate/suite
 TEST := $(SUITE) -vet=off -tags=invariants,$(TAGS) -timeout=40m
 # The packages that mostly wait start first, and have places beside those that compute.
@@ -126,6 +126,15 @@ $(BIN)/mongodb:
 mongodb: build $(BIN)/mongodb ## Test the connector against MongoDB; KILLS=30 kills each side so often; needs micromamba
 	MONGOD=$(abspath $(BIN))/mongodb/bin/mongod $(TEST) -count=1 '-run=^Test(AgainstMongoDB|MongoDB)$$|Conforms/MONGODB' \
 	  ./runtime/connector/mongodb ./runtime/connector/connectortest ./tools/test/scenario
+
+$(BIN)/clickhouse/node_modules:
+	npm install --silent --ignore-scripts --prefix $(abspath $(@D)) @chdb/lib-linux-x64-gnu@26.7.3-stable.1
+
+.PHONY: clickhouse
+clickhouse: build $(BIN)/clickhouse/node_modules ## Test the connector against the engine of ClickHouse; KILLS=30 kills each side so often; needs npm and Linux on x86-64
+	go build -o $(BIN)/clickhouse/ ./runtime/connector/clickhouse/clickhousetest/engine
+	CLICKHOUSE=$(abspath $(BIN))/clickhouse $(TEST) -count=1 '-run=^Test(AgainstClickHouse|ClickHouse)$$|Conforms/CLICKHOUSE' \
+	  ./runtime/connector/clickhouse ./runtime/connector/connectortest ./tools/test/scenario
 
 $(BIN)/duckdb:
 	micromamba create -q -y -p $(abspath $@) -c conda-forge duckdb-cli

@@ -71,6 +71,8 @@ require (
 
 require github.com/rabbitmq/amqp091-go v1.16.0
 
+require github.com/ebitengine/purego v0.11.3
+
 require (
 	github.com/xdg-go/scram v1.4.0 // indirect
 	github.com/xdg-go/stringprep v1.0.4 // indirect

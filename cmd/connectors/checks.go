@@ -3,6 +3,7 @@ package connectors
 import (
 	"nervix/generated/driver"
 	"nervix/runtime/connector"
+	"nervix/runtime/connector/clickhouse"
 	"nervix/runtime/connector/kafka"
 	"nervix/runtime/connector/mongodb"
 	"nervix/runtime/connector/mqtt"
@@ -41,6 +42,7 @@ func (checks) RedisSink() connector.Check        { return redis.Check }
 func (checks) PostgresSink() connector.Check     { return postgres.Check }
 func (checks) MySQLSink() connector.Check        { return mysql.Check }
 func (checks) MongoDBSink() connector.Check      { return mongodb.Check }
+func (checks) ClickhouseSink() connector.Check   { return clickhouse.Check }
 func (checks) PrometheusSource() connector.Check { return web.CheckQuery }
 func (checks) SentrySink() connector.Check       { return web.CheckSentry }
 func (checks) RabbitMQSource() connector.Check   { return rabbitmq.Check }

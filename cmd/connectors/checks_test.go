@@ -57,6 +57,7 @@ var (
 		"MQTT":         {emitter("MQTT c TOPIC t MODE QOS 0" + retry), "MQTT", "addr", "mqtt://h"},
 		"NATS":         {emitter("NATS c SUBJECT t MODE NO_ACK" + retry), "NATS", "addr", "nats://h"},
 		"REDIS PUBSUB": {emitter("REDIS PUBSUB c CHANNEL t MODE NO_ACK" + retry), "REDIS", "addr", "redis://h"},
+		"CLICKHOUSE":   {emitter("CLICKHOUSE" + rows), "CLICKHOUSE", "addr", "https://u:{{ secret a }}@h:8443"},
 		"RABBITMQ":     {emitter("RABBITMQ c QUEUE t MODE NO_ACK" + retry), "RABBITMQ", "addr", "amqps://h"},
 		"SENTRY":       {emitter("SENTRY c MODE ACK" + retry), "SENTRY", "dsn", "https://{{ secret a }}@h/1"},
 		"SYSLOG": {

@@ -3,6 +3,7 @@ package connectors
 import (
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/application"
+	"nervix/runtime/connector/clickhouse"
 	"nervix/runtime/connector/intake"
 	"nervix/runtime/connector/kafka"
 	"nervix/runtime/connector/mongodb"
@@ -50,6 +51,8 @@ func (connectors) RedisSink() connector.SinkOpener          { return redis.Syste
 func (connectors) PostgresSink() connector.SinkOpener { return postgres.Open }
 func (connectors) MySQLSink() connector.SinkOpener    { return mysql.Open }
 func (connectors) MongoDBSink() connector.SinkOpener  { return mongodb.Open }
+
+func (connectors) ClickhouseSink() connector.SinkOpener { return clickhouse.Open }
 
 func (c connectors) ClientSource() connector.SourceOpener { return c.clients.OpenSource }
 func (c connectors) ClientSink() connector.SinkOpener     { return c.clients.OpenSink }

@@ -62,6 +62,10 @@ func (l connectorLowering) MySQLSink(m *model.MySQLSink) *revision.MySQLSink {
 	return &revision.MySQLSink{Client: l.client(m.Client), Table: m.Table, Conflict: conflict(m.Conflict), MaxBatch: m.MaxBatch}
 }
 
+func (l connectorLowering) ClickhouseSink(m *model.ClickhouseSink) *revision.ClickhouseSink {
+	return &revision.ClickhouseSink{Client: l.client(m.Client), Table: m.Table, MaxBatch: m.MaxBatch}
+}
+
 func (l connectorLowering) MongoDBSink(m *model.MongoDBSink) *revision.MongoDBSink {
 	return &revision.MongoDBSink{Client: l.client(m.Client), Collection: m.Collection, Conflict: conflict(m.Conflict), MaxBatch: m.MaxBatch}
 }

@@ -297,7 +297,7 @@ var (
 		Modes: []string{"NO_ACK"},
 	}
 	clickhouseSink = Sink{
-		Name: "CLICKHOUSE", Runs: false, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
+		Name: "CLICKHOUSE", Runs: true, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
 		Modes: []string{"ACK"},
 	}
 	postgresSink = Sink{
@@ -409,6 +409,7 @@ type SinkLowering interface {
 	NatsSink(*model.NatsSink) *revision.NatsSink
 	SentrySink(*model.SentrySink) *revision.SentrySink
 	SyslogSink(*model.SyslogSink) *revision.SyslogSink
+	ClickhouseSink(*model.ClickhouseSink) *revision.ClickhouseSink
 	PostgresSink(*model.PostgresSink) *revision.PostgresSink
 	MySQLSink(*model.MySQLSink) *revision.MySQLSink
 	MongoDBSink(*model.MongoDBSink) *revision.MongoDBSink
@@ -433,6 +434,8 @@ func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
 		return lowering.SentrySink(m)
 	case *model.SyslogSink:
 		return lowering.SyslogSink(m)
+	case *model.ClickhouseSink:
+		return lowering.ClickhouseSink(m)
 	case *model.PostgresSink:
 		return lowering.PostgresSink(m)
 	case *model.MySQLSink:

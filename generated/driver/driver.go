@@ -10,6 +10,7 @@ import "nervix/generated/revision"
 
 // Names of the systems.
 const (
+	Clickhouse = "CLICKHOUSE"
 	Client     = "CLIENT"
 	Endpoint   = "ENDPOINT"
 	HTTP       = "HTTP"
@@ -114,6 +115,7 @@ type Set[ForSource, ForSink any] interface {
 	NatsSink() ForSink
 	SentrySink() ForSink
 	SyslogSink() ForSink
+	ClickhouseSink() ForSink
 	PostgresSink() ForSink
 	MySQLSink() ForSink
 	MongoDBSink() ForSink
@@ -141,6 +143,7 @@ func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Sour
 	sink(&natsSink, set.NatsSink())
 	sink(&sentrySink, set.SentrySink())
 	sink(&syslogSink, set.SyslogSink())
+	sink(&clickhouseSink, set.ClickhouseSink())
 	sink(&postgresSink, set.PostgresSink())
 	sink(&mySQLSink, set.MySQLSink())
 	sink(&mongoDBSink, set.MongoDBSink())
@@ -325,6 +328,13 @@ var syslogSink = Sink{Name: "SYSLOG", Headers: false, Rows: false, Modes: []stri
 // VisitSyslogSink describes a sink.
 func (uses) VisitSyslogSink(p *revision.SyslogSink) SinkUse {
 	return SinkUse{Sink: &syslogSink, Client: &p.Client}
+}
+
+var clickhouseSink = Sink{Name: "CLICKHOUSE", Headers: false, Rows: true, Modes: []string{"ACK"}}
+
+// VisitClickhouseSink describes a sink.
+func (uses) VisitClickhouseSink(p *revision.ClickhouseSink) SinkUse {
+	return SinkUse{Sink: &clickhouseSink, Client: &p.Client}
 }
 
 var postgresSink = Sink{Name: "POSTGRES", Headers: false, Rows: true, Modes: []string{"ACK"}}

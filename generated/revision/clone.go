@@ -1325,6 +1325,15 @@ func (v *MySQLSink) Clone() *MySQLSink {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *ClickhouseSink) Clone() *ClickhouseSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *MongoDBSink) Clone() *MongoDBSink {
 	if v == nil {
 		return nil
@@ -1663,6 +1672,8 @@ func CloneSink(value Sink) Sink {
 	case *SyslogSink:
 		return v.Clone()
 	case *MongoDBSink:
+		return v.Clone()
+	case *ClickhouseSink:
 		return v.Clone()
 	}
 	return nil

@@ -2441,6 +2441,25 @@ func (v *MySQLSink) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ClickhouseSink) Encode() ([]byte, error) {
+	return canonical.Encode("ClickhouseSink", revisionwire.NewRootClickhouseSink, v.ToWire)
+}
+
+// DecodeClickhouseSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeClickhouseSink(data []byte) (*ClickhouseSink, error) {
+	v := new(ClickhouseSink)
+	if err := canonical.Decode("ClickhouseSink", data, revisionwire.ReadRootClickhouseSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ClickhouseSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *MongoDBSink) Encode() ([]byte, error) {
 	return canonical.Encode("MongoDBSink", revisionwire.NewRootMongoDBSink, v.ToWire)
 }

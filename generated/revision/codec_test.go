@@ -1036,6 +1036,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.MySQLSink).Equal,
 		})
 	})
+	t.Run("ClickhouseSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ClickhouseSink]{
+			Clone:  (*revision.ClickhouseSink).Clone,
+			Decode: revision.DecodeClickhouseSink,
+			Draw:   revisiontest.ClickhouseSink(),
+			Encode: (*revision.ClickhouseSink).Encode,
+			Equal:  (*revision.ClickhouseSink).Equal,
+		})
+	})
 	t.Run("MongoDBSink", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.MongoDBSink]{
 			Clone:  (*revision.MongoDBSink).Clone,

@@ -1257,6 +1257,16 @@ func (a *MySQLSink) Equal(b *MySQLSink) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *ClickhouseSink) Equal(b *ClickhouseSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Table == b.Table &&
+		a.MaxBatch == b.MaxBatch
+}
+
+// Equal compares all fields deeply.
 func (a *MongoDBSink) Equal(b *MongoDBSink) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1647,6 +1657,9 @@ func EqualSink(a, b Sink) bool {
 		return same && x.Equal(y)
 	case *MongoDBSink:
 		y, same := b.(*MongoDBSink)
+		return same && x.Equal(y)
+	case *ClickhouseSink:
+		y, same := b.(*ClickhouseSink)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "ba27a5a715de809fe62276bdefaff36415cb72916eddd991ebf41dc890cbc886"
+const Fingerprint = "5282b0fdfddffa6dff2e03e0bdc1b39be01b9b2ee66bb64b85200f73fd04b15c"

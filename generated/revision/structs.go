@@ -1234,6 +1234,16 @@ type MySQLSink struct {
 	MaxBatch uint64
 }
 
+// ClickhouseSink: ClickHouse table.
+type ClickhouseSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Table: Verbatim table.
+	Table string
+	// MaxBatch: Rows of one insert.
+	MaxBatch uint64
+}
+
 // MongoDBSink: MongoDB collection.
 type MongoDBSink struct {
 	// Client: Index in Clients.

@@ -329,18 +329,19 @@ type Sink interface {
 	isSink()
 }
 
-func (*KafkaSink) isSink()    {}
-func (*NatsSink) isSink()     {}
-func (*PostgresSink) isSink() {}
-func (*MySQLSink) isSink()    {}
-func (*MQTTSink) isSink()     {}
-func (*RedisSink) isSink()    {}
-func (*HTTPSink) isSink()     {}
-func (*ClientSink) isSink()   {}
-func (*RabbitMQSink) isSink() {}
-func (*SentrySink) isSink()   {}
-func (*SyslogSink) isSink()   {}
-func (*MongoDBSink) isSink()  {}
+func (*KafkaSink) isSink()      {}
+func (*NatsSink) isSink()       {}
+func (*PostgresSink) isSink()   {}
+func (*MySQLSink) isSink()      {}
+func (*MQTTSink) isSink()       {}
+func (*RedisSink) isSink()      {}
+func (*HTTPSink) isSink()       {}
+func (*ClientSink) isSink()     {}
+func (*RabbitMQSink) isSink()   {}
+func (*SentrySink) isSink()     {}
+func (*SyslogSink) isSink()     {}
+func (*MongoDBSink) isSink()    {}
+func (*ClickhouseSink) isSink() {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -357,6 +358,7 @@ type SinkVisitor[R any] interface {
 	VisitSentrySink(*SentrySink) R
 	VisitSyslogSink(*SyslogSink) R
 	VisitMongoDBSink(*MongoDBSink) R
+	VisitClickhouseSink(*ClickhouseSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -386,6 +388,8 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitSyslogSink(v)
 	case *MongoDBSink:
 		return visitor.VisitMongoDBSink(v)
+	case *ClickhouseSink:
+		return visitor.VisitClickhouseSink(v)
 	}
 	panic("revision: nil Sink")
 }

@@ -1891,6 +1891,20 @@ func (v *MySQLSink) FromWire(w revisionwire.MySQLSink, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *ClickhouseSink) ToWire(w revisionwire.ClickhouseSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("table", v.Table, w.SetTable)
+	w.SetMaxBatch(v.MaxBatch)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ClickhouseSink) FromWire(w revisionwire.ClickhouseSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Table = d.Text("table", w.Table)
+	v.MaxBatch = w.MaxBatch()
+}
+
+// ToWire fills the wire form of the record.
 func (v *MongoDBSink) ToWire(w revisionwire.MongoDBSink, e *canonical.Encoder) {
 	w.SetClient(v.Client)
 	e.Text("collection", v.Collection, w.SetCollection)
@@ -2539,6 +2553,8 @@ func SinkToWire(value Sink, w revisionwire.Sink, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewSyslogSink, v.ToWire)
 	case *MongoDBSink:
 		canonical.PutVariant(e, w.NewMongoDbSink, v.ToWire)
+	case *ClickhouseSink:
+		canonical.PutVariant(e, w.NewClickhouseSink, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2594,6 +2610,10 @@ func SinkFromWire(w revisionwire.Sink, d *canonical.Decoder) Sink {
 	case revisionwire.Sink_Which_mongoDbSink:
 		v := new(MongoDBSink)
 		canonical.Variant(d, w.MongoDbSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_clickhouseSink:
+		v := new(ClickhouseSink)
+		canonical.Variant(d, w.ClickhouseSink, v.FromWire)
 		return v
 	}
 	d.Missing()

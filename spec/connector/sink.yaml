@@ -98,6 +98,7 @@ sinks:
     construction: FULL
   - variant: ClickhouseSink
     name: CLICKHOUSE
+    runs: true
     doc: A ClickHouse table.
     clients: [{field: Client, type: CLICKHOUSE}]
     names: [{field: Table, clause: TABLE}]

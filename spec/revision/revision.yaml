@@ -451,6 +451,9 @@ structs:
   - name: MySQLSink
     doc: MySQL or MariaDB table.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Table, type: string, doc: Verbatim table.}, {name: Conflict, type: "?Conflict", doc: Absent when a conflict fails the row.}, {name: MaxBatch, type: u64, doc: Rows of one statement.}]
+  - name: ClickhouseSink
+    doc: ClickHouse table.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Table, type: string, doc: Verbatim table.}, {name: MaxBatch, type: u64, doc: Rows of one insert.}]
   - name: MongoDBSink
     doc: MongoDB collection.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Collection, type: string, doc: Verbatim collection.}, {name: Conflict, type: "?Conflict", doc: Absent when a conflict fails the row.}, {name: MaxBatch, type: u64, doc: Rows of one command.}]
@@ -528,5 +531,5 @@ unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire, TextWire]}
   - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource, PrometheusSource, RabbitMQSource, SyslogSource]}
   - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest, Inference]}
-  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink, ClientSink, RabbitMQSink, SentrySink, SyslogSink, MongoDBSink]}
+  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink, ClientSink, RabbitMQSink, SentrySink, SyslogSink, MongoDBSink, ClickhouseSink]}
   - {name: Plan, doc: The typed plan of a node., variants: [RelayNode, Ingestor, Processor, Emitter]}

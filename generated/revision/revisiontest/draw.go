@@ -2057,6 +2057,22 @@ func DrawMySQLSink(t *rapid.T, depth int) *revision.MySQLSink {
 	}
 }
 
+// ClickhouseSink draws values of any shape.
+func ClickhouseSink() *rapid.Generator[*revision.ClickhouseSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.ClickhouseSink {
+		return DrawClickhouseSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawClickhouseSink draws a value that nests freely for depth levels.
+func DrawClickhouseSink(t *rapid.T, _ int) *revision.ClickhouseSink {
+	return &revision.ClickhouseSink{
+		Client:   rapid.Uint32().Draw(t, "Client"),
+		Table:    canonicaltest.Text().Draw(t, "Table"),
+		MaxBatch: rapid.Uint64().Draw(t, "MaxBatch"),
+	}
+}
+
 // MongoDBSink draws values of any shape.
 func MongoDBSink() *rapid.Generator[*revision.MongoDBSink] {
 	return rapid.Custom(func(t *rapid.T) *revision.MongoDBSink {
@@ -2508,9 +2524,9 @@ func Sink() *rapid.Generator[revision.Sink] {
 
 // DrawSink draws a value that nests freely for depth levels.
 func DrawSink(t *rapid.T, depth int) revision.Sink {
-	variants := 12
+	variants := 13
 	if depth <= 0 {
-		variants = 11
+		variants = 12
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Sink") {
 	case 0:
@@ -2535,6 +2551,8 @@ func DrawSink(t *rapid.T, depth int) revision.Sink {
 		return DrawSyslogSink(t, depth-1)
 	case 10:
 		return DrawMongoDBSink(t, depth-1)
+	case 11:
+		return DrawClickhouseSink(t, depth-1)
 	default:
 		return DrawClientSink(t, depth-1)
 	}

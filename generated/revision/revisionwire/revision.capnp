@@ -1608,6 +1608,16 @@ struct MySQLSink {
   # Rows of one statement.
 }
 
+struct ClickhouseSink {
+  # ClickHouse table.
+  client @0 :UInt32;
+  # Index in Clients.
+  table @1 :Text;
+  # Verbatim table.
+  maxBatch @2 :UInt64;
+  # Rows of one insert.
+}
+
 struct MongoDBSink {
   # MongoDB collection.
   client @0 :UInt32;
@@ -1881,6 +1891,7 @@ struct Sink {
     sentrySink @10 :SentrySink;
     syslogSink @11 :SyslogSink;
     mongoDbSink @12 :MongoDBSink;
+    clickhouseSink @13 :ClickhouseSink;
   }
 }
 

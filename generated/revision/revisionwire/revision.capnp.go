@@ -12857,6 +12857,91 @@ func NewMySQLSink_List(s *capnp.Segment, sz int32) (MySQLSink_List, error) {
 	return capnp.StructList[MySQLSink](l), err
 }
 
+type ClickhouseSink capnp.Struct
+
+// ClickhouseSink_TypeID is the unique identifier for the type ClickhouseSink.
+const ClickhouseSink_TypeID = 0xf04c385cef4d5156
+
+func NewClickhouseSink(s *capnp.Segment) (ClickhouseSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return ClickhouseSink(st), err
+}
+
+func NewRootClickhouseSink(s *capnp.Segment) (ClickhouseSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return ClickhouseSink(st), err
+}
+
+func ReadRootClickhouseSink(msg *capnp.Message) (ClickhouseSink, error) {
+	root, err := msg.Root()
+	return ClickhouseSink(root.Struct()), err
+}
+
+func (s ClickhouseSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ClickhouseSink) DecodeFromPtr(p capnp.Ptr) ClickhouseSink {
+	return ClickhouseSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ClickhouseSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ClickhouseSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ClickhouseSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ClickhouseSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ClickhouseSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s ClickhouseSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s ClickhouseSink) Table() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s ClickhouseSink) HasTable() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClickhouseSink) TableBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s ClickhouseSink) SetTable(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s ClickhouseSink) MaxBatch() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s ClickhouseSink) SetMaxBatch(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// ClickhouseSink_List is a list of ClickhouseSink.
+type ClickhouseSink_List = capnp.StructList[ClickhouseSink]
+
+// NewClickhouseSink creates a new list of ClickhouseSink.
+func NewClickhouseSink_List(s *capnp.Segment, sz int32) (ClickhouseSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[ClickhouseSink](l), err
+}
+
 type MongoDBSink capnp.Struct
 
 // MongoDBSink_TypeID is the unique identifier for the type MongoDBSink.
@@ -16597,23 +16682,24 @@ type Sink capnp.Struct
 type Sink_Which uint16
 
 const (
-	Sink_Which_none         Sink_Which = 0
-	Sink_Which_kafkaSink    Sink_Which = 1
-	Sink_Which_natsSink     Sink_Which = 2
-	Sink_Which_postgresSink Sink_Which = 3
-	Sink_Which_mySqlSink    Sink_Which = 4
-	Sink_Which_mqttSink     Sink_Which = 5
-	Sink_Which_redisSink    Sink_Which = 6
-	Sink_Which_httpSink     Sink_Which = 7
-	Sink_Which_clientSink   Sink_Which = 8
-	Sink_Which_rabbitMqSink Sink_Which = 9
-	Sink_Which_sentrySink   Sink_Which = 10
-	Sink_Which_syslogSink   Sink_Which = 11
-	Sink_Which_mongoDbSink  Sink_Which = 12
+	Sink_Which_none           Sink_Which = 0
+	Sink_Which_kafkaSink      Sink_Which = 1
+	Sink_Which_natsSink       Sink_Which = 2
+	Sink_Which_postgresSink   Sink_Which = 3
+	Sink_Which_mySqlSink      Sink_Which = 4
+	Sink_Which_mqttSink       Sink_Which = 5
+	Sink_Which_redisSink      Sink_Which = 6
+	Sink_Which_httpSink       Sink_Which = 7
+	Sink_Which_clientSink     Sink_Which = 8
+	Sink_Which_rabbitMqSink   Sink_Which = 9
+	Sink_Which_sentrySink     Sink_Which = 10
+	Sink_Which_syslogSink     Sink_Which = 11
+	Sink_Which_mongoDbSink    Sink_Which = 12
+	Sink_Which_clickhouseSink Sink_Which = 13
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSinkmongoDbSink"
+	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSinkmongoDbSinkclickhouseSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -16641,6 +16727,8 @@ func (w Sink_Which) String() string {
 		return s[99:109]
 	case Sink_Which_mongoDbSink:
 		return s[109:120]
+	case Sink_Which_clickhouseSink:
+		return s[120:134]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -17074,6 +17162,38 @@ func (s Sink) NewMongoDbSink() (MongoDBSink, error) {
 	ss, err := NewMongoDBSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return MongoDBSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) ClickhouseSink() (ClickhouseSink, error) {
+	if capnp.Struct(s).Uint16(0) != 13 {
+		panic("Which() != clickhouseSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ClickhouseSink(p.Struct()), err
+}
+
+func (s Sink) HasClickhouseSink() bool {
+	if capnp.Struct(s).Uint16(0) != 13 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetClickhouseSink(v ClickhouseSink) error {
+	capnp.Struct(s).SetUint16(0, 13)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewClickhouseSink sets the clickhouseSink field to a newly
+// allocated ClickhouseSink struct, preferring placement in s's segment.
+func (s Sink) NewClickhouseSink() (ClickhouseSink, error) {
+	capnp.Struct(s).SetUint16(0, 13)
+	ss, err := NewClickhouseSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return ClickhouseSink{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -1,0 +1,276 @@
+package clickhouse
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/table"
+)
+
+const (
+	// requestBytes bounds an insert with several rows, and mostRows keeps it within the block that the server stores as a whole.
+	requestBytes, mostRows = 16 << 20, 1_000_000
+	// rounds is how often a row must get an unknown code while others are taken. An error that comes and goes must not cost a row.
+	rounds = 5
+	// mostSuspects bounds the rows that one flush sends alone while the server takes none.
+	mostSuspects = 32
+)
+
+// insertSettings undo what a profile of the user might say. The server must confirm only what it has stored, and skip nothing.
+var insertSettings = url.Values{
+	"async_insert": {"0"}, "insert_distributed_sync": {"1"}, "input_format_allow_errors_num": {"0"}, "input_format_allow_errors_ratio": {"0"},
+	"input_format_null_as_default": {"1"}, "date_time_input_format": {"best_effort"},
+}
+
+type sink struct {
+	*server
+	config           connector.SinkConfig
+	table            string
+	describe, insert []byte
+	maxBatch         int
+	held             atomic.Int64
+	unwatch          func()
+
+	mu sync.Mutex // Publish and Close exclude each other
+	// shapes are those of definition, the last answer about the table.
+	definition []byte
+	shapes     []*shape
+	values     values
+	data       []byte
+	lines      []line
+	chunk      connector.Chunk
+	doubt      doubt
+	// unknown is the last code that is in no list, and witnessed tells that the server has taken rows since it first came.
+	unknown   int
+	witnessed bool
+	suspects  []line
+}
+
+// line is a row as it is sent.
+type line struct {
+	message *connector.Message
+	outcome *error
+	// start and end are its place in the data.
+	start, end int
+}
+
+// doubt is the insert that was not confirmed. Its repetition has the same rows, so that the table can know it.
+type doubt struct {
+	first       connector.Identity
+	rows, times int
+}
+
+// Open checks the client and prepares a sink. It does not connect.
+func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
+	plan, is := config.Sink.(*revision.ClickhouseSink)
+	if !is || config.Client == nil {
+		return nil, &failure.Internal{Detail: "a ClickHouse sink has another plan or no client"}
+	}
+	server, err := newServer(config.Client)
+	if err != nil {
+		return nil, err
+	}
+	database, name := table.Split(plan.Table)
+	if name = quoted(name); database != "" {
+		name = quoted(database) + "." + name
+	}
+	var columns []string
+	for _, field := range config.Columns {
+		columns = append(columns, quoted(field.Name))
+	}
+	s := &sink{
+		server: server, config: config, table: plan.Table, maxBatch: int(min(max(plan.MaxBatch, 1), mostRows)),
+		describe: []byte("DESCRIBE TABLE " + name + " FORMAT JSONCompactEachRow"),
+		insert:   []byte("INSERT INTO " + name + " (" + strings.Join(columns, ", ") + ") FORMAT JSONCompactEachRow"),
+	}
+	s.unwatch = config.Holding.Watch(s.held.Load)
+	return s, nil
+}
+
+// errOpen is the outcome of a row until it is settled.
+var errOpen = errors.New("the row is not settled")
+
+// Publish writes the rows of the messages in order.
+func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
+	if len(messages) == 0 {
+		return
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	connector.Fill(outcomes, errOpen)
+	err := s.prepare(ctx)
+	for done := 0; err == nil && done < len(messages); {
+		done += s.fill(messages[done:], outcomes[done:])
+		err = s.write(ctx, s.lines)
+	}
+	if err == nil {
+		err = s.judge(ctx)
+	}
+	if s.suspects = nil; cap(s.data) > 2*requestBytes {
+		s.data = nil
+	}
+	clear(s.lines)
+	s.held.Store(int64(cap(s.data)))
+	if err == nil {
+		s.unknown, s.witnessed = 0, false
+		return
+	}
+	err = (&failure.SinkUnavailable{Emitter: s.config.Emitter}).WithCause(err)
+	for i := range outcomes {
+		if errors.Is(outcomes[i], errOpen) {
+			outcomes[i] = err
+		}
+	}
+}
+
+// prepare reads how the table is defined. A row that races with ALTER TABLE counts as written before it.
+func (s *sink) prepare(ctx context.Context) error {
+	answer, err := s.run(ctx, url.Values{}, s.describe, nil)
+	if err == nil && (s.shapes == nil || !bytes.Equal(answer, s.definition)) {
+		s.definition = answer
+		s.shapes, err = shapesOf(answer, s.table, s.config.Columns)
+	}
+	return err
+}
+
+// fill makes the lines of one insert, and returns how many messages it has used. It fails the rows that would change.
+func (s *sink) fill(messages []connector.Message, outcomes []error) (used int) {
+	clear(s.lines)
+	s.data, s.lines = s.data[:0], s.lines[:0]
+	most := s.chunk.Of(s.maxBatch)
+	if s.doubt.rows > 0 && messages[0].Identity == s.doubt.first {
+		most = s.doubt.rows
+	}
+	for ; used < len(messages) && len(s.lines) < most && len(s.data) < requestBytes; used++ {
+		data, err := s.append(s.data, messages[used].Row)
+		if err != nil {
+			outcomes[used] = err
+			continue
+		}
+		s.data, s.lines = data, append(s.lines, line{&messages[used], &outcomes[used], len(s.data), len(data)})
+	}
+	return used
+}
+
+func (s *sink) append(to []byte, row *connector.Row) (_ []byte, err error) {
+	separator := byte('[')
+	for i := range s.config.Columns {
+		field := &s.config.Columns[i]
+		if to, err = s.values.append(append(to, separator), s.shapes[i], row.Columns[i], int(row.Index), field.Document); err != nil {
+			return nil, table.Refused(s.table, err.Error()+" (column '"+field.Name+"')")
+		}
+		separator = ','
+	}
+	return append(to, "]\n"...), nil
+}
+
+// write stores some lines. It halves what is refused, because each insert makes a part of the table.
+func (s *sink) write(ctx context.Context, lines []line) error {
+	if len(lines) == 0 {
+		return nil
+	}
+	err := s.send(ctx, lines, s.data[lines[0].start:lines[len(lines)-1].end])
+	refusal, refused := errors.AsType[*exception](err)
+	switch {
+	case err == nil || refused && refusal.passes() || !refused && !errors.Is(err, failure.CodeMessageTooLarge):
+		return err
+	case refused && reasons[refusal.code] == "" && refusal.code != s.unknown:
+		s.unknown, s.witnessed = refusal.code, false
+	}
+	switch half := len(lines) / 2; {
+	case half > 0:
+		if err = s.write(ctx, lines[:half]); err != nil {
+			return err
+		}
+		return s.write(ctx, lines[half:])
+	case !refused:
+		*lines[0].outcome = table.TooLarge()
+	case reasons[refusal.code] != "":
+		*lines[0].outcome = table.Refused(s.table, refusal.reason())
+	default:
+		if s.suspects = append(s.suspects, lines[0]); len(s.suspects) >= mostSuspects && !s.witnessed {
+			return err
+		}
+	}
+	return nil
+}
+
+// judge settles the rows that got an unknown code alone. They are at fault if they keep getting it after others were taken.
+func (s *sink) judge(ctx context.Context) error {
+	for i := range s.suspects {
+		data, _ := s.append(s.data[:0], s.suspects[i].message.Row) // it had a line before
+		for round := 1; ; round++ {
+			err := s.send(ctx, s.suspects[i:i+1], data)
+			if err == nil {
+				break
+			}
+			refusal, refused := errors.AsType[*exception](err)
+			if !refused || refusal.passes() || !s.witnessed {
+				return err
+			}
+			if round == rounds {
+				*s.suspects[i].outcome = table.Refused(s.table, refusal.reason())
+				break
+			}
+		}
+	}
+	return nil
+}
+
+// send makes one insert. Its token is that of these rows, so a table that drops repetitions keeps equal rows of another insert.
+func (s *sink) send(ctx context.Context, lines []line, data []byte) error {
+	first, settings := lines[0].message.Identify(), maps.Clone(insertSettings)
+	settings.Set("insert_deduplication_token", fmt.Sprintf("%x-%x-%d", first, lines[len(lines)-1].message.Identify(), len(lines)))
+	answer, err := s.run(ctx, settings, s.insert, data)
+	if err == nil && len(bytes.TrimSpace(answer)) > 0 {
+		err = errors.New("the answer to an insert is not that of ClickHouse")
+	}
+	refusal, refused := errors.AsType[*exception](err)
+	if refused && refusal.ofView {
+		s.config.Notices.Warn("view", "a materialized view of the table has failed an insert; the table may hold those rows several times")
+	}
+	if err != nil {
+		s.failed(first, len(lines), errors.Is(err, failure.CodeUnconfirmed), refused && slices.Contains(crowded, refusal.code))
+		return err
+	}
+	s.chunk.Succeeded(len(lines))
+	s.doubt, s.witnessed = doubt{}, true
+	for _, l := range lines {
+		*l.outcome = nil
+	}
+	return nil
+}
+
+// failed decides on the size of the repetition. It is smaller only if the server says so, or is late three times.
+func (s *sink) failed(first connector.Identity, rows int, late, tooMany bool) {
+	if s.doubt.first != first || s.doubt.rows != rows {
+		s.doubt = doubt{first: first, rows: rows}
+	}
+	if late {
+		s.doubt.times++
+	}
+	if tooMany || s.doubt.times == 3 {
+		s.doubt = doubt{}
+		s.chunk.Failed(rows)
+	}
+}
+
+// Close has nothing to flush: Publish returns when its rows are confirmed.
+func (s *sink) Close(context.Context) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.transport.CloseIdleConnections()
+	s.unwatch()
+	return nil
+}
