@@ -84,6 +84,8 @@ require (
 	github.com/twmb/murmur3 v1.1.8 // indirect
 )
 
+require github.com/ebitengine/purego v0.11.3
+
 require (
 	github.com/xdg-go/scram v1.4.0 // indirect
 	github.com/xdg-go/stringprep v1.0.4 // indirect

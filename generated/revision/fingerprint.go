@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "a137028dbd448664ee5fc570e826a47cac576aef41394adfe24d4399a745bc90"
+const Fingerprint = "3b19762042b8f15e5daae3a45afb566f626d7ac3cc9a515eb75a9ce3510bf8fc"

@@ -329,21 +329,22 @@ type Sink interface {
 	isSink()
 }
 
-func (*KafkaSink) isSink()    {}
-func (*NatsSink) isSink()     {}
-func (*PostgresSink) isSink() {}
-func (*MySQLSink) isSink()    {}
-func (*MQTTSink) isSink()     {}
-func (*RedisSink) isSink()    {}
-func (*HTTPSink) isSink()     {}
-func (*ClientSink) isSink()   {}
-func (*RabbitMQSink) isSink() {}
-func (*SentrySink) isSink()   {}
-func (*SyslogSink) isSink()   {}
-func (*MongoDBSink) isSink()  {}
-func (*IcebergSink) isSink()  {}
-func (*ParquetSink) isSink()  {}
-func (*LinesSink) isSink()    {}
+func (*KafkaSink) isSink()      {}
+func (*NatsSink) isSink()       {}
+func (*PostgresSink) isSink()   {}
+func (*MySQLSink) isSink()      {}
+func (*MQTTSink) isSink()       {}
+func (*RedisSink) isSink()      {}
+func (*HTTPSink) isSink()       {}
+func (*ClientSink) isSink()     {}
+func (*RabbitMQSink) isSink()   {}
+func (*SentrySink) isSink()     {}
+func (*SyslogSink) isSink()     {}
+func (*MongoDBSink) isSink()    {}
+func (*ClickhouseSink) isSink() {}
+func (*IcebergSink) isSink()    {}
+func (*ParquetSink) isSink()    {}
+func (*LinesSink) isSink()      {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -360,6 +361,7 @@ type SinkVisitor[R any] interface {
 	VisitSentrySink(*SentrySink) R
 	VisitSyslogSink(*SyslogSink) R
 	VisitMongoDBSink(*MongoDBSink) R
+	VisitClickhouseSink(*ClickhouseSink) R
 	VisitIcebergSink(*IcebergSink) R
 	VisitParquetSink(*ParquetSink) R
 	VisitLinesSink(*LinesSink) R
@@ -392,6 +394,8 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitSyslogSink(v)
 	case *MongoDBSink:
 		return visitor.VisitMongoDBSink(v)
+	case *ClickhouseSink:
+		return visitor.VisitClickhouseSink(v)
 	case *IcebergSink:
 		return visitor.VisitIcebergSink(v)
 	case *ParquetSink:

@@ -154,7 +154,7 @@ clients:
       - {name: rest.sigv4-enabled, default: "false", doc: "true signs requests with the keys of the S3 client, as Glue and S3 Tables demand."}
       - {name: rest.signing-name, default: execute-api, doc: "Service of that signature, such as glue or s3tables."}
       - {name: rest.signing-region, doc: "Region of that signature; without it, that of the S3 client."}
-  - {type: CLICKHOUSE, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: URL of the server.}, {name: user, credential: true, doc: User.}, {name: password, credential: true, doc: Password.}, {name: database, doc: Database.}]}
+  - {type: CLICKHOUSE, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: "URL of the HTTP interface, such as http://host:8123 or https://host:8443."}, {name: user, credential: true, doc: User.}, {name: password, credential: true, doc: Password.}, {name: database, doc: Database of a table whose name has none.}]}
   - {type: POSTGRES, groups: [table, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "postgres://user:password@host:5432/database, or host=… user=… dbname=…; sslmode as in libpq."}]}
   - {type: MYSQL, groups: [table, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "mysql://user:password@host:3306/database; ?ssl-mode=REQUIRED, ?require_ssl=true or TLS files make TLS obligatory."}]}
   - {type: MONGODB, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: "mongodb://user:password@host:27017, or mongodb+srv://; ?tls=true or TLS files make TLS obligatory."}, {name: database, required: true, doc: Database of the collections.}]}

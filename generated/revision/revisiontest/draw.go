@@ -2057,6 +2057,22 @@ func DrawMySQLSink(t *rapid.T, depth int) *revision.MySQLSink {
 	}
 }
 
+// ClickhouseSink draws values of any shape.
+func ClickhouseSink() *rapid.Generator[*revision.ClickhouseSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.ClickhouseSink {
+		return DrawClickhouseSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawClickhouseSink draws a value that nests freely for depth levels.
+func DrawClickhouseSink(t *rapid.T, _ int) *revision.ClickhouseSink {
+	return &revision.ClickhouseSink{
+		Client:   rapid.Uint32().Draw(t, "Client"),
+		Table:    canonicaltest.Text().Draw(t, "Table"),
+		MaxBatch: rapid.Uint64().Draw(t, "MaxBatch"),
+	}
+}
+
 // MongoDBSink draws values of any shape.
 func MongoDBSink() *rapid.Generator[*revision.MongoDBSink] {
 	return rapid.Custom(func(t *rapid.T) *revision.MongoDBSink {
@@ -2591,9 +2607,9 @@ func Sink() *rapid.Generator[revision.Sink] {
 
 // DrawSink draws a value that nests freely for depth levels.
 func DrawSink(t *rapid.T, depth int) revision.Sink {
-	variants := 15
+	variants := 16
 	if depth <= 0 {
-		variants = 11
+		variants = 12
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Sink") {
 	case 0:
@@ -2619,10 +2635,12 @@ func DrawSink(t *rapid.T, depth int) revision.Sink {
 	case 10:
 		return DrawMongoDBSink(t, depth-1)
 	case 11:
-		return DrawClientSink(t, depth-1)
+		return DrawClickhouseSink(t, depth-1)
 	case 12:
-		return DrawIcebergSink(t, depth-1)
+		return DrawClientSink(t, depth-1)
 	case 13:
+		return DrawIcebergSink(t, depth-1)
+	case 14:
 		return DrawParquetSink(t, depth-1)
 	default:
 		return DrawLinesSink(t, depth-1)

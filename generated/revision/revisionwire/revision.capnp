@@ -1620,6 +1620,16 @@ struct MySQLSink {
   # Rows of one statement.
 }
 
+struct ClickhouseSink {
+  # ClickHouse table.
+  client @0 :UInt32;
+  # Index in Clients.
+  table @1 :Text;
+  # Verbatim table.
+  maxBatch @2 :UInt64;
+  # Rows of one insert.
+}
+
 struct MongoDBSink {
   # MongoDB collection.
   client @0 :UInt32;
@@ -1945,9 +1955,10 @@ struct Sink {
     sentrySink @10 :SentrySink;
     syslogSink @11 :SyslogSink;
     mongoDbSink @12 :MongoDBSink;
-    icebergSink @13 :IcebergSink;
-    parquetSink @14 :ParquetSink;
-    linesSink @15 :LinesSink;
+    clickhouseSink @13 :ClickhouseSink;
+    icebergSink @14 :IcebergSink;
+    parquetSink @15 :ParquetSink;
+    linesSink @16 :LinesSink;
   }
 }
 

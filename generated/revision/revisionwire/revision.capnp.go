@@ -12911,6 +12911,91 @@ func NewMySQLSink_List(s *capnp.Segment, sz int32) (MySQLSink_List, error) {
 	return capnp.StructList[MySQLSink](l), err
 }
 
+type ClickhouseSink capnp.Struct
+
+// ClickhouseSink_TypeID is the unique identifier for the type ClickhouseSink.
+const ClickhouseSink_TypeID = 0xf04c385cef4d5156
+
+func NewClickhouseSink(s *capnp.Segment) (ClickhouseSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return ClickhouseSink(st), err
+}
+
+func NewRootClickhouseSink(s *capnp.Segment) (ClickhouseSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return ClickhouseSink(st), err
+}
+
+func ReadRootClickhouseSink(msg *capnp.Message) (ClickhouseSink, error) {
+	root, err := msg.Root()
+	return ClickhouseSink(root.Struct()), err
+}
+
+func (s ClickhouseSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ClickhouseSink) DecodeFromPtr(p capnp.Ptr) ClickhouseSink {
+	return ClickhouseSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ClickhouseSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ClickhouseSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ClickhouseSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ClickhouseSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ClickhouseSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s ClickhouseSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s ClickhouseSink) Table() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s ClickhouseSink) HasTable() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClickhouseSink) TableBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s ClickhouseSink) SetTable(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s ClickhouseSink) MaxBatch() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s ClickhouseSink) SetMaxBatch(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// ClickhouseSink_List is a list of ClickhouseSink.
+type ClickhouseSink_List = capnp.StructList[ClickhouseSink]
+
+// NewClickhouseSink creates a new list of ClickhouseSink.
+func NewClickhouseSink_List(s *capnp.Segment, sz int32) (ClickhouseSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[ClickhouseSink](l), err
+}
+
 type MongoDBSink capnp.Struct
 
 // MongoDBSink_TypeID is the unique identifier for the type MongoDBSink.
@@ -17153,26 +17238,27 @@ type Sink capnp.Struct
 type Sink_Which uint16
 
 const (
-	Sink_Which_none         Sink_Which = 0
-	Sink_Which_kafkaSink    Sink_Which = 1
-	Sink_Which_natsSink     Sink_Which = 2
-	Sink_Which_postgresSink Sink_Which = 3
-	Sink_Which_mySqlSink    Sink_Which = 4
-	Sink_Which_mqttSink     Sink_Which = 5
-	Sink_Which_redisSink    Sink_Which = 6
-	Sink_Which_httpSink     Sink_Which = 7
-	Sink_Which_clientSink   Sink_Which = 8
-	Sink_Which_rabbitMqSink Sink_Which = 9
-	Sink_Which_sentrySink   Sink_Which = 10
-	Sink_Which_syslogSink   Sink_Which = 11
-	Sink_Which_mongoDbSink  Sink_Which = 12
-	Sink_Which_icebergSink  Sink_Which = 13
-	Sink_Which_parquetSink  Sink_Which = 14
-	Sink_Which_linesSink    Sink_Which = 15
+	Sink_Which_none           Sink_Which = 0
+	Sink_Which_kafkaSink      Sink_Which = 1
+	Sink_Which_natsSink       Sink_Which = 2
+	Sink_Which_postgresSink   Sink_Which = 3
+	Sink_Which_mySqlSink      Sink_Which = 4
+	Sink_Which_mqttSink       Sink_Which = 5
+	Sink_Which_redisSink      Sink_Which = 6
+	Sink_Which_httpSink       Sink_Which = 7
+	Sink_Which_clientSink     Sink_Which = 8
+	Sink_Which_rabbitMqSink   Sink_Which = 9
+	Sink_Which_sentrySink     Sink_Which = 10
+	Sink_Which_syslogSink     Sink_Which = 11
+	Sink_Which_mongoDbSink    Sink_Which = 12
+	Sink_Which_clickhouseSink Sink_Which = 13
+	Sink_Which_icebergSink    Sink_Which = 14
+	Sink_Which_parquetSink    Sink_Which = 15
+	Sink_Which_linesSink      Sink_Which = 16
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSinkmongoDbSinkicebergSinkparquetSinklinesSink"
+	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSinkmongoDbSinkclickhouseSinkicebergSinkparquetSinklinesSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -17200,12 +17286,14 @@ func (w Sink_Which) String() string {
 		return s[99:109]
 	case Sink_Which_mongoDbSink:
 		return s[109:120]
+	case Sink_Which_clickhouseSink:
+		return s[120:134]
 	case Sink_Which_icebergSink:
-		return s[120:131]
+		return s[134:145]
 	case Sink_Which_parquetSink:
-		return s[131:142]
+		return s[145:156]
 	case Sink_Which_linesSink:
-		return s[142:151]
+		return s[156:165]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -17644,8 +17732,40 @@ func (s Sink) NewMongoDbSink() (MongoDBSink, error) {
 	return ss, err
 }
 
-func (s Sink) IcebergSink() (IcebergSink, error) {
+func (s Sink) ClickhouseSink() (ClickhouseSink, error) {
 	if capnp.Struct(s).Uint16(0) != 13 {
+		panic("Which() != clickhouseSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ClickhouseSink(p.Struct()), err
+}
+
+func (s Sink) HasClickhouseSink() bool {
+	if capnp.Struct(s).Uint16(0) != 13 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetClickhouseSink(v ClickhouseSink) error {
+	capnp.Struct(s).SetUint16(0, 13)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewClickhouseSink sets the clickhouseSink field to a newly
+// allocated ClickhouseSink struct, preferring placement in s's segment.
+func (s Sink) NewClickhouseSink() (ClickhouseSink, error) {
+	capnp.Struct(s).SetUint16(0, 13)
+	ss, err := NewClickhouseSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return ClickhouseSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) IcebergSink() (IcebergSink, error) {
+	if capnp.Struct(s).Uint16(0) != 14 {
 		panic("Which() != icebergSink")
 	}
 	p, err := capnp.Struct(s).Ptr(0)
@@ -17653,21 +17773,21 @@ func (s Sink) IcebergSink() (IcebergSink, error) {
 }
 
 func (s Sink) HasIcebergSink() bool {
-	if capnp.Struct(s).Uint16(0) != 13 {
+	if capnp.Struct(s).Uint16(0) != 14 {
 		return false
 	}
 	return capnp.Struct(s).HasPtr(0)
 }
 
 func (s Sink) SetIcebergSink(v IcebergSink) error {
-	capnp.Struct(s).SetUint16(0, 13)
+	capnp.Struct(s).SetUint16(0, 14)
 	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
 }
 
 // NewIcebergSink sets the icebergSink field to a newly
 // allocated IcebergSink struct, preferring placement in s's segment.
 func (s Sink) NewIcebergSink() (IcebergSink, error) {
-	capnp.Struct(s).SetUint16(0, 13)
+	capnp.Struct(s).SetUint16(0, 14)
 	ss, err := NewIcebergSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return IcebergSink{}, err
@@ -17677,7 +17797,7 @@ func (s Sink) NewIcebergSink() (IcebergSink, error) {
 }
 
 func (s Sink) ParquetSink() (ParquetSink, error) {
-	if capnp.Struct(s).Uint16(0) != 14 {
+	if capnp.Struct(s).Uint16(0) != 15 {
 		panic("Which() != parquetSink")
 	}
 	p, err := capnp.Struct(s).Ptr(0)
@@ -17685,21 +17805,21 @@ func (s Sink) ParquetSink() (ParquetSink, error) {
 }
 
 func (s Sink) HasParquetSink() bool {
-	if capnp.Struct(s).Uint16(0) != 14 {
+	if capnp.Struct(s).Uint16(0) != 15 {
 		return false
 	}
 	return capnp.Struct(s).HasPtr(0)
 }
 
 func (s Sink) SetParquetSink(v ParquetSink) error {
-	capnp.Struct(s).SetUint16(0, 14)
+	capnp.Struct(s).SetUint16(0, 15)
 	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
 }
 
 // NewParquetSink sets the parquetSink field to a newly
 // allocated ParquetSink struct, preferring placement in s's segment.
 func (s Sink) NewParquetSink() (ParquetSink, error) {
-	capnp.Struct(s).SetUint16(0, 14)
+	capnp.Struct(s).SetUint16(0, 15)
 	ss, err := NewParquetSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return ParquetSink{}, err
@@ -17709,7 +17829,7 @@ func (s Sink) NewParquetSink() (ParquetSink, error) {
 }
 
 func (s Sink) LinesSink() (LinesSink, error) {
-	if capnp.Struct(s).Uint16(0) != 15 {
+	if capnp.Struct(s).Uint16(0) != 16 {
 		panic("Which() != linesSink")
 	}
 	p, err := capnp.Struct(s).Ptr(0)
@@ -17717,21 +17837,21 @@ func (s Sink) LinesSink() (LinesSink, error) {
 }
 
 func (s Sink) HasLinesSink() bool {
-	if capnp.Struct(s).Uint16(0) != 15 {
+	if capnp.Struct(s).Uint16(0) != 16 {
 		return false
 	}
 	return capnp.Struct(s).HasPtr(0)
 }
 
 func (s Sink) SetLinesSink(v LinesSink) error {
-	capnp.Struct(s).SetUint16(0, 15)
+	capnp.Struct(s).SetUint16(0, 16)
 	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
 }
 
 // NewLinesSink sets the linesSink field to a newly
 // allocated LinesSink struct, preferring placement in s's segment.
 func (s Sink) NewLinesSink() (LinesSink, error) {
-	capnp.Struct(s).SetUint16(0, 15)
+	capnp.Struct(s).SetUint16(0, 16)
 	ss, err := NewLinesSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return LinesSink{}, err
