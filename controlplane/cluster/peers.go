@@ -3,6 +3,7 @@ package cluster
 import (
 	"iter"
 	"maps"
+	"net"
 	"slices"
 	"strconv"
 	"sync"
@@ -104,6 +105,14 @@ func published(p gossip.Process, key string) uint64 {
 	return 0
 }
 
+// endpointOf returns the host:port under a key. One that cannot be read is missing, so that nobody is sent there.
+func endpointOf(p gossip.Process, key string) string {
+	if _, _, err := net.SplitHostPort(p.Values[key]); err != nil {
+		return ""
+	}
+	return p.Values[key]
+}
+
 // refresh makes the peers, the hub and the directory follow gossip. The caller holds the mutex.
 func (c *Cluster) refresh() {
 	if c.gossip.Replaced() {
@@ -141,7 +150,7 @@ func (c *Cluster) refresh() {
 
 // follow returns the peer of a process, brought up to date.
 func (c *Cluster) follow(process gossip.Process) *peer {
-	target := interconnect.Target{Node: process.Node, Endpoint: process.Values[keyEndpoint], Incarnation: process.Incarnation}
+	target := interconnect.Target{Node: process.Node, Endpoint: endpointOf(process, keyEndpoint), Incarnation: process.Incarnation}
 	p := c.peers[process.Node]
 	if p == nil {
 		p = &peer{target: target, generation: 1}
@@ -153,7 +162,7 @@ func (c *Cluster) follow(process gossip.Process) *peer {
 		}
 	}
 	for key, address := range p.addresses.byKey() {
-		*address = process.Values[key]
+		*address = endpointOf(process, key)
 	}
 	p.unfit, p.sameBuild = published(process, keyUnfit) != 0, process.Values[keyBuild] == operation.Fingerprint
 	p.stage = Stage(published(process, keyStage))

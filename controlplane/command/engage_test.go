@@ -325,3 +325,17 @@ func TestStopsEngage(t *testing.T) {
 	require.Equal(t, []string{"DOMAIN_PAUSE: REQUESTED UNCERTAIN RELEASED"}, paths(&step))
 	require.Equal(t, model.LevelDomainPause, *executed)
 }
+
+func TestTheNextLeaderKeepsTheHistory(t *testing.T) {
+	for call, want := range map[string][]string{"pause d ENTITY_PAUSE": {uncertain, whole}, "prepare d": {whole}} {
+		n := running(t)
+		id, _ := n.pausing()
+		commit := n.request("1", "d", `COMMIT;`)
+		require.ErrorIs(t, n.resignAt(call, commit), failure.CodeLeadershipLost)
+		n.reopen(named("n2"))
+		_, err := n.service.Execute(t.Context(), commit)
+		require.NoError(t, err)
+		step, executed := n.step(id, 1)
+		require.Equal(t, []any{want, model.LevelEntityPause}, []any{paths(&step), *executed}, call)
+	}
+}

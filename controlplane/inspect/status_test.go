@@ -2,6 +2,7 @@ package inspect
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -123,4 +124,15 @@ func TestStatusNamesTheMembersThatHoldTheReleaseBack(t *testing.T) {
 		Peers: []cluster.Peer{upgraded, probed("old", cluster.Healthy, true), probed("stranger", cluster.Healthy, true)},
 	}
 	require.Equal(t, []string{"- the cluster runs as release 2 until these members are upgraded or dropped: old,unheard"}, c.lagging(viewOf(t)))
+}
+
+func TestStatusWarnsByAvailabilityAndListsGossipApart(t *testing.T) {
+	quiet := probed("quiet", cluster.Healthy, true)
+	quiet.Live = false
+	lines := Status(&Cluster{
+		Self: "self", Now: statusTime, UnavailabilityInterval: 10 * time.Second,
+		Members: []Member{{Name: "self"}, {Name: "failing"}, {Name: "quiet"}}, Peers: []cluster.Peer{probed("failing", cluster.Failed, false), quiet},
+	}, viewOf(t), nil)
+	require.Subset(t, lines, []string{"live_nodes: failing,self", "- member 'failing' is unavailable"})
+	require.NotContains(t, strings.Join(lines, "\n"), "member 'quiet'")
 }

@@ -69,3 +69,14 @@ func TestPauseIsNamedAfterTheNodeThatHasSentIt(t *testing.T) {
 		require.NotEqual(w, state, ask("a", message.DutyStatus))
 	})
 }
+
+func TestARefusalNamesItsSubject(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		startChain(w, acknowledged)
+		place := message.StatePlace{Domain: "d", Kind: "deduplicator", Name: "gone"}
+		probe := &message.Probe{Channel: message.Channel{Domain: "d", Relay: "gone", Role: message.RoleRouted}}
+		require.Equal(w, &failure.RemoteNotReady{Subject: "domain 'other'"}, call(w, operation.SourceProgress, &message.Progresses{Domain: "other"}))
+		require.Equal(w, &failure.RemoteNotReady{Subject: "relay 'gone'"}, call(w, operation.RelayProbe, probe))
+		require.Regexp(w, `deduplicator.*gone`, call(w, operation.StateFetch, &message.StateQuestion{Place: place}).(*failure.RemoteUnavailable).Subject)
+	})
+}

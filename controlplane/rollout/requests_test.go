@@ -2,13 +2,16 @@ package rollout
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"log/slog"
 	"maps"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
@@ -16,6 +19,7 @@ import (
 	"nervix/controlplane/agent"
 	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
+	"nervix/generated/failure"
 	"nervix/generated/machine"
 	"nervix/generated/message"
 	"nervix/runtime/pause"
@@ -128,4 +132,46 @@ func TestNodeOfRelease2MatchesAnyPhase(t *testing.T) {
 			require.False(t, d.detached)
 		}
 	})
+}
+
+// gates is a runtime whose engagement ends with a fault, once the test lets it.
+type gates struct {
+	drain
+	fault error
+	calls atomic.Int32
+}
+
+func (g *gates) Engage(ctx context.Context, _ pause.Barrier, _ pause.Identity, _ pause.Scope) error {
+	g.calls.Add(1)
+	<-g.hold
+	return cmp.Or(ctx.Err(), g.fault)
+}
+
+func (*gates) Release(context.Context, pause.Identity) error { return nil }
+
+// hasty gives every request up after a moment, as a lost connection would.
+type hasty struct{ Agent }
+
+func (h hasty) Handle(ctx context.Context, leader string, request agent.Request) (agent.Status, error) {
+	ctx, cancel := context.WithTimeout(ctx, time.Millisecond)
+	defer cancel()
+	status, err := h.Agent.Handle(ctx, leader, request)
+	return status, cmp.Or(err, ctx.Err())
+}
+
+func TestAnEngagementOutlivesItsRequestAndKeepsItsFault(t *testing.T) {
+	for _, fault := range []error{nil, &failure.PauseEnded{Pause: "p"}, &failure.EntityDrainTimeout{Domain: "d"}} {
+		synctest.Test(t, func(t *testing.T) {
+			committed, err := state.Open(vfs.NewMem(), "state")
+			require.NoError(t, err)
+			defer committed.Close()
+			g := &gates{drain: drain{hold: make(chan struct{})}, fault: fault}
+			node := agent.New(agent.Config{State: committed, Runtime: g})
+			defer node.Close()
+			time.AfterFunc(time.Second, func() { close(g.hold) })
+			r := New(Config{Self: "a", Term: 1, State: committed, Nodes: agents{"b": hasty{node}}, Logger: slog.New(slog.DiscardHandler)})
+			require.Equal(t, fault, r.Pause(t.Context(), pause.Identity{Number: 1}, pause.Scope{Domain: "d"}))
+			require.EqualValues(t, 1, g.calls.Load())
+		})
+	}
 }

@@ -529,12 +529,15 @@ func (n *node) end() {
 }
 
 // try runs statements on the leader, and returns the lines of the last one.
-func (w *world) try(text string) (lines []string, _ error) {
+func (w *world) try(text string) ([]string, error) { return w.tryAs("s", cmp.Or(w.domain, "d"), text) }
+
+// tryAs is try in any session and domain.
+func (w *world) tryAs(session, domain, text string) (lines []string, _ error) {
 	leader := w.leader
 	admin, _ := w.machine.View().User("admin")
 	for _, s := range registrytest.Statements(w, text) {
 		result, err := leader.commands.Execute(w.Context(), command.Request{
-			Caller: command.Caller{Session: "s", User: "admin", Credentials: admin.Revision}, Domain: cmp.Or(w.domain, "d"), Item: command.Item{Statement: s, Source: text},
+			Caller: command.Caller{Session: session, User: "admin", Credentials: admin.Revision}, Domain: domain, Item: command.Item{Statement: s, Source: text},
 			Reference: w.reference(),
 		})
 		if err != nil {

@@ -68,7 +68,7 @@ func (s *Server) openMember() error {
 		return err
 	}
 	raised := func() bool { return s.state.View().Raised() } // The store is open before the hub is used.
-	hub, err := interconnect.New(interconnect.Config{Credentials: credentials, Listener: l.interconnect, Raised: raised, Logger: s.log})
+	hub, err := interconnect.New(interconnect.Config{Credentials: credentials, Listener: l.interconnect, Raised: raised, Ended: s.timeRequest, Logger: s.log})
 	if err != nil {
 		return err
 	}
@@ -260,10 +260,15 @@ func (*member) Takeover(*state.View) (*record.Takeover, error) { return nil, nil
 
 // Redirect implements command.Cluster.
 func (m *member) Redirect() error {
-	switch leader, at := m.group.Leader(); {
+	leader, at := m.group.Leader()
+	return redirect(m.settings.NodeID, leader, at)
+}
+
+func redirect(self, leader string, at cluster.Addresses) error {
+	switch {
 	case leader == "":
 		return &failure.NoLeaderAddress{Reason: "no leader is known"}
-	case leader == m.settings.NodeID:
+	case leader == self:
 		return &failure.NoLeaderAddress{Leader: leader, Reason: fmt.Sprintf("node '%s' is about to lead, or to hand over", leader)}
 	case at.Session == "":
 		return &failure.NoLeaderAddress{Leader: leader, Reason: fmt.Sprintf("node '%s' leads, at an unknown address", leader)}

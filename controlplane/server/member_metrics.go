@@ -44,8 +44,14 @@ func (m *member) watchInterconnect() {
 
 // countInterconnect carries the totals of the hub into counters, until the context ends.
 func (m *member) countInterconnect(ctx context.Context) {
+	var counted interconnect.Totals
 	for before := (interconnect.Stats{}); ctx.Err() == nil; {
-		now := m.hub.Stats()
+		now, totals := m.hub.Stats(), m.hub.Totals()
+		m.metrics.InterconnectGrantsTotal.Add(float64(totals.Grants - counted.Grants))
+		for i, quota := range operation.Quotas {
+			m.countWork(metric.QuotaLabels{Quota: quota.Name, Way: metric.WayInbound}, totals.Incoming[i], counted.Incoming[i])
+			m.countWork(metric.QuotaLabels{Quota: quota.Name, Way: metric.WayOutbound}, totals.Outgoing[i], counted.Outgoing[i])
+		}
 		is, was := now.Failures, before.Failures
 		for reason, more := range map[string]int{
 			metric.ReasonResolution: is.Resolution - was.Resolution, metric.ReasonSetup: is.Setup - was.Setup,
@@ -58,7 +64,17 @@ func (m *member) countInterconnect(ctx context.Context) {
 				m.metrics.InterconnectRefusedTotal.With(metric.QuotaLabels{Quota: quota.Name, Way: way}).Add(float64(of(now).Refused[i] - of(before).Refused[i]))
 			}
 		}
-		before = now
+		before, counted = now, totals
 		clock.Sleep(ctx, countInterval)
 	}
+}
+
+func (m *member) countWork(labels metric.QuotaLabels, is, was interconnect.Work) {
+	m.metrics.InterconnectBytesTotal.With(labels).Add(float64(is.Bytes - was.Bytes))
+	m.metrics.InterconnectResetsTotal.With(labels).Add(float64(is.Resets - was.Resets))
+}
+
+// timeRequest is interconnect.Config.Ended.
+func (s *Server) timeRequest(quota operation.Quota, took time.Duration) {
+	s.metrics.InterconnectRequestSeconds.With(metric.QuotaLabels{Quota: operation.Quotas[quota].Name, Way: metric.WayOutbound}).Observe(took.Seconds())
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"nervix/controlplane/cluster"
 	"nervix/controlplane/cluster/rafttransport"
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
@@ -100,4 +101,21 @@ func TestStoreOfAnotherNodeIsRefused(t *testing.T) {
 	_, err := open(t, settings)
 	require.ErrorIs(t, err, failure.CodeConsensusMismatch)
 	require.ErrorContains(t, err, "belongs to node '"+former+"'")
+}
+
+func TestARedirectNamesOnlyAnAddressThatTheLeaderHasTold(t *testing.T) {
+	require.Equal(t, &failure.NotLeader{Leader: "b", Address: "b:1"}, redirect("a", "b", cluster.Addresses{Session: "b:1"}))
+	var nowhere *failure.NoLeaderAddress
+	require.ErrorAs(t, redirect("a", "b", cluster.Addresses{Console: "b:2", HTTP: "b:3"}), &nowhere)
+	require.Equal(t, "b", nowhere.Leader)
+	require.NotContains(t, nowhere.Error(), "b:")
+}
+
+// Settings are checked before the store is opened, so the members that it knows make no difference.
+func TestASeedWithoutAPortIsRefused(t *testing.T) {
+	s := setting.NewServer()
+	s.Seeds = "a:1, b:1"
+	require.NoError(t, s.Validate())
+	s.Seeds = "a:1, b"
+	require.ErrorContains(t, s.Validate(), "seeds")
 }

@@ -1,9 +1,11 @@
 package state
 
 import (
+	"bytes"
 	"testing"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/failure"
@@ -286,4 +288,26 @@ func TestCommitAdmissionIsOneEntry(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, []byte{7}, found.Preview.Basis)
 	require.Equal(t, commit, found.Commit)
+}
+
+// Each machine then applies the sweep of a leader whose clock is behind.
+func TestTheFenceOutlivesRestartsSnapshotsAndLeaders(t *testing.T) {
+	fs := vfs.NewMem()
+	first, installed := newLog(t, fs), newLog(t, vfs.NewMem())
+	first.ok(&record.Configure{Settings: limits()})
+	first.at += 2_000_000
+	first.ok(&record.Sweep{Limit: 100})
+	fence := first.machine.View().Fence
+	require.Greater(t, fence, epoch)
+	position, membership := first.machine.Applied()
+	require.NoError(t, installed.machine.Restore(t.Context(), bytes.NewReader(first.bytes()), position, membership))
+	require.NoError(t, first.machine.Close())
+
+	for _, l := range []*log{newLog(t, fs), installed} {
+		l.index = position.Index
+		l.ok(&record.Sweep{Limit: 100})
+		require.Equal(t, fence, l.machine.View().Fence)
+		require.ErrorIs(t, l.apply(admit(reference(l.at, 1), &statement.StartDomain{})).Refusal, failure.CodeExecutionReferenceExpired)
+		require.NoError(t, l.machine.Close())
+	}
 }

@@ -1,6 +1,7 @@
 package operation
 
 import (
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -111,4 +112,17 @@ func TestContractOfAReleaseOnlyGrows(t *testing.T) {
 		_, err := editedAfter(t, released, test.from, test.to)
 		require.ErrorContains(t, err, `2.wire has "`+test.want, test.to)
 	}
+}
+
+// TestCapacitiesMustFitTogether holds every operation to these.
+func TestPayloadLimitsOfTheClasses(t *testing.T) {
+	text, err := os.ReadFile("../../spec/wire/interconnect/operation.yaml")
+	require.NoError(t, err)
+	file, err := spec.Parse[contract]("operation.yaml", text)
+	require.NoError(t, err)
+	kib := map[string]int{}
+	for _, c := range file.Content.Classes {
+		kib[c.Name] = c.Limit
+	}
+	require.Equal(t, map[string]int{"management": 1 << 10, "commands": 8 << 10, "replication": 8 << 10, "relay": 32 << 10, "bulk": 8 << 10, "state": 9 << 10}, kib)
 }

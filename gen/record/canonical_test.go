@@ -109,6 +109,19 @@ func TestDecodeRefusals(t *testing.T) {
 		_, err = model.DecodeSchema(segment.Data())
 		fail(t, err, "Schema", "fields", canonical.Malformed)
 	})
+	t.Run("depth", func(t *testing.T) {
+		_, segment := capnp.NewSingleSegmentMessage(nil)
+		expression, err := modelwire.NewRootExpression(segment)
+		require.NoError(t, err)
+		for range canonical.MaxDepth + 1 {
+			unary, err := expression.NewUnary()
+			require.NoError(t, err)
+			expression, err = unary.NewOperand()
+			require.NoError(t, err)
+		}
+		_, err = model.DecodeExpression(segment.Data())
+		fail(t, err, "Expression", strings.Repeat("operand.", 32)+"…", canonical.TooDeep)
+	})
 	t.Run("cycle", func(t *testing.T) {
 		data, err := model.EncodeExpression(&model.Unary{Operand: &model.Unary{Operand: &model.NullLiteral{}}})
 		require.NoError(t, err)

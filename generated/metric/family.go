@@ -22,6 +22,17 @@ type Families struct {
 	InterconnectJobs CrewWatched
 	// InterconnectRefusedTotal: exchanges that their quota did not admit.
 	InterconnectRefusedTotal QuotaCounter
+	// InterconnectResetsTotal: exchanges that this node ended because their deadline had passed or
+	// their bytes stood still.
+	InterconnectResetsTotal QuotaCounter
+	// InterconnectBytesTotal: bytes of records and bodies that exchanges have sent and received;
+	// bulk, resource and snapshot are the bulk transfers.
+	InterconnectBytesTotal QuotaCounter
+	// InterconnectRequestSeconds: time from the beginning of an outbound request or event to its
+	// answer or failure.
+	InterconnectRequestSeconds QuotaHistogram
+	// InterconnectGrantsTotal: batches of other nodes for which this node has reserved room.
+	InterconnectGrantsTotal prometheus.Counter
 	// InterconnectConnectionFailuresTotal: outbound connections that failed or were lost.
 	InterconnectConnectionFailuresTotal ReasonCounter
 	// InterconnectCredentialsExpirySeconds: unix time at which the certificate of the node ends.
@@ -50,6 +61,8 @@ type Families struct {
 	// FailoversTotal: nodes of a graph that this cluster node, as the leader, gave to another owner,
 	// or began anew because its store was emptied.
 	FailoversTotal DomainCounter
+	// ForwardOldestAwaitedSeconds: age of the oldest of those batches; 0 without one.
+	ForwardOldestAwaitedSeconds Watched
 	// Sessions: open sessions.
 	Sessions Watched
 	// SessionRequestsTotal: finished requests by failure class.
@@ -243,6 +256,10 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		InterconnectMemoryBytes:              BudgetWatched{r.watched("nervix_interconnect_memory_bytes", "Memory that exchanges hold.", "budget")},
 		InterconnectJobs:                     CrewWatched{r.watched("nervix_interconnect_jobs", "Jobs that run or wait.", "crew")},
 		InterconnectRefusedTotal:             QuotaCounter{r.counters("nervix_interconnect_refused_total", "Exchanges that their quota did not admit.", "quota", "way")},
+		InterconnectResetsTotal:              QuotaCounter{r.counters("nervix_interconnect_resets_total", "Exchanges that this node ended because their deadline had passed or their bytes stood still.", "quota", "way")},
+		InterconnectBytesTotal:               QuotaCounter{r.counters("nervix_interconnect_bytes_total", "Bytes of records and bodies that exchanges have sent and received; bulk, resource and snapshot are the bulk transfers.", "quota", "way")},
+		InterconnectRequestSeconds:           QuotaHistogram{r.histograms("nervix_interconnect_request_seconds", "Time from the beginning of an outbound request or event to its answer or failure.", []float64{0.001, 0.005, 0.025, 0.1, 0.5, 2.0, 10.0}, "quota", "way")},
+		InterconnectGrantsTotal:              r.counter("nervix_interconnect_grants_total", "Batches of other nodes for which this node has reserved room."),
 		InterconnectConnectionFailuresTotal:  ReasonCounter{r.counters("nervix_interconnect_connection_failures_total", "Outbound connections that failed or were lost.", "reason")},
 		InterconnectCredentialsExpirySeconds: Watched{r.watched("nervix_interconnect_credentials_expiry_seconds", "Unix time at which the certificate of the node ends.")},
 		InterconnectCredentialsGeneration:    Watched{r.watched("nervix_interconnect_credentials_generation", "Number of the credentials in use; it grows by one with each rotation.")},
@@ -255,6 +272,7 @@ func New(registerer prometheus.Registerer) (*Families, error) {
 		StateConfirmSeconds:                  DomainHistogram{r.histograms("nervix_state_confirm_seconds", "Time from the beginning of a write of state until all holders have it.", []float64{0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 30.0}, "domain")},
 		StateSuccessionSeconds:               DomainHistogram{r.histograms("nervix_state_succession_seconds", "Time that a new owner took to fence the former one and to get the newest copy of a state.", []float64{0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 30.0, 300.0}, "domain")},
 		FailoversTotal:                       DomainCounter{r.counters("nervix_failovers_total", "Nodes of a graph that this cluster node, as the leader, gave to another owner, or began anew because its store was emptied.", "domain")},
+		ForwardOldestAwaitedSeconds:          Watched{r.watched("nervix_forward_oldest_awaited_seconds", "Age of the oldest of those batches; 0 without one.")},
 		Sessions:                             Watched{r.watched("nervix_sessions", "Open sessions.")},
 		SessionRequestsTotal:                 ClassCounter{r.counters("nervix_session_requests_total", "Finished requests by failure class.", "class")},
 		SessionRequestSeconds:                r.histogram("nervix_session_request_seconds", "Time from the arrival of a request to its result.", []float64{0.001, 0.005, 0.01, 0.05, 0.1, 0.5, 1.0, 5.0, 30.0, 60.0}),

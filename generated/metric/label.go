@@ -307,6 +307,16 @@ func (f QuotaCounter) With(labels QuotaLabels) prometheus.Counter {
 	return f.vector.WithLabelValues(labels.values()...)
 }
 
+// QuotaHistogram is a histogram family over QuotaLabels.
+type QuotaHistogram struct {
+	vector *prometheus.HistogramVec
+}
+
+// With gives the handle of one series. Keep the handle; the lookup is not for hot paths.
+func (f QuotaHistogram) With(labels QuotaLabels) prometheus.Observer {
+	return f.vector.WithLabelValues(labels.values()...)
+}
+
 // QuotaWatched is a family over QuotaLabels that is read when it is scraped.
 type QuotaWatched struct {
 	collector *watcher

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"time"
 
 	"nervix/generated/failure"
 	"nervix/generated/message"
@@ -33,7 +34,8 @@ type awaited struct {
 
 // pending is one registered batch.
 type pending struct {
-	node string
+	node  string
+	since time.Time
 	// place holds a value for the batch.
 	place chan struct{}
 	// epoch is the process that admitted the batch; 0 before.
@@ -74,7 +76,7 @@ func (s *Sender) register(ctx context.Context, shares []ack.Share) (uint64, erro
 	}
 	number := p.numbers.Add(1)
 	a.mu.Lock()
-	a.batches[number] = &pending{node: s.channel.Peer, place: place, shares: shares, open: len(shares)}
+	a.batches[number] = &pending{node: s.channel.Peer, since: time.Now(), place: place, shares: shares, open: len(shares)}
 	a.mu.Unlock()
 	wake(a.notify)
 	return number, nil
@@ -141,6 +143,17 @@ func (a *awaited) count() int {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return len(a.batches)
+}
+
+// oldest returns how long the first of them has been registered; 0 without one.
+func (a *awaited) oldest() (age time.Duration) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	now := time.Now()
+	for _, p := range a.batches {
+		age = max(age, now.Sub(p.since))
+	}
+	return age
 }
 
 // sweep counts the silence of admitted batches while there are any.

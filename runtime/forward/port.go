@@ -96,6 +96,7 @@ func New(config Config) (*Port, error) {
 		return nil, err
 	}
 	config.Metrics.ForwardAwaitedBatches.Watch(func() float64 { return float64(p.awaited.count()) })
+	config.Metrics.ForwardOldestAwaitedSeconds.Watch(func() float64 { return p.awaited.oldest().Seconds() })
 	p.life, p.end = context.WithCancel(context.Background())
 	p.tasks.Go(p.sweep)
 	p.tasks.Go(p.announce)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -17,6 +18,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/message"
 	"nervix/generated/metric"
+	"nervix/generated/operation"
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
@@ -46,6 +48,10 @@ type process struct {
 	*Port
 	hub         *interconnect.Hub
 	incarnation uint64
+	// reports counts those that it has sent, and looks how often it has listed the other nodes.
+	reports, looks atomic.Int64
+	// frozen holds up whatever lists them, until it is closed.
+	frozen atomic.Pointer[chan struct{}]
 }
 
 var first = message.Stamp{Source: []byte{1}, Revision: 1}
@@ -82,10 +88,23 @@ func (w *world) start(name string) *process {
 	require.NoError(w, err)
 	w.runs++
 	p := &process{incarnation: w.runs}
-	p.hub, err = interconnect.New(interconnect.Config{Credentials: credentials, Listener: listener, Dial: w.Host(name).Dial, Entropy: w.Entropy(fmt.Sprint(name, w.runs))})
+	p.hub, err = interconnect.New(interconnect.Config{
+		Credentials: credentials, Listener: listener, Dial: w.Host(name).Dial, Entropy: w.Entropy(fmt.Sprint(name, w.runs)),
+		Ended: func(quota operation.Quota, _ time.Duration) {
+			if quota == operation.QuotaTerminal {
+				p.reports.Add(1)
+			}
+		},
+	})
 	require.NoError(w, err)
 	metrics, _ := metric.New(nil)
-	p.Port, err = New(Config{Self: name, Hub: p.hub, Metrics: metrics, Nodes: func() []Node { return w.others(name) }})
+	p.Port, err = New(Config{Self: name, Hub: p.hub, Metrics: metrics, Nodes: func() []Node {
+		p.looks.Add(1)
+		if frozen := p.frozen.Load(); frozen != nil {
+			<-*frozen
+		}
+		return w.others(name)
+	}})
 	require.NoError(w, err)
 	p.Install("d", first)
 	p.hub.Start()

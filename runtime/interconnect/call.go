@@ -76,7 +76,7 @@ func Bootstrap[Q, A operation.Record](ctx context.Context, h *Hub, seed Seed, op
 		return Peer{}, none, cmp.Or(context.Cause(h.life), err)
 	}
 	defer l.close()
-	x := h.newExchange(ctx, &op.Operation, l.peer)
+	x := h.newExchange(ctx, &h.out, &op.Operation, l.peer)
 	defer x.close()
 	x.link = l
 	if err := x.start(opening{record: request}); err != nil {

@@ -53,10 +53,10 @@ func (s *signal) raise() {
 // direction is the capacity for incoming or for outgoing work. The two share nothing: nodes that spent
 // all their handshakes on dialling each other could accept none.
 type direction struct {
-	sockets, handshakes semaphore
-	admitted            [len(operation.Quotas)]semaphore
-	refused             [len(operation.Quotas)]atomic.Int64
-	connections         [len(operation.Classes)]atomic.Int64
+	sockets, handshakes    semaphore
+	admitted               [len(operation.Quotas)]semaphore
+	refused, resets, bytes [len(operation.Quotas)]atomic.Int64
+	connections            [len(operation.Classes)]atomic.Int64
 }
 
 func (d *direction) init() {

@@ -1,6 +1,7 @@
 package interconnect_test
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"sync/atomic"
@@ -33,6 +34,8 @@ func TestStalledPeerHoldsOnlyItsOwnStreams(t *testing.T) {
 		require.Equal(w, streams, a.Stats().Outgoing.Admitted)
 		require.Equal(w, streams, b.Stats().Incoming.Admitted)
 		require.Equal(w, waiting, a.Stats().Waiting)
+		require.Equal(w, [...]int{1, 1, 1, 2, 1, 1}, b.Stats().Incoming.Connections)
+		require.Zero(w, a.Stats().Jobs, "a request that waits holds no worker")
 		require.Zero(w, a.Stats().Memory, "a request that was sent holds no memory")
 		for _, results := range bursts {
 			w.requireAll(results, failure.CodeExchangeTimeout)
@@ -180,5 +183,119 @@ func TestPeersSocketsAndHandshakesAreBounded(t *testing.T) {
 		elapse(5 * time.Second)
 		require.Zero(w, a.Stats().Incoming)
 		require.Equal(w, interconnect.Failures{Setup: 896 / 2}, a.Stats().Failures)
+	})
+}
+
+func TestSevenStalledPeersLeaveRoomInEveryQuota(t *testing.T) {
+	simulate(t, func(w *world) {
+		a, _ := w.pair()
+		var bursts []chan error
+		for i := range 7 {
+			stalled := w.start(fmt.Sprint("n", i))
+			a.join(stalled.name)
+			for q, quota := range operation.Quotas {
+				bursts = append(bursts, a.burst(quota.Streams*operation.Classes[quota.Class].Connections+1, stalled.name, hang(operation.Quota(q))))
+			}
+			settle()
+		}
+		for q, quota := range operation.Quotas {
+			streams := quota.Streams * operation.Classes[quota.Class].Connections
+			require.Equal(w, 7*streams, a.Stats().Outgoing.Admitted[q], quota.Name)
+			require.GreaterOrEqual(w, quota.Admitted, 8*streams, quota.Name)
+			began := time.Now()
+			require.NoError(w, a.call("b", echo(operation.Quota(q)), ""))
+			require.Less(w, time.Since(began), 100*latency, quota.Name)
+		}
+		for _, results := range bursts {
+			w.requireAll(results, failure.CodeExchangeTimeout)
+		}
+	})
+}
+
+// occupy fills the workers of the relay class and their queue with jobs that last until done is closed.
+func (n *node) occupy(jobs int) (done chan struct{}) {
+	record := laborious{new(atomic.Int32), make(chan struct{})}
+	op := &operation.Event[laborious]{Operation: echo(operation.QuotaRelay).Operation}
+	for _, name := range []string{"c", "d", "e"} {
+		n.w.start(name)
+		n.join(name)
+	}
+	for i := range jobs {
+		go func() { assert.Error(n.w, interconnect.Notify(n.w.Context(), n.Hub, "cde"[i%3:][:1], op, record)) }()
+	}
+	settle()
+	return record.done
+}
+
+func TestAnAnswerIsAJobOfItsOwn(t *testing.T) {
+	simulate(t, func(w *world) {
+		a, _ := w.pair()
+		sent := a.burst(1, "b", slow(operation.QuotaRelay))
+		settle()
+		defer close(a.occupy(4 + 128))
+		err := <-sent
+		require.Equal(w, &failure.InterconnectFull{Node: "a", Resource: "relay workers"}, err)
+	})
+}
+
+func TestAJobThatWaitsEndsWithItsExchange(t *testing.T) {
+	simulate(t, func(w *world) {
+		a, _ := w.pair()
+		defer close(a.occupy(4))
+		ctx, cancel := context.WithCancel(w.Context())
+		time.AfterFunc(time.Second, func() {
+			assert.Equal(w, 4+1, a.Stats().Jobs[operation.CrewRelay])
+			cancel()
+		})
+		_, err := interconnect.Call(ctx, a.Hub, "b", echo(operation.QuotaRelay), "")
+		require.ErrorIs(w, err, context.Canceled)
+		require.Equal(w, 4, a.Stats().Jobs[operation.CrewRelay])
+	})
+}
+
+func TestEveryRecordOfAStreamIsAChargedJobWithinOneLimit(t *testing.T) {
+	simulate(t, func(w *world) {
+		const limit = 100
+		a, b := w.pair()
+		var decoded atomic.Int32
+		on := func(n *node) operation.Decoder[text] {
+			return func(encoded []byte) (text, error) {
+				decoded.Add(1)
+				assert.Equal(w, []int{1, 2 * limit}, []int{n.Stats().Jobs[operation.CrewCommands], n.Stats().Memory[operation.BudgetCommands]})
+				return decodeText(encoded)
+			}
+		}
+		op := &operation.Duplex[text, text, text]{Operation: streamed("small", operation.QuotaAppend, limit), Request: on(b), Frame: on(b), Answer: on(a)}
+		require.NoError(w, interconnect.HandleStream(b.Hub, op, func(ctx context.Context, q text, s *stream) error {
+			assert.ErrorIs(w, s.Send(sized(limit+1)), failure.CodeExchangeUnencodable)
+			return mirror(ctx, q, s)
+		}))
+		_, err := interconnect.Open(w.Context(), a.Hub, "b", op, sized(limit+1))
+		require.ErrorIs(w, err, failure.CodeExchangeUnencodable)
+		s, err := interconnect.Open(w.Context(), a.Hub, "b", op, sized(limit))
+		require.NoError(w, err)
+		defer s.Close()
+		require.ErrorIs(w, s.Send(sized(limit+1)), failure.CodeExchangeUnencodable)
+		require.NoError(w, s.Send(sized(limit)))
+		w.requireNext(s, sized(limit))
+		require.EqualValues(w, 3, decoded.Load())
+	})
+}
+
+// An exchange that took the lock would never end.
+func TestExchangesTakeNoLockOfTheRegistry(t *testing.T) {
+	simulate(t, func(w *world) {
+		a, b := w.pair()
+		b.handleTalk(mirror)
+		b.handleParcel(nil)
+		strict := echo(shared)
+		strict.LiveTarget = true
+		a.SetLive([]string{"b"})
+		defer a.LockRegistry()()
+		defer b.LockRegistry()()
+		require.NoError(w, a.call("b", strict, "x"))
+		require.NoError(w, a.converse())
+		require.NoError(w, a.deliver("body"))
+		require.Zero(w, testing.AllocsPerRun(100, func() { _ = a.Lease("b", operation.QuotaRelay) }))
 	})
 }

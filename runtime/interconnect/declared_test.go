@@ -3,7 +3,12 @@ package interconnect_test
 import (
 	"context"
 	"fmt"
+	"go/build"
 	"io"
+	"reflect"
+	"slices"
+	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -144,4 +149,104 @@ func TestEveryFormDeclinesInFourClasses(t *testing.T) {
 				[]error{a.call("b", call, q), interconnect.Notify(w.Context(), a.Hub, "b", event, q), fetched, delivered, talked})
 		}
 	})
+}
+
+func TestDeclaredCapacities(t *testing.T) {
+	t.Run("quotas", func(t *testing.T) {
+		admitted := map[string]int{}
+		for _, quota := range operation.Quotas {
+			admitted[quota.Name] = quota.Admitted
+		}
+		require.Equal(t, map[string]int{
+			"management": 256, "liveness": 192, "discovery": 128, "admission": 128, "terminal": 128, "cancellation": 64, "progress": 128,
+			"commands": 128, "replication": 64, "append": 128, "relay": 512, "resource": 16, "snapshot": 8, "bulk": 8, "state": 256,
+		}, admitted)
+	})
+	t.Run("budgets", func(t *testing.T) {
+		bytesOf := func(classes ...operation.Class) (sum int) {
+			used := map[operation.Budget]bool{}
+			for _, quota := range operation.Quotas {
+				if slices.Contains(classes, quota.Class) && !used[quota.Budget] {
+					used[quota.Budget], sum = true, sum+operation.Budgets[quota.Budget].Bytes
+				}
+			}
+			return sum
+		}
+		require.Equal(t, []int{16 << 20, 48 << 20, 160 << 20, 32 << 20}, []int{
+			bytesOf(operation.ClassManagement), bytesOf(operation.ClassCommands, operation.ClassReplication), bytesOf(operation.ClassRelay), bytesOf(operation.ClassBulk),
+		})
+		require.Equal(t, 8<<20, operation.Budgets[operation.Quotas[shared].Budget].Bytes)
+		relay := operation.Budgets[operation.BudgetRelay]
+		require.Equal(t, 2, (relay.Bytes-relay.Reserve)/(2*operation.RelayDelivery.Limit))
+	})
+	t.Run("workers", func(t *testing.T) {
+		var got [][2]int
+		for _, class := range operation.Classes[:operation.ClassState] {
+			got = append(got, [2]int{operation.Crews[class.Crew].Workers, operation.Crews[class.Crew].Waiting})
+		}
+		require.Equal(t, [][2]int{{2, 256}, {2, 128}, {2, 128}, {4, 128}, {2, 32}}, got)
+		require.Equal(t, operation.Classes[operation.ClassCommands].Crew, operation.Classes[operation.ClassReplication].Crew)
+	})
+	t.Run("operations", func(t *testing.T) {
+		for quota, ops := range map[operation.Quota][]operation.Operation{
+			shared:                      {operation.RuntimeNotices.Operation, operation.RelayInterests.Operation},
+			operation.QuotaLiveness:     {operation.ApplicationHealth.Operation, operation.RaftControl.Operation},
+			operation.QuotaDiscovery:    {operation.GossipExchange.Operation},
+			operation.QuotaAdmission:    {operation.RollCall.Operation},
+			operation.QuotaTerminal:     {operation.RelayReport.Operation},
+			operation.QuotaCancellation: {operation.RelayCancellation.Operation},
+			operation.QuotaProgress:     {operation.SourceProgress.Operation, operation.ClockProgress.Operation},
+		} {
+			for _, op := range ops {
+				require.Equal(t, []any{quota, operation.ClassManagement}, []any{op.Quota, op.Quota.Class()}, op.Name)
+			}
+		}
+		for _, op := range []operation.Operation{operation.DomainOrder.Operation, operation.DomainQuestion.Operation, operation.RelayDelivery.Operation} {
+			require.Equal(t, operation.Classes[op.Quota.Class()].Name, operation.Quotas[op.Quota].Name, "the shared quota of its class")
+		}
+		require.Equal(t, 64<<10, operation.GossipExchange.Limit)
+		require.Equal(t, []any{32 << 20, 5 * time.Second}, []any{operation.RelayDelivery.Limit, operation.RelayDelivery.Progress})
+	})
+}
+
+// The offer is damaged in its shape, in its first text, and in its last.
+func TestADamagedRecordReachesNoHandlerAndKeepsNothing(t *testing.T) {
+	simulate(t, func(w *world) {
+		a, b := w.pair()
+		var handled atomic.Int32
+		require.NoError(w, interconnect.HandleCall(b.Hub, operation.RelayCancellation, func(context.Context, interconnect.Peer, *message.Offer) (*message.Verdict, error) {
+			handled.Add(1)
+			return nil, &failure.RemoteRejected{}
+		}))
+		good, err := (&message.Offer{Channel: message.Channel{Domain: "domain", Relay: "relay", Role: message.RoleRouted}}).Encode()
+		require.NoError(w, err)
+		raw := &operation.Request[text, text]{Operation: operation.RelayCancellation.Operation, Answer: decodeText}
+		for _, damaged := range []string{
+			string(good[:len(good)-8]), "garbage!", strings.Replace(string(good), "domain", "dom\xffin", 1), strings.Replace(string(good), "relay", "rel\xffy", 1),
+		} {
+			require.ErrorIs(w, a.call("b", raw, text(damaged)), failure.CodeExchangeMalformed)
+			settle()
+			require.Equal(w, interconnect.Traffic{Sockets: 5, Connections: standing}, b.Stats().Incoming)
+			require.Zero(w, b.Stats().Memory)
+		}
+		require.Zero(w, handled.Load())
+		require.ErrorIs(w, a.call("b", raw, text(good)), failure.CodeRemoteRejected)
+	})
+}
+
+// Nothing but the configuration can tell a simulation from a server, and nothing can reach a store.
+func TestTheTransportHasOneBuildAndNoStore(t *testing.T) {
+	for _, folder := range []string{".", "../forward", "../columnar/arrowipc", "../../generated/message"} {
+		p, err := build.ImportDir(folder, 0)
+		require.NoError(t, err)
+		require.Empty(t, p.AllTags, folder)
+		for _, imported := range p.Imports {
+			require.NotRegexp(t, `^testing|^nervix/tools/|^nervix/runtime/store|pebble`, imported, folder)
+		}
+	}
+	var settings []string
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[interconnect.Config]()) {
+		settings = append(settings, field.Name)
+	}
+	require.Equal(t, []string{"Credentials", "Listener", "Dial", "Entropy", "Raised", "Ended", "Logger"}, settings, "doc.go lists those that touch the world")
 }

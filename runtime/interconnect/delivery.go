@@ -58,6 +58,7 @@ func (o Offer) Accept() (body []byte, release func(), _ error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	x.hub.grants.Add(1)
 	x.deadline.Stop()
 	defer x.deadline.Reset(x.op.Deadline)
 	body = make([]byte, o.Length)

@@ -3,6 +3,7 @@ package interconnect_test
 import (
 	"bytes"
 	"context"
+	"slices"
 	"testing"
 	"time"
 
@@ -56,5 +57,60 @@ func TestBodyTravelsOnlyIntoReservedRoom(t *testing.T) {
 		require.IsType(w, &failure.ExchangeMalformed{}, deliver(generous, "", make([]byte, size+1)))
 		require.ErrorIs(w, deliver(*op, "cut", body), failure.CodeExchangeStalled)
 		require.Zero(w, b.Stats().Memory, "an unused reservation returns within five seconds")
+	})
+}
+
+var parcel = &operation.Delivery[text, text]{Operation: streamed("parcel", operation.QuotaRelay, 100), Request: decodeText, Answer: decodeText}
+
+// handleParcel takes every body, and passes it to a channel that has room for it.
+func (n *node) handleParcel(bodies chan<- string) {
+	require.NoError(n.w, interconnect.HandleDelivery(n.Hub, parcel, func(_ context.Context, _ interconnect.Peer, q text, offer interconnect.Offer) (text, error) {
+		body, release, err := offer.Accept()
+		if err != nil {
+			return "", err
+		}
+		defer release()
+		select {
+		case bodies <- string(body):
+		default:
+		}
+		return q, nil
+	}))
+}
+
+func (n *node) deliver(body string) error {
+	_, _, err := interconnect.Deliver(n.w.Context(), n.Hub, "b", parcel, "", []byte(body))
+	return err
+}
+
+func TestNoRoomIsAskedForWithoutAStream(t *testing.T) {
+	simulate(t, func(w *world) {
+		a, b := w.pair()
+		b.handleParcel(nil)
+		others, result := a.burst(64, "b", slow(operation.QuotaRelay)), make(chan error, 1)
+		settle()
+		go func() { result <- a.deliver("body") }()
+		elapse(time.Second)
+		require.Equal(w, 1, a.Stats().Waiting[operation.QuotaRelay])
+		require.Zero(w, b.Totals().Grants)
+		w.requireAll(others, nil)
+		require.NoError(w, <-result)
+		require.EqualValues(w, 1, b.Totals().Grants)
+	})
+}
+
+func TestExactlyTheGrantedBytesAreRead(t *testing.T) {
+	simulate(t, func(w *world) {
+		const bodyFrame = 4
+		bodies := make(chan string, 3)
+		w.start("b").handleParcel(bodies)
+		conn := w.connect()
+		require.Equal(w, recordFrame, w.post(conn, "", operation.Contract, w.hello(operation.ClassRelay)))
+		for _, sent := range []string{"few", "four", "surplus"} {
+			w.post(conn, parcel.Name, "", slices.Concat(w.frame(text("")), []byte{bodyFrame, 8: 4}, []byte(sent)))
+			settle()
+		}
+		require.Len(w, bodies, 2)
+		require.Equal(w, []string{"four", "surp"}, []string{<-bodies, <-bodies})
 	})
 }

@@ -21,6 +21,7 @@ import (
 // wakes every read and write, and they report the cause.
 type exchange struct {
 	hub      *Hub
+	way      *direction
 	op       *operation.Operation
 	peer     Peer
 	ctx      context.Context
@@ -43,12 +44,22 @@ type exchange struct {
 	closing  sync.Once
 }
 
-func (h *Hub) newExchange(ctx context.Context, op *operation.Operation, peer Peer) *exchange {
-	x := &exchange{hub: h, op: op, peer: peer}
+func (h *Hub) newExchange(ctx context.Context, way *direction, op *operation.Operation, peer Peer) *exchange {
+	x := &exchange{hub: h, way: way, op: op, peer: peer}
 	x.ctx, x.cancel = context.WithCancelCause(ctx)
-	x.deadline = time.AfterFunc(op.Deadline, func() { x.cancel(context.DeadlineExceeded) })
+	x.deadline = time.AfterFunc(op.Deadline, func() { x.expire(context.DeadlineExceeded) })
 	return x
 }
+
+// expire ends an exchange whose time is over.
+func (x *exchange) expire(cause error) {
+	if x.ctx.Err() == nil {
+		x.way.resets[x.op.Quota].Add(1)
+	}
+	x.cancel(cause)
+}
+
+func (x *exchange) moved(bytes int) { x.way.bytes[x.op.Quota].Add(int64(bytes)) }
 
 func (x *exchange) onClose(cleanup func()) { x.cleanups = append(x.cleanups, cleanup) }
 
@@ -98,7 +109,7 @@ func (x *exchange) watch() (progressed func() bool) {
 		return func() bool { return true }
 	}
 	return time.AfterFunc(x.op.Progress, func() {
-		x.cancel(&failure.ExchangeStalled{Operation: x.op.Name, Node: x.peer.Node})
+		x.expire(&failure.ExchangeStalled{Operation: x.op.Name, Node: x.peer.Node})
 	}).Stop
 }
 
@@ -109,6 +120,7 @@ func (x *exchange) Write(p []byte) (n int, _ error) {
 			return n, x.explain(err)
 		}
 		x.accepted.Store(new(time.Now()))
+		x.moved(len(part))
 		n += len(part)
 	}
 	return n, nil
@@ -128,7 +140,9 @@ func (x *exchange) writePiece(p []byte) error {
 // Read reads bytes that the peer has announced, and that are therefore due within the progress bound.
 func (x *exchange) Read(p []byte) (int, error) {
 	defer x.watch()()
-	return x.in.Read(p)
+	n, err := x.in.Read(p)
+	x.moved(n)
+	return n, err
 }
 
 // announce writes the header of a frame.

@@ -130,6 +130,7 @@ func TestDiallerRefusesUnfitPeers(t *testing.T) {
 			require.NotErrorIs(w, err, failure.CodeWireContractMismatch, i)
 		}
 		require.ErrorIs(w, try(w.tlsOf(w.bundle("x"))), failure.CodeWireContractMismatch)
+		require.Equal(w, interconnect.Failures{Handshake: 5 * (len(w.unfitTLS()) + 1)}, a.Stats().Failures)
 	})
 }
 

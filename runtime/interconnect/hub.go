@@ -11,6 +11,7 @@ import (
 	"net"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"nervix/generated/failure"
 	"nervix/generated/operation"
@@ -27,6 +28,8 @@ type Config struct {
 	Entropy io.Reader
 	// Raised tells that every member has this build, so that a peer of the last release is refused. Default: never.
 	Raised func() bool
+	// Ended is told how long each outgoing request and event took, however it ended. It must not block.
+	Ended  func(operation.Quota, time.Duration)
 	Logger *slog.Logger
 }
 
@@ -53,6 +56,8 @@ type Hub struct {
 	budgets     [len(operation.Budgets)]budget
 	workerPools [len(operation.Crews)]workerPool
 
+	grants atomic.Int64
+
 	// These are replaced whole under mu, and read without it.
 	current  atomic.Pointer[generation]
 	targets  atomic.Pointer[map[string]*target]
@@ -76,6 +81,9 @@ func New(config Config) (*Hub, error) {
 	}
 	if config.Raised == nil {
 		config.Raised = func() bool { return false }
+	}
+	if config.Ended == nil {
+		config.Ended = func(operation.Quota, time.Duration) {}
 	}
 	config.Logger = cmp.Or(config.Logger, slog.New(slog.DiscardHandler))
 	h := &Hub{config: config, self: config.Credentials.identity, bound: map[binding]int{}}

@@ -38,7 +38,7 @@ func register[Q operation.Record](h *Hub, op *operation.Operation, decoder opera
 
 // answer runs one incoming exchange.
 func (in *inbound) answer(w http.ResponseWriter, r *http.Request, from Peer, handler handler) {
-	x := in.hub.newExchange(r.Context(), handler.op, from)
+	x := in.hub.newExchange(r.Context(), &in.hub.in, handler.op, from)
 	defer x.close()
 	defer r.Body.Close() // wakes the reader of a stream, for which close waits
 	control := http.NewResponseController(w)

@@ -56,7 +56,8 @@ func (h *Hub) connect(ctx context.Context, node string, to Seed, class operation
 	ctx, cancel := context.WithTimeout(ctx, operation.SetupDeadline)
 	defer cancel()
 	socket, err := h.config.Dial(ctx, "tcp", cmp.Or(to.Address, to.Endpoint))
-	if _, unresolved := errors.AsType[*net.DNSError](err); unresolved {
+	_, noAddress := errors.AsType[*net.AddrError](err) // the lookup has succeeded, and found nothing to dial
+	if _, unresolved := errors.AsType[*net.DNSError](err); unresolved || noAddress {
 		return nil, (&failure.PeerUnresolved{Endpoint: to.Endpoint}).WithCause(err)
 	} else if err != nil {
 		return nil, (&failure.PeerUnreachable{Endpoint: to.Endpoint}).WithCause(err)

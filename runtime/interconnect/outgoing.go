@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"sync"
+	"time"
 
 	"nervix/generated/failure"
 	"nervix/generated/operation"
@@ -34,8 +35,11 @@ func (h *Hub) begin(ctx context.Context, node string, op *operation.Operation, f
 	if presence.Err() != nil {
 		return nil, context.Cause(presence)
 	}
-	x := h.newExchange(ctx, op, Peer{Node: node})
+	x := h.newExchange(ctx, &h.out, op, Peer{Node: node})
 	x.pool, x.presence = &t.pools[op.Quota.Class()], presence
+	if began := time.Now(); op.Progress == 0 {
+		x.onClose(func() { h.config.Ended(op.Quota, time.Since(began)) })
+	}
 	stop := x.follow(presence)
 	x.onClose(func() { stop() })
 	if err := x.start(first); err != nil {
@@ -86,7 +90,8 @@ func (x *exchange) start(first opening) error {
 }
 
 func (x *exchange) post(body *requestBody, continued bool) error {
-	length := len(body.first)
+	opened := len(body.first)
+	length := opened
 	if continued {
 		length = -1
 		body.rest, x.out = io.Pipe()
@@ -105,6 +110,7 @@ func (x *exchange) post(body *requestBody, continued bool) error {
 		return x.explain(err)
 	}
 	x.in = response.Body
+	x.moved(opened)
 	// Once the response has begun, only closing it wakes a request body that waits for flow control.
 	context.AfterFunc(x.ctx, func() {
 		_ = body.Close()

@@ -149,3 +149,16 @@ func TestWatcherInstallsOnlyAStableValidBundle(t *testing.T) {
 		require.NotContains(w, log.String(), dir)
 	})
 }
+
+func TestRacingRotationsEachGetAGeneration(t *testing.T) {
+	simulate(t, func(w *world) {
+		a, b := w.pair()
+		for range 8 {
+			bundle := w.bundle("b")
+			go func() { assert.NoError(w, b.Rotate(bundle)) }()
+		}
+		settle()
+		require.EqualValues(w, 1+8, b.Stats().Generation)
+		require.NoError(w, a.call("b", echo(shared), ""))
+	})
+}

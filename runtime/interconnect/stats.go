@@ -70,6 +70,28 @@ func (d *direction) traffic() Traffic {
 	return t
 }
 
+// Totals is what a hub has done since its start.
+type Totals struct {
+	Incoming, Outgoing [len(operation.Quotas)]Work
+	// Grants counts the bodies of deliveries for which room was reserved.
+	Grants int64
+}
+
+// Work is the part of Totals for one quota and direction.
+type Work struct {
+	// Bytes were sent or received. Resets counts the exchanges that ran out of time here.
+	Bytes, Resets int64
+}
+
+// Totals returns a snapshot.
+func (h *Hub) Totals() Totals {
+	t := Totals{Grants: h.grants.Load()}
+	for i := range operation.Quotas {
+		t.Incoming[i], t.Outgoing[i] = Work{h.in.bytes[i].Load(), h.in.resets[i].Load()}, Work{h.out.bytes[i].Load(), h.out.resets[i].Load()}
+	}
+	return t
+}
+
 func (h *Hub) countFailure(err error) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

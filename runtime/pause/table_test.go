@@ -82,3 +82,30 @@ func TestEndedPauseNeverBeginsAgain(t *testing.T) {
 		require.NoError(t, table.Engage(t.Context(), Alone, Identity{"a", 3, 1}, shop, time.Minute))
 	})
 }
+
+func TestADeadlineEndsOnlyItsOwnPause(t *testing.T) {
+	withTable(t, func(t *testing.T, table *Table, held *atomic.Int32) {
+		second := first
+		second.Number++
+		require.NoError(t, table.Engage(t.Context(), Alone, first, shop, time.Minute))
+		require.NoError(t, table.Release(t.Context(), first))
+		require.NoError(t, table.Engage(t.Context(), Alone, second, shop, time.Hour))
+		time.Sleep(time.Hour - time.Minute)
+		require.Equal(t, []any{Drained, int32(1)}, []any{table.Status(second).State, held.Load()})
+		time.Sleep(time.Minute)
+		require.Equal(t, []any{Expired, int32(0)}, []any{table.Status(second).State, held.Load()})
+	})
+}
+
+func TestACallerThatIsGoneLeavesNothingHalfDone(t *testing.T) {
+	withTable(t, func(t *testing.T, table *Table, held *atomic.Int32) {
+		ctx, leave := context.WithCancel(t.Context())
+		require.NoError(t, table.Engage(ctx, Alone, first, shop, time.Minute))
+		leave()
+		synctest.Wait()
+		require.Equal(t, []any{Drained, int32(1)}, []any{table.Status(first).State, held.Load()})
+		_ = table.Release(ctx, first) // it may or may not wait for the end
+		synctest.Wait()
+		require.Equal(t, []any{Released, int32(0)}, []any{table.Status(first).State, held.Load()})
+	})
+}

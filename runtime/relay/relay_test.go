@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"go.uber.org/goleak"
 
@@ -205,4 +206,51 @@ func TestGrowingCapacityFreesPublishers(t *testing.T) {
 		synctest.Wait()
 		require.Len(t, published, 1)
 	})
+}
+
+func TestAnExchangeOfConsumersWaitsForAWholeFanOut(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		r := New("orders", schema, 1)
+		stays, _ := consumer(r, true, false)
+		leaves, _ := consumer(r, true, false)
+		require.NoError(t, leaves.Inbox.Put(t.Context(), one()))
+		var roots []*ack.Root
+		publish := func() {
+			b, root := one(), ack.NewRoot(1, nil)
+			b.Acks, roots = ack.Records(root), append(roots, root)
+			go func() { assert.NoError(t, r.Publish(t.Context(), b)) }()
+			synctest.Wait()
+		}
+		publish()
+		closed := make(chan error, 1)
+		go func() { closed <- r.Gate().Close(t.Context()) }()
+		stays.Inbox.Take().Acks.Resolve(nil)
+		synctest.Wait()
+		require.Empty(t, closed, "one consumer has yet to get the batch")
+		leaves.Inbox.Take()
+		require.NoError(t, <-closed)
+
+		publish()
+		comes := &Consumer{Inbox: NewInbox(r.Capacity, make(chan struct{}, 1)), Attached: true}
+		r.Replace(leaves, comes)
+		r.Gate().Open()
+		synctest.Wait()
+		stays.Inbox.Take().Acks.Resolve(nil)
+		for i, last := range []*Consumer{leaves, comes} {
+			require.Equal(t, 1, roots[i].Open(), "its sibling does not settle it")
+			last.Inbox.Take().Acks.Resolve(nil)
+			require.Zero(t, roots[i].Open())
+		}
+		require.Nil(t, leaves.Inbox.Take())
+	})
+}
+
+func TestABatchOfAnotherNodeGoesToThePresentConsumers(t *testing.T) {
+	r := New("orders", schema, 1)
+	leaves, _ := consumer(r, true, false)
+	comes := &Consumer{Inbox: NewInbox(r.Capacity, make(chan struct{}, 1)), Attached: true}
+	require.NoError(t, r.Gate().Close(t.Context()))
+	r.Replace(leaves, comes)
+	require.NoError(t, r.FanOut(t.Context(), one()))
+	require.Equal(t, []int{0, 1}, []int{leaves.Inbox.Len(), comes.Inbox.Len()})
 }

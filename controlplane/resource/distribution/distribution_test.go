@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"testing"
 	"time"
 
@@ -39,9 +40,23 @@ func TestLargeContentIsStreamed(t *testing.T) {
 		w.setAvailable(w.c, false)
 		w.start(w.a, w.b)
 		w.a.take(c)
+		heap := func() int {
+			var stats runtime.MemStats
+			runtime.GC()
+			runtime.ReadMemStats(&stats)
+			return int(stats.HeapAlloc)
+		}
+		before := heap()
 		w.commit(c)
-		require.NoError(t, <-w.a.await(c))
+		result, looks := w.a.await(c), 0
+		for ; !w.b.store.Has(c.Root) && looks < 100; looks++ {
+			require.Less(t, heap()-before, 4<<20)
+			elapse(200 * time.Millisecond)
+		}
+		require.NoError(t, <-result)
 		require.True(t, w.b.store.Has(c.Root))
+		require.Greater(t, looks, 4, "the heap was seen during the transfer")
+		runtime.KeepAlive(c)
 	})
 }
 

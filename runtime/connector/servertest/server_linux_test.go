@@ -33,3 +33,23 @@ func TestNobodyListensAtANewAddress(t *testing.T) {
 		})
 	}
 }
+
+// Mosquitto stands for any server.
+func TestAServerRunsOnlyWhileItsTestWantsIt(t *testing.T) {
+	program := Find(t, "mosquitto")
+	address, port := Address(t)
+	answers := func() bool {
+		conn, err := net.Dial("tcp", address)
+		return err == nil && conn.Close() == nil
+	}
+	t.Run("a test that stops nothing", func(t *testing.T) {
+		s := New(t, address, program, "-p", port)
+		for range 3 {
+			s.Kill()
+			require.False(t, answers())
+			s.Start()
+			require.True(t, answers())
+		}
+	})
+	require.False(t, answers())
+}

@@ -7,6 +7,7 @@ import (
 	"io"
 	"os/exec"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -195,6 +196,24 @@ func TestTableGuardsEdgesInsideALayer(t *testing.T) {
 	} {
 		if fault := trespass("nervix/"+edge[0], "nervix/"+edge[1]); (fault == "") != permitted {
 			t.Errorf("%s imports %s: permitted is %t, the fault is %q", edge[0], edge[1], permitted, fault)
+		}
+	}
+}
+
+func TestProgramsContainNoHarness(t *testing.T) {
+	harness := regexp.MustCompile(`^nervix/tools/|^nervix/.*test$|^testing/|^github.com/stretchr/testify|^pgregory.net/rapid|/kfake$`)
+	programs := slices.DeleteFunc(list(t), func(p listed) bool {
+		return !slices.Contains([]string{"nervix/cmd/nervix-server", "nervix/cmd/nervix-cli"}, p.ImportPath)
+	})
+	if len(programs) != 2 {
+		t.Fatalf("go list gave %d programs", len(programs))
+	}
+	for _, p := range programs {
+		for _, dependency := range p.Deps {
+			// graphtest is the command nervix-cli test.
+			if harness.MatchString(dependency) && dependency != "nervix/cmd/nervix-cli/graphtest" {
+				t.Errorf("%s depends on %s", p.ImportPath, dependency)
+			}
 		}
 	}
 }

@@ -92,6 +92,16 @@ func TestScan(t *testing.T) {
 	require.Equal(t, map[string]string{"CC-001": "p/three.txtar"}, repository.Cited)
 }
 
+func TestPartsOfATestHaveNames(t *testing.T) {
+	repository, err := Scan(fstest.MapFS{"p/p_test.go": {Data: []byte(`package p
+		func TestA() { startCluster().part("one", f); t.Run("and two", f); t.Log("none", f) }
+		func TestB() { _, _ = map[string]int{"key": 1}, []row{{"first", "none"}} }`)}})
+	require.NoError(t, err)
+	require.Equal(t, map[string]Test{
+		"p.TestA": {true}, "p.TestA/one": {true}, "p.TestA/and_two": {true}, "p.TestB": {}, "p.TestB/key": {}, "p.TestB/first": {},
+	}, repository.Tests)
+}
+
 func TestSimulatedNodesCountOnlyInTheirPackage(t *testing.T) {
 	test := &fstest.MapFile{Data: []byte("package p\nfunc TestThree() { trio() }")}
 	repository, err := Scan(fstest.MapFS{"p/p_test.go": test, "tools/test/simulation/p_test.go": test})

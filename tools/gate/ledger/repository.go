@@ -8,12 +8,13 @@ import (
 	"path"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
 // Repository is what the source files say about tests and requirements.
 type Repository struct {
-	// Tests holds the Go tests and scenarios under the names that ledgers use.
+	// Tests holds the Go tests, their parts and the scenarios under the names that ledgers use.
 	Tests map[string]Test
 	// Cited holds each requirement id with a file that cites it.
 	Cited map[string]string
@@ -81,7 +82,11 @@ func (r Repository) addGoTests(name string, text []byte) error {
 	for _, declaration := range file.Decls {
 		function, isFunction := declaration.(*ast.FuncDecl)
 		if isFunction && function.Recv == nil && testName.MatchString(function.Name.Name) {
-			r.Tests[path.Dir(name)+"."+function.Name.Name] = Test{StartsCluster: calls(function, append([]string{"startCluster", "startPointed"}, simulators[path.Dir(name)]...))}
+			whole := path.Dir(name) + "." + function.Name.Name
+			r.Tests[whole] = Test{StartsCluster: calls(function, append([]string{"startCluster", "startPointed"}, simulators[path.Dir(name)]...))}
+			for _, part := range parts(function) {
+				r.Tests[whole+"/"+part] = r.Tests[whole]
+			}
 		}
 	}
 	return nil
@@ -96,4 +101,29 @@ func calls(function *ast.FuncDecl, names []string) bool {
 		}
 	}
 	return false
+}
+
+// parts returns the names that a test gives to subtests and to the cases of its tables, as go test prints them.
+func parts(function *ast.FuncDecl) (names []string) {
+	for node := range ast.Preorder(function) {
+		var name ast.Expr
+		switch node := node.(type) {
+		case *ast.CallExpr:
+			if called, is := node.Fun.(*ast.SelectorExpr); is && len(node.Args) == 2 && (called.Sel.Name == "Run" || called.Sel.Name == "part") {
+				name = node.Args[0]
+			}
+		case *ast.KeyValueExpr:
+			name = node.Key
+		case *ast.CompositeLit:
+			if node.Type == nil && len(node.Elts) > 0 {
+				name = node.Elts[0]
+			}
+		}
+		if literal, is := name.(*ast.BasicLit); is {
+			if text, err := strconv.Unquote(literal.Value); err == nil {
+				names = append(names, strings.ReplaceAll(text, " ", "_"))
+			}
+		}
+	}
+	return names
 }

@@ -158,6 +158,12 @@ func TestStoppedLeaderHandsOver(t *testing.T) {
 	c.resumes(w)
 	c.passes(w, 1, leader)
 	c.holds(c.Running(), "after")
+	require.NotSame(t, former, leader)
+	require.Equal(t, threeNodes, c.status(former).Voters)
+	for _, peer := range c.Running(former) {
+		c.sees(former, peer, "connected")
+		c.sees(peer, former, "connected")
+	}
 }
 
 // TestClusterDemoLosesNoFlight runs what make cluster-demo runs.

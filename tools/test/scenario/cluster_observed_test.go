@@ -60,13 +60,39 @@ func metricsTellWherePressureBegins(c *running) {
 			`nervix_interconnect_memory_bytes{budget="relay"}`, `nervix_interconnect_memory_bytes{budget="state"}`, `nervix_interconnect_jobs{crew="relay"}`,
 			`nervix_interconnect_waiting_exchanges{quota="state",way="outbound"}`,
 			`nervix_interconnect_exchanges{quota="liveness",way="inbound"}`, `nervix_interconnect_exchanges{quota="progress",way="outbound"}`,
+			`nervix_interconnect_refused_total{quota="relay",way="inbound"}`, `nervix_interconnect_resets_total{quota="relay",way="outbound"}`,
+			`nervix_interconnect_bytes_total{quota="resource",way="inbound"}`, "nervix_forward_awaited_batches", "nervix_forward_oldest_awaited_seconds",
 		} {
 			require.Contains(c.t, page, "\n"+series+" ")
 		}
-		for _, family := range []string{"go_sched_latencies_seconds_count", "nervix_raft_log_entries", "nervix_raft_log_bytes"} {
+		for _, reason := range []string{"resolution", "setup", "handshake", "capacity", "closed"} {
+			require.Contains(c.t, page, "\nnervix_interconnect_connection_failures_total{reason=\""+reason+"\"} ")
+		}
+		for _, family := range []string{
+			"nervix_interconnect_connections", "nervix_interconnect_bytes_total", "nervix_interconnect_request_seconds_count",
+			"go_sched_latencies_seconds_count", "nervix_raft_log_entries", "nervix_raft_log_bytes",
+		} {
 			require.Positive(c.t, total(page, family), family)
 		}
 	}
+
+	l := c.startLine(acked, c.Nodes[0], c.Nodes[0], c.Nodes[1])
+	l.send(c.Nodes[0], 1, http.StatusOK)
+	c.counts(c.Nodes[1], "nervix_interconnect_grants_total")
+	c.counts(c.Nodes[0], `nervix_forwarded_rows_total{domain="scraped",node="node-2",relay="done"}`)
+	_, page, err := fetch(c.ctx, "http://"+c.Nodes[0].Observability+"/metrics")
+	c.must(err)
+	require.Contains(c.t, page, `nervix_forward_wait_seconds{domain="scraped",node="node-2",relay="done"} `)
+	c.run("STOP;")
+}
+
+// counts waits until a series or a family of a node is positive.
+func (c *running) counts(n *localcluster.Node, series string) {
+	c.t.Helper()
+	c.until(n.Name+" counts "+series, func() bool {
+		_, page, err := fetch(c.ctx, "http://"+n.Observability+"/metrics")
+		return err == nil && total(page, series) > 0
+	})
 }
 
 // socket is one of TCP or UDP, by its ports.

@@ -264,6 +264,15 @@ func certificatesAreOnEveryListener(c *running) {
 	second := upload()
 	c.run("REBIND RESOURCE certs TO VERSION 2 FOR VHOST secure;")
 	presents(second)
+	// Neither a running nor a stopped domain pauses for another version.
+	for _, then := range []string{"STOP;", "START;"} {
+		for version, authority := range []*certificatetest.Authority{first, second} {
+			lines := c.run(fmt.Sprintf("REBIND RESOURCE certs TO VERSION %d FOR VHOST secure;", version+1))
+			require.Contains(c.t, strings.Join(lines, "\n"), "quiesce level: DYNAMIC")
+			presents(authority)
+		}
+		c.run(then)
+	}
 
 	// The copy of one node is damaged, so that node alone cannot install the next version.
 	damaged := c.Running(c.settle())[1]
@@ -289,5 +298,7 @@ func certificatesAreOnEveryListener(c *running) {
 	require.Contains(c.t, c.asks(damaged, "SHOW CREATE VHOST secure;"), "VERSION 2;")
 	for _, n := range c.Nodes {
 		c.posts(n, "/secured", string(oneRow(1)), http.StatusOK)
+		// A test that fails shows these logs.
+		require.NotRegexp(c.t, `-----BEGIN|MI[GHI][A-Za-z0-9+/]{40}`, n.Output(), "a certificate or a key")
 	}
 }

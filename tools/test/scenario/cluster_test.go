@@ -229,6 +229,9 @@ func TestClusterOfRealHostsAsksForTLSAndThePassword(t *testing.T) {
 	follower := c.Running(c.settle())[0]
 	completed(t, c.ctx, c.session(client.Config{Address: follower.Session}), createRelay("redirected"))
 	c.holds(c.Nodes, "redirected")
+	c.run("CREATE RESOURCE files;")
+	c.must(c.uploadKnown(7).Err())
+	require.Contains(t, c.asks(follower, "DESCRIBE RESOURCE files VERSION 1;"), " nodes=node-1,node-2,node-3\nready: true\n")
 
 	_, err := client.Dial(c.ctx, client.Config{Address: follower.Session, User: "admin"})
 	require.ErrorIs(t, err, failure.CodeTLSHandshakeFailed)
@@ -358,6 +361,7 @@ func TestNodeWhoseNameDoesNotResolve(t *testing.T) {
 	c.shows(leader, "the new endpoint as unavailable", func(s localcluster.Status) bool {
 		return strings.Contains(s.Peers[lost.Name], "addr="+unresolved+" ") && strings.Contains(s.Peers[lost.Name], " status=unavailable")
 	})
+	c.counts(leader, `nervix_interconnect_connection_failures_total{reason="resolution"}`)
 	c.run(createRelay("meanwhile"))
 	c.takes(c.Running(lost)...)
 	require.Equal(t, threeNodes, c.status(leader).Voters)

@@ -41,6 +41,12 @@ func TestRabbitMQ(t *testing.T) {
 			p, q := begun(t), queues(t, secure)
 			startPlant(t, p, "rabbitmq.md", slices.Concat(mount, q.names("amqps://"))...).passesAndSurvives(q, "")
 		})
+		t.Run("a frozen connection holds the offset of Kafka", func(t *testing.T) {
+			p, q, log := begun(t), queues(t, b.Address), startCountingBrokers(t)
+			source := fromKafka(log, "RABBITMQ broker QUEUE '"+q.in.Name+"' INSTANCES 2")
+			startPlant(t, p, "rabbitmq.nspl", slices.Concat(q.names("amqp://"), source, []string{"NO_ACK", "ACK SEQUENTIAL ACK TIMEOUT 30s"})...).holdsItsOffset(log, q.Proxy, q)
+		})
+		t.Run("two sources and two paths", func(t *testing.T) { joinsTwoSources(t, begun(t), queues(t, b.Address)) })
 		t.Run("programs and instances", func(t *testing.T) {
 			p, q := begun(t), queues(t, b.Address)
 			reshapes(t, p, q, "", "rabbitmq.nspl", q.names("amqp://")...)

@@ -43,6 +43,11 @@ func startPlant(t *testing.T, p *process, page string, pairs ...string) plant {
 		graph = strings.Replace(graph, pair[0], pair[1], 1)
 	}
 	require.NotContains(t, graph, "localhost")
+	return runPlant(t, p, graph)
+}
+
+// runPlant starts a graph that creates and uses the domain plant.
+func runPlant(t *testing.T, p *process, graph string) plant {
 	running := plant{p, t}
 	file := filepath.Join(t.TempDir(), "plant.nspl")
 	require.NoError(t, os.WriteFile(file, []byte(graph+"START;"), 0o600))

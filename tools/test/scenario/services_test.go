@@ -134,3 +134,15 @@ func TestSentryRunsTheGraphOfItsPage(t *testing.T) {
 	require.NoError(t, json.Unmarshal([]byte(strings.Split(arrival(t, envelopes), "\n")[2]), &event))
 	require.Equal(t, "boiler is hot: warning", event.Message+": "+event.Level)
 }
+
+func TestPrometheusCarriesWhatProgramsReshape(t *testing.T) {
+	p := begun(t)
+	address, mount := secureService(t, func(w http.ResponseWriter, _ *http.Request) {
+		fmt.Fprint(w, `{"status":"success","data":{"resultType":"vector","result":[{"metric":{"sensor":"boiler"},"value":[1,"42.5"]}]}}`)
+	})
+	running := startPlant(t, p, "prometheus.md", append(mount, "http://localhost:9090", "https://"+address, "15s", "50ms",
+		"CREATE INGESTOR", `CREATE SCHEMA sample (value F64);
+		CREATE CODEC doubled FROM JSON TO SCHEMA sample WITH JAQ TRANSFORMATIONS ON INGESTION '{value: (.value * 2)}'; CREATE INGESTOR`,
+		"JSON (sensor STRING, value F64, timestamp DATETIME)", "USING doubled")...)
+	require.JSONEq(t, `{"value":85.0}`, running.run("--domain", "plant", "subscribe", "readings", "--count", "1", "--quiet"))
+}

@@ -1,6 +1,8 @@
 package simulation_test
 
 import (
+	"context"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -12,6 +14,9 @@ import (
 	"nervix/controlplane/cluster/rafttransport"
 	"nervix/controlplane/consensus"
 	"nervix/generated/failure"
+	"nervix/generated/message"
+	"nervix/generated/operation"
+	"nervix/runtime/interconnect"
 )
 
 func trio(t *testing.T, test func(w *world, leader, b, c *machine)) {
@@ -56,6 +61,115 @@ func TestWholeRestartNeedsNoSeeds(t *testing.T) {
 		w.repair()
 		require.Equal(w, before, w.agree(a, b, c).status().Membership)
 		require.Equal(w, []string{"x"}, c.state.read().commands)
+		require.Regexp(w, `msg="seed did not answer" on=a endpoint=nowhere:1 .*no such host`, w.log.String())
+	})
+}
+
+func TestRecoveredEndpointsAreOnlyHints(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		for _, m := range w.machines {
+			m.crash()
+			m.seeds = nil
+		}
+		b.host, c.host = c.host, b.host
+		w.repair()
+		w.agree(a, b, c)
+		for _, m := range []*machine{b, c} {
+			require.Equal(w, interconnect.Target{Node: m.name, Endpoint: m.host + ":1", Incarnation: m.sees(m).Incarnation}, a.sees(m).Target)
+		}
+	})
+}
+
+func TestARestartedVoterThatReachesNobodyKeepsItsTerm(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		term := a.status().Term
+		c.toAll(w.Cut)
+		a.propose("x")
+		c.crash()
+		c.start()
+		time.Sleep(15 * time.Second)
+		require.Equal(w, term, c.status().Term)
+		w.repair()
+		require.Equal(w, term, w.agree(a, b, c).status().Term)
+	})
+}
+
+func TestEveryNodeServesEveryClassWhoeverLeads(t *testing.T) {
+	echo := func(quota int) *operation.Request[*message.Chunk, *message.Chunk] {
+		op := operation.Operation{Name: fmt.Sprint("echo", quota), Quota: operation.Quota(quota), Deadline: time.Second, Limit: 100}
+		return &operation.Request[*message.Chunk, *message.Chunk]{Operation: op, Request: message.DecodeChunk, Answer: message.DecodeChunk}
+	}
+	trio(t, func(w *world, a, b, c *machine) {
+		serves := func(m *machine) {
+			for quota := range operation.Quotas {
+				require.NoError(w, interconnect.HandleCall(m.running.Load().hub, echo(quota),
+					func(_ context.Context, _ interconnect.Peer, q *message.Chunk) (*message.Chunk, error) { return q, nil }))
+			}
+		}
+		answer := func(when string, ring ...*machine) {
+			for i, m := range ring {
+				for quota := range operation.Quotas {
+					_, err := interconnect.Call(w.Context(), m.running.Load().hub, ring[(i+1)%len(ring)].name, echo(quota), &message.Chunk{})
+					require.NoError(w, err, when)
+				}
+			}
+		}
+		for _, m := range w.machines {
+			serves(m)
+		}
+		answer("with the first leader", a, b, c)
+		a.handOver()
+		answer("after a handover", a, b, c)
+
+		next := w.leader(b, c)
+		rest := slices.DeleteFunc([]*machine{a, b, c}, func(m *machine) bool { return m == next })
+		next.crash()
+		w.until("an election", func() bool {
+			answer("without a leader", rest...)
+			return rest[0].status().Established || rest[1].status().Established
+		})
+		next.start()
+		serves(next)
+		w.agree(a, b, c)
+		time.Sleep(2 * time.Second)
+		answer("after a restart", a, b, c)
+	})
+}
+
+func TestARotationARestartAndAMoveChangeWhatIsTheirs(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		look := func() (cluster.Peer, interconnect.Peer) {
+			w.agree(a, b, c)
+			time.Sleep(2 * time.Second)
+			bound, ready := a.running.Load().hub.Ready(c.name)
+			require.True(w, ready)
+			return a.sees(c), bound
+		}
+		// changed tells which of node, endpoint, incarnation, generation and epoch an event changes.
+		changed := func(event func()) []bool {
+			was, wasBound := look()
+			event()
+			is, bound := look()
+			return []bool{bound.Node != wasBound.Node, is.Endpoint != was.Endpoint, is.Incarnation != was.Incarnation, is.Generation != was.Generation, bound.Epoch != wasBound.Epoch}
+		}
+		require.Equal(w, []bool{false, false, false, false, false}, changed(c.rotate))
+		require.Equal(w, []bool{false, false, true, true, true}, changed(func() { c.crash(); c.start() }))
+		require.Equal(w, []bool{false, true, true, true, true}, changed(func() { c.crash(); c.host = "elsewhere"; c.start() }))
+	})
+}
+
+func TestAFollowerNamesOnlyTheAddressesThatTheLeaderHasTold(t *testing.T) {
+	simulate(t, func(w *world) {
+		a, b := w.form("a")[0], w.machine("b", "a:1")
+		b.addresses.Session = "b:2"
+		b.start()
+		w.agree(a, b)
+		leader, at := b.running.Load().Leader()
+		require.Equal(w, []any{"a", cluster.Addresses{}}, []any{leader, at})
+		w.until("b can ask for votes", func() bool { return b.sees(a).Health.Outcome == cluster.Healthy })
+		a.handOver()
+		leader, at = a.running.Load().Leader()
+		require.Equal(w, []any{"b", cluster.Addresses{Session: "b:2"}}, []any{leader, at})
 	})
 }
 

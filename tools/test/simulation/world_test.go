@@ -41,6 +41,7 @@ type machine struct {
 	name, host string
 	seeds      []string
 	found      bool
+	addresses  cluster.Addresses
 	disk       *vfs.MemFS
 	state      *journal
 	running    atomic.Pointer[process]
@@ -136,17 +137,22 @@ func (m *machine) bundle() interconnect.Bundle {
 	return interconnect.Bundle{CA: m.w.ca.PEM, Certificate: certificate, Key: key}
 }
 
-func (m *machine) start() {
-	time.Sleep(1009 * time.Nanosecond) // no two processes tick together or share an incarnation
-	host, log := m.w.Host(m.host), m.logger()
-	log.Info("start")
+func (m *machine) newHub() *interconnect.Hub {
+	host := m.w.Host(m.host)
 	listener, err := host.Listen("1")
 	require.NoError(m.w, err)
 	credentials, err := interconnect.NewCredentials(m.identity(), m.bundle(), nil)
 	require.NoError(m.w, err)
 	hub, err := interconnect.New(interconnect.Config{Credentials: credentials, Listener: listener, Dial: m.dialer(host)})
 	require.NoError(m.w, err)
-	c, err := cluster.Start(m.w.Context(), cluster.Config{Hub: hub, Seeds: m.seeds, Found: m.found, AllVote: m.w.allVote.Load, Logger: log, Consensus: consensus.Config{
+	return hub
+}
+
+func (m *machine) start() {
+	time.Sleep(1009 * time.Nanosecond) // no two processes tick together or share an incarnation
+	hub, log := m.newHub(), m.logger()
+	log.Info("start")
+	c, err := cluster.Start(m.w.Context(), cluster.Config{Hub: hub, Addresses: m.addresses, Seeds: m.seeds, Found: m.found, AllVote: m.w.allVote.Load, Logger: log, Consensus: consensus.Config{
 		Self: consensus.Member{Node: m.name, Address: m.identity().Endpoint}, Dir: "/consensus", FS: m.disk, StateMachine: m.state,
 		Limits: consensus.Limits{CompactEntries: 32, TailEntries: 8},
 		Events: consensus.Events{
@@ -276,4 +282,11 @@ func voters(all []*machine) bool {
 		}
 	}
 	return true
+}
+
+func (m *machine) handOver() {
+	ctx, cancel := context.WithTimeout(m.w.Context(), 10*time.Second)
+	defer cancel()
+	m.running.Load().HandOver(ctx)
+	require.NoError(m.w, ctx.Err())
 }
