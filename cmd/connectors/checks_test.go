@@ -36,7 +36,7 @@ func emitter(sink string) string {
 type use struct{ step, client, setting, address string }
 
 // required holds what a client needs beside its address.
-var required = map[string][]string{"SYSLOG": {"protocol", "tls", "tls_cert_file", "/c", "tls_key_file", "/k"}}
+var required = map[string][]string{"MONGODB": {"database", "d"}, "SYSLOG": {"protocol", "tls", "tls_cert_file", "/c", "tls_key_file", "/k"}}
 
 var (
 	rows    = " c INSERT TO TABLE t VALUES {'id' = input.id} WITH MAX BATCH 9 MODE ACK" + retry
@@ -57,6 +57,7 @@ var (
 		"MQTT":         {emitter("MQTT c TOPIC t MODE QOS 0" + retry), "MQTT", "addr", "mqtt://h"},
 		"NATS":         {emitter("NATS c SUBJECT t MODE NO_ACK" + retry), "NATS", "addr", "nats://h"},
 		"REDIS PUBSUB": {emitter("REDIS PUBSUB c CHANNEL t MODE NO_ACK" + retry), "REDIS", "addr", "redis://h"},
+		"CLICKHOUSE":   {emitter("CLICKHOUSE" + rows), "CLICKHOUSE", "addr", "https://u:{{ secret a }}@h:8443"},
 		"RABBITMQ":     {emitter("RABBITMQ c QUEUE t MODE NO_ACK" + retry), "RABBITMQ", "addr", "amqps://h"},
 		"SENTRY":       {emitter("SENTRY c MODE ACK" + retry), "SENTRY", "dsn", "https://{{ secret a }}@h/1"},
 		"SYSLOG": {
@@ -65,6 +66,7 @@ var (
 		},
 		"POSTGRES": {emitter("POSTGRES" + rows), "POSTGRES", "addr", "postgres://u:{{ secret a }}@h/db"},
 		"MYSQL":    {emitter("MYSQL" + rows), "MYSQL", "addr", "mysql://u@h/db"},
+		"MONGODB":  {emitter("MONGODB" + strings.Replace(rows, "TABLE", "COLLECTION", 1)), "MONGODB", "addr", "mongodb+srv://u:{{ secret a }}@a.b.example"},
 	}
 )
 

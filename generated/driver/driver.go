@@ -10,11 +10,13 @@ import "nervix/generated/revision"
 
 // Names of the systems.
 const (
+	Clickhouse = "CLICKHOUSE"
 	Client     = "CLIENT"
 	Endpoint   = "ENDPOINT"
 	HTTP       = "HTTP"
 	Kafka      = "KAFKA"
 	MQTT       = "MQTT"
+	MongoDB    = "MONGODB"
 	MySQL      = "MYSQL"
 	Nats       = "NATS"
 	Postgres   = "POSTGRES"
@@ -46,7 +48,7 @@ var Files = map[string][]string{
 	"CLICKHOUSE":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"POSTGRES":     {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"MYSQL":        {"tls_ca_file", "tls_cert_file", "tls_key_file"},
-	"MONGODB":      {"tls_ca_file"},
+	"MONGODB":      {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"SYSLOG":       {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"WEBSOCKETS":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 }
@@ -113,8 +115,10 @@ type Set[ForSource, ForSink any] interface {
 	NatsSink() ForSink
 	SentrySink() ForSink
 	SyslogSink() ForSink
+	ClickhouseSink() ForSink
 	PostgresSink() ForSink
 	MySQLSink() ForSink
+	MongoDBSink() ForSink
 	HTTPSink() ForSink
 	ClientSink() ForSink
 }
@@ -139,8 +143,10 @@ func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Sour
 	sink(&natsSink, set.NatsSink())
 	sink(&sentrySink, set.SentrySink())
 	sink(&syslogSink, set.SyslogSink())
+	sink(&clickhouseSink, set.ClickhouseSink())
 	sink(&postgresSink, set.PostgresSink())
 	sink(&mySQLSink, set.MySQLSink())
+	sink(&mongoDBSink, set.MongoDBSink())
 	sink(&hTTPSink, set.HTTPSink())
 	sink(&clientSink, set.ClientSink())
 }
@@ -324,6 +330,13 @@ func (uses) VisitSyslogSink(p *revision.SyslogSink) SinkUse {
 	return SinkUse{Sink: &syslogSink, Client: &p.Client}
 }
 
+var clickhouseSink = Sink{Name: "CLICKHOUSE", Headers: false, Rows: true, Modes: []string{"ACK"}}
+
+// VisitClickhouseSink describes a sink.
+func (uses) VisitClickhouseSink(p *revision.ClickhouseSink) SinkUse {
+	return SinkUse{Sink: &clickhouseSink, Client: &p.Client}
+}
+
 var postgresSink = Sink{Name: "POSTGRES", Headers: false, Rows: true, Modes: []string{"ACK"}}
 
 // VisitPostgresSink describes a sink.
@@ -336,6 +349,13 @@ var mySQLSink = Sink{Name: "MYSQL", Headers: false, Rows: true, Modes: []string{
 // VisitMySQLSink describes a sink.
 func (uses) VisitMySQLSink(p *revision.MySQLSink) SinkUse {
 	return SinkUse{Sink: &mySQLSink, Client: &p.Client}
+}
+
+var mongoDBSink = Sink{Name: "MONGODB", Headers: false, Rows: true, Modes: []string{"ACK"}}
+
+// VisitMongoDBSink describes a sink.
+func (uses) VisitMongoDBSink(p *revision.MongoDBSink) SinkUse {
+	return SinkUse{Sink: &mongoDBSink, Client: &p.Client}
 }
 
 var hTTPSink = Sink{Name: "HTTP", Headers: true, Rows: false, Modes: []string{"ACK"}}

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "71bc5314de010dfe46996d23dcf7e9dd40e61afe3a8f9334791701eb51f5dc9e"
+const Fingerprint = "5282b0fdfddffa6dff2e03e0bdc1b39be01b9b2ee66bb64b85200f73fd04b15c"

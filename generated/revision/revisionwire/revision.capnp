@@ -1608,6 +1608,28 @@ struct MySQLSink {
   # Rows of one statement.
 }
 
+struct ClickhouseSink {
+  # ClickHouse table.
+  client @0 :UInt32;
+  # Index in Clients.
+  table @1 :Text;
+  # Verbatim table.
+  maxBatch @2 :UInt64;
+  # Rows of one insert.
+}
+
+struct MongoDBSink {
+  # MongoDB collection.
+  client @0 :UInt32;
+  # Index in Clients.
+  collection @1 :Text;
+  # Verbatim collection.
+  conflict @2 :Conflict;
+  # Absent when a conflict fails the row.
+  maxBatch @3 :UInt64;
+  # Rows of one command.
+}
+
 struct KafkaSink {
   # Kafka topic.
   client @0 :UInt32;
@@ -1868,6 +1890,8 @@ struct Sink {
     rabbitMqSink @9 :RabbitMQSink;
     sentrySink @10 :SentrySink;
     syslogSink @11 :SyslogSink;
+    mongoDbSink @12 :MongoDBSink;
+    clickhouseSink @13 :ClickhouseSink;
   }
 }
 
