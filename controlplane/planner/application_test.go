@@ -34,6 +34,8 @@ func TestClientStepsAndTheirContracts(t *testing.T) {
 	require.Equal(t, revision.Delivery{Mode: revision.AckModeParallel, Window: 4, AckTimeout: 3e9, Retry: revision.Retry{Backoff: 1e9, Max: 2e9}}, emitter.Delivery)
 	require.True(t, emitter.Detached)
 	require.Len(t, emitter.Construction.Operations, 2)
+	_, _, sequential := plan("PARALLEL MAX 4", "SEQUENTIAL")
+	require.Equal(t, []any{revision.AckModeSequential, 1}, []any{sequential.Delivery.Mode, int(sequential.Delivery.Window)})
 
 	for _, c := range []struct {
 		old, new string

@@ -15,16 +15,22 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/runtime/net/socket"
+	"nervix/runtime/store/content"
 )
 
 var buffering = revision.Quiesce{Mode: revision.QuiesceModeBuffer, MaxBytes: 1 << 20}
 
 // bindSockets declares the WebSocket endpoint /in, and runs a source for it.
 func (s *site) bindSockets(admission connector.Admission, quiesce revision.Quiesce, senders *revision.Senders) (stop func()) {
+	return s.bindSignaling(admission, quiesce, senders, nil)
+}
+
+func (s *site) bindSignaling(admission connector.Admission, quiesce revision.Quiesce, senders *revision.Senders, protocol *socket.Protocol) (stop func()) {
 	hosts := []string{"in.test"}
 	s.table.Replace("d", []Route{{Hosts: hosts, Path: "/in", Ingestors: []string{"i"}}})
 	source, err := System(s.table).OpenSource(s.t.Context(), connector.SourceConfig{
-		Domain: "d", Ingestor: "i", Quiesce: quiesce, Endpoint: &revision.Endpoint{Hosts: hosts, Path: "/in", Sockets: true, Senders: senders},
+		Domain: "d", Ingestor: "i", Signaling: protocol, Quiesce: quiesce, Endpoint: &revision.Endpoint{Hosts: hosts, Path: "/in", Sockets: true, Senders: senders},
 	})
 	require.NoError(s.t, err)
 	ctx, cancel := context.WithCancel(s.t.Context())
@@ -175,4 +181,26 @@ func TestASocketNeedsItsTokenForEveryMessage(t *testing.T) {
 	say(t, conn, "b")
 	requireClosed(t, conn, websocket.StatusPolicyViolation, "the token is unknown or has expired")
 	require.Equal(t, []string{"a"}, g.got())
+}
+
+func TestASocketKeepsTheProtocolOfItsUpgrade(t *testing.T) {
+	s, g := serve(t, Options{}), &graph{}
+	expecting := func(word string) (stop func()) {
+		protocol, err := socket.Compile(&revision.Signaling{Document: new(revision.DocumentFormatJson), Timeout: int64(time.Minute), Steps: []revision.SignalingStep{
+			{Matchers: []string{`. == "` + word + `"`}}, {Send: []string{`"welcome, ` + word + `"`}},
+		}}, content.Files{})
+		require.NoError(t, err)
+		return s.bindSignaling(g, buffering, nil, protocol)
+	}
+	stop := expecting("old")
+	old, _ := s.dial(nil)
+	stop()
+	expecting("new")
+	next, _ := s.dial(nil)
+	for word, conn := range map[string]*websocket.Conn{"old": old, "new": next} {
+		say(t, conn, `"`+word+`"`)
+		_, answer, err := conn.Read(t.Context())
+		require.NoError(t, err)
+		require.Equal(t, `"welcome, `+word+`"`, string(answer))
+	}
 }

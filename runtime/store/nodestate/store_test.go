@@ -389,3 +389,18 @@ func saveOffsets(store *Store, at Place, offsets *checkpoint.Offsets) error {
 	}
 	return store.Write(at, 0, w)
 }
+
+func TestEachPartOfAPlaceKeepsStatesApart(t *testing.T) {
+	store := open(t, vfs.NewMem())
+	defer store.Close()
+	part := newTexts()
+	part.set(1, "a")
+	require.NoError(t, store.Keep(Config{Place: place, Fingerprint: fingerprint, Part: part, Interval: time.Hour}).Stop(t.Context(), nil))
+	domain, kind, name := place, place, place
+	domain.Domain, kind.Kind, name.Name = "other", "deduplicator", "other"
+	for _, at := range []Place{place, domain, kind, name} {
+		found, err := store.Load(at, fingerprint, numbers, func(Section) error { return nil })
+		require.NoError(t, err)
+		require.Equal(t, at == place, found, at)
+	}
+}
