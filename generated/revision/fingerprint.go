@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "5282b0fdfddffa6dff2e03e0bdc1b39be01b9b2ee66bb64b85200f73fd04b15c"
+const Fingerprint = "3b19762042b8f15e5daae3a45afb566f626d7ac3cc9a515eb75a9ce3510bf8fc"

@@ -342,6 +342,9 @@ func (*SentrySink) isSink()     {}
 func (*SyslogSink) isSink()     {}
 func (*MongoDBSink) isSink()    {}
 func (*ClickhouseSink) isSink() {}
+func (*IcebergSink) isSink()    {}
+func (*ParquetSink) isSink()    {}
+func (*LinesSink) isSink()      {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -359,6 +362,9 @@ type SinkVisitor[R any] interface {
 	VisitSyslogSink(*SyslogSink) R
 	VisitMongoDBSink(*MongoDBSink) R
 	VisitClickhouseSink(*ClickhouseSink) R
+	VisitIcebergSink(*IcebergSink) R
+	VisitParquetSink(*ParquetSink) R
+	VisitLinesSink(*LinesSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -390,6 +396,12 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitMongoDBSink(v)
 	case *ClickhouseSink:
 		return visitor.VisitClickhouseSink(v)
+	case *IcebergSink:
+		return visitor.VisitIcebergSink(v)
+	case *ParquetSink:
+		return visitor.VisitParquetSink(v)
+	case *LinesSink:
+		return visitor.VisitLinesSink(v)
 	}
 	panic("revision: nil Sink")
 }

@@ -181,6 +181,8 @@ type Message struct {
 	Batch *Batch
 	// Identity is zero at first. A sink may set it, and finds it again when the message is repeated.
 	Identity Identity
+	// Part stands in for the payload of a sink with COMMIT EACH.
+	Part *Part
 }
 
 // Attributes are what an emitted record has beside its payload and headers.
@@ -233,6 +235,8 @@ type SinkConfig struct {
 	Notices *Notices
 	// Columns are the names and types of VALUES, for a sink that takes rows.
 	Columns []revision.Field
+	// Catalog is the second client of an Iceberg sink, made by Instantiate.
+	Catalog *revision.Client
 }
 
 // RecordError marks a failure of one record that no retry can cure.
