@@ -133,6 +133,11 @@ rabbitmq: build $(BIN)/rabbitmq ## Test the connector against RabbitMQ; KILLS=30
 	RABBITMQ=$(abspath $(BIN))/rabbitmq $(TEST) -count=1 '-run=^Test(WhatIsParticularToTheBroker|RabbitMQ|EveryRunningConnectorConforms)$$' \
 	  -skip='Conforms/^([^R]|RE)' ./runtime/connector/rabbitmq ./runtime/connector/connectortest ./tools/test/scenario
 
+.PHONY: kills
+kills: export TEST_BINARIES := $(abspath $(BIN))
+kills: build ## Kill Nervix and the server of JetStream or of Redis streams, each KILLS times
+	KILLS=$(or $(KILLS),30) REQUIRE_SERVERS=1 $(TEST) -count=1 '-run=^Test(JetStream|RedisStreams)$$' ./tools/test/scenario
+
 CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd/*.go' 'controlplane/*.go' 'runtime/*.go' ':!*_test.go')))
 race: ## Run the packages with goroutines of their own under the race detector
 	CGO_ENABLED=1 $(TEST) -race $(addprefix ./,$(CONCURRENT))

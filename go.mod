@@ -71,6 +71,8 @@ require (
 
 require github.com/rabbitmq/amqp091-go v1.16.0
 
+require golang.org/x/oauth2 v0.37.0
+
 require (
 	filippo.io/edwards25519 v1.2.0 // indirect
 	github.com/BurntSushi/toml v1.4.1-0.20240526193622-a339e1f7089c // indirect

@@ -119,6 +119,17 @@ func (b codecSinks) VisitRedisSink(sink nspl.IRedisSinkContext) model.Sink {
 	}
 }
 
+func (b codecSinks) VisitRedisStreamSink(sink nspl.IRedisStreamSinkContext) model.Sink {
+	result := &model.RedisStreamSink{
+		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Stream: b.external(join(b.path, "stream"), sink.ExternalName()),
+		Field: b.payloadField(b.path, sink.PayloadField()), Mode: b.brokerMode(join(b.path, "mode"), sink.BrokerMode()),
+	}
+	if keep := sink.Count(); keep != nil {
+		result.Keep = new(b.count(join(b.path, "keep"), keep))
+	}
+	return result
+}
+
 func (b codecSinks) VisitMqttSink(sink nspl.IMqttSinkContext) model.Sink {
 	result := &model.MQTTSink{Client: b.folded(join(b.path, "client"), sink.ClientRef()), Topic: b.external(join(b.path, "topic"), sink.ExternalName())}
 	result.QoS, result.Mode = b.mqttSinkMode(b.path, sink.MqttSinkMode())
@@ -255,8 +266,7 @@ func (b rowSinks) VisitMysqlSink(sink nspl.IMysqlSinkContext) model.Sink {
 		Values: b.values(b.path, sink.ValuesMap()), MaxBatch: b.maxBatch(b.path, sink.MaxBatch()), Retry: b.policy,
 	}
 	if action := sink.ConflictAction(); action != nil {
-		b.mark(join(b.path, "conflict"), action)
-		result.Conflict = &model.Conflict{Update: b.flag(join(b.path, "conflict.update"), action.UPDATE())}
+		result.Conflict = b.conflictAction(join(b.path, "conflict"), action)
 	}
 	return result
 }
@@ -305,13 +315,21 @@ func (b *builder) values(path string, tree nspl.IValuesMapContext) []model.Colum
 	return all
 }
 
+func (b *builder) conflictAction(path string, action nspl.IConflictActionContext) *model.Conflict {
+	b.mark(path, action)
+	result := &model.Conflict{Update: b.flag(join(path, "update"), action.UPDATE()), Newer: b.optionalText(join(path, "newer"), action.QUOTED())}
+	if deletion := action.ConflictDelete(); deletion != nil {
+		result.Delete = b.expr(join(path, "delete"), deletion.Expr(), 0)
+	}
+	return result
+}
+
 // conflict builds ON CONFLICT. An update needs target columns and another column to write.
 func (b *builder) conflict(path string, target nspl.IConflictTargetContext, action nspl.IConflictActionContext, values []model.ColumnValue) *model.Conflict {
 	if action == nil {
 		return nil
 	}
-	b.mark(path, action)
-	result := &model.Conflict{Update: b.flag(join(path, "update"), action.UPDATE())}
+	result := b.conflictAction(path, action)
 	targets := map[string]bool{}
 	if target != nil {
 		for i, column := range target.AllQUOTED() {

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/antlr4-go/antlr/v4"
+
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/nspl"
@@ -104,7 +106,55 @@ func (b *builder) endpointAck(path string, tree nspl.IEndpointModeContext) *mode
 }
 
 func (b sources) VisitHttpSource(source nspl.IHttpSourceContext) model.Source {
-	return &model.HTTPSource{Client: b.folded(join(b.path, "client"), source.ClientRef()), Every: b.duration(join(b.path, "every"), source.Duration())}
+	result := &model.HTTPSource{Client: b.folded(join(b.path, "client"), source.ClientRef()), Every: b.duration(join(b.path, "every"), source.Duration())}
+	if page := source.NextPage(); page != nil {
+		b.mark(join(b.path, "page"), page)
+		result.Page = &model.NextPage{
+			Program: b.optionalText(join(b.path, "page.program"), page.QUOTED(0)), Parameter: b.optionalText(join(b.path, "page.parameter"), page.QUOTED(1)),
+		}
+	}
+	if cursor := source.PollCursor(); cursor != nil {
+		b.mark(join(b.path, "cursor"), cursor)
+		result.Cursor = &model.PollCursor{
+			Program: *b.optionalText(join(b.path, "cursor.program"), cursor.QUOTED(0)), Parameter: *b.optionalText(join(b.path, "cursor.parameter"), cursor.QUOTED(1)),
+		}
+	}
+	return result
+}
+
+// optionalText reads a string that may be left out.
+func (b *builder) optionalText(path string, quoted antlr.TerminalNode) *string {
+	if quoted == nil {
+		return nil
+	}
+	b.markToken(path, quoted)
+	return new(b.unquoted(quoted.GetSymbol()))
+}
+
+func (b sources) VisitJetStreamSource(source nspl.IJetStreamSourceContext) model.Source {
+	result := &model.JetStreamSource{
+		Client: b.folded(join(b.path, "client"), source.ClientRef()),
+		Stream: b.external(join(b.path, "stream"), source.ExternalName(0)), Consumer: b.external(join(b.path, "consumer"), source.ExternalName(1)),
+		Instances: b.instances(b.path, source.Instances()), Mode: b.sourceMode(join(b.path, "mode"), source.LogMode()),
+	}
+	if subject := source.ExternalName(2); subject != nil {
+		result.Subject = new(b.external(join(b.path, "subject"), subject))
+	}
+	return result
+}
+
+func (b sources) VisitRedisStreamSource(source nspl.IRedisStreamSourceContext) model.Source {
+	return &model.RedisStreamSource{
+		Client: b.folded(join(b.path, "client"), source.ClientRef()),
+		Stream: b.external(join(b.path, "stream"), source.ExternalName(0)), Group: b.external(join(b.path, "group"), source.ExternalName(1)),
+		Field:     b.payloadField(b.path, source.PayloadField()),
+		Instances: b.instances(b.path, source.Instances()), Mode: b.sourceMode(join(b.path, "mode"), source.LogMode()),
+	}
+}
+
+func (b *builder) payloadField(path string, tree nspl.IPayloadFieldContext) string {
+	b, tree = filled(b, tree, &nspl.DefaultPayloadField)
+	return b.external(join(path, "field"), tree.ExternalName())
 }
 
 func (b sources) VisitPrometheusSource(source nspl.IPrometheusSourceContext) model.Source {

@@ -97,6 +97,13 @@ func expressSource(m *model.Ingestor) {
 		if m.Quiesce == nil { // they have no MODE, so it has a default
 			m.Quiesce = &model.QuiesceSuspend{}
 		}
+		if poll, is := source.(*model.HTTPSource); is && poll.Page != nil && poll.Page.Program == nil {
+			poll.Page.Parameter = nil
+		}
+	case *model.JetStreamSource:
+		expressMode(source.Mode, true)
+	case *model.RedisStreamSource:
+		expressMode(source.Mode, true)
 	case *model.KafkaSource:
 		expressMode(source.Mode, true)
 	case *model.PulsarSource:
@@ -144,12 +151,12 @@ func expressSink(m *model.Emitter) {
 	case *model.ClickhouseSink, *model.IcebergSink:
 	case *model.PostgresSink:
 		if sink.Conflict != nil {
-			sink.Conflict.Columns = nil
-			sink.Conflict.Update = false
+			*sink.Conflict = model.Conflict{}
 		}
 	case *model.MySQLSink:
 		if sink.Conflict != nil {
 			sink.Conflict.Columns = nil
+			expressConflict(sink.Conflict)
 		}
 	case *model.MongoDBSink:
 		if sink.Conflict != nil {
@@ -157,6 +164,7 @@ func expressSink(m *model.Emitter) {
 			sink.Conflict.Update = len(sink.Values) > 1 && slices.ContainsFunc(sink.Values, func(v model.ColumnValue) bool {
 				return v.Column != sink.Values[0].Column
 			})
+			expressConflict(sink.Conflict)
 		}
 	case *model.ClientSink:
 		m.Construction = construction
@@ -176,6 +184,13 @@ func expressSink(m *model.Emitter) {
 		}
 	default:
 		m.Codec, m.Construction = codec, construction
+	}
+}
+
+// expressConflict leaves IF NEWER and OR DELETE to DO UPDATE.
+func expressConflict(conflict *model.Conflict) {
+	if !conflict.Update {
+		conflict.Newer, conflict.Delete = nil, nil
 	}
 }
 

@@ -47,7 +47,38 @@ func (r renderer) VisitKafkaSource(s *model.KafkaSource) string {
 
 // VisitHTTPSource renders FROM HTTP.
 func (renderer) VisitHTTPSource(s *model.HTTPSource) string {
-	return "HTTP " + s.Client + " EVERY " + s.Every.Text
+	text := "HTTP " + s.Client + " EVERY " + s.Every.Text
+	if s.Page != nil {
+		text += " NEXT PAGE" + when(s.Page.Program == nil, " HEADER") + program(" JAQ ", s.Page.Program) + program(" AS ", s.Page.Parameter)
+	}
+	if s.Cursor != nil {
+		text += " CURSOR JAQ " + quote(s.Cursor.Program) + " AS " + quote(s.Cursor.Parameter)
+	}
+	return text
+}
+
+// VisitJetStreamSource renders FROM NATS JETSTREAM.
+func (r renderer) VisitJetStreamSource(s *model.JetStreamSource) string {
+	text := "NATS JETSTREAM " + s.Client + " STREAM " + external(s.Stream) + " CONSUMER " + external(s.Consumer)
+	if s.Subject != nil {
+		text += " SUBJECT " + external(*s.Subject)
+	}
+	return text + instances(s.Instances) + " MODE " + model.VisitSourceMode(s.Mode, r)
+}
+
+// VisitRedisStreamSource renders FROM REDIS STREAM.
+func (r renderer) VisitRedisStreamSource(s *model.RedisStreamSource) string {
+	return "REDIS STREAM " + s.Client + " KEY " + external(s.Stream) + " GROUP " + external(s.Group) + " FIELD " + external(s.Field) +
+		instances(s.Instances) + " MODE " + model.VisitSourceMode(s.Mode, r)
+}
+
+// VisitRedisStreamSink renders TO REDIS STREAM.
+func (r renderer) VisitRedisStreamSink(s *model.RedisStreamSink) string {
+	text := "REDIS STREAM " + s.Client + " KEY " + external(s.Stream) + " FIELD " + external(s.Field)
+	if s.Keep != nil {
+		text += fmt.Sprintf(" KEEP LAST %d", *s.Keep)
+	}
+	return text + " MODE " + model.VisitSinkMode(s.Mode, r)
 }
 
 // VisitPrometheusSource renders FROM PROMETHEUS.
@@ -229,7 +260,10 @@ func conflict(c *model.Conflict) string {
 	columns := each(c.Columns, ", ", quote)
 	action := " DO NOTHING"
 	if c.Update {
-		action = " DO UPDATE"
+		action = " DO UPDATE" + program(" IF NEWER ", c.Newer)
+	}
+	if c.Delete != nil {
+		action += " OR DELETE WHEN " + RenderExpr(c.Delete)
 	}
 	return " ON CONFLICT" + when(columns != "", " ("+columns+")") + action
 }

@@ -12,6 +12,7 @@ import (
 	"nervix/runtime/connector/redis"
 	"nervix/runtime/connector/syslog"
 	"nervix/runtime/connector/web"
+	"nervix/runtime/connector/zeromq"
 )
 
 // Checks returns the checks of settings. They stand apart from the openers, so that the linker leaves those out of the client.
@@ -24,6 +25,12 @@ func Checks() connector.Checks {
 }
 
 type checks struct{}
+
+func (checks) JetStreamSource() connector.Check   { return nats.Check }
+func (checks) RedisStreamSource() connector.Check { return redis.Check }
+func (checks) RedisStreamSink() connector.Check   { return redis.Check }
+func (checks) ZeroMQSource() connector.Check      { return zeromq.Check }
+func (checks) ZeroMQSink() connector.Check        { return zeromq.Check }
 
 func (checks) EndpointSource() connector.Check   { return nil }
 func (checks) HTTPSource() connector.Check       { return web.CheckPoll }

@@ -41,15 +41,18 @@ var required = map[string][]string{"SYSLOG": {"protocol", "tls", "tls_cert_file"
 var (
 	rows    = " c INSERT TO TABLE t VALUES {'id' = input.id} WITH MAX BATCH 9 MODE ACK" + retry
 	sources = map[string]use{
-		"HTTP":         {ingestor("HTTP c EVERY 1s ON QUIESCE SUSPEND"), "HTTP", "endpoint", "https://u:{{ secret a }}@h/a?key={{ secret b }}"},
-		"WEBSOCKETS":   {ingestor("WEBSOCKETS c MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "WEBSOCKETS", "endpoint", "wss://h?a=1&key={{ secret b }}"},
-		"KAFKA":        {ingestor("KAFKA c TOPIC t OFFSET BY DOMAIN MODE NO_ACK PARALLEL ON QUIESCE SUSPEND"), "KAFKA", "bootstrap.servers", "h:9092"},
-		"MQTT":         {ingestor("MQTT c TOPIC t MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "MQTT", "addr", "mqtt://{{ secret a }}@h"},
-		"NATS":         {ingestor("NATS c SUBJECT t QUEUE GROUP g INSTANCES 1 MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "NATS", "addr", "nats://h"},
-		"REDIS PUBSUB": {ingestor("REDIS PUBSUB c CHANNEL t MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "REDIS", "addr", "redis://h"},
-		"PROMETHEUS":   {ingestor("PROMETHEUS c QUERY 'up' EVERY 1s ON QUIESCE SUSPEND"), "PROMETHEUS", "addr", "https://u:{{ secret a }}@h/prefix"},
-		"RABBITMQ":     {ingestor("RABBITMQ c QUEUE t MODE ACK SEQUENTIAL ACK TIMEOUT 1s" + retry + " ON QUIESCE SUSPEND"), "RABBITMQ", "addr", "amqp://u:{{ secret a }}@h/%2f"},
-		"SYSLOG":       {ingestor("SYSLOG c MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "SYSLOG", "addr", ":6514"},
+		"HTTP":           {ingestor("HTTP c EVERY 1s ON QUIESCE SUSPEND"), "HTTP", "endpoint", "https://u:{{ secret a }}@h/a?key={{ secret b }}"},
+		"WEBSOCKETS":     {ingestor("WEBSOCKETS c MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "WEBSOCKETS", "endpoint", "wss://h?a=1&key={{ secret b }}"},
+		"KAFKA":          {ingestor("KAFKA c TOPIC t OFFSET BY DOMAIN MODE NO_ACK PARALLEL ON QUIESCE SUSPEND"), "KAFKA", "bootstrap.servers", "h:9092"},
+		"MQTT":           {ingestor("MQTT c TOPIC t MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "MQTT", "addr", "mqtt://{{ secret a }}@h"},
+		"NATS":           {ingestor("NATS c SUBJECT t QUEUE GROUP g INSTANCES 1 MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "NATS", "addr", "nats://h"},
+		"REDIS PUBSUB":   {ingestor("REDIS PUBSUB c CHANNEL t MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "REDIS", "addr", "redis://h"},
+		"PROMETHEUS":     {ingestor("PROMETHEUS c QUERY 'up' EVERY 1s ON QUIESCE SUSPEND"), "PROMETHEUS", "addr", "https://u:{{ secret a }}@h/prefix"},
+		"RABBITMQ":       {ingestor("RABBITMQ c QUEUE t MODE ACK SEQUENTIAL ACK TIMEOUT 1s" + retry + " ON QUIESCE SUSPEND"), "RABBITMQ", "addr", "amqp://u:{{ secret a }}@h/%2f"},
+		"REDIS STREAM":   {ingestor("REDIS STREAM c KEY t GROUP g"), "REDIS", "addr", "redis://h"},
+		"NATS JETSTREAM": {ingestor("NATS JETSTREAM c STREAM t CONSUMER g"), "NATS", "addr", "nats://h"},
+		"ZEROMQ":         {ingestor("ZEROMQ c"), "ZEROMQ", "addr", "tcp://h:1"},
+		"SYSLOG":         {ingestor("SYSLOG c MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "SYSLOG", "addr", ":6514"},
 	}
 	sinks = map[string]use{
 		"HTTP":         {emitter("HTTP c METHOD 'POST' PATH '/' MODE ACK" + retry), "HTTP", "endpoint", "https://h"},
@@ -57,6 +60,8 @@ var (
 		"MQTT":         {emitter("MQTT c TOPIC t MODE QOS 0" + retry), "MQTT", "addr", "mqtt://h"},
 		"NATS":         {emitter("NATS c SUBJECT t MODE NO_ACK" + retry), "NATS", "addr", "nats://h"},
 		"REDIS PUBSUB": {emitter("REDIS PUBSUB c CHANNEL t MODE NO_ACK" + retry), "REDIS", "addr", "redis://h"},
+		"REDIS STREAM": {emitter("REDIS STREAM c KEY t"), "REDIS", "addr", "redis://h"},
+		"ZEROMQ":       {emitter("ZEROMQ c"), "ZEROMQ", "addr", "tcp://h:1"},
 		"RABBITMQ":     {emitter("RABBITMQ c QUEUE t MODE NO_ACK" + retry), "RABBITMQ", "addr", "amqps://h"},
 		"SENTRY":       {emitter("SENTRY c MODE ACK" + retry), "SENTRY", "dsn", "https://{{ secret a }}@h/1"},
 		"SYSLOG": {
@@ -106,7 +111,7 @@ func TestEveryRunningConnectorJudgesItsClientBeforehand(t *testing.T) {
 		misspelt := u.setting[:1] + u.setting
 		require.Equal(t, []string{fmt.Sprintf("warning at '%[1]s' = 'a': setting '%[1]s' of client 'c' has no effect: Nervix has no such setting for %s did you mean '%s'?",
 			misspelt, u.client, u.setting)}, said(u.with(misspelt, "a")))
-		if u.client != "KAFKA" {
+		if u.client != "KAFKA" && u.client != "ZEROMQ" {
 			require.Empty(t, said(u.with("tls_ca_file", "/is/on/the/server")), "%s read a file", name)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"nervix/runtime/connector/redis"
 	"nervix/runtime/connector/syslog"
 	"nervix/runtime/connector/web"
+	"nervix/runtime/connector/zeromq"
 )
 
 type connectors struct {
@@ -30,6 +31,12 @@ func (connectors) HTTPSink() connector.SinkOpener           { return web.OpenSin
 func (connectors) WebsocketsSource() connector.SourceOpener { return web.OpenSocket }
 func (connectors) PrometheusSource() connector.SourceOpener { return web.OpenQuery }
 func (connectors) SentrySink() connector.SinkOpener         { return web.OpenSentry }
+
+func (connectors) JetStreamSource() connector.SourceOpener   { return nats.OpenStream }
+func (connectors) RedisStreamSource() connector.SourceOpener { return redis.OpenStreamSource }
+func (connectors) RedisStreamSink() connector.SinkOpener     { return redis.OpenStreamSink }
+func (connectors) ZeroMQSource() connector.SourceOpener      { return zeromq.OpenSource }
+func (connectors) ZeroMQSink() connector.SinkOpener          { return zeromq.OpenSink }
 
 func (connectors) RabbitMQSource() connector.SourceOpener { return rabbitmq.OpenSource }
 func (connectors) RabbitMQSink() connector.SinkOpener     { return rabbitmq.OpenSink }

@@ -58,15 +58,12 @@ func TestAlterPausesByItsNetChange(t *testing.T) {
 // An ALTER of which one operation does not hold changes nothing, and runs nothing (CP-072).
 func TestAlterIsAtomic(t *testing.T) {
 	n := running(t)
-	n.must("1", "d", `CREATE CLIENT z TYPE ZEROMQ CONFIG {};`)
 	n.runtime.take()
 	revision := n.service.View().Revision
-	const unrunnable = `CREATE INGESTOR app FROM ZEROMQ z MODE NO_ACK SEQUENTIAL ON QUIESCE SUSPEND DECODE JSON (a I64) TO r INHERIT ALL UNBRANCHED FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;`
 	for text, code := range map[string]failure.Code{
 		`ALTER SCHEMA s ADD FIELD b I64, DROP FIELD nothing;`:                           failure.CodePartMissing,
 		`ALTER JUNCTION j SET DETACHED, DROP ROUTE TO nothing;`:                         failure.CodePartMissing,
 		`ALTER RELAY nothing SET CAPACITY 2;`:                                           failure.CodeUnknownModel,
-		unrunnable:                                                                      failure.CodeEngineMissing,
 		`CREATE PLACEMENT p FROM j TO nothing REQUIRE COLOCATION;`:                      failure.CodePlacementMember,
 		`ALTER JUNCTION j SET FILTER WHERE nothing > 1;`:                                failure.CodeUnknownIdentifier,
 		`REBIND RESOURCE nothing TO VERSION LATEST;`:                                    failure.CodeUnknownResource,

@@ -156,8 +156,6 @@ CREATE WIRE JSON SCHEMA w MODE STRICT (a INTEGER);
 CREATE CODEC c FROM WIRE JSON SCHEMA w TO SCHEMA s;
 CREATE UDF half WITH ROTO_0_11 ARGS (v I64) RETURNS I64 CODE 'fn half(v: i64) -> i64 { v / 2 }';
 CREATE JUNCTION halves FROM r UNBRANCHED TO m SET a = udf::half(a) FLUSH IMMEDIATE ON MESSAGE ERROR LOG;
-CREATE CLIENT socket TYPE ZEROMQ CONFIG {};
-CREATE INGESTOR app FROM ZEROMQ socket MODE NO_ACK SEQUENTIAL ON QUIESCE SUSPEND DECODE USING c TO r INHERIT ALL UNBRANCHED FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;
 CREATE DEDUPLICATOR dd FROM r DEDUPLICATE ON a MAX TIME 1m UNBRANCHED TO m INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG;
 COMMIT;`
 
@@ -176,8 +174,8 @@ var routes = []struct {
 	{"CREATE RESOURCE more;", statement.ClassEffect, "", ""},
 	{"DROP RESOURCE IF EXISTS more;", statement.ClassEffect, "", ""},
 	{"ALTER DOMAIN SET PLACEMENT SUGGEST SEPARATION;", statement.ClassEffect, "", ""},
-	{"START;", statement.ClassEffect, failure.CodeEngineMissing, failure.CodeInvalidStatement},
-	{"STOP;", statement.ClassEffect, failure.CodeDomainStopped, failure.CodeInvalidStatement},
+	{"START;", statement.ClassEffect, "", ""},
+	{"STOP;", statement.ClassEffect, "", ""},
 	{"RESET WASM PROCESSOR x STATE FOR UNBRANCHED;", statement.ClassEffect, failure.CodeUnknownModel, failure.CodeInvalidStatement},
 	{"CREATE DOMAIN other;", statement.ClassAdmin, "", failure.CodeNotQueueable},
 	{"DROP DOMAIN other;", statement.ClassAdmin, "", failure.CodeNotQueueable},

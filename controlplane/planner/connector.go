@@ -13,7 +13,42 @@ func (l connectorLowering) EndpointSource(m *model.EndpointSource) *revision.End
 }
 
 func (l connectorLowering) HTTPSource(m *model.HTTPSource) *revision.HTTPSource {
-	return &revision.HTTPSource{Client: l.client(m.Client), Every: m.Every.Nanoseconds}
+	plan := &revision.HTTPSource{Client: l.client(m.Client), Every: m.Every.Nanoseconds}
+	if m.Page != nil {
+		plan.Page = &revision.PollValue{Program: valueOf(m.Page.Program), Parameter: valueOf(m.Page.Parameter)}
+	}
+	if m.Cursor != nil {
+		plan.Cursor = &revision.PollValue{Program: m.Cursor.Program, Parameter: m.Cursor.Parameter}
+	}
+	return plan
+}
+
+// valueOf returns the zero value for a part that is left out.
+func valueOf[T any](part *T) (value T) {
+	if part != nil {
+		value = *part
+	}
+	return value
+}
+
+func (l connectorLowering) JetStreamSource(m *model.JetStreamSource) *revision.JetStreamSource {
+	return &revision.JetStreamSource{Client: l.client(m.Client), Stream: m.Stream, Consumer: m.Consumer, Subject: valueOf(m.Subject), Instances: m.Instances}
+}
+
+func (l connectorLowering) RedisStreamSource(m *model.RedisStreamSource) *revision.RedisStreamSource {
+	return &revision.RedisStreamSource{Client: l.client(m.Client), Stream: m.Stream, Group: m.Group, Field: m.Field, Instances: m.Instances}
+}
+
+func (l connectorLowering) RedisStreamSink(m *model.RedisStreamSink) *revision.RedisStreamSink {
+	return &revision.RedisStreamSink{Client: l.client(m.Client), Stream: m.Stream, Field: m.Field, Keep: valueOf(m.Keep)}
+}
+
+func (l connectorLowering) ZeroMQSource(m *model.ZeroMQSource) *revision.ZeroMQSource {
+	return &revision.ZeroMQSource{Client: l.client(m.Client)}
+}
+
+func (l connectorLowering) ZeroMQSink(m *model.ZeroMQSink) *revision.ZeroMQSink {
+	return &revision.ZeroMQSink{Client: l.client(m.Client)}
 }
 
 func (l connectorLowering) HTTPSink(m *model.HTTPSink) *revision.HTTPSink {

@@ -17,10 +17,7 @@ import (
 const unexecutable = small + `
 CREATE RELAY kept SCHEMA s UNBRANCHED WITH MATERIALIZED STATE LAST BY TIMESTAMP;
 CREATE REORDERER o FROM r COLLECT FOR 1s BY a MAX TIME 1s UNBRANCHED USING MATERIALIZED STATE kept REQUIRED SKIP TO q INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG;
-CREATE CLIENT z TYPE ZEROMQ CONFIG {};
-CREATE WIRE JSON SCHEMA w MODE STRICT (a INTEGER, b STRING);
-CREATE CODEC c FROM WIRE JSON SCHEMA w TO SCHEMA s;
-CREATE INGESTOR p FROM ZEROMQ z MODE NO_ACK SEQUENTIAL ON QUIESCE SUSPEND DECODE USING c TO r INHERIT ALL UNBRANCHED FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;`
+CREATE INFERENCER p FROM r USING RESOURCE m VERSION 1 FILE 'n.onnx' INPUTS { 'x' DENSE TENSOR<F32>[BATCH] = (input.a AS F32) } OUTPUT SCHEMA { 'y' DENSE TENSOR<F32>[BATCH, 2048, 2048] } UNBRANCHED TO q SET a = 1, b = 'b' FLUSH IMMEDIATE ON MESSAGE ERROR LOG;`
 
 // A domain with nodes that nothing executes is planned passively without them; it runs not at all, and
 // every missing engine is named (EP-021).
@@ -33,7 +30,7 @@ func TestMissingEngines(t *testing.T) {
 		missing[found.Node] = append(missing[found.Node], found.Engine)
 	}
 	require.Equal(t, map[string][]string{
-		"ingestor 'p'": {"the ZEROMQ source"},
+		"inferencer 'p'": {"a tensor of more than 2097152 elements"},
 	}, missing)
 
 	passive, err := planner.Plan(schedule(t, graph, record.DomainStatusStopped), 7, nil)

@@ -66,5 +66,5 @@ func conflict(m *model.Conflict) *revision.Conflict {
 	if m == nil {
 		return nil
 	}
-	return &revision.Conflict{Columns: slices.Clone(m.Columns), Update: m.Update}
+	return &revision.Conflict{Columns: slices.Clone(m.Columns), Update: m.Update, Newer: valueOf(m.Newer), Deletes: m.Delete != nil}
 }

@@ -145,18 +145,21 @@ func (r *Result) compare(key model.Key, before, after model.Model) {
 }
 
 // EndsOffsets reports whether an ingestor loses its place in a topic: the offsets that its domain keeps no longer count, or
-// take the place of those of its group. after is nil for a model that is dropped.
+// take the place of those of its group. The same goes for the cursor of a poll. after is nil for a model that is dropped.
 func EndsOffsets(before, after model.Model) bool {
-	from, to := kafkaSource(before), kafkaSource(after)
+	if from, to := sourceOf[model.HTTPSource](before), sourceOf[model.HTTPSource](after); from != nil && from.Cursor != nil {
+		return to == nil || to.Cursor == nil || to.Client != from.Client || to.Cursor.Parameter != from.Cursor.Parameter
+	}
+	from, to := sourceOf[model.KafkaSource](before), sourceOf[model.KafkaSource](after)
 	if from == nil || to == nil || from.Topic != to.Topic {
 		return from != nil && from.ConsumerGroup == nil
 	}
 	return (from.ConsumerGroup == nil) != (to.ConsumerGroup == nil)
 }
 
-func kafkaSource(m model.Model) (source *model.KafkaSource) {
+func sourceOf[S any](m model.Model) (source *S) {
 	if ingestor, is := m.(*model.Ingestor); is {
-		source, _ = ingestor.Source.(*model.KafkaSource)
+		source, _ = any(ingestor.Source).(*S)
 	}
 	return source
 }

@@ -14,6 +14,9 @@ func Saves(m model.Model) bool {
 	case *model.Relay:
 		return m.Materialized
 	case *model.Ingestor:
+		if poll, is := m.Source.(*model.HTTPSource); is {
+			return poll.Cursor != nil
+		}
 		kafka, is := m.Source.(*model.KafkaSource)
 		return is && kafka.ConsumerGroup == nil
 	}

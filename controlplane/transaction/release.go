@@ -14,8 +14,8 @@ import (
 var (
 	unreleasedWrites   = []string{"write_topic", "write_retain"}
 	unreleasedSettings = map[model.ClientType][]string{
-		model.ClientTypeHTTP:       {"headers", "batch_format", "fail_on_status", "retry_on_status"},
-		model.ClientTypeWebsockets: {"headers"},
+		model.ClientTypeHTTP:       {"headers", "batch_format", "fail_on_status", "retry_on_status", "body", "oauth_token_url"},
+		model.ClientTypeWebsockets: {"headers", "oauth_token_url", "heartbeat"},
 		model.ClientTypeMqtt:       {"emitter_client_id", "read_retained"},
 		model.ClientTypeNats:       {"credentials", "credentials_file", "nkey", "nkey_file"},
 		model.ClientTypePostgres:   {"missing_partition"},

@@ -467,6 +467,10 @@ func modelSource(v model.Source, path string, visit func(Number)) {
 		modelMQTTSource(v, path, visit)
 	case *model.ClientSource:
 		modelClientSource(v, path, visit)
+	case *model.JetStreamSource:
+		modelJetStreamSource(v, path, visit)
+	case *model.RedisStreamSource:
+		modelRedisStreamSource(v, path, visit)
 	}
 }
 
@@ -616,6 +620,8 @@ func modelSink(v model.Sink, path string, visit func(Number)) {
 		modelHTTPSink(v, path, visit)
 	case *model.ClientSink:
 		modelClientSink(v, path, visit)
+	case *model.RedisStreamSink:
+		modelRedisStreamSink(v, path, visit)
 	}
 }
 
@@ -746,6 +752,18 @@ func modelMQTTSource(v *model.MQTTSource, path string, visit func(Number)) {
 
 // modelClientSource visits the numbers in field order; their paths begin with path.
 func modelClientSource(v *model.ClientSource, path string, visit func(Number)) {
+	modelSourceMode(v.Mode, path+"mode.", visit)
+}
+
+// modelJetStreamSource visits the numbers in field order; their paths begin with path.
+func modelJetStreamSource(v *model.JetStreamSource, path string, visit func(Number)) {
+	visit(number(Instances, path+"instances", v, &v.Instances))
+	modelSourceMode(v.Mode, path+"mode.", visit)
+}
+
+// modelRedisStreamSource visits the numbers in field order; their paths begin with path.
+func modelRedisStreamSource(v *model.RedisStreamSource, path string, visit func(Number)) {
+	visit(number(Instances, path+"instances", v, &v.Instances))
 	modelSourceMode(v.Mode, path+"mode.", visit)
 }
 
@@ -953,6 +971,9 @@ func modelPostgresSink(v *model.PostgresSink, path string, visit func(Number)) {
 	for i := range v.Values {
 		modelColumnValue(&v.Values[i], path+"values["+strconv.Itoa(i)+"].", visit)
 	}
+	if v.Conflict != nil {
+		modelConflict(v.Conflict, path+"conflict.", visit)
+	}
 	visit(number(Count, path+"max_batch", v, &v.MaxBatch))
 	modelRetry(&v.Retry, path+"retry.", visit)
 }
@@ -962,6 +983,9 @@ func modelMySQLSink(v *model.MySQLSink, path string, visit func(Number)) {
 	for i := range v.Values {
 		modelColumnValue(&v.Values[i], path+"values["+strconv.Itoa(i)+"].", visit)
 	}
+	if v.Conflict != nil {
+		modelConflict(v.Conflict, path+"conflict.", visit)
+	}
 	visit(number(Count, path+"max_batch", v, &v.MaxBatch))
 	modelRetry(&v.Retry, path+"retry.", visit)
 }
@@ -970,6 +994,9 @@ func modelMySQLSink(v *model.MySQLSink, path string, visit func(Number)) {
 func modelMongoDBSink(v *model.MongoDBSink, path string, visit func(Number)) {
 	for i := range v.Values {
 		modelColumnValue(&v.Values[i], path+"values["+strconv.Itoa(i)+"].", visit)
+	}
+	if v.Conflict != nil {
+		modelConflict(v.Conflict, path+"conflict.", visit)
 	}
 	visit(number(Count, path+"max_batch", v, &v.MaxBatch))
 	modelRetry(&v.Retry, path+"retry.", visit)
@@ -993,6 +1020,14 @@ func modelHTTPSink(v *model.HTTPSink, path string, visit func(Number)) {
 
 // modelClientSink visits the numbers in field order; their paths begin with path.
 func modelClientSink(v *model.ClientSink, path string, visit func(Number)) {
+	modelSinkMode(v.Mode, path+"mode.", visit)
+}
+
+// modelRedisStreamSink visits the numbers in field order; their paths begin with path.
+func modelRedisStreamSink(v *model.RedisStreamSink, path string, visit func(Number)) {
+	if v.Keep != nil {
+		visit(number(Count, path+"keep", v, v.Keep))
+	}
 	modelSinkMode(v.Mode, path+"mode.", visit)
 }
 
@@ -1333,6 +1368,13 @@ func modelFIFOGroup(v model.FIFOGroup, path string, visit func(Number)) {
 // modelColumnValue visits the numbers in field order; their paths begin with path.
 func modelColumnValue(v *model.ColumnValue, path string, visit func(Number)) {
 	modelExpression(v.Value, path+"value.", visit)
+}
+
+// modelConflict visits the numbers in field order; their paths begin with path.
+func modelConflict(v *model.Conflict, path string, visit func(Number)) {
+	if v.Delete != nil {
+		modelExpression(v.Delete, path+"delete.", visit)
+	}
 }
 
 // modelDecimalEncoding visits the numbers in field order; their paths begin with path.

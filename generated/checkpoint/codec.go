@@ -7,9 +7,19 @@ import (
 	"nervix/generated/checkpoint/checkpointwire"
 )
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Offsets) WireSize() canonical.Size {
+	size := canonical.SizeOf(3, 3)
+	if v.Cursor != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Offsets) Encode() ([]byte, error) {
-	return canonical.Encode("Offsets", checkpointwire.NewRootOffsets, v.ToWire)
+	return canonical.Encode("Offsets", canonical.Root[checkpointwire.Offsets](v.WireSize()), v.ToWire)
 }
 
 // DecodeOffsets reads canonical bytes and refuses any others with a *canonical.Error.

@@ -20,7 +20,8 @@ func (a *Offsets) Equal(b *Offsets) bool {
 		a.Consumers == b.Consumers &&
 		slices.EqualFunc(a.Partitions, b.Partitions, func(x, y PartitionOffset) bool {
 			return x.Equal(&y)
-		})
+		}) &&
+		a.Cursor == b.Cursor
 }
 
 // Equal compares all fields deeply.

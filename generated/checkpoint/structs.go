@@ -17,6 +17,8 @@ type Offsets struct {
 	Consumers uint64
 	// Partitions: Every partition of the log, ascending.
 	Partitions []PartitionOffset
+	// Cursor: That of a poll. Its Topic names the client and the parameter.
+	Cursor string
 }
 
 // Sessions: What the sources of a domain on one node have left at brokers, which cannot be asked

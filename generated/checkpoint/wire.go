@@ -15,6 +15,9 @@ func (v *Offsets) ToWire(w checkpointwire.Offsets, e *canonical.Encoder) {
 	w.SetEpoch(v.Epoch)
 	w.SetConsumers(v.Consumers)
 	canonical.PutStructs(e, "partitions", v.Partitions, w.NewPartitions, (*PartitionOffset).ToWire)
+	if v.Cursor != "" {
+		e.Text("cursor", v.Cursor, w.SetCursor)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -25,6 +28,7 @@ func (v *Offsets) FromWire(w checkpointwire.Offsets, d *canonical.Decoder) {
 	v.Epoch = w.Epoch()
 	v.Consumers = w.Consumers()
 	v.Partitions = canonical.Structs(d, "partitions", w.Partitions, (*PartitionOffset).FromWire)
+	v.Cursor = d.Text("cursor", w.Cursor)
 }
 
 // ToWire fills the wire form of the record.

@@ -205,6 +205,21 @@ var (
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceOverflow, QuiesceDrop},
 	}
+	redisStreamSource = Source{
+		Name: "REDIS STREAM", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Entities: []statement.Entity{statement.EntityRedisStream},
+		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
+		Quiesce:  []Quiesce{QuiesceSuspend},
+	}
+	jetStreamSource = Source{
+		Name: "NATS JETSTREAM", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Entities: []statement.Entity{statement.EntityNatsStream},
+		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
+		Quiesce:  []Quiesce{QuiesceSuspend},
+		Metadata: []revision.Field{
+			{Name: "subject", Type: datatype.Type{Kind: datatype.KindString}, Nullable: false},
+		},
+	}
 	natsSource = Source{
 		Name: "NATS", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityNatsSubject},
@@ -224,7 +239,7 @@ var (
 		},
 	}
 	zeroMQSource = Source{
-		Name: "ZEROMQ", Runs: false, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "ZEROMQ", Runs: true, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityZeromqSocket},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow, QuiesceDrop},
@@ -272,6 +287,10 @@ var (
 		Name: "REDIS PUBSUB", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"NO_ACK"},
 	}
+	redisStreamSink = Sink{
+		Name: "REDIS STREAM", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Modes: []string{"NO_ACK", "ACK"},
+	}
 	mQTTSink = Sink{
 		Name: "MQTT", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false, Writes: []string{"write_topic", "write_retain"},
 		Modes: []string{"QOS 0", "QOS 1 ACK", "QOS 2 ACK"},
@@ -281,7 +300,7 @@ var (
 		Modes: []string{"NO_ACK", "JETSTREAM ACK"},
 	}
 	zeroMQSink = Sink{
-		Name: "ZEROMQ", Runs: false, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "ZEROMQ", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"NO_ACK"},
 	}
 	sQSSink = Sink{
@@ -329,13 +348,13 @@ var (
 // Sources lists what every source offers, in the order of the spec. The list is new, its entries are
 // shared.
 func Sources() []*Source {
-	return []*Source{&hTTPSource, &prometheusSource, &kafkaSource, &pulsarSource, &rabbitMQSource, &sQSSource, &redisSource, &natsSource, &mQTTSource, &zeroMQSource, &endpointSource, &websocketsSource, &syslogSource, &clientSource}
+	return []*Source{&hTTPSource, &prometheusSource, &kafkaSource, &pulsarSource, &rabbitMQSource, &sQSSource, &redisSource, &redisStreamSource, &jetStreamSource, &natsSource, &mQTTSource, &zeroMQSource, &endpointSource, &websocketsSource, &syslogSource, &clientSource}
 }
 
 // Sinks lists what every sink offers, in the order of the spec. The list is new, its entries are
 // shared.
 func Sinks() []*Sink {
-	return []*Sink{&kafkaSink, &pulsarSink, &rabbitMQSink, &redisSink, &mQTTSink, &natsSink, &zeroMQSink, &sQSSink, &sentrySink, &syslogSink, &clickhouseSink, &postgresSink, &mySQLSink, &mongoDBSink, &icebergSink, &hTTPSink, &clientSink}
+	return []*Sink{&kafkaSink, &pulsarSink, &rabbitMQSink, &redisSink, &redisStreamSink, &mQTTSink, &natsSink, &zeroMQSink, &sQSSink, &sentrySink, &syslogSink, &clickhouseSink, &postgresSink, &mySQLSink, &mongoDBSink, &icebergSink, &hTTPSink, &clientSink}
 }
 
 // UseSource describes a source; it is nil for none. The result shares its lists with the
@@ -363,8 +382,11 @@ type SourceLowering interface {
 	KafkaSource(*model.KafkaSource) *revision.KafkaSource
 	RabbitMQSource(*model.RabbitMQSource) *revision.RabbitMQSource
 	RedisSource(*model.RedisSource) *revision.RedisSource
+	RedisStreamSource(*model.RedisStreamSource) *revision.RedisStreamSource
+	JetStreamSource(*model.JetStreamSource) *revision.JetStreamSource
 	NatsSource(*model.NatsSource) *revision.NatsSource
 	MQTTSource(*model.MQTTSource) *revision.MQTTSource
+	ZeroMQSource(*model.ZeroMQSource) *revision.ZeroMQSource
 	EndpointSource(*model.EndpointSource) *revision.EndpointSource
 	WebsocketsSource(*model.WebsocketsSource) *revision.WebsocketsSource
 	SyslogSource(*model.SyslogSource) *revision.SyslogSource
@@ -384,10 +406,16 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 		return lowering.RabbitMQSource(m)
 	case *model.RedisSource:
 		return lowering.RedisSource(m)
+	case *model.RedisStreamSource:
+		return lowering.RedisStreamSource(m)
+	case *model.JetStreamSource:
+		return lowering.JetStreamSource(m)
 	case *model.NatsSource:
 		return lowering.NatsSource(m)
 	case *model.MQTTSource:
 		return lowering.MQTTSource(m)
+	case *model.ZeroMQSource:
+		return lowering.ZeroMQSource(m)
 	case *model.EndpointSource:
 		return lowering.EndpointSource(m)
 	case *model.WebsocketsSource:
@@ -405,8 +433,10 @@ type SinkLowering interface {
 	KafkaSink(*model.KafkaSink) *revision.KafkaSink
 	RabbitMQSink(*model.RabbitMQSink) *revision.RabbitMQSink
 	RedisSink(*model.RedisSink) *revision.RedisSink
+	RedisStreamSink(*model.RedisStreamSink) *revision.RedisStreamSink
 	MQTTSink(*model.MQTTSink) *revision.MQTTSink
 	NatsSink(*model.NatsSink) *revision.NatsSink
+	ZeroMQSink(*model.ZeroMQSink) *revision.ZeroMQSink
 	SentrySink(*model.SentrySink) *revision.SentrySink
 	SyslogSink(*model.SyslogSink) *revision.SyslogSink
 	PostgresSink(*model.PostgresSink) *revision.PostgresSink
@@ -424,10 +454,14 @@ func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
 		return lowering.RabbitMQSink(m)
 	case *model.RedisSink:
 		return lowering.RedisSink(m)
+	case *model.RedisStreamSink:
+		return lowering.RedisStreamSink(m)
 	case *model.MQTTSink:
 		return lowering.MQTTSink(m)
 	case *model.NatsSink:
 		return lowering.NatsSink(m)
+	case *model.ZeroMQSink:
+		return lowering.ZeroMQSink(m)
 	case *model.SentrySink:
 		return lowering.SentrySink(m)
 	case *model.SyslogSink:
@@ -519,6 +553,32 @@ func (sources) VisitRedisSource(m *model.RedisSource) *SourceUse {
 	return use
 }
 
+// VisitRedisStreamSource describes a source.
+func (sources) VisitRedisStreamSource(m *model.RedisStreamSource) *SourceUse {
+	use := &SourceUse{Source: &redisStreamSource, Durable: true}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeRedis})
+	use.Externals = append(use.Externals, External{Path: "stream", Clause: "KEY", Name: m.Stream})
+	use.Externals = append(use.Externals, External{Path: "group", Clause: "GROUP", Name: m.Group})
+	use.Externals = append(use.Externals, External{Path: "field", Clause: "FIELD", Name: m.Field})
+	use.Instances = m.Instances
+	use.Moded, use.Mode = true, m.Mode
+	return use
+}
+
+// VisitJetStreamSource describes a source.
+func (sources) VisitJetStreamSource(m *model.JetStreamSource) *SourceUse {
+	use := &SourceUse{Source: &jetStreamSource, Durable: true}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeNats})
+	use.Externals = append(use.Externals, External{Path: "stream", Clause: "STREAM", Name: m.Stream})
+	use.Externals = append(use.Externals, External{Path: "consumer", Clause: "CONSUMER", Name: m.Consumer})
+	if m.Subject != nil {
+		use.Externals = append(use.Externals, External{Path: "subject", Clause: "SUBJECT", Name: *m.Subject})
+	}
+	use.Instances = m.Instances
+	use.Moded, use.Mode = true, m.Mode
+	return use
+}
+
 // VisitNatsSource describes a source.
 func (sources) VisitNatsSource(m *model.NatsSource) *SourceUse {
 	use := &SourceUse{Source: &natsSource, Durable: true}
@@ -606,6 +666,16 @@ func (sinks) VisitRedisSink(m *model.RedisSink) *SinkUse {
 	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeRedis})
 	use.Externals = append(use.Externals, External{Path: "channel", Clause: "CHANNEL", Name: m.Channel})
 	use.Moded, use.Mode = true, &m.Mode
+	return use
+}
+
+// VisitRedisStreamSink describes a sink.
+func (sinks) VisitRedisStreamSink(m *model.RedisStreamSink) *SinkUse {
+	use := &SinkUse{Sink: &redisStreamSink}
+	use.Clients = append(use.Clients, Client{Path: "client", Clause: "", Name: m.Client, Type: model.ClientTypeRedis})
+	use.Externals = append(use.Externals, External{Path: "stream", Clause: "KEY", Name: m.Stream})
+	use.Externals = append(use.Externals, External{Path: "field", Clause: "FIELD", Name: m.Field})
+	use.Moded, use.Mode = true, m.Mode
 	return use
 }
 
@@ -768,6 +838,7 @@ var Most = map[Setting]uint64{
 	{model.ClientTypePostgres, "timeout_ms"}:                      2147483647,
 	{model.ClientTypeMysql, "timeout_ms"}:                         2147483647,
 	{model.ClientTypeSyslog, "max_message_size"}:                  2147483647,
+	{model.ClientTypeWebsockets, "heartbeat_interval_ms"}:         2147483647,
 	{model.ClientTypeWebsockets, "timeout_ms"}:                    2147483647,
 }
 
@@ -834,11 +905,16 @@ var Credentials = map[Setting]bool{
 	{model.ClientTypeKafka, "schema.registry.basic.auth.user.info"}: true,
 	{model.ClientTypeKafka, "basic.auth.user.info"}:                 true,
 	{model.ClientTypeKafka, "schema.registry.bearer.auth.token"}:    true,
+	{model.ClientTypeHTTP, "body"}:                                  true,
 	{model.ClientTypeHTTP, "authorization"}:                         true,
 	{model.ClientTypeHTTP, "headers"}:                               true,
+	{model.ClientTypeHTTP, "oauth_client_id"}:                       true,
+	{model.ClientTypeHTTP, "oauth_client_secret"}:                   true,
 	{model.ClientTypeSentry, "dsn"}:                                 true,
 	{model.ClientTypePrometheus, "authorization"}:                   true,
 	{model.ClientTypePrometheus, "headers"}:                         true,
+	{model.ClientTypePrometheus, "oauth_client_id"}:                 true,
+	{model.ClientTypePrometheus, "oauth_client_secret"}:             true,
 	{model.ClientTypeNats, "credentials"}:                           true,
 	{model.ClientTypeNats, "nkey"}:                                  true,
 	{model.ClientTypeSqs, "access_key_id"}:                          true,
@@ -852,29 +928,35 @@ var Credentials = map[Setting]bool{
 	{model.ClientTypeAzureBlob, "sas_token"}:                        true,
 	{model.ClientTypeClickhouse, "user"}:                            true,
 	{model.ClientTypeClickhouse, "password"}:                        true,
+	{model.ClientTypeWebsockets, "heartbeat"}:                       true,
 	{model.ClientTypeWebsockets, "authorization"}:                   true,
 	{model.ClientTypeWebsockets, "headers"}:                         true,
+	{model.ClientTypeWebsockets, "oauth_client_id"}:                 true,
+	{model.ClientTypeWebsockets, "oauth_client_secret"}:             true,
 }
 
 // URLs has the settings whose URLs may have secrets as their login.
 var URLs = map[Setting]bool{
-	{model.ClientTypeKafka, "schema.registry.url"}: true,
-	{model.ClientTypePulsar, "addr"}:               true,
-	{model.ClientTypeHTTP, "endpoint"}:             true,
-	{model.ClientTypePrometheus, "addr"}:           true,
-	{model.ClientTypeRabbitmq, "addr"}:             true,
-	{model.ClientTypeRedis, "addr"}:                true,
-	{model.ClientTypeMqtt, "addr"}:                 true,
-	{model.ClientTypeNats, "addr"}:                 true,
-	{model.ClientTypeZeromq, "addr"}:               true,
-	{model.ClientTypeSqs, "endpoint"}:              true,
-	{model.ClientTypeS3, "endpoint"}:               true,
-	{model.ClientTypeClickhouse, "addr"}:           true,
-	{model.ClientTypePostgres, "addr"}:             true,
-	{model.ClientTypeMysql, "addr"}:                true,
-	{model.ClientTypeMongodb, "addr"}:              true,
-	{model.ClientTypeSyslog, "addr"}:               true,
-	{model.ClientTypeWebsockets, "endpoint"}:       true,
+	{model.ClientTypeKafka, "schema.registry.url"}:  true,
+	{model.ClientTypePulsar, "addr"}:                true,
+	{model.ClientTypeHTTP, "endpoint"}:              true,
+	{model.ClientTypeHTTP, "oauth_token_url"}:       true,
+	{model.ClientTypePrometheus, "addr"}:            true,
+	{model.ClientTypePrometheus, "oauth_token_url"}: true,
+	{model.ClientTypeRabbitmq, "addr"}:              true,
+	{model.ClientTypeRedis, "addr"}:                 true,
+	{model.ClientTypeMqtt, "addr"}:                  true,
+	{model.ClientTypeNats, "addr"}:                  true,
+	{model.ClientTypeZeromq, "addr"}:                true,
+	{model.ClientTypeSqs, "endpoint"}:               true,
+	{model.ClientTypeS3, "endpoint"}:                true,
+	{model.ClientTypeClickhouse, "addr"}:            true,
+	{model.ClientTypePostgres, "addr"}:              true,
+	{model.ClientTypeMysql, "addr"}:                 true,
+	{model.ClientTypeMongodb, "addr"}:               true,
+	{model.ClientTypeSyslog, "addr"}:                true,
+	{model.ClientTypeWebsockets, "endpoint"}:        true,
+	{model.ClientTypeWebsockets, "oauth_token_url"}: true,
 }
 
 // Queries has the settings whose URLs may have secrets as the values of parameters.
@@ -887,9 +969,9 @@ var Queries = map[Setting]bool{
 var Names = map[model.ClientType][]string{
 	model.ClientTypeKafka:      {"bootstrap.servers", "auto.offset.reset", "security.protocol", "ssl.ca.location", "ssl.ca.pem", "ssl.certificate.location", "ssl.certificate.pem", "ssl.key.location", "ssl.key.pem", "ssl.key.password", "enable.ssl.certificate.verification", "ssl.endpoint.identification.algorithm", "sasl.mechanism", "sasl.username", "sasl.password", "request.timeout.ms", "metadata.max.age.ms", "connections.max.idle.ms", "socket.connection.setup.timeout.ms", "session.timeout.ms", "heartbeat.interval.ms", "max.poll.interval.ms", "fetch.wait.max.ms", "fetch.min.bytes", "fetch.max.bytes", "max.partition.fetch.bytes", "fetch.message.max.bytes", "linger.ms", "queue.buffering.max.ms", "message.timeout.ms", "delivery.timeout.ms", "message.max.bytes", "queue.buffering.max.kbytes", "queue.buffering.max.messages", "client.id", "isolation.level", "partition.assignment.strategy", "acks", "enable.idempotence", "compression.type", "partitioner", "allow.auto.create.topics", "schema.registry.url", "schema.registry.basic.auth.user.info", "basic.auth.user.info", "schema.registry.bearer.auth.token", "schema.registry.ssl.ca.location", "schema.registry.ssl.certificate.location", "schema.registry.ssl.key.location", "schema.directory", "use.schema.id", "use.latest.version"},
 	model.ClientTypePulsar:     {"addr", "namespace", "tls_allow_insecure_connection", "tls_hostname_verification_enabled", "tls_ca_file"},
-	model.ClientTypeHTTP:       {"endpoint", "method", "batch_format", "fail_on_status", "retry_on_status", "authorization", "headers", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeHTTP:       {"endpoint", "method", "body", "batch_format", "fail_on_status", "retry_on_status", "authorization", "headers", "oauth_token_url", "oauth_client_id", "oauth_client_secret", "oauth_scope", "oauth_parameters", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeSentry:     {"dsn", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
-	model.ClientTypePrometheus: {"addr", "authorization", "headers", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypePrometheus: {"addr", "authorization", "headers", "oauth_token_url", "oauth_client_id", "oauth_client_secret", "oauth_scope", "oauth_parameters", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeRabbitmq:   {"addr", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeRedis:      {"addr", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeMqtt:       {"addr", "client_id", "emitter_client_id", "read_retained", "protocol_version", "keep_alive_seconds", "max_packet_bytes", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
@@ -904,7 +986,7 @@ var Names = map[model.ClientType][]string{
 	model.ClientTypeMysql:      {"addr", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeMongodb:    {"addr", "database", "tls_ca_file"},
 	model.ClientTypeSyslog:     {"protocol", "addr", "max_message_size", "framing", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
-	model.ClientTypeWebsockets: {"endpoint", "authorization", "headers", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
+	model.ClientTypeWebsockets: {"endpoint", "heartbeat", "heartbeat_interval_ms", "heartbeat_answer", "authorization", "headers", "oauth_token_url", "oauth_client_id", "oauth_client_secret", "oauth_scope", "oauth_parameters", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 }
 
 // Aliases maps other names of settings to those in Names.
@@ -945,6 +1027,7 @@ var Only = map[Setting]model.Kind{
 	{model.ClientTypeKafka, "use.schema.id"}:                 model.KindEmitter,
 	{model.ClientTypeKafka, "use.latest.version"}:            model.KindEmitter,
 	{model.ClientTypeHTTP, "method"}:                         model.KindIngestor,
+	{model.ClientTypeHTTP, "body"}:                           model.KindIngestor,
 	{model.ClientTypeHTTP, "batch_format"}:                   model.KindEmitter,
 	{model.ClientTypeHTTP, "fail_on_status"}:                 model.KindEmitter,
 	{model.ClientTypeHTTP, "retry_on_status"}:                model.KindEmitter,
@@ -961,15 +1044,29 @@ type Need struct {
 
 // Needs has the settings whose effect depends on another one.
 var Needs = map[Setting]Need{
-	{model.ClientTypeKafka, "ssl.ca.location"}:          {"security.protocol", []string{"ssl", "sasl_ssl"}},
-	{model.ClientTypeKafka, "ssl.ca.pem"}:               {"security.protocol", []string{"ssl", "sasl_ssl"}},
-	{model.ClientTypeKafka, "ssl.certificate.location"}: {"security.protocol", []string{"ssl", "sasl_ssl"}},
-	{model.ClientTypeKafka, "ssl.certificate.pem"}:      {"security.protocol", []string{"ssl", "sasl_ssl"}},
-	{model.ClientTypeKafka, "ssl.key.location"}:         {"security.protocol", []string{"ssl", "sasl_ssl"}},
-	{model.ClientTypeKafka, "ssl.key.pem"}:              {"security.protocol", []string{"ssl", "sasl_ssl"}},
-	{model.ClientTypeKafka, "ssl.key.password"}:         {"security.protocol", []string{"ssl", "sasl_ssl"}},
-	{model.ClientTypeKafka, "sasl.mechanism"}:           {"security.protocol", []string{"sasl_plaintext", "sasl_ssl"}},
-	{model.ClientTypeKafka, "sasl.username"}:            {"security.protocol", []string{"sasl_plaintext", "sasl_ssl"}},
-	{model.ClientTypeKafka, "sasl.password"}:            {"security.protocol", []string{"sasl_plaintext", "sasl_ssl"}},
-	{model.ClientTypeSyslog, "framing"}:                 {"protocol", []string{"tcp", "tls"}},
+	{model.ClientTypeKafka, "ssl.ca.location"}:            {"security.protocol", []string{"ssl", "sasl_ssl"}},
+	{model.ClientTypeKafka, "ssl.ca.pem"}:                 {"security.protocol", []string{"ssl", "sasl_ssl"}},
+	{model.ClientTypeKafka, "ssl.certificate.location"}:   {"security.protocol", []string{"ssl", "sasl_ssl"}},
+	{model.ClientTypeKafka, "ssl.certificate.pem"}:        {"security.protocol", []string{"ssl", "sasl_ssl"}},
+	{model.ClientTypeKafka, "ssl.key.location"}:           {"security.protocol", []string{"ssl", "sasl_ssl"}},
+	{model.ClientTypeKafka, "ssl.key.pem"}:                {"security.protocol", []string{"ssl", "sasl_ssl"}},
+	{model.ClientTypeKafka, "ssl.key.password"}:           {"security.protocol", []string{"ssl", "sasl_ssl"}},
+	{model.ClientTypeKafka, "sasl.mechanism"}:             {"security.protocol", []string{"sasl_plaintext", "sasl_ssl"}},
+	{model.ClientTypeKafka, "sasl.username"}:              {"security.protocol", []string{"sasl_plaintext", "sasl_ssl"}},
+	{model.ClientTypeKafka, "sasl.password"}:              {"security.protocol", []string{"sasl_plaintext", "sasl_ssl"}},
+	{model.ClientTypeHTTP, "oauth_client_id"}:             {"oauth_token_url", []string{}},
+	{model.ClientTypeHTTP, "oauth_client_secret"}:         {"oauth_token_url", []string{}},
+	{model.ClientTypeHTTP, "oauth_scope"}:                 {"oauth_token_url", []string{}},
+	{model.ClientTypeHTTP, "oauth_parameters"}:            {"oauth_token_url", []string{}},
+	{model.ClientTypePrometheus, "oauth_client_id"}:       {"oauth_token_url", []string{}},
+	{model.ClientTypePrometheus, "oauth_client_secret"}:   {"oauth_token_url", []string{}},
+	{model.ClientTypePrometheus, "oauth_scope"}:           {"oauth_token_url", []string{}},
+	{model.ClientTypePrometheus, "oauth_parameters"}:      {"oauth_token_url", []string{}},
+	{model.ClientTypeSyslog, "framing"}:                   {"protocol", []string{"tcp", "tls"}},
+	{model.ClientTypeWebsockets, "heartbeat_interval_ms"}: {"heartbeat", []string{}},
+	{model.ClientTypeWebsockets, "heartbeat_answer"}:      {"heartbeat", []string{}},
+	{model.ClientTypeWebsockets, "oauth_client_id"}:       {"oauth_token_url", []string{}},
+	{model.ClientTypeWebsockets, "oauth_client_secret"}:   {"oauth_token_url", []string{}},
+	{model.ClientTypeWebsockets, "oauth_scope"}:           {"oauth_token_url", []string{}},
+	{model.ClientTypeWebsockets, "oauth_parameters"}:      {"oauth_token_url", []string{}},
 }

@@ -10,20 +10,23 @@ import "nervix/generated/revision"
 
 // Names of the systems.
 const (
-	Client     = "CLIENT"
-	Endpoint   = "ENDPOINT"
-	HTTP       = "HTTP"
-	Kafka      = "KAFKA"
-	MQTT       = "MQTT"
-	MySQL      = "MYSQL"
-	Nats       = "NATS"
-	Postgres   = "POSTGRES"
-	Prometheus = "PROMETHEUS"
-	RabbitMQ   = "RABBITMQ"
-	Redis      = "REDIS PUBSUB"
-	Sentry     = "SENTRY"
-	Syslog     = "SYSLOG"
-	Websockets = "WEBSOCKETS"
+	Client      = "CLIENT"
+	Endpoint    = "ENDPOINT"
+	HTTP        = "HTTP"
+	JetStream   = "NATS JETSTREAM"
+	Kafka       = "KAFKA"
+	MQTT        = "MQTT"
+	MySQL       = "MYSQL"
+	Nats        = "NATS"
+	Postgres    = "POSTGRES"
+	Prometheus  = "PROMETHEUS"
+	RabbitMQ    = "RABBITMQ"
+	Redis       = "REDIS PUBSUB"
+	RedisStream = "REDIS STREAM"
+	Sentry      = "SENTRY"
+	Syslog      = "SYSLOG"
+	Websockets  = "WEBSOCKETS"
+	ZeroMQ      = "ZEROMQ"
 )
 
 // Files has the settings that name a local file or directory, by the System of a client.
@@ -100,8 +103,11 @@ type Set[ForSource, ForSink any] interface {
 	KafkaSource() ForSource
 	RabbitMQSource() ForSource
 	RedisSource() ForSource
+	RedisStreamSource() ForSource
+	JetStreamSource() ForSource
 	NatsSource() ForSource
 	MQTTSource() ForSource
+	ZeroMQSource() ForSource
 	EndpointSource() ForSource
 	WebsocketsSource() ForSource
 	SyslogSource() ForSource
@@ -109,8 +115,10 @@ type Set[ForSource, ForSink any] interface {
 	KafkaSink() ForSink
 	RabbitMQSink() ForSink
 	RedisSink() ForSink
+	RedisStreamSink() ForSink
 	MQTTSink() ForSink
 	NatsSink() ForSink
+	ZeroMQSink() ForSink
 	SentrySink() ForSink
 	SyslogSink() ForSink
 	PostgresSink() ForSink
@@ -126,8 +134,11 @@ func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Sour
 	source(&kafkaSource, set.KafkaSource())
 	source(&rabbitMQSource, set.RabbitMQSource())
 	source(&redisSource, set.RedisSource())
+	source(&redisStreamSource, set.RedisStreamSource())
+	source(&jetStreamSource, set.JetStreamSource())
 	source(&natsSource, set.NatsSource())
 	source(&mQTTSource, set.MQTTSource())
+	source(&zeroMQSource, set.ZeroMQSource())
 	source(&endpointSource, set.EndpointSource())
 	source(&websocketsSource, set.WebsocketsSource())
 	source(&syslogSource, set.SyslogSource())
@@ -135,8 +146,10 @@ func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Sour
 	sink(&kafkaSink, set.KafkaSink())
 	sink(&rabbitMQSink, set.RabbitMQSink())
 	sink(&redisSink, set.RedisSink())
+	sink(&redisStreamSink, set.RedisStreamSink())
 	sink(&mQTTSink, set.MQTTSink())
 	sink(&natsSink, set.NatsSink())
+	sink(&zeroMQSink, set.ZeroMQSink())
 	sink(&sentrySink, set.SentrySink())
 	sink(&syslogSink, set.SyslogSink())
 	sink(&postgresSink, set.PostgresSink())
@@ -162,7 +175,7 @@ var hTTPSource = Source{
 
 // VisitHTTPSource describes a source.
 func (uses) VisitHTTPSource(p *revision.HTTPSource) SourceUse {
-	return SourceUse{Source: &hTTPSource, Client: &p.Client}
+	return SourceUse{Source: &hTTPSource, Client: &p.Client, OwnsOffsets: p.Cursor != nil}
 }
 
 var prometheusSource = Source{
@@ -209,6 +222,28 @@ func (uses) VisitRedisSource(p *revision.RedisSource) SourceUse {
 	return SourceUse{Source: &redisSource, Client: &p.Client}
 }
 
+var redisStreamSource = Source{
+	Name: "REDIS STREAM", Headers: true, Caseless: false, Instanced: true, Backlog: true,
+	Modes:   []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
+	Quiesce: []string{"SUSPEND"},
+}
+
+// VisitRedisStreamSource describes a source.
+func (uses) VisitRedisStreamSource(p *revision.RedisStreamSource) SourceUse {
+	return SourceUse{Source: &redisStreamSource, Client: &p.Client}
+}
+
+var jetStreamSource = Source{
+	Name: "NATS JETSTREAM", Headers: true, Caseless: false, Instanced: true, Backlog: true,
+	Modes:   []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
+	Quiesce: []string{"SUSPEND"},
+}
+
+// VisitJetStreamSource describes a source.
+func (uses) VisitJetStreamSource(p *revision.JetStreamSource) SourceUse {
+	return SourceUse{Source: &jetStreamSource, Client: &p.Client}
+}
+
 var natsSource = Source{
 	Name: "NATS", Headers: true, Caseless: false, Instanced: true, Backlog: true,
 	Modes:   []string{"NO_ACK SEQUENTIAL"},
@@ -229,6 +264,17 @@ var mQTTSource = Source{
 // VisitMQTTSource describes a source.
 func (uses) VisitMQTTSource(p *revision.MQTTSource) SourceUse {
 	return SourceUse{Source: &mQTTSource, Client: &p.Client}
+}
+
+var zeroMQSource = Source{
+	Name: "ZEROMQ", Headers: false, Caseless: false, Instanced: false, Backlog: true,
+	Modes:   []string{"NO_ACK SEQUENTIAL"},
+	Quiesce: []string{"SUSPEND", "OVERFLOW", "DROP"},
+}
+
+// VisitZeroMQSource describes a source.
+func (uses) VisitZeroMQSource(p *revision.ZeroMQSource) SourceUse {
+	return SourceUse{Source: &zeroMQSource, Client: &p.Client}
 }
 
 var endpointSource = Source{
@@ -296,6 +342,13 @@ func (uses) VisitRedisSink(p *revision.RedisSink) SinkUse {
 	return SinkUse{Sink: &redisSink, Client: &p.Client}
 }
 
+var redisStreamSink = Sink{Name: "REDIS STREAM", Headers: true, Rows: false, Modes: []string{"NO_ACK", "ACK"}}
+
+// VisitRedisStreamSink describes a sink.
+func (uses) VisitRedisStreamSink(p *revision.RedisStreamSink) SinkUse {
+	return SinkUse{Sink: &redisStreamSink, Client: &p.Client}
+}
+
 var mQTTSink = Sink{Name: "MQTT", Headers: false, Rows: false, Modes: []string{"QOS 0", "QOS 1 ACK", "QOS 2 ACK"}}
 
 // VisitMQTTSink describes a sink.
@@ -308,6 +361,13 @@ var natsSink = Sink{Name: "NATS", Headers: true, Rows: false, Modes: []string{"N
 // VisitNatsSink describes a sink.
 func (uses) VisitNatsSink(p *revision.NatsSink) SinkUse {
 	return SinkUse{Sink: &natsSink, Client: &p.Client}
+}
+
+var zeroMQSink = Sink{Name: "ZEROMQ", Headers: false, Rows: false, Modes: []string{"NO_ACK"}}
+
+// VisitZeroMQSink describes a sink.
+func (uses) VisitZeroMQSink(p *revision.ZeroMQSink) SinkUse {
+	return SinkUse{Sink: &zeroMQSink, Client: &p.Client}
 }
 
 var sentrySink = Sink{Name: "SENTRY", Headers: false, Rows: false, Modes: []string{"ACK"}}

@@ -1356,6 +1356,20 @@ func (v *RedisSink) Clone() *RedisSink {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *RedisStreamSink) Clone() *RedisStreamSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	if v.Keep != nil {
+		copied := *v.Keep
+		c.Keep = &copied
+	}
+	c.Mode = CloneSinkMode(v.Mode)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *MQTTSink) Clone() *MQTTSink {
 	if v == nil {
 		return nil
@@ -1442,6 +1456,11 @@ func (v *Conflict) Clone() *Conflict {
 	}
 	c := *v
 	c.Columns = slices.Clone(v.Columns)
+	if v.Newer != nil {
+		copied := *v.Newer
+		c.Newer = &copied
+	}
+	c.Delete = CloneExpression(v.Delete)
 	return &c
 }
 
@@ -1687,6 +1706,58 @@ func (v *HTTPSource) Clone() *HTTPSource {
 	}
 	c := *v
 	c.Every = *v.Every.Clone()
+	c.Page = v.Page.Clone()
+	c.Cursor = v.Cursor.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *NextPage) Clone() *NextPage {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	if v.Program != nil {
+		copied := *v.Program
+		c.Program = &copied
+	}
+	if v.Parameter != nil {
+		copied := *v.Parameter
+		c.Parameter = &copied
+	}
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *PollCursor) Clone() *PollCursor {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *JetStreamSource) Clone() *JetStreamSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	if v.Subject != nil {
+		copied := *v.Subject
+		c.Subject = &copied
+	}
+	c.Mode = CloneSourceMode(v.Mode)
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *RedisStreamSource) Clone() *RedisStreamSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Mode = CloneSourceMode(v.Mode)
 	return &c
 }
 
@@ -2191,6 +2262,8 @@ func CloneSink(value Sink) Sink {
 		return v.Clone()
 	case *ClientSink:
 		return v.Clone()
+	case *RedisStreamSink:
+		return v.Clone()
 	}
 	return nil
 }
@@ -2240,6 +2313,10 @@ func CloneSource(value Source) Source {
 	case *SyslogSource:
 		return v.Clone()
 	case *ClientSource:
+		return v.Clone()
+	case *JetStreamSource:
+		return v.Clone()
+	case *RedisStreamSource:
 		return v.Clone()
 	}
 	return nil

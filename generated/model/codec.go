@@ -2225,6 +2225,25 @@ func (v *RedisSink) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *RedisStreamSink) Encode() ([]byte, error) {
+	return canonical.Encode("RedisStreamSink", modelwire.NewRootRedisStreamSink, v.ToWire)
+}
+
+// DecodeRedisStreamSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRedisStreamSink(data []byte) (*RedisStreamSink, error) {
+	v := new(RedisStreamSink)
+	if err := canonical.Decode("RedisStreamSink", data, modelwire.ReadRootRedisStreamSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *RedisStreamSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *MQTTSink) Encode() ([]byte, error) {
 	return canonical.Encode("MQTTSink", modelwire.NewRootMQTTSink, v.ToWire)
 }
@@ -2376,9 +2395,22 @@ func (v *ColumnValue) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Conflict) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 1)
+	if v.Newer != nil {
+		size = canonical.Reach(size, canonical.SizeOf(1, 2))
+	}
+	if v.Delete != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Conflict) Encode() ([]byte, error) {
-	return canonical.Encode("Conflict", modelwire.NewRootConflict, v.ToWire)
+	return canonical.Encode("Conflict", canonical.Root[modelwire.Conflict](v.WireSize()), v.ToWire)
 }
 
 // DecodeConflict reads canonical bytes and refuses any others with a *canonical.Error.
@@ -2786,9 +2818,22 @@ func (v *KafkaSource) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *HTTPSource) WireSize() canonical.Size {
+	size := canonical.SizeOf(0, 2)
+	if v.Page != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	if v.Cursor != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *HTTPSource) Encode() ([]byte, error) {
-	return canonical.Encode("HTTPSource", modelwire.NewRootHTTPSource, v.ToWire)
+	return canonical.Encode("HTTPSource", canonical.Root[modelwire.HTTPSource](v.WireSize()), v.ToWire)
 }
 
 // DecodeHTTPSource reads canonical bytes and refuses any others with a *canonical.Error.
@@ -2802,6 +2847,82 @@ func DecodeHTTPSource(data []byte) (*HTTPSource, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *HTTPSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *NextPage) Encode() ([]byte, error) {
+	return canonical.Encode("NextPage", modelwire.NewRootNextPage, v.ToWire)
+}
+
+// DecodeNextPage reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeNextPage(data []byte) (*NextPage, error) {
+	v := new(NextPage)
+	if err := canonical.Decode("NextPage", data, modelwire.ReadRootNextPage, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *NextPage) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *PollCursor) Encode() ([]byte, error) {
+	return canonical.Encode("PollCursor", modelwire.NewRootPollCursor, v.ToWire)
+}
+
+// DecodePollCursor reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodePollCursor(data []byte) (*PollCursor, error) {
+	v := new(PollCursor)
+	if err := canonical.Decode("PollCursor", data, modelwire.ReadRootPollCursor, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *PollCursor) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *JetStreamSource) Encode() ([]byte, error) {
+	return canonical.Encode("JetStreamSource", modelwire.NewRootJetStreamSource, v.ToWire)
+}
+
+// DecodeJetStreamSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeJetStreamSource(data []byte) (*JetStreamSource, error) {
+	v := new(JetStreamSource)
+	if err := canonical.Decode("JetStreamSource", data, modelwire.ReadRootJetStreamSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *JetStreamSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *RedisStreamSource) Encode() ([]byte, error) {
+	return canonical.Encode("RedisStreamSource", modelwire.NewRootRedisStreamSource, v.ToWire)
+}
+
+// DecodeRedisStreamSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRedisStreamSource(data []byte) (*RedisStreamSource, error) {
+	v := new(RedisStreamSource)
+	if err := canonical.Decode("RedisStreamSource", data, modelwire.ReadRootRedisStreamSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *RedisStreamSource) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 

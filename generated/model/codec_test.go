@@ -1000,6 +1000,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*model.RedisSink).Equal,
 		})
 	})
+	t.Run("RedisStreamSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.RedisStreamSink]{
+			Clone:  (*model.RedisStreamSink).Clone,
+			Decode: model.DecodeRedisStreamSink,
+			Draw:   modeltest.RedisStreamSink(),
+			Encode: (*model.RedisStreamSink).Encode,
+			Equal:  (*model.RedisStreamSink).Equal,
+		})
+	})
 	t.Run("MQTTSink", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.MQTTSink]{
 			Clone:  (*model.MQTTSink).Clone,
@@ -1259,6 +1268,42 @@ func TestRoundTrip(t *testing.T) {
 			Draw:   modeltest.HTTPSource(),
 			Encode: (*model.HTTPSource).Encode,
 			Equal:  (*model.HTTPSource).Equal,
+		})
+	})
+	t.Run("NextPage", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.NextPage]{
+			Clone:  (*model.NextPage).Clone,
+			Decode: model.DecodeNextPage,
+			Draw:   modeltest.NextPage(),
+			Encode: (*model.NextPage).Encode,
+			Equal:  (*model.NextPage).Equal,
+		})
+	})
+	t.Run("PollCursor", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.PollCursor]{
+			Clone:  (*model.PollCursor).Clone,
+			Decode: model.DecodePollCursor,
+			Draw:   modeltest.PollCursor(),
+			Encode: (*model.PollCursor).Encode,
+			Equal:  (*model.PollCursor).Equal,
+		})
+	})
+	t.Run("JetStreamSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.JetStreamSource]{
+			Clone:  (*model.JetStreamSource).Clone,
+			Decode: model.DecodeJetStreamSource,
+			Draw:   modeltest.JetStreamSource(),
+			Encode: (*model.JetStreamSource).Encode,
+			Equal:  (*model.JetStreamSource).Equal,
+		})
+	})
+	t.Run("RedisStreamSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.RedisStreamSource]{
+			Clone:  (*model.RedisStreamSource).Clone,
+			Decode: model.DecodeRedisStreamSource,
+			Draw:   modeltest.RedisStreamSource(),
+			Encode: (*model.RedisStreamSource).Encode,
+			Equal:  (*model.RedisStreamSource).Equal,
 		})
 	})
 	t.Run("PrometheusSource", func(t *testing.T) {

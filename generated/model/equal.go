@@ -1239,6 +1239,18 @@ func (a *RedisSink) Equal(b *RedisSink) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *RedisStreamSink) Equal(b *RedisStreamSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Stream == b.Stream &&
+		a.Field == b.Field &&
+		(a.Keep == nil) == (b.Keep == nil) && (a.Keep == nil || *a.Keep == *b.Keep) &&
+		EqualSinkMode(a.Mode, b.Mode)
+}
+
+// Equal compares all fields deeply.
 func (a *MQTTSink) Equal(b *MQTTSink) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1319,7 +1331,9 @@ func (a *Conflict) Equal(b *Conflict) bool {
 		return a == b
 	}
 	return slices.Equal(a.Columns, b.Columns) &&
-		a.Update == b.Update
+		a.Update == b.Update &&
+		(a.Newer == nil) == (b.Newer == nil) && (a.Newer == nil || *a.Newer == *b.Newer) &&
+		EqualExpression(a.Delete, b.Delete)
 }
 
 // Equal compares all fields deeply.
@@ -1553,7 +1567,53 @@ func (a *HTTPSource) Equal(b *HTTPSource) bool {
 		return a == b
 	}
 	return a.Client == b.Client &&
-		a.Every.Equal(&b.Every)
+		a.Every.Equal(&b.Every) &&
+		a.Page.Equal(b.Page) &&
+		a.Cursor.Equal(b.Cursor)
+}
+
+// Equal compares all fields deeply.
+func (a *NextPage) Equal(b *NextPage) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return (a.Program == nil) == (b.Program == nil) && (a.Program == nil || *a.Program == *b.Program) &&
+		(a.Parameter == nil) == (b.Parameter == nil) && (a.Parameter == nil || *a.Parameter == *b.Parameter)
+}
+
+// Equal compares all fields deeply.
+func (a *PollCursor) Equal(b *PollCursor) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Program == b.Program &&
+		a.Parameter == b.Parameter
+}
+
+// Equal compares all fields deeply.
+func (a *JetStreamSource) Equal(b *JetStreamSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Stream == b.Stream &&
+		a.Consumer == b.Consumer &&
+		(a.Subject == nil) == (b.Subject == nil) && (a.Subject == nil || *a.Subject == *b.Subject) &&
+		a.Instances == b.Instances &&
+		EqualSourceMode(a.Mode, b.Mode)
+}
+
+// Equal compares all fields deeply.
+func (a *RedisStreamSource) Equal(b *RedisStreamSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Stream == b.Stream &&
+		a.Group == b.Group &&
+		a.Field == b.Field &&
+		a.Instances == b.Instances &&
+		EqualSourceMode(a.Mode, b.Mode)
 }
 
 // Equal compares all fields deeply.
@@ -2131,6 +2191,9 @@ func EqualSink(a, b Sink) bool {
 	case *ClientSink:
 		y, same := b.(*ClientSink)
 		return same && x.Equal(y)
+	case *RedisStreamSink:
+		y, same := b.(*RedisStreamSink)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -2198,6 +2261,12 @@ func EqualSource(a, b Source) bool {
 		return same && x.Equal(y)
 	case *ClientSource:
 		y, same := b.(*ClientSource)
+		return same && x.Equal(y)
+	case *JetStreamSource:
+		y, same := b.(*JetStreamSource)
+		return same && x.Equal(y)
+	case *RedisStreamSource:
+		y, same := b.(*RedisStreamSource)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

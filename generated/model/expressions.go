@@ -390,6 +390,12 @@ func (v *ColumnValue) expressions(path string, visit func(path string, e Express
 	}
 }
 
+func (v *Conflict) expressions(path string, visit func(path string, e Expression)) {
+	if v.Delete != nil {
+		visit(path+"delete", v.Delete)
+	}
+}
+
 func (v *ClickhouseSink) expressions(path string, visit func(path string, e Expression)) {
 	for i := range v.Values {
 		v.Values[i].expressions(path+"values["+strconv.Itoa(i)+"].", visit)
@@ -400,17 +406,26 @@ func (v *PostgresSink) expressions(path string, visit func(path string, e Expres
 	for i := range v.Values {
 		v.Values[i].expressions(path+"values["+strconv.Itoa(i)+"].", visit)
 	}
+	if v.Conflict != nil {
+		v.Conflict.expressions(path+"conflict.", visit)
+	}
 }
 
 func (v *MySQLSink) expressions(path string, visit func(path string, e Expression)) {
 	for i := range v.Values {
 		v.Values[i].expressions(path+"values["+strconv.Itoa(i)+"].", visit)
 	}
+	if v.Conflict != nil {
+		v.Conflict.expressions(path+"conflict.", visit)
+	}
 }
 
 func (v *MongoDBSink) expressions(path string, visit func(path string, e Expression)) {
 	for i := range v.Values {
 		v.Values[i].expressions(path+"values["+strconv.Itoa(i)+"].", visit)
+	}
+	if v.Conflict != nil {
+		v.Conflict.expressions(path+"conflict.", visit)
 	}
 }
 

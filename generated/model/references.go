@@ -590,6 +590,17 @@ func (v *RedisSink) references(path string, visit func(Reference)) {
 	}
 }
 
+func (v *RedisStreamSink) references(path string, visit func(Reference)) {
+	if v.Client != "" {
+		visit(Reference{
+			Kind: KindClient,
+			Name: v.Client,
+			Path: path + "client",
+			Role: "client",
+		})
+	}
+}
+
 func (v *MQTTSink) references(path string, visit func(Reference)) {
 	if v.Client != "" {
 		visit(Reference{
@@ -654,6 +665,10 @@ func (v *ColumnValue) references(path string, visit func(Reference)) {
 	referencesExpression(v.Value, path+"value.", visit)
 }
 
+func (v *Conflict) references(path string, visit func(Reference)) {
+	referencesExpression(v.Delete, path+"delete.", visit)
+}
+
 func (v *ClickhouseSink) references(path string, visit func(Reference)) {
 	if v.Client != "" {
 		visit(Reference{
@@ -680,6 +695,9 @@ func (v *PostgresSink) references(path string, visit func(Reference)) {
 	for i := range v.Values {
 		v.Values[i].references(path+"values["+strconv.Itoa(i)+"].", visit)
 	}
+	if v.Conflict != nil {
+		v.Conflict.references(path+"conflict.", visit)
+	}
 }
 
 func (v *MySQLSink) references(path string, visit func(Reference)) {
@@ -694,6 +712,9 @@ func (v *MySQLSink) references(path string, visit func(Reference)) {
 	for i := range v.Values {
 		v.Values[i].references(path+"values["+strconv.Itoa(i)+"].", visit)
 	}
+	if v.Conflict != nil {
+		v.Conflict.references(path+"conflict.", visit)
+	}
 }
 
 func (v *MongoDBSink) references(path string, visit func(Reference)) {
@@ -707,6 +728,9 @@ func (v *MongoDBSink) references(path string, visit func(Reference)) {
 	}
 	for i := range v.Values {
 		v.Values[i].references(path+"values["+strconv.Itoa(i)+"].", visit)
+	}
+	if v.Conflict != nil {
+		v.Conflict.references(path+"conflict.", visit)
 	}
 }
 
@@ -822,6 +846,28 @@ func (v *KafkaSource) references(path string, visit func(Reference)) {
 }
 
 func (v *HTTPSource) references(path string, visit func(Reference)) {
+	if v.Client != "" {
+		visit(Reference{
+			Kind: KindClient,
+			Name: v.Client,
+			Path: path + "client",
+			Role: "client",
+		})
+	}
+}
+
+func (v *JetStreamSource) references(path string, visit func(Reference)) {
+	if v.Client != "" {
+		visit(Reference{
+			Kind: KindClient,
+			Name: v.Client,
+			Path: path + "client",
+			Role: "client",
+		})
+	}
+}
+
+func (v *RedisStreamSource) references(path string, visit func(Reference)) {
 	if v.Client != "" {
 		visit(Reference{
 			Kind: KindClient,
@@ -1175,6 +1221,8 @@ func referencesSink(value Sink, path string, visit func(Reference)) {
 		v.references(path, visit)
 	case *ClientSink:
 		v.references(path, visit)
+	case *RedisStreamSink:
+		v.references(path, visit)
 	}
 }
 
@@ -1207,6 +1255,10 @@ func referencesSource(value Source, path string, visit func(Reference)) {
 	case *SyslogSource:
 		v.references(path, visit)
 	case *ClientSource:
+		v.references(path, visit)
+	case *JetStreamSource:
+		v.references(path, visit)
+	case *RedisStreamSource:
 		v.references(path, visit)
 	}
 }

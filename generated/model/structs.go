@@ -1520,6 +1520,20 @@ type RedisSink struct {
 	Mode SinkNoAck
 }
 
+// RedisStreamSink: TO REDIS STREAM.
+type RedisStreamSink struct {
+	// Client: A REDIS client.
+	Client string
+	// Stream: Verbatim key.
+	Stream string
+	// Field: The field of an entry that holds the payload.
+	Field string
+	// Keep: KEEP LAST; absent when nothing is trimmed.
+	Keep *uint64
+	// Mode: Publishing mode.
+	Mode SinkMode
+}
+
 // MQTTSink: TO MQTT.
 type MQTTSink struct {
 	// Client: An MQTT client.
@@ -1593,6 +1607,10 @@ type Conflict struct {
 	Columns []string
 	// Update: DO UPDATE instead of DO NOTHING.
 	Update bool
+	// Newer: IF NEWER: the column by which an older row leaves the stored one alone.
+	Newer *string
+	// Delete: OR DELETE WHEN: where it holds, the stored row is deleted instead.
+	Delete Expression
 }
 
 // ClickhouseSink: TO CLICKHOUSE.
@@ -1846,6 +1864,59 @@ type HTTPSource struct {
 	Client string
 	// Every: Time between polls.
 	Every Duration
+	// Page: Absent when a poll is one request.
+	Page *NextPage
+	// Cursor: Absent when a poll remembers nothing.
+	Cursor *PollCursor
+}
+
+// NextPage: NEXT PAGE of a poll.
+type NextPage struct {
+	// Program: The jaq program that finds it in an answer; absent for the header Link.
+	Program *string
+	// Parameter: The parameter of the query that takes the value of the program; absent when that is
+	// a URL.
+	Parameter *string
+}
+
+// PollCursor: CURSOR of a poll.
+type PollCursor struct {
+	// Program: The jaq program that finds it in an answer.
+	Program string
+	// Parameter: The parameter of the query that takes it.
+	Parameter string
+}
+
+// JetStreamSource: FROM NATS JETSTREAM.
+type JetStreamSource struct {
+	// Client: A NATS client.
+	Client string
+	// Stream: Verbatim stream.
+	Stream string
+	// Consumer: Verbatim durable consumer.
+	Consumer string
+	// Subject: Verbatim filter of the consumer.
+	Subject *string
+	// Instances: Connections that share the consumer.
+	Instances uint64
+	// Mode: ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL.
+	Mode SourceMode
+}
+
+// RedisStreamSource: FROM REDIS STREAM.
+type RedisStreamSource struct {
+	// Client: A REDIS client.
+	Client string
+	// Stream: Verbatim key.
+	Stream string
+	// Group: Verbatim consumer group.
+	Group string
+	// Field: The field of an entry that holds the payload.
+	Field string
+	// Instances: Consumers of the group.
+	Instances uint64
+	// Mode: ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL.
+	Mode SourceMode
 }
 
 // PrometheusSource: FROM PROMETHEUS, a query.

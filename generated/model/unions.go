@@ -508,23 +508,24 @@ type Sink interface {
 	isSink()
 }
 
-func (*KafkaSink) isSink()      {}
-func (*NatsSink) isSink()       {}
-func (*PulsarSink) isSink()     {}
-func (*RabbitMQSink) isSink()   {}
-func (*RedisSink) isSink()      {}
-func (*MQTTSink) isSink()       {}
-func (*ZeroMQSink) isSink()     {}
-func (*SQSSink) isSink()        {}
-func (*SentrySink) isSink()     {}
-func (*SyslogSink) isSink()     {}
-func (*ClickhouseSink) isSink() {}
-func (*PostgresSink) isSink()   {}
-func (*MySQLSink) isSink()      {}
-func (*MongoDBSink) isSink()    {}
-func (*IcebergSink) isSink()    {}
-func (*HTTPSink) isSink()       {}
-func (*ClientSink) isSink()     {}
+func (*KafkaSink) isSink()       {}
+func (*NatsSink) isSink()        {}
+func (*PulsarSink) isSink()      {}
+func (*RabbitMQSink) isSink()    {}
+func (*RedisSink) isSink()       {}
+func (*MQTTSink) isSink()        {}
+func (*ZeroMQSink) isSink()      {}
+func (*SQSSink) isSink()         {}
+func (*SentrySink) isSink()      {}
+func (*SyslogSink) isSink()      {}
+func (*ClickhouseSink) isSink()  {}
+func (*PostgresSink) isSink()    {}
+func (*MySQLSink) isSink()       {}
+func (*MongoDBSink) isSink()     {}
+func (*IcebergSink) isSink()     {}
+func (*HTTPSink) isSink()        {}
+func (*ClientSink) isSink()      {}
+func (*RedisStreamSink) isSink() {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -546,6 +547,7 @@ type SinkVisitor[R any] interface {
 	VisitIcebergSink(*IcebergSink) R
 	VisitHTTPSink(*HTTPSink) R
 	VisitClientSink(*ClientSink) R
+	VisitRedisStreamSink(*RedisStreamSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -585,6 +587,8 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitHTTPSink(v)
 	case *ClientSink:
 		return visitor.VisitClientSink(v)
+	case *RedisStreamSink:
+		return visitor.VisitRedisStreamSink(v)
 	}
 	panic("model: nil Sink")
 }
@@ -632,20 +636,22 @@ type Source interface {
 	isSource()
 }
 
-func (*EndpointSource) isSource()   {}
-func (*NatsSource) isSource()       {}
-func (*KafkaSource) isSource()      {}
-func (*HTTPSource) isSource()       {}
-func (*PrometheusSource) isSource() {}
-func (*PulsarSource) isSource()     {}
-func (*RabbitMQSource) isSource()   {}
-func (*SQSSource) isSource()        {}
-func (*RedisSource) isSource()      {}
-func (*MQTTSource) isSource()       {}
-func (*ZeroMQSource) isSource()     {}
-func (*WebsocketsSource) isSource() {}
-func (*SyslogSource) isSource()     {}
-func (*ClientSource) isSource()     {}
+func (*EndpointSource) isSource()    {}
+func (*NatsSource) isSource()        {}
+func (*KafkaSource) isSource()       {}
+func (*HTTPSource) isSource()        {}
+func (*PrometheusSource) isSource()  {}
+func (*PulsarSource) isSource()      {}
+func (*RabbitMQSource) isSource()    {}
+func (*SQSSource) isSource()         {}
+func (*RedisSource) isSource()       {}
+func (*MQTTSource) isSource()        {}
+func (*ZeroMQSource) isSource()      {}
+func (*WebsocketsSource) isSource()  {}
+func (*SyslogSource) isSource()      {}
+func (*ClientSource) isSource()      {}
+func (*JetStreamSource) isSource()   {}
+func (*RedisStreamSource) isSource() {}
 
 // SourceVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -664,6 +670,8 @@ type SourceVisitor[R any] interface {
 	VisitWebsocketsSource(*WebsocketsSource) R
 	VisitSyslogSource(*SyslogSource) R
 	VisitClientSource(*ClientSource) R
+	VisitJetStreamSource(*JetStreamSource) R
+	VisitRedisStreamSource(*RedisStreamSource) R
 }
 
 // VisitSource calls the method of the value's variant; value must not be nil.
@@ -697,6 +705,10 @@ func VisitSource[R any](value Source, visitor SourceVisitor[R]) R {
 		return visitor.VisitSyslogSource(v)
 	case *ClientSource:
 		return visitor.VisitClientSource(v)
+	case *JetStreamSource:
+		return visitor.VisitJetStreamSource(v)
+	case *RedisStreamSource:
+		return visitor.VisitRedisStreamSource(v)
 	}
 	panic("model: nil Source")
 }

@@ -670,6 +670,18 @@ func (v *ColumnValue) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *Conflict) Unreleased() string {
+	if v.Newer != nil {
+		return "Conflict.Newer"
+	}
+	if v.Delete != nil {
+		return "Conflict.Delete"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *ClickhouseSink) Unreleased() string {
 	for i := range v.Values {
 		if name := v.Values[i].Unreleased(); name != "" {
@@ -687,6 +699,11 @@ func (v *PostgresSink) Unreleased() string {
 			return name
 		}
 	}
+	if v.Conflict != nil {
+		if name := v.Conflict.Unreleased(); name != "" {
+			return name
+		}
+	}
 	return ""
 }
 
@@ -698,6 +715,11 @@ func (v *MySQLSink) Unreleased() string {
 			return name
 		}
 	}
+	if v.Conflict != nil {
+		if name := v.Conflict.Unreleased(); name != "" {
+			return name
+		}
+	}
 	return ""
 }
 
@@ -706,6 +728,11 @@ func (v *MySQLSink) Unreleased() string {
 func (v *MongoDBSink) Unreleased() string {
 	for i := range v.Values {
 		if name := v.Values[i].Unreleased(); name != "" {
+			return name
+		}
+	}
+	if v.Conflict != nil {
+		if name := v.Conflict.Unreleased(); name != "" {
 			return name
 		}
 	}
@@ -774,6 +801,18 @@ func (v *Emitter) Unreleased() string {
 func (v *EmitterInput) Unreleased() string {
 	if name := UnreleasedExpression(v.Where); name != "" {
 		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *HTTPSource) Unreleased() string {
+	if v.Page != nil {
+		return "HTTPSource.Page"
+	}
+	if v.Cursor != nil {
+		return "HTTPSource.Cursor"
 	}
 	return ""
 }
@@ -1015,6 +1054,8 @@ func UnreleasedSink(v Sink) string {
 		return v.Unreleased()
 	case *ClientSink:
 		return v.Unreleased()
+	case *RedisStreamSink:
+		return "RedisStreamSink"
 	}
 	return ""
 }
@@ -1023,8 +1064,14 @@ func UnreleasedSink(v Sink) string {
 // there is none.
 func UnreleasedSource(v Source) string {
 	switch v := v.(type) {
+	case *HTTPSource:
+		return v.Unreleased()
 	case *ClientSource:
 		return v.Unreleased()
+	case *JetStreamSource:
+		return "JetStreamSource"
+	case *RedisStreamSource:
+		return "RedisStreamSource"
 	}
 	return ""
 }

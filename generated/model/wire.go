@@ -1773,6 +1773,30 @@ func (v *RedisSink) FromWire(w modelwire.RedisSink, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *RedisStreamSink) ToWire(w modelwire.RedisStreamSink, e *canonical.Encoder) {
+	e.Text("client", v.Client, w.SetClient)
+	e.Text("stream", v.Stream, w.SetStream)
+	e.Text("field", v.Field, w.SetField)
+	if v.Keep != nil {
+		w.SetKeepPresent(true)
+		w.SetKeep(*v.Keep)
+	}
+	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SinkModeToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *RedisStreamSink) FromWire(w modelwire.RedisStreamSink, d *canonical.Decoder) {
+	v.Client = d.Text("client", w.Client)
+	v.Stream = d.Text("stream", w.Stream)
+	v.Field = d.Text("field", w.Field)
+	if w.KeepPresent() {
+		value := w.Keep()
+		v.Keep = &value
+	}
+	v.Mode = canonical.Union(d, "mode", w.Mode, SinkModeFromWire)
+}
+
+// ToWire fills the wire form of the record.
 func (v *MQTTSink) ToWire(w modelwire.MQTTSink, e *canonical.Encoder) {
 	e.Text("client", v.Client, w.SetClient)
 	e.Text("topic", v.Topic, w.SetTopic)
@@ -1878,12 +1902,26 @@ func (v *ColumnValue) FromWire(w modelwire.ColumnValue, d *canonical.Decoder) {
 func (v *Conflict) ToWire(w modelwire.Conflict, e *canonical.Encoder) {
 	canonical.PutTexts(e, "columns", v.Columns, w.NewColumns)
 	w.SetUpdate(v.Update)
+	if v.Newer != nil {
+		w.SetNewerPresent(true)
+		e.Text("newer", *v.Newer, w.SetNewer)
+	}
+	if v.Delete != nil {
+		canonical.PutUnion(e, "delete", v.Delete, w.NewDelete, ExpressionToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
 func (v *Conflict) FromWire(w modelwire.Conflict, d *canonical.Decoder) {
 	v.Columns = canonical.Texts(d, "columns", w.Columns)
 	v.Update = w.Update()
+	if w.NewerPresent() {
+		value := d.Text("newer", w.Newer)
+		v.Newer = &value
+	}
+	if w.HasDelete() {
+		v.Delete = canonical.Union(d, "delete", w.Delete, ExpressionFromWire)
+	}
 }
 
 // ToWire fills the wire form of the record.
@@ -1910,7 +1948,7 @@ func (v *PostgresSink) ToWire(w modelwire.PostgresSink, e *canonical.Encoder) {
 	e.Text("table", v.Table, w.SetTable)
 	canonical.PutStructs(e, "values", v.Values, w.NewValues, (*ColumnValue).ToWire)
 	if v.Conflict != nil {
-		canonical.PutStruct(e, "conflict", w.NewConflict, v.Conflict.ToWire)
+		canonical.PutStruct(e, "conflict", canonical.Sized(w.Segment(), v.Conflict.WireSize(), w.SetConflict), v.Conflict.ToWire)
 	}
 	w.SetMaxBatch(v.MaxBatch)
 	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
@@ -1935,7 +1973,7 @@ func (v *MySQLSink) ToWire(w modelwire.MySQLSink, e *canonical.Encoder) {
 	e.Text("table", v.Table, w.SetTable)
 	canonical.PutStructs(e, "values", v.Values, w.NewValues, (*ColumnValue).ToWire)
 	if v.Conflict != nil {
-		canonical.PutStruct(e, "conflict", w.NewConflict, v.Conflict.ToWire)
+		canonical.PutStruct(e, "conflict", canonical.Sized(w.Segment(), v.Conflict.WireSize(), w.SetConflict), v.Conflict.ToWire)
 	}
 	w.SetMaxBatch(v.MaxBatch)
 	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
@@ -1960,7 +1998,7 @@ func (v *MongoDBSink) ToWire(w modelwire.MongoDBSink, e *canonical.Encoder) {
 	e.Text("collection", v.Collection, w.SetCollection)
 	canonical.PutStructs(e, "values", v.Values, w.NewValues, (*ColumnValue).ToWire)
 	if v.Conflict != nil {
-		canonical.PutStruct(e, "conflict", w.NewConflict, v.Conflict.ToWire)
+		canonical.PutStruct(e, "conflict", canonical.Sized(w.Segment(), v.Conflict.WireSize(), w.SetConflict), v.Conflict.ToWire)
 	}
 	w.SetMaxBatch(v.MaxBatch)
 	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
@@ -2237,12 +2275,108 @@ func (v *KafkaSource) FromWire(w modelwire.KafkaSource, d *canonical.Decoder) {
 func (v *HTTPSource) ToWire(w modelwire.HTTPSource, e *canonical.Encoder) {
 	e.Text("client", v.Client, w.SetClient)
 	canonical.PutStruct(e, "every", w.NewEvery, v.Every.ToWire)
+	if v.Page != nil {
+		canonical.PutStruct(e, "page", w.NewPage, v.Page.ToWire)
+	}
+	if v.Cursor != nil {
+		canonical.PutStruct(e, "cursor", w.NewCursor, v.Cursor.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
 func (v *HTTPSource) FromWire(w modelwire.HTTPSource, d *canonical.Decoder) {
 	v.Client = d.Text("client", w.Client)
 	canonical.Struct(d, "every", w.Every, v.Every.FromWire)
+	if w.HasPage() {
+		v.Page = new(NextPage)
+		canonical.Struct(d, "page", w.Page, v.Page.FromWire)
+	}
+	if w.HasCursor() {
+		v.Cursor = new(PollCursor)
+		canonical.Struct(d, "cursor", w.Cursor, v.Cursor.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *NextPage) ToWire(w modelwire.NextPage, e *canonical.Encoder) {
+	if v.Program != nil {
+		w.SetProgramPresent(true)
+		e.Text("program", *v.Program, w.SetProgram)
+	}
+	if v.Parameter != nil {
+		w.SetParameterPresent(true)
+		e.Text("parameter", *v.Parameter, w.SetParameter)
+	}
+}
+
+// FromWire reads the wire form of the record.
+func (v *NextPage) FromWire(w modelwire.NextPage, d *canonical.Decoder) {
+	if w.ProgramPresent() {
+		value := d.Text("program", w.Program)
+		v.Program = &value
+	}
+	if w.ParameterPresent() {
+		value := d.Text("parameter", w.Parameter)
+		v.Parameter = &value
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *PollCursor) ToWire(w modelwire.PollCursor, e *canonical.Encoder) {
+	e.Text("program", v.Program, w.SetProgram)
+	e.Text("parameter", v.Parameter, w.SetParameter)
+}
+
+// FromWire reads the wire form of the record.
+func (v *PollCursor) FromWire(w modelwire.PollCursor, d *canonical.Decoder) {
+	v.Program = d.Text("program", w.Program)
+	v.Parameter = d.Text("parameter", w.Parameter)
+}
+
+// ToWire fills the wire form of the record.
+func (v *JetStreamSource) ToWire(w modelwire.JetStreamSource, e *canonical.Encoder) {
+	e.Text("client", v.Client, w.SetClient)
+	e.Text("stream", v.Stream, w.SetStream)
+	e.Text("consumer", v.Consumer, w.SetConsumer)
+	if v.Subject != nil {
+		w.SetSubjectPresent(true)
+		e.Text("subject", *v.Subject, w.SetSubject)
+	}
+	w.SetInstances(v.Instances)
+	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SourceModeToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *JetStreamSource) FromWire(w modelwire.JetStreamSource, d *canonical.Decoder) {
+	v.Client = d.Text("client", w.Client)
+	v.Stream = d.Text("stream", w.Stream)
+	v.Consumer = d.Text("consumer", w.Consumer)
+	if w.SubjectPresent() {
+		value := d.Text("subject", w.Subject)
+		v.Subject = &value
+	}
+	v.Instances = w.Instances()
+	v.Mode = canonical.Union(d, "mode", w.Mode, SourceModeFromWire)
+}
+
+// ToWire fills the wire form of the record.
+func (v *RedisStreamSource) ToWire(w modelwire.RedisStreamSource, e *canonical.Encoder) {
+	e.Text("client", v.Client, w.SetClient)
+	e.Text("stream", v.Stream, w.SetStream)
+	e.Text("group", v.Group, w.SetGroup)
+	e.Text("field", v.Field, w.SetField)
+	w.SetInstances(v.Instances)
+	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SourceModeToWire)
+}
+
+// FromWire reads the wire form of the record.
+func (v *RedisStreamSource) FromWire(w modelwire.RedisStreamSource, d *canonical.Decoder) {
+	v.Client = d.Text("client", w.Client)
+	v.Stream = d.Text("stream", w.Stream)
+	v.Group = d.Text("group", w.Group)
+	v.Field = d.Text("field", w.Field)
+	v.Instances = w.Instances()
+	v.Mode = canonical.Union(d, "mode", w.Mode, SourceModeFromWire)
 }
 
 // ToWire fills the wire form of the record.
@@ -3200,6 +3334,8 @@ func SinkToWire(value Sink, w modelwire.Sink, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewHttpSink, v.ToWire)
 	case *ClientSink:
 		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetClientSink), v.ToWire)
+	case *RedisStreamSink:
+		canonical.PutVariant(e, w.NewRedisStreamSink, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -3276,6 +3412,10 @@ func SinkFromWire(w modelwire.Sink, d *canonical.Decoder) Sink {
 		v := new(ClientSink)
 		canonical.Variant(d, w.ClientSink, v.FromWire)
 		return v
+	case modelwire.Sink_Which_redisStreamSink:
+		v := new(RedisStreamSink)
+		canonical.Variant(d, w.RedisStreamSink, v.FromWire)
+		return v
 	}
 	d.Missing()
 	return nil
@@ -3331,7 +3471,7 @@ func SourceToWire(value Source, w modelwire.Source, e *canonical.Encoder) {
 	case *KafkaSource:
 		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetKafkaSource), v.ToWire)
 	case *HTTPSource:
-		canonical.PutVariant(e, w.NewHttpSource, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetHttpSource), v.ToWire)
 	case *PrometheusSource:
 		canonical.PutVariant(e, w.NewPrometheusSource, v.ToWire)
 	case *PulsarSource:
@@ -3352,6 +3492,10 @@ func SourceToWire(value Source, w modelwire.Source, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewSyslogSource, v.ToWire)
 	case *ClientSource:
 		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetClientSource), v.ToWire)
+	case *JetStreamSource:
+		canonical.PutVariant(e, w.NewJetStreamSource, v.ToWire)
+	case *RedisStreamSource:
+		canonical.PutVariant(e, w.NewRedisStreamSource, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -3415,6 +3559,14 @@ func SourceFromWire(w modelwire.Source, d *canonical.Decoder) Source {
 	case modelwire.Source_Which_clientSource:
 		v := new(ClientSource)
 		canonical.Variant(d, w.ClientSource, v.FromWire)
+		return v
+	case modelwire.Source_Which_jetStreamSource:
+		v := new(JetStreamSource)
+		canonical.Variant(d, w.JetStreamSource, v.FromWire)
+		return v
+	case modelwire.Source_Which_redisStreamSource:
+		v := new(RedisStreamSource)
+		canonical.Variant(d, w.RedisStreamSource, v.FromWire)
 		return v
 	}
 	d.Missing()

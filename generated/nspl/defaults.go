@@ -8,8 +8,8 @@ type Default[Tree any] struct {
 	Rule func(*NsplParser) Tree
 }
 
-// DefaultSourceMode stands for a missing MODE of a Kafka, Pulsar or MQTT source. With an ACK
-// mode, MQTT also gets SESSION PERSISTENT QOS 1.
+// DefaultSourceMode stands for a missing MODE of a Kafka, Pulsar, JetStream, Redis stream or MQTT
+// source. With an ACK mode, MQTT also gets SESSION PERSISTENT QOS 1.
 var DefaultSourceMode = Default[ILogModeContext]{"ACK PARALLEL", (*NsplParser).LogMode}
 
 // DefaultEndpointMode stands for a missing MODE of an endpoint.
@@ -18,7 +18,7 @@ var DefaultEndpointMode = Default[IEndpointModeContext]{"ACK PARALLEL", (*NsplPa
 // DefaultQueueMode stands for a missing MODE of a RabbitMQ or SQS source.
 var DefaultQueueMode = Default[IAckSequentialContext]{"ACK SEQUENTIAL", (*NsplParser).AckSequential}
 
-// DefaultSinkMode stands for a missing MODE of a Kafka, Pulsar or RabbitMQ sink.
+// DefaultSinkMode stands for a missing MODE of a Kafka, Pulsar, RabbitMQ or Redis stream sink.
 var DefaultSinkMode = Default[IBrokerModeContext]{"ACK PARALLEL", (*NsplParser).BrokerMode}
 
 // DefaultMQTTSinkMode stands for a missing MODE of an MQTT sink.
@@ -31,7 +31,7 @@ var DefaultClientMode = Default[IAckModeContext]{"ACK PARALLEL", (*NsplParser).A
 // DefaultRequestMode stands for a missing MODE of a sink to a table, HTTP or Sentry.
 var DefaultRequestMode = Default[IRequestModeContext]{"ACK", (*NsplParser).RequestMode}
 
-// DefaultPlainMode stands for a missing MODE of a Redis, ZeroMQ or syslog sink.
+// DefaultPlainMode stands for a missing MODE of a Redis channel, ZeroMQ or syslog sink.
 var DefaultPlainMode = Default[INoAckModeContext]{"NO_ACK", (*NsplParser).NoAckMode}
 
 // DefaultParallel stands for a missing PARALLEL or its MAX in a mode.
@@ -69,6 +69,9 @@ var DefaultTableFlush = Default[IFlushContext]{"FLUSH EACH 10ms MAX BATCH SIZE 1
 
 // DefaultMaxBatch stands for a missing WITH MAX BATCH.
 var DefaultMaxBatch = Default[IMaxBatchContext]{"WITH MAX BATCH 1000", (*NsplParser).MaxBatch}
+
+// DefaultPayloadField stands for a missing FIELD of a Redis stream.
+var DefaultPayloadField = Default[IPayloadFieldContext]{"FIELD data", (*NsplParser).PayloadField}
 
 // DefaultMethod stands for a missing METHOD.
 var DefaultMethod = Default[IMethodContext]{"METHOD 'POST'", (*NsplParser).Method}

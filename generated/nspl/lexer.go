@@ -65,10 +65,10 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "", "", "", "", "", "", "", "", "'{'", "'}'", "'['", "']'",
-		"'('", "')'", "','", "';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='",
-		"'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'", "'%'", "'=='", "'<>'",
-		"'||'",
+		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "'{'",
+		"'}'", "'['", "']'", "'('", "')'", "','", "';'", "'::'", "':'", "'.'",
+		"'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'",
+		"'%'", "'=='", "'<>'", "'||'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -122,15 +122,16 @@ func nspllexerLexerInit() {
 		"DISTINCT", "ILIKE", "IS", "LIKE", "ASC", "DESC", "GAP", "LIMIT", "ORDER",
 		"ADMIN", "CERTIFICATE", "CHANGE", "EXPIRES", "GRANT", "GRANTS", "READ",
 		"REVOKE", "TOKEN", "TOKENS", "USERS", "MODELS", "REBALANCE", "ROTO_0_13",
-		"GRAPH", "TRAFFIC", "ERRORS", "CASE", "WHEN", "THEN", "ELSE", "END",
-		"INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8",
-		"UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64", "FLOAT32",
-		"FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE",
-		"COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
-		"LEFT_PARENTHESIS", "RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK",
-		"COLON", "DOT", "MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
-		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL",
-		"LESS_OR_GREATER", "DOUBLE_BAR", "UNKNOWN",
+		"CURSOR", "NEWER", "NEXT", "PAGE", "STREAM", "GRAPH", "TRAFFIC", "ERRORS",
+		"CASE", "WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT",
+		"RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32",
+		"UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL",
+		"QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE",
+		"LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS", "RIGHT_PARENTHESIS",
+		"COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT", "MINUS", "EQUAL",
+		"NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL", "LESS_OR_EQUAL",
+		"PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL", "LESS_OR_GREATER",
+		"DOUBLE_BAR", "UNKNOWN",
 	}
 	staticData.RuleNames = []string{
 		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
@@ -142,7 +143,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 427, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 432, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -161,11 +162,11 @@ func nspllexerLexerInit() {
 		18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20, 1, 20, 1, 21, 1, 21, 1, 22, 1, 22,
 		1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1, 24, 1, 25, 1, 25, 1, 26, 1, 26, 1,
 		27, 1, 27, 1, 28, 1, 28, 1, 28, 1, 29, 1, 29, 1, 29, 1, 30, 1, 30, 1, 30,
-		1, 31, 1, 31, 0, 0, 32, 1, 396, 3, 397, 5, 398, 7, 399, 9, 400, 11, 401,
-		13, 402, 15, 403, 17, 404, 19, 405, 21, 406, 23, 407, 25, 408, 27, 409,
-		29, 410, 31, 411, 33, 412, 35, 413, 37, 414, 39, 415, 41, 416, 43, 417,
-		45, 418, 47, 419, 49, 420, 51, 421, 53, 422, 55, 423, 57, 424, 59, 425,
-		61, 426, 63, 427, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
+		1, 31, 1, 31, 0, 0, 32, 1, 401, 3, 402, 5, 403, 7, 404, 9, 405, 11, 406,
+		13, 407, 15, 408, 17, 409, 19, 410, 21, 411, 23, 412, 25, 413, 27, 414,
+		29, 415, 31, 416, 33, 417, 35, 418, 37, 419, 39, 420, 41, 421, 43, 422,
+		45, 423, 47, 424, 49, 425, 51, 426, 53, 427, 55, 428, 57, 429, 59, 430,
+		61, 431, 63, 432, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
 		65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57, 2, 0, 10, 10, 39,
 		39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133, 133, 160, 160, 5760,
 		5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287, 12288, 12288, 2,
@@ -642,61 +643,66 @@ const (
 	NsplLexerMODELS            = 370
 	NsplLexerREBALANCE         = 371
 	NsplLexerROTO_0_13         = 372
-	NsplLexerGRAPH             = 373
-	NsplLexerTRAFFIC           = 374
-	NsplLexerERRORS            = 375
-	NsplLexerCASE              = 376
-	NsplLexerWHEN              = 377
-	NsplLexerTHEN              = 378
-	NsplLexerELSE              = 379
-	NsplLexerEND               = 380
-	NsplLexerINPUT             = 381
-	NsplLexerMETADATA          = 382
-	NsplLexerPARTIAL_OUTPUT    = 383
-	NsplLexerRELAY_STATE       = 384
-	NsplLexerUINT8             = 385
-	NsplLexerINT8              = 386
-	NsplLexerUINT16            = 387
-	NsplLexerINT16             = 388
-	NsplLexerUINT32            = 389
-	NsplLexerINT32             = 390
-	NsplLexerUINT64            = 391
-	NsplLexerINT64             = 392
-	NsplLexerFLOAT32           = 393
-	NsplLexerFLOAT64           = 394
-	NsplLexerUTF8              = 395
-	NsplLexerWORD              = 396
-	NsplLexerNUMERAL           = 397
-	NsplLexerQUOTED            = 398
-	NsplLexerDOLLAR_QUOTED     = 399
-	NsplLexerSPACE             = 400
-	NsplLexerCOMMENT           = 401
-	NsplLexerLEFT_BRACE        = 402
-	NsplLexerRIGHT_BRACE       = 403
-	NsplLexerLEFT_BRACKET      = 404
-	NsplLexerRIGHT_BRACKET     = 405
-	NsplLexerLEFT_PARENTHESIS  = 406
-	NsplLexerRIGHT_PARENTHESIS = 407
-	NsplLexerCOMMA             = 408
-	NsplLexerSEMICOLON         = 409
-	NsplLexerSCOPE_MARK        = 410
-	NsplLexerCOLON             = 411
-	NsplLexerDOT               = 412
-	NsplLexerMINUS             = 413
-	NsplLexerEQUAL             = 414
-	NsplLexerNOT_EQUAL         = 415
-	NsplLexerGREATER           = 416
-	NsplLexerLESS              = 417
-	NsplLexerGREATER_OR_EQUAL  = 418
-	NsplLexerLESS_OR_EQUAL     = 419
-	NsplLexerPLUS              = 420
-	NsplLexerSTAR              = 421
-	NsplLexerSLASH             = 422
-	NsplLexerPERCENT           = 423
-	NsplLexerDOUBLE_EQUAL      = 424
-	NsplLexerLESS_OR_GREATER   = 425
-	NsplLexerDOUBLE_BAR        = 426
-	NsplLexerUNKNOWN           = 427
+	NsplLexerCURSOR            = 373
+	NsplLexerNEWER             = 374
+	NsplLexerNEXT              = 375
+	NsplLexerPAGE              = 376
+	NsplLexerSTREAM            = 377
+	NsplLexerGRAPH             = 378
+	NsplLexerTRAFFIC           = 379
+	NsplLexerERRORS            = 380
+	NsplLexerCASE              = 381
+	NsplLexerWHEN              = 382
+	NsplLexerTHEN              = 383
+	NsplLexerELSE              = 384
+	NsplLexerEND               = 385
+	NsplLexerINPUT             = 386
+	NsplLexerMETADATA          = 387
+	NsplLexerPARTIAL_OUTPUT    = 388
+	NsplLexerRELAY_STATE       = 389
+	NsplLexerUINT8             = 390
+	NsplLexerINT8              = 391
+	NsplLexerUINT16            = 392
+	NsplLexerINT16             = 393
+	NsplLexerUINT32            = 394
+	NsplLexerINT32             = 395
+	NsplLexerUINT64            = 396
+	NsplLexerINT64             = 397
+	NsplLexerFLOAT32           = 398
+	NsplLexerFLOAT64           = 399
+	NsplLexerUTF8              = 400
+	NsplLexerWORD              = 401
+	NsplLexerNUMERAL           = 402
+	NsplLexerQUOTED            = 403
+	NsplLexerDOLLAR_QUOTED     = 404
+	NsplLexerSPACE             = 405
+	NsplLexerCOMMENT           = 406
+	NsplLexerLEFT_BRACE        = 407
+	NsplLexerRIGHT_BRACE       = 408
+	NsplLexerLEFT_BRACKET      = 409
+	NsplLexerRIGHT_BRACKET     = 410
+	NsplLexerLEFT_PARENTHESIS  = 411
+	NsplLexerRIGHT_PARENTHESIS = 412
+	NsplLexerCOMMA             = 413
+	NsplLexerSEMICOLON         = 414
+	NsplLexerSCOPE_MARK        = 415
+	NsplLexerCOLON             = 416
+	NsplLexerDOT               = 417
+	NsplLexerMINUS             = 418
+	NsplLexerEQUAL             = 419
+	NsplLexerNOT_EQUAL         = 420
+	NsplLexerGREATER           = 421
+	NsplLexerLESS              = 422
+	NsplLexerGREATER_OR_EQUAL  = 423
+	NsplLexerLESS_OR_EQUAL     = 424
+	NsplLexerPLUS              = 425
+	NsplLexerSTAR              = 426
+	NsplLexerSLASH             = 427
+	NsplLexerPERCENT           = 428
+	NsplLexerDOUBLE_EQUAL      = 429
+	NsplLexerLESS_OR_GREATER   = 430
+	NsplLexerDOUBLE_BAR        = 431
+	NsplLexerUNKNOWN           = 432
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

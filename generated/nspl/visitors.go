@@ -1056,6 +1056,8 @@ type IngestSourceVisitor[R any] interface {
 	VisitZeromqSource(IZeromqSourceContext) R
 	VisitWebsocketsSource(IWebsocketsSourceContext) R
 	VisitSyslogSource(ISyslogSourceContext) R
+	VisitJetStreamSource(IJetStreamSourceContext) R
+	VisitRedisStreamSource(IRedisStreamSourceContext) R
 }
 
 // VisitIngestSource calls the method of the tree's alternative. The tree must have parsed without
@@ -1088,6 +1090,10 @@ func VisitIngestSource[R any](tree IIngestSourceContext, visitor IngestSourceVis
 		return visitor.VisitWebsocketsSource(tree.WebsocketsSource())
 	case hasRule(tree, NsplParserRULE_syslogSource):
 		return visitor.VisitSyslogSource(tree.SyslogSource())
+	case hasRule(tree, NsplParserRULE_jetStreamSource):
+		return visitor.VisitJetStreamSource(tree.JetStreamSource())
+	case hasRule(tree, NsplParserRULE_redisStreamSource):
+		return visitor.VisitRedisStreamSource(tree.RedisStreamSource())
 	}
 	panic("nspl: incomplete ingestSource")
 }
@@ -1171,6 +1177,7 @@ type CodecSinkVisitor[R any] interface {
 	VisitPulsarSink(IPulsarSinkContext) R
 	VisitRabbitmqSink(IRabbitmqSinkContext) R
 	VisitRedisSink(IRedisSinkContext) R
+	VisitRedisStreamSink(IRedisStreamSinkContext) R
 	VisitMqttSink(IMqttSinkContext) R
 	VisitZeromqSink(IZeromqSinkContext) R
 	VisitSqsSink(ISqsSinkContext) R
@@ -1192,6 +1199,8 @@ func VisitCodecSink[R any](tree ICodecSinkContext, visitor CodecSinkVisitor[R]) 
 		return visitor.VisitRabbitmqSink(tree.RabbitmqSink())
 	case hasRule(tree, NsplParserRULE_redisSink):
 		return visitor.VisitRedisSink(tree.RedisSink())
+	case hasRule(tree, NsplParserRULE_redisStreamSink):
+		return visitor.VisitRedisStreamSink(tree.RedisStreamSink())
 	case hasRule(tree, NsplParserRULE_mqttSink):
 		return visitor.VisitMqttSink(tree.MqttSink())
 	case hasRule(tree, NsplParserRULE_zeromqSink):

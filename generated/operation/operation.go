@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "0b6dddd9e5bd983363d1633a28eb9db95408a010c9b29bb42f3ef9b87d0fc847"
+const Fingerprint = "70aaf814dda25322c1240f2ea6c1e282255daca6754a36dd70be4b17d0e326e7"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "4e49237f5b52fc36021e29a2d26c55a252d0e10df084b58671c97913f8e1a71d"
+const Fingerprint = "56ed2bc6d93161de318cc6de106238d8e2fda02b3d6b31a2a8a6e68de7210b6a"
 
 // Released is the Fingerprint of the last release.
 const Released = "1e67b57132d4b2cab3128373537b3e65bf90cbe974e550a0b8b90c091057c7c6"

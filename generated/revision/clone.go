@@ -916,6 +916,62 @@ func (v *HTTPSource) Clone() *HTTPSource {
 		return nil
 	}
 	c := *v
+	c.Page = v.Page.Clone()
+	c.Cursor = v.Cursor.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *PollValue) Clone() *PollValue {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *JetStreamSource) Clone() *JetStreamSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *RedisStreamSource) Clone() *RedisStreamSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *RedisStreamSink) Clone() *RedisStreamSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ZeroMQSource) Clone() *ZeroMQSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *ZeroMQSink) Clone() *ZeroMQSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
 	return &c
 }
 
@@ -1598,6 +1654,12 @@ func CloneSource(value Source) Source {
 		return v.Clone()
 	case *SyslogSource:
 		return v.Clone()
+	case *ZeroMQSource:
+		return v.Clone()
+	case *JetStreamSource:
+		return v.Clone()
+	case *RedisStreamSource:
+		return v.Clone()
 	}
 	return nil
 }
@@ -1651,6 +1713,10 @@ func CloneSink(value Sink) Sink {
 	case *SentrySink:
 		return v.Clone()
 	case *SyslogSink:
+		return v.Clone()
+	case *ZeroMQSink:
+		return v.Clone()
+	case *RedisStreamSink:
 		return v.Clone()
 	}
 	return nil

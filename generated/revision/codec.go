@@ -1703,9 +1703,22 @@ func (v *Delivery) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *HTTPSource) WireSize() canonical.Size {
+	size := canonical.SizeOf(2, 0)
+	if v.Page != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 1))
+	}
+	if v.Cursor != nil {
+		size = canonical.Reach(size, canonical.SizeOf(0, 2))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *HTTPSource) Encode() ([]byte, error) {
-	return canonical.Encode("HTTPSource", revisionwire.NewRootHTTPSource, v.ToWire)
+	return canonical.Encode("HTTPSource", canonical.Root[revisionwire.HTTPSource](v.WireSize()), v.ToWire)
 }
 
 // DecodeHTTPSource reads canonical bytes and refuses any others with a *canonical.Error.
@@ -1719,6 +1732,120 @@ func DecodeHTTPSource(data []byte) (*HTTPSource, error) {
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *HTTPSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *PollValue) Encode() ([]byte, error) {
+	return canonical.Encode("PollValue", revisionwire.NewRootPollValue, v.ToWire)
+}
+
+// DecodePollValue reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodePollValue(data []byte) (*PollValue, error) {
+	v := new(PollValue)
+	if err := canonical.Decode("PollValue", data, revisionwire.ReadRootPollValue, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *PollValue) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *JetStreamSource) Encode() ([]byte, error) {
+	return canonical.Encode("JetStreamSource", revisionwire.NewRootJetStreamSource, v.ToWire)
+}
+
+// DecodeJetStreamSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeJetStreamSource(data []byte) (*JetStreamSource, error) {
+	v := new(JetStreamSource)
+	if err := canonical.Decode("JetStreamSource", data, revisionwire.ReadRootJetStreamSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *JetStreamSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *RedisStreamSource) Encode() ([]byte, error) {
+	return canonical.Encode("RedisStreamSource", revisionwire.NewRootRedisStreamSource, v.ToWire)
+}
+
+// DecodeRedisStreamSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRedisStreamSource(data []byte) (*RedisStreamSource, error) {
+	v := new(RedisStreamSource)
+	if err := canonical.Decode("RedisStreamSource", data, revisionwire.ReadRootRedisStreamSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *RedisStreamSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *RedisStreamSink) Encode() ([]byte, error) {
+	return canonical.Encode("RedisStreamSink", revisionwire.NewRootRedisStreamSink, v.ToWire)
+}
+
+// DecodeRedisStreamSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeRedisStreamSink(data []byte) (*RedisStreamSink, error) {
+	v := new(RedisStreamSink)
+	if err := canonical.Decode("RedisStreamSink", data, revisionwire.ReadRootRedisStreamSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *RedisStreamSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ZeroMQSource) Encode() ([]byte, error) {
+	return canonical.Encode("ZeroMQSource", revisionwire.NewRootZeroMQSource, v.ToWire)
+}
+
+// DecodeZeroMQSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeZeroMQSource(data []byte) (*ZeroMQSource, error) {
+	v := new(ZeroMQSource)
+	if err := canonical.Decode("ZeroMQSource", data, revisionwire.ReadRootZeroMQSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ZeroMQSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *ZeroMQSink) Encode() ([]byte, error) {
+	return canonical.Encode("ZeroMQSink", revisionwire.NewRootZeroMQSink, v.ToWire)
+}
+
+// DecodeZeroMQSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeZeroMQSink(data []byte) (*ZeroMQSink, error) {
+	v := new(ZeroMQSink)
+	if err := canonical.Decode("ZeroMQSink", data, revisionwire.ReadRootZeroMQSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *ZeroMQSink) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
@@ -2383,9 +2510,22 @@ func (v *Processor) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Conflict) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 1)
+	if v.Newer != "" {
+		size = canonical.Reach(size, canonical.SizeOf(0, 2))
+	}
+	if v.Deletes {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Conflict) Encode() ([]byte, error) {
-	return canonical.Encode("Conflict", revisionwire.NewRootConflict, v.ToWire)
+	return canonical.Encode("Conflict", canonical.Root[revisionwire.Conflict](v.WireSize()), v.ToWire)
 }
 
 // DecodeConflict reads canonical bytes and refuses any others with a *canonical.Error.

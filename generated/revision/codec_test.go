@@ -730,6 +730,60 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.HTTPSource).Equal,
 		})
 	})
+	t.Run("PollValue", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.PollValue]{
+			Clone:  (*revision.PollValue).Clone,
+			Decode: revision.DecodePollValue,
+			Draw:   revisiontest.PollValue(),
+			Encode: (*revision.PollValue).Encode,
+			Equal:  (*revision.PollValue).Equal,
+		})
+	})
+	t.Run("JetStreamSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.JetStreamSource]{
+			Clone:  (*revision.JetStreamSource).Clone,
+			Decode: revision.DecodeJetStreamSource,
+			Draw:   revisiontest.JetStreamSource(),
+			Encode: (*revision.JetStreamSource).Encode,
+			Equal:  (*revision.JetStreamSource).Equal,
+		})
+	})
+	t.Run("RedisStreamSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.RedisStreamSource]{
+			Clone:  (*revision.RedisStreamSource).Clone,
+			Decode: revision.DecodeRedisStreamSource,
+			Draw:   revisiontest.RedisStreamSource(),
+			Encode: (*revision.RedisStreamSource).Encode,
+			Equal:  (*revision.RedisStreamSource).Equal,
+		})
+	})
+	t.Run("RedisStreamSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.RedisStreamSink]{
+			Clone:  (*revision.RedisStreamSink).Clone,
+			Decode: revision.DecodeRedisStreamSink,
+			Draw:   revisiontest.RedisStreamSink(),
+			Encode: (*revision.RedisStreamSink).Encode,
+			Equal:  (*revision.RedisStreamSink).Equal,
+		})
+	})
+	t.Run("ZeroMQSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ZeroMQSource]{
+			Clone:  (*revision.ZeroMQSource).Clone,
+			Decode: revision.DecodeZeroMQSource,
+			Draw:   revisiontest.ZeroMQSource(),
+			Encode: (*revision.ZeroMQSource).Encode,
+			Equal:  (*revision.ZeroMQSource).Equal,
+		})
+	})
+	t.Run("ZeroMQSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ZeroMQSink]{
+			Clone:  (*revision.ZeroMQSink).Clone,
+			Decode: revision.DecodeZeroMQSink,
+			Draw:   revisiontest.ZeroMQSink(),
+			Encode: (*revision.ZeroMQSink).Encode,
+			Equal:  (*revision.ZeroMQSink).Equal,
+		})
+	})
 	t.Run("WebsocketsSource", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.WebsocketsSource]{
 			Clone:  (*revision.WebsocketsSource).Clone,

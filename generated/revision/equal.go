@@ -864,7 +864,69 @@ func (a *HTTPSource) Equal(b *HTTPSource) bool {
 		return a == b
 	}
 	return a.Client == b.Client &&
-		a.Every == b.Every
+		a.Every == b.Every &&
+		a.Page.Equal(b.Page) &&
+		a.Cursor.Equal(b.Cursor)
+}
+
+// Equal compares all fields deeply.
+func (a *PollValue) Equal(b *PollValue) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Program == b.Program &&
+		a.Parameter == b.Parameter
+}
+
+// Equal compares all fields deeply.
+func (a *JetStreamSource) Equal(b *JetStreamSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Stream == b.Stream &&
+		a.Consumer == b.Consumer &&
+		a.Subject == b.Subject &&
+		a.Instances == b.Instances
+}
+
+// Equal compares all fields deeply.
+func (a *RedisStreamSource) Equal(b *RedisStreamSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Stream == b.Stream &&
+		a.Group == b.Group &&
+		a.Field == b.Field &&
+		a.Instances == b.Instances
+}
+
+// Equal compares all fields deeply.
+func (a *RedisStreamSink) Equal(b *RedisStreamSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Stream == b.Stream &&
+		a.Field == b.Field &&
+		a.Keep == b.Keep
+}
+
+// Equal compares all fields deeply.
+func (a *ZeroMQSource) Equal(b *ZeroMQSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client
+}
+
+// Equal compares all fields deeply.
+func (a *ZeroMQSink) Equal(b *ZeroMQSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client
 }
 
 // Equal compares all fields deeply.
@@ -1231,7 +1293,9 @@ func (a *Conflict) Equal(b *Conflict) bool {
 		return a == b
 	}
 	return slices.Equal(a.Columns, b.Columns) &&
-		a.Update == b.Update
+		a.Update == b.Update &&
+		a.Newer == b.Newer &&
+		a.Deletes == b.Deletes
 }
 
 // Equal compares all fields deeply.
@@ -1560,6 +1624,15 @@ func EqualSource(a, b Source) bool {
 	case *SyslogSource:
 		y, same := b.(*SyslogSource)
 		return same && x.Equal(y)
+	case *ZeroMQSource:
+		y, same := b.(*ZeroMQSource)
+		return same && x.Equal(y)
+	case *JetStreamSource:
+		y, same := b.(*JetStreamSource)
+		return same && x.Equal(y)
+	case *RedisStreamSource:
+		y, same := b.(*RedisStreamSource)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -1633,6 +1706,12 @@ func EqualSink(a, b Sink) bool {
 		return same && x.Equal(y)
 	case *SyslogSink:
 		y, same := b.(*SyslogSink)
+		return same && x.Equal(y)
+	case *ZeroMQSink:
+		y, same := b.(*ZeroMQSink)
+		return same && x.Equal(y)
+	case *RedisStreamSink:
+		y, same := b.(*RedisStreamSink)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -833,6 +833,70 @@ type HTTPSource struct {
 	Client uint32
 	// Every: Nanoseconds from one poll to the next.
 	Every int64
+	// Page: NEXT PAGE.
+	Page *PollValue
+	// Cursor: CURSOR.
+	Cursor *PollValue
+}
+
+// PollValue: What a poll takes from an answer into a later request.
+type PollValue struct {
+	// Program: The jaq program; empty for the header Link.
+	Program string
+	// Parameter: The parameter of the query that takes the value; empty when that is a URL.
+	Parameter string
+}
+
+// JetStreamSource: Durable pull consumer of a JetStream stream.
+type JetStreamSource struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Stream: Stream.
+	Stream string
+	// Consumer: Consumer.
+	Consumer string
+	// Subject: Its filter; empty for none.
+	Subject string
+	// Instances: Connections.
+	Instances uint64
+}
+
+// RedisStreamSource: Consumer group of a Redis stream.
+type RedisStreamSource struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Stream: Key.
+	Stream string
+	// Group: Group.
+	Group string
+	// Field: Field of the payload.
+	Field string
+	// Instances: Consumers.
+	Instances uint64
+}
+
+// RedisStreamSink: Redis stream.
+type RedisStreamSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Stream: Key.
+	Stream string
+	// Field: Field of the payload.
+	Field string
+	// Keep: Entries that trimming leaves; 0 for no trimming.
+	Keep uint64
+}
+
+// ZeroMQSource: A PULL socket.
+type ZeroMQSource struct {
+	// Client: Index in Clients.
+	Client uint32
+}
+
+// ZeroMQSink: A PUSH socket.
+type ZeroMQSink struct {
+	// Client: Index in Clients.
+	Client uint32
 }
 
 // WebsocketsSource: A WebSocket that the node opens.
@@ -1208,6 +1272,12 @@ type Conflict struct {
 	Columns []string
 	// Update: The row replaces the stored values instead of being skipped.
 	Update bool
+	// Newer: The column in which a row must not be below the stored one to take effect; empty for
+	// none.
+	Newer string
+	// Deletes: A last BOOL column follows those of VALUES. Where it is true, the stored row is
+	// deleted.
+	Deletes bool
 }
 
 // PostgresSink: PostgreSQL table.

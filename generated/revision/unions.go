@@ -209,17 +209,20 @@ type Source interface {
 	isSource()
 }
 
-func (*EndpointSource) isSource()   {}
-func (*NatsSource) isSource()       {}
-func (*KafkaSource) isSource()      {}
-func (*MQTTSource) isSource()       {}
-func (*RedisSource) isSource()      {}
-func (*HTTPSource) isSource()       {}
-func (*WebsocketsSource) isSource() {}
-func (*ClientSource) isSource()     {}
-func (*PrometheusSource) isSource() {}
-func (*RabbitMQSource) isSource()   {}
-func (*SyslogSource) isSource()     {}
+func (*EndpointSource) isSource()    {}
+func (*NatsSource) isSource()        {}
+func (*KafkaSource) isSource()       {}
+func (*MQTTSource) isSource()        {}
+func (*RedisSource) isSource()       {}
+func (*HTTPSource) isSource()        {}
+func (*WebsocketsSource) isSource()  {}
+func (*ClientSource) isSource()      {}
+func (*PrometheusSource) isSource()  {}
+func (*RabbitMQSource) isSource()    {}
+func (*SyslogSource) isSource()      {}
+func (*ZeroMQSource) isSource()      {}
+func (*JetStreamSource) isSource()   {}
+func (*RedisStreamSource) isSource() {}
 
 // SourceVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -235,6 +238,9 @@ type SourceVisitor[R any] interface {
 	VisitPrometheusSource(*PrometheusSource) R
 	VisitRabbitMQSource(*RabbitMQSource) R
 	VisitSyslogSource(*SyslogSource) R
+	VisitZeroMQSource(*ZeroMQSource) R
+	VisitJetStreamSource(*JetStreamSource) R
+	VisitRedisStreamSource(*RedisStreamSource) R
 }
 
 // VisitSource calls the method of the value's variant; value must not be nil.
@@ -262,6 +268,12 @@ func VisitSource[R any](value Source, visitor SourceVisitor[R]) R {
 		return visitor.VisitRabbitMQSource(v)
 	case *SyslogSource:
 		return visitor.VisitSyslogSource(v)
+	case *ZeroMQSource:
+		return visitor.VisitZeroMQSource(v)
+	case *JetStreamSource:
+		return visitor.VisitJetStreamSource(v)
+	case *RedisStreamSource:
+		return visitor.VisitRedisStreamSource(v)
 	}
 	panic("revision: nil Source")
 }
@@ -329,17 +341,19 @@ type Sink interface {
 	isSink()
 }
 
-func (*KafkaSink) isSink()    {}
-func (*NatsSink) isSink()     {}
-func (*PostgresSink) isSink() {}
-func (*MySQLSink) isSink()    {}
-func (*MQTTSink) isSink()     {}
-func (*RedisSink) isSink()    {}
-func (*HTTPSink) isSink()     {}
-func (*ClientSink) isSink()   {}
-func (*RabbitMQSink) isSink() {}
-func (*SentrySink) isSink()   {}
-func (*SyslogSink) isSink()   {}
+func (*KafkaSink) isSink()       {}
+func (*NatsSink) isSink()        {}
+func (*PostgresSink) isSink()    {}
+func (*MySQLSink) isSink()       {}
+func (*MQTTSink) isSink()        {}
+func (*RedisSink) isSink()       {}
+func (*HTTPSink) isSink()        {}
+func (*ClientSink) isSink()      {}
+func (*RabbitMQSink) isSink()    {}
+func (*SentrySink) isSink()      {}
+func (*SyslogSink) isSink()      {}
+func (*ZeroMQSink) isSink()      {}
+func (*RedisStreamSink) isSink() {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -355,6 +369,8 @@ type SinkVisitor[R any] interface {
 	VisitRabbitMQSink(*RabbitMQSink) R
 	VisitSentrySink(*SentrySink) R
 	VisitSyslogSink(*SyslogSink) R
+	VisitZeroMQSink(*ZeroMQSink) R
+	VisitRedisStreamSink(*RedisStreamSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -382,6 +398,10 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitSentrySink(v)
 	case *SyslogSink:
 		return visitor.VisitSyslogSink(v)
+	case *ZeroMQSink:
+		return visitor.VisitZeroMQSink(v)
+	case *RedisStreamSink:
+		return visitor.VisitRedisStreamSink(v)
 	}
 	panic("revision: nil Sink")
 }

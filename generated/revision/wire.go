@@ -1283,12 +1283,110 @@ func (v *Delivery) FromWire(w revisionwire.Delivery, d *canonical.Decoder) {
 func (v *HTTPSource) ToWire(w revisionwire.HTTPSource, e *canonical.Encoder) {
 	w.SetClient(v.Client)
 	w.SetEvery(v.Every)
+	if v.Page != nil {
+		canonical.PutStruct(e, "page", w.NewPage, v.Page.ToWire)
+	}
+	if v.Cursor != nil {
+		canonical.PutStruct(e, "cursor", w.NewCursor, v.Cursor.ToWire)
+	}
 }
 
 // FromWire reads the wire form of the record.
 func (v *HTTPSource) FromWire(w revisionwire.HTTPSource, d *canonical.Decoder) {
 	v.Client = w.Client()
 	v.Every = w.Every()
+	if w.HasPage() {
+		v.Page = new(PollValue)
+		canonical.Struct(d, "page", w.Page, v.Page.FromWire)
+	}
+	if w.HasCursor() {
+		v.Cursor = new(PollValue)
+		canonical.Struct(d, "cursor", w.Cursor, v.Cursor.FromWire)
+	}
+}
+
+// ToWire fills the wire form of the record.
+func (v *PollValue) ToWire(w revisionwire.PollValue, e *canonical.Encoder) {
+	e.Text("program", v.Program, w.SetProgram)
+	e.Text("parameter", v.Parameter, w.SetParameter)
+}
+
+// FromWire reads the wire form of the record.
+func (v *PollValue) FromWire(w revisionwire.PollValue, d *canonical.Decoder) {
+	v.Program = d.Text("program", w.Program)
+	v.Parameter = d.Text("parameter", w.Parameter)
+}
+
+// ToWire fills the wire form of the record.
+func (v *JetStreamSource) ToWire(w revisionwire.JetStreamSource, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("stream", v.Stream, w.SetStream)
+	e.Text("consumer", v.Consumer, w.SetConsumer)
+	e.Text("subject", v.Subject, w.SetSubject)
+	w.SetInstances(v.Instances)
+}
+
+// FromWire reads the wire form of the record.
+func (v *JetStreamSource) FromWire(w revisionwire.JetStreamSource, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Stream = d.Text("stream", w.Stream)
+	v.Consumer = d.Text("consumer", w.Consumer)
+	v.Subject = d.Text("subject", w.Subject)
+	v.Instances = w.Instances()
+}
+
+// ToWire fills the wire form of the record.
+func (v *RedisStreamSource) ToWire(w revisionwire.RedisStreamSource, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("stream", v.Stream, w.SetStream)
+	e.Text("group", v.Group, w.SetGroup)
+	e.Text("field", v.Field, w.SetField)
+	w.SetInstances(v.Instances)
+}
+
+// FromWire reads the wire form of the record.
+func (v *RedisStreamSource) FromWire(w revisionwire.RedisStreamSource, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Stream = d.Text("stream", w.Stream)
+	v.Group = d.Text("group", w.Group)
+	v.Field = d.Text("field", w.Field)
+	v.Instances = w.Instances()
+}
+
+// ToWire fills the wire form of the record.
+func (v *RedisStreamSink) ToWire(w revisionwire.RedisStreamSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("stream", v.Stream, w.SetStream)
+	e.Text("field", v.Field, w.SetField)
+	w.SetKeep(v.Keep)
+}
+
+// FromWire reads the wire form of the record.
+func (v *RedisStreamSink) FromWire(w revisionwire.RedisStreamSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Stream = d.Text("stream", w.Stream)
+	v.Field = d.Text("field", w.Field)
+	v.Keep = w.Keep()
+}
+
+// ToWire fills the wire form of the record.
+func (v *ZeroMQSource) ToWire(w revisionwire.ZeroMQSource, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ZeroMQSource) FromWire(w revisionwire.ZeroMQSource, d *canonical.Decoder) {
+	v.Client = w.Client()
+}
+
+// ToWire fills the wire form of the record.
+func (v *ZeroMQSink) ToWire(w revisionwire.ZeroMQSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ZeroMQSink) FromWire(w revisionwire.ZeroMQSink, d *canonical.Decoder) {
+	v.Client = w.Client()
 }
 
 // ToWire fills the wire form of the record.
@@ -1840,12 +1938,20 @@ func (v *Processor) FromWire(w revisionwire.Processor, d *canonical.Decoder) {
 func (v *Conflict) ToWire(w revisionwire.Conflict, e *canonical.Encoder) {
 	canonical.PutTexts(e, "columns", v.Columns, w.NewColumns)
 	w.SetUpdate(v.Update)
+	if v.Newer != "" {
+		e.Text("newer", v.Newer, w.SetNewer)
+	}
+	if v.Deletes {
+		w.SetDeletes(v.Deletes)
+	}
 }
 
 // FromWire reads the wire form of the record.
 func (v *Conflict) FromWire(w revisionwire.Conflict, d *canonical.Decoder) {
 	v.Columns = canonical.Texts(d, "columns", w.Columns)
 	v.Update = w.Update()
+	v.Newer = d.Text("newer", w.Newer)
+	v.Deletes = w.Deletes()
 }
 
 // ToWire fills the wire form of the record.
@@ -1853,7 +1959,7 @@ func (v *PostgresSink) ToWire(w revisionwire.PostgresSink, e *canonical.Encoder)
 	w.SetClient(v.Client)
 	e.Text("table", v.Table, w.SetTable)
 	if v.Conflict != nil {
-		canonical.PutStruct(e, "conflict", w.NewConflict, v.Conflict.ToWire)
+		canonical.PutStruct(e, "conflict", canonical.Sized(w.Segment(), v.Conflict.WireSize(), w.SetConflict), v.Conflict.ToWire)
 	}
 	w.SetMaxBatch(v.MaxBatch)
 }
@@ -1874,7 +1980,7 @@ func (v *MySQLSink) ToWire(w revisionwire.MySQLSink, e *canonical.Encoder) {
 	w.SetClient(v.Client)
 	e.Text("table", v.Table, w.SetTable)
 	if v.Conflict != nil {
-		canonical.PutStruct(e, "conflict", w.NewConflict, v.Conflict.ToWire)
+		canonical.PutStruct(e, "conflict", canonical.Sized(w.Segment(), v.Conflict.WireSize(), w.SetConflict), v.Conflict.ToWire)
 	}
 	w.SetMaxBatch(v.MaxBatch)
 }
@@ -2353,7 +2459,7 @@ func SourceToWire(value Source, w revisionwire.Source, e *canonical.Encoder) {
 	case *RedisSource:
 		canonical.PutVariant(e, w.NewRedisSource, v.ToWire)
 	case *HTTPSource:
-		canonical.PutVariant(e, w.NewHttpSource, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetHttpSource), v.ToWire)
 	case *WebsocketsSource:
 		canonical.PutVariant(e, w.NewWebsocketsSource, v.ToWire)
 	case *ClientSource:
@@ -2364,6 +2470,12 @@ func SourceToWire(value Source, w revisionwire.Source, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewRabbitMqSource, v.ToWire)
 	case *SyslogSource:
 		canonical.PutVariant(e, w.NewSyslogSource, v.ToWire)
+	case *ZeroMQSource:
+		canonical.PutVariant(e, w.NewZeroMqSource, v.ToWire)
+	case *JetStreamSource:
+		canonical.PutVariant(e, w.NewJetStreamSource, v.ToWire)
+	case *RedisStreamSource:
+		canonical.PutVariant(e, w.NewRedisStreamSource, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2415,6 +2527,18 @@ func SourceFromWire(w revisionwire.Source, d *canonical.Decoder) Source {
 	case revisionwire.Source_Which_syslogSource:
 		v := new(SyslogSource)
 		canonical.Variant(d, w.SyslogSource, v.FromWire)
+		return v
+	case revisionwire.Source_Which_zeroMqSource:
+		v := new(ZeroMQSource)
+		canonical.Variant(d, w.ZeroMqSource, v.FromWire)
+		return v
+	case revisionwire.Source_Which_jetStreamSource:
+		v := new(JetStreamSource)
+		canonical.Variant(d, w.JetStreamSource, v.FromWire)
+		return v
+	case revisionwire.Source_Which_redisStreamSource:
+		v := new(RedisStreamSource)
+		canonical.Variant(d, w.RedisStreamSource, v.FromWire)
 		return v
 	}
 	d.Missing()
@@ -2516,6 +2640,10 @@ func SinkToWire(value Sink, w revisionwire.Sink, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewSentrySink, v.ToWire)
 	case *SyslogSink:
 		canonical.PutVariant(e, w.NewSyslogSink, v.ToWire)
+	case *ZeroMQSink:
+		canonical.PutVariant(e, w.NewZeroMqSink, v.ToWire)
+	case *RedisStreamSink:
+		canonical.PutVariant(e, w.NewRedisStreamSink, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2567,6 +2695,14 @@ func SinkFromWire(w revisionwire.Sink, d *canonical.Decoder) Sink {
 	case revisionwire.Sink_Which_syslogSink:
 		v := new(SyslogSink)
 		canonical.Variant(d, w.SyslogSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_zeroMqSink:
+		v := new(ZeroMQSink)
+		canonical.Variant(d, w.ZeroMqSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_redisStreamSink:
+		v := new(RedisStreamSink)
+		canonical.Variant(d, w.RedisStreamSink, v.FromWire)
 		return v
 	}
 	d.Missing()

@@ -250,10 +250,14 @@ const (
 	EntitySyslogListener
 	// A client source.
 	EntityClient
+	// A JetStream source.
+	EntityNatsStream
+	// A source that reads a Redis stream.
+	EntityRedisStream
 )
 
 // entityTotal is the number of values of Entity.
-const entityTotal = 16
+const entityTotal = 18
 
 var entityNames = [entityTotal]string{
 	"NONE",
@@ -272,6 +276,8 @@ var entityNames = [entityTotal]string{
 	"WEBSOCKETS_CONNECTION",
 	"SYSLOG_LISTENER",
 	"CLIENT",
+	"NATS_STREAM",
+	"REDIS_STREAM",
 }
 var entityTexts = [entityTotal]string{
 	"NONE",
@@ -290,6 +296,8 @@ var entityTexts = [entityTotal]string{
 	"WEBSOCKETS CONNECTION",
 	"SYSLOG LISTENER",
 	"CLIENT",
+	"NATS STREAM",
+	"REDIS STREAM",
 }
 
 // Valid tells whether v is a declared value.

@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "7ea3a78b15caf3ed0101ab3c3c8e546e3286705f3ff643c18b22dc3d7f68dc57"
+const Fingerprint = "06a2240ac5fc8685473da18dc475ee1b5203ce4e1a0f9df19f7e365b23faac8d"

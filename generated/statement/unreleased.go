@@ -6,6 +6,15 @@ import "nervix/generated/model"
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v Entity) Unreleased() string {
+	if v >= 16 {
+		return "Entity." + v.String()
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *AddField) Unreleased() string {
 	if name := v.Field.Unreleased(); name != "" {
 		return name
@@ -184,6 +193,9 @@ func (v *SetSink) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *CreateModel) Unreleased() string {
+	if name := v.Entity.Unreleased(); name != "" {
+		return name
+	}
 	if name := model.UnreleasedModel(v.Model); name != "" {
 		return name
 	}
@@ -196,10 +208,22 @@ func (v *CreateModel) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *AlterModel) Unreleased() string {
+	if name := v.Entity.Unreleased(); name != "" {
+		return name
+	}
 	for i := range v.Operations {
 		if name := UnreleasedOperation(v.Operations[i]); name != "" {
 			return name
 		}
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *DropModel) Unreleased() string {
+	if name := v.Entity.Unreleased(); name != "" {
+		return name
 	}
 	return ""
 }
@@ -226,6 +250,15 @@ func (v *ResetState) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *ShowCreate) Unreleased() string {
+	if name := v.Entity.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *ShowClusterStatus) Unreleased() string {
 	if v.Format != 0 {
 		return "ShowClusterStatus.Format"
@@ -236,6 +269,9 @@ func (v *ShowClusterStatus) Unreleased() string {
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
 func (v *DescribeModel) Unreleased() string {
+	if name := v.Entity.Unreleased(); name != "" {
+		return name
+	}
 	for i := range v.Bindings {
 		if name := v.Bindings[i].Unreleased(); name != "" {
 			return name
@@ -335,7 +371,11 @@ func UnreleasedStatement(v Statement) string {
 		return v.Unreleased()
 	case *AlterModel:
 		return v.Unreleased()
+	case *DropModel:
+		return v.Unreleased()
 	case *ResetState:
+		return v.Unreleased()
+	case *ShowCreate:
 		return v.Unreleased()
 	case *ShowClusterStatus:
 		return v.Unreleased()

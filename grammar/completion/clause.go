@@ -16,6 +16,7 @@ var simple = map[int]*clause.Clause{
 	nspl.NsplParserRULE_rankingKey:         clause.RankingKey,
 	nspl.NsplParserRULE_tensorInput:        clause.TensorInput,
 	nspl.NsplParserRULE_valueItem:          clause.Values,
+	nspl.NsplParserRULE_conflictDelete:     clause.Values,
 	nspl.NsplParserRULE_httpSink:           clause.RequestPart,
 	nspl.NsplParserRULE_fifoGroup:          clause.GroupKey,
 	nspl.NsplParserRULE_createSubscription: clause.Subscription,

@@ -166,7 +166,9 @@ func (w *walker) finish(prefix string, offer completion.Suggestion) {
 			return
 		}
 		w.tried[key] = true
-		text += sentence(rest)
+		if text += sentence(rest); offer.Text == "DO" {
+			text = strings.Replace(text, "DO UPDATE", "DO NOTHING", 1) // which every sink takes
+		}
 		if !slices.Contains([]string{"RETRY", "MESSAGES"}, strings.Fields(offer.Text + " .")[0]) {
 			text = fits.Replace(text)
 		}

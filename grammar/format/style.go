@@ -201,6 +201,7 @@ var styles = func() map[int]style {
 		nspl.NsplParserRULE_natsSink, nspl.NsplParserRULE_pulsarSink, nspl.NsplParserRULE_rabbitmqSink,
 		nspl.NsplParserRULE_redisSink, nspl.NsplParserRULE_mqttSink, nspl.NsplParserRULE_zeromqSink,
 		nspl.NsplParserRULE_sentrySink, nspl.NsplParserRULE_syslogSink,
+		nspl.NsplParserRULE_jetStreamSource, nspl.NsplParserRULE_redisStreamSource, nspl.NsplParserRULE_redisStreamSink,
 	} {
 		all[rule] = style{words: []int{nspl.NsplParserMODE}}
 	}

@@ -54,6 +54,13 @@ func (sourcePlace) VisitNatsSource(s *revision.NatsSource) string         { retu
 func (sourcePlace) VisitRedisSource(s *revision.RedisSource) string       { return s.Channel }
 func (sourcePlace) VisitRabbitMQSource(s *revision.RabbitMQSource) string { return s.Queue }
 
+func (sourcePlace) VisitJetStreamSource(s *revision.JetStreamSource) string     { return s.Stream }
+func (sourcePlace) VisitRedisStreamSource(s *revision.RedisStreamSource) string { return s.Stream }
+
+func (p sourcePlace) VisitZeroMQSource(s *revision.ZeroMQSource) string {
+	return p.Clients[s.Client].Name
+}
+
 // A listener reads no place, so a record from a file has no peer_addr.
 func (sourcePlace) VisitSyslogSource(*revision.SyslogSource) string { return "" }
 

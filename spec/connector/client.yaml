@@ -13,6 +13,11 @@ groups:
     settings:
       - {name: authorization, credential: true, doc: "Value of the header Authorization, such as Bearer and a token."}
       - {name: headers, credential: true, doc: "Further headers of each request, one 'Name: value' on each line."}
+      - {name: oauth_token_url, url: true, doc: "Where a token for the header Authorization is fetched, by the client credentials of OAuth 2."}
+      - {name: oauth_client_id, needs: [oauth_token_url], credential: true, doc: Name of the client there.}
+      - {name: oauth_client_secret, needs: [oauth_token_url], credential: true, doc: Its secret.}
+      - {name: oauth_scope, needs: [oauth_token_url], doc: Scopes with blanks between.}
+      - {name: oauth_parameters, needs: [oauth_token_url], doc: "Further parameters of the request for a token, such as audience=orders&tenant=7."}
   - name: table
     settings:
       - {name: missing_partition, default: fail, doc: "What becomes of a row that no partition takes: fail, or wait until one does."}
@@ -78,6 +83,7 @@ clients:
     settings:
       - {name: endpoint, url: true, query: true, required: true, doc: "Polled URL of a source, origin of a sink."}
       - {name: method, only: ingestor, default: GET, doc: Method of a poll.}
+      - {name: body, only: ingestor, credential: true, doc: "Body of a poll. It is JSON, unless headers has a Content-Type."}
       - {name: batch_format, only: emitter, default: lines, doc: "Body of a BATCH: lines of JSON, or a JSON array."}
       - {name: fail_on_status, only: emitter, doc: "Statuses that fail the record of an emitter instead of being repeated, with commas between."}
       - {name: retry_on_status, only: emitter, doc: "Statuses that an emitter repeats instead of failing the record, with commas between."}
@@ -103,7 +109,7 @@ clients:
       - {name: credentials, credential: true, doc: The content of such a file.}
       - {name: nkey_file, file: true, doc: File with the seed of a user's NKey.}
       - {name: nkey, credential: true, doc: Such a seed as text.}
-  - {type: ZEROMQ, settings: [{name: addr, url: true, required: true, doc: Address of the socket.}, {name: bind, default: "false", doc: Bind instead of connect.}]}
+  - {type: ZEROMQ, settings: [{name: addr, url: true, required: true, doc: "tcp://host:port, with * for every interface of a bound socket; or ipc:// and a path in a folder of --client-files."}, {name: bind, default: "false", doc: Bind instead of connect.}]}
   - {type: SQS, groups: [timeout, authority], settings: [{name: endpoint, url: true, required: true, doc: URL of the service.}, {name: region, default: us-east-1, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}]}
   - {type: S3, settings: [{name: endpoint, url: true, doc: URL of the service.}, {name: region, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}, {name: session_token, credential: true, doc: Token of a session.}, {name: path_style_access, doc: Buckets in the path.}, {name: allow_anonymous, doc: Send no credentials.}]}
   - {type: GCS, settings: [{name: service_path, alias: endpoint, doc: URL of the service.}, {name: token, credential: true, doc: Access token.}, {name: credentials_json, credential: true, doc: Service account.}, {name: no_auth, doc: Send no credentials.}, {name: allow_anonymous, doc: Send no credentials.}]}
@@ -114,4 +120,4 @@ clients:
   - {type: MYSQL, groups: [table, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "mysql://user:password@host:3306/database; ?ssl-mode=REQUIRED, ?require_ssl=true or TLS files make TLS obligatory."}]}
   - {type: MONGODB, groups: [authority], settings: [{name: addr, url: true, required: true, doc: Connection URL.}, {name: database, required: true, doc: Database.}]}
   - {type: SYSLOG, groups: [tls], settings: [{name: protocol, required: true, doc: "udp, tcp or tls."}, {name: addr, url: true, required: true, doc: "host:port, at which an ingestor listens or to which an emitter sends."}, {name: max_message_size, most: 2147483647, default: "131072", doc: "Most bytes of a message; values above 16 MiB count as that."}, {name: framing, needs: [protocol, tcp, tls], doc: "octet-counting or non-transparent. Without it an ingestor takes both, and an emitter counts."}]}
-  - {type: WEBSOCKETS, groups: [request, timeout, tls], settings: [{name: endpoint, url: true, query: true, required: true, doc: "URL, ws:// or wss://."}]}
+  - {type: WEBSOCKETS, groups: [request, timeout, tls], settings: [{name: endpoint, url: true, query: true, required: true, doc: "URL, ws:// or wss://."}, {name: heartbeat, credential: true, doc: A text that is sent again and again once the socket is open.}, {name: heartbeat_interval_ms, needs: [heartbeat], most: 2147483647, default: "25000", doc: Time between two of them.}, {name: heartbeat_answer, needs: [heartbeat], doc: A message with exactly this text is no record.}]}

@@ -42,6 +42,16 @@ sinks:
     mode: {field: Mode, offered: [NO_ACK]}
     codec: REQUIRED
     construction: FULL
+  - variant: RedisStreamSink
+    name: REDIS STREAM
+    runs: true
+    doc: A Redis stream.
+    clients: [{field: Client, type: REDIS}]
+    names: [{field: Stream, clause: KEY}, {field: Field, clause: FIELD}]
+    mode: {field: Mode, offered: [NO_ACK, ACK]}
+    codec: REQUIRED
+    construction: FULL
+    headers: true
   - variant: MQTTSink
     name: MQTT
     runs: true
@@ -64,7 +74,8 @@ sinks:
     headers: true
   - variant: ZeroMQSink
     name: ZEROMQ
-    doc: A ZeroMQ socket.
+    runs: true
+    doc: A PUSH socket of ZeroMQ.
     clients: [{field: Client, type: ZEROMQ}]
     mode: {field: Mode, offered: [NO_ACK]}
     codec: REQUIRED

@@ -15,6 +15,7 @@ sources:
     name: HTTP
     runs: true
     backlog: true
+    owns_offsets: "p.Cursor != nil"
     doc: A poll of an HTTP server.
     clients: [{field: Client, type: HTTP}]
     entities: [HTTP_POLL]
@@ -98,6 +99,35 @@ sources:
     quiesce: [OVERFLOW, DROP]
     codec: true
     placed: true
+  - variant: RedisStreamSource
+    name: REDIS STREAM
+    runs: true
+    backlog: true
+    doc: A Redis stream, read by a consumer group.
+    clients: [{field: Client, type: REDIS}]
+    names: [{field: Stream, clause: KEY}, {field: Group, clause: GROUP}, {field: Field, clause: FIELD}]
+    entities: [REDIS_STREAM]
+    instances: true
+    mode: {field: Mode, offered: [ACK SEQUENTIAL, ACK PARALLEL, NO_ACK PARALLEL]}
+    quiesce: [SUSPEND]
+    headers: true
+    codec: true
+    placed: true
+  - variant: JetStreamSource
+    name: NATS JETSTREAM
+    runs: true
+    backlog: true
+    doc: A JetStream stream, read by a durable consumer.
+    clients: [{field: Client, type: NATS}]
+    names: [{field: Stream, clause: STREAM}, {field: Consumer, clause: CONSUMER}, {field: Subject, clause: SUBJECT, optional: true}]
+    entities: [NATS_STREAM]
+    instances: true
+    mode: {field: Mode, offered: [ACK SEQUENTIAL, ACK PARALLEL, NO_ACK PARALLEL]}
+    quiesce: [SUSPEND]
+    headers: true
+    metadata: [{name: subject, type: STRING}]
+    codec: true
+    placed: true
   - variant: NatsSource
     name: NATS
     runs: true
@@ -130,7 +160,9 @@ sources:
     placed: true
   - variant: ZeroMQSource
     name: ZEROMQ
-    doc: A ZeroMQ socket.
+    runs: true
+    backlog: true
+    doc: A PULL socket of ZeroMQ.
     clients: [{field: Client, type: ZEROMQ}]
     entities: [ZEROMQ_SOCKET]
     mode: {offered: [NO_ACK SEQUENTIAL]}

@@ -25,6 +25,14 @@ structs:
   - name: RedisSink
     doc: TO REDIS PUBSUB, NO_ACK.
     fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A REDIS client.}, {name: Channel, type: string, pattern: external, doc: Verbatim channel.}, {name: Mode, type: SinkNoAck, doc: The only mode.}]
+  - name: RedisStreamSink
+    doc: TO REDIS STREAM.
+    fields:
+      - {name: Client, type: string, ref: CLIENT, role: client, doc: A REDIS client.}
+      - {name: Stream, type: string, pattern: external, doc: Verbatim key.}
+      - {name: Field, type: string, pattern: external, doc: The field of an entry that holds the payload.}
+      - {name: Keep, type: "?u64", bound: Count, min: 1, doc: KEEP LAST; absent when nothing is trimmed.}
+      - {name: Mode, type: SinkMode, doc: Publishing mode.}
   - name: MQTTSink
     doc: TO MQTT.
     fields:
@@ -63,6 +71,8 @@ structs:
     fields:
       - {name: Columns, type: "[]string", doc: Target columns in written order.}
       - {name: Update, type: bool, doc: DO UPDATE instead of DO NOTHING.}
+      - {name: Newer, type: "?string", doc: "IF NEWER: the column by which an older row leaves the stored one alone."}
+      - {name: Delete, type: "?Expression", doc: "OR DELETE WHEN: where it holds, the stored row is deleted instead."}
   - name: ClickhouseSink
     doc: TO CLICKHOUSE.
     fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A CLICKHOUSE client.}, {name: Table, type: string, pattern: external, doc: Verbatim table.}, {name: Values, type: "[]ColumnValue", min: 1, doc: Columns in written order.}, {name: MaxBatch, type: u64, bound: Count, min: 1, doc: Most rows of a request.}, {name: Retry, type: Retry, doc: Infrastructure retry of a request.}]
@@ -126,4 +136,4 @@ structs:
 unions:
   - {name: SinkMode, doc: How a sink publishes., variants: [SinkNoAck, SinkAckSequential, SinkAckParallel]}
   - {name: FIFOGroup, doc: Message group of an SQS FIFO queue., variants: [FIFOGroupBranch, FIFOGroupValue]}
-  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PulsarSink, RabbitMQSink, RedisSink, MQTTSink, ZeroMQSink, SQSSink, SentrySink, SyslogSink, ClickhouseSink, PostgresSink, MySQLSink, MongoDBSink, IcebergSink, HTTPSink, ClientSink]}
+  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PulsarSink, RabbitMQSink, RedisSink, MQTTSink, ZeroMQSink, SQSSink, SentrySink, SyslogSink, ClickhouseSink, PostgresSink, MySQLSink, MongoDBSink, IcebergSink, HTTPSink, ClientSink, RedisStreamSink]}

@@ -45,7 +45,39 @@ structs:
       - {name: Tombstones, type: Tombstones, doc: ON TOMBSTONE; SKIP when it is not written.}
   - name: HTTPSource
     doc: FROM HTTP, a poll.
-    fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: An HTTP client.}, {name: Every, type: Duration, doc: Time between polls.}]
+    fields:
+      - {name: Client, type: string, ref: CLIENT, role: client, doc: An HTTP client.}
+      - {name: Every, type: Duration, doc: Time between polls.}
+      - {name: Page, type: "?NextPage", doc: Absent when a poll is one request.}
+      - {name: Cursor, type: "?PollCursor", doc: Absent when a poll remembers nothing.}
+  - name: NextPage
+    doc: NEXT PAGE of a poll.
+    fields:
+      - {name: Program, type: "?string", doc: "The jaq program that finds it in an answer; absent for the header Link."}
+      - {name: Parameter, type: "?string", doc: The parameter of the query that takes the value of the program; absent when that is a URL.}
+  - name: PollCursor
+    doc: CURSOR of a poll.
+    fields:
+      - {name: Program, type: string, doc: The jaq program that finds it in an answer.}
+      - {name: Parameter, type: string, doc: The parameter of the query that takes it.}
+  - name: JetStreamSource
+    doc: FROM NATS JETSTREAM.
+    fields:
+      - {name: Client, type: string, ref: CLIENT, role: client, doc: A NATS client.}
+      - {name: Stream, type: string, pattern: external, doc: Verbatim stream.}
+      - {name: Consumer, type: string, pattern: external, doc: Verbatim durable consumer.}
+      - {name: Subject, type: "?string", pattern: external, doc: Verbatim filter of the consumer.}
+      - {name: Instances, type: u64, bound: Instances, min: 1, doc: Connections that share the consumer.}
+      - {name: Mode, type: SourceMode, only: [AckSequential, AckParallel, NoAckParallel], doc: "ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL."}
+  - name: RedisStreamSource
+    doc: FROM REDIS STREAM.
+    fields:
+      - {name: Client, type: string, ref: CLIENT, role: client, doc: A REDIS client.}
+      - {name: Stream, type: string, pattern: external, doc: Verbatim key.}
+      - {name: Group, type: string, pattern: external, doc: Verbatim consumer group.}
+      - {name: Field, type: string, pattern: external, doc: The field of an entry that holds the payload.}
+      - {name: Instances, type: u64, bound: Instances, min: 1, doc: Consumers of the group.}
+      - {name: Mode, type: SourceMode, only: [AckSequential, AckParallel, NoAckParallel], doc: "ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL."}
   - name: PrometheusSource
     doc: FROM PROMETHEUS, a query.
     fields: [{name: Client, type: string, ref: CLIENT, role: client, doc: A PROMETHEUS client.}, {name: Query, type: string, doc: Verbatim query.}, {name: Every, type: Duration, doc: Time between queries.}]
@@ -165,6 +197,6 @@ structs:
       - {name: Routes, type: "[]SetRoute", min: 1, quiesce: ENTITY_PAUSE, aspect: routes, doc: At least one.}
 unions:
   - {name: SourceMode, doc: How a source delivers and acknowledges., variants: [AckSequential, AckParallel, NoAckSequential, NoAckParallel]}
-  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, HTTPSource, PrometheusSource, PulsarSource, RabbitMQSource, SQSSource, RedisSource, MQTTSource, ZeroMQSource, WebsocketsSource, SyslogSource, ClientSource]}
+  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, HTTPSource, PrometheusSource, PulsarSource, RabbitMQSource, SQSSource, RedisSource, MQTTSource, ZeroMQSource, WebsocketsSource, SyslogSource, ClientSource, JetStreamSource, RedisStreamSource]}
   - {name: Quiesce, doc: What the external source meets during a hold., variants: [QuiesceSuspend, QuiesceBuffer, QuiesceDrop, QuiesceReject]}
   - {name: Timestamp, doc: Event time of an ingestor., variants: [TimestampNow, TimestampAt]}

@@ -45,6 +45,8 @@ enums:
       - {name: WEBSOCKETS_CONNECTION, text: WEBSOCKETS CONNECTION, doc: A WebSocket client source.}
       - {name: SYSLOG_LISTENER, text: SYSLOG LISTENER, doc: A syslog source.}
       - {name: CLIENT, doc: A client source.}
+      - {name: NATS_STREAM, text: NATS STREAM, doc: A JetStream source.}
+      - {name: REDIS_STREAM, text: REDIS STREAM, doc: A source that reads a Redis stream.}
   - name: BackupMode
     doc: What a backup leaves out or does not stop for.
     values: [{name: FULL, doc: Models and state in one cut.}, {name: WITHOUT_STATE, text: WITHOUT STATE, doc: Models only.}, {name: WITHOUT_PAUSE, text: WITHOUT PAUSE, doc: State without a common cut.}]

@@ -37,6 +37,8 @@ ingestSource
     | zeromqSource
     | websocketsSource
     | syslogSource
+    | jetStreamSource
+    | redisStreamSource
     ;
 kafkaSource : KAFKA clientRef TOPIC externalName OFFSET BY kafkaOffset instances? tombstoneRule? ( MODE logMode )? ;
 tombstoneRule : ON TOMBSTONE ( SKIP_WORD | KEEP | FAIL ) ;
@@ -48,12 +50,19 @@ endpointSource : ENDPOINT endpointRef ( MODE endpointMode )? ;
 // A path implies an HTTP endpoint with the name of the ingestor.
 pathSource : ENDPOINT path ( ON vhostRef )? requirement? ( MODE endpointMode )? ;
 endpointMode : noAckSequential | ACK parallel? ackTimeout? ;
-httpSource : HTTP clientRef EVERY duration ;
+httpSource : HTTP clientRef EVERY duration nextPage? pollCursor? ;
+nextPage : NEXT PAGE ( HEADER | JAQ QUOTED ( AS QUOTED )? ) ;
+pollCursor : CURSOR JAQ QUOTED AS QUOTED ;
 prometheusSource : PROMETHEUS clientRef QUERY QUOTED EVERY duration ;
 pulsarSource : PULSAR clientRef TOPIC externalName SUBSCRIPTION externalName instances? ( MODE logMode )? ;
 rabbitmqSource : RABBITMQ clientRef QUEUE externalName instances? ( MODE ackSequential )? ;
 sqsSource : SQS clientRef QUEUE externalName instances? ( MODE ackSequential )? ;
 redisSource : REDIS PUBSUB clientRef CHANNEL externalName ( MODE noAckSequential )? ;
+jetStreamSource
+    : NATS JETSTREAM clientRef STREAM externalName CONSUMER externalName ( SUBJECT externalName )? instances? ( MODE logMode )?
+    ;
+redisStreamSource : REDIS STREAM clientRef KEY externalName GROUP externalName payloadField? instances? ( MODE logMode )? ;
+payloadField : FIELD externalName ;
 mqttSource
     : MQTT clientRef TOPIC externalName instances?
       ( ( SESSION PERSISTENT )? ( QOS unsigned )? ( MODE mqttMode )? | SESSION CLEAN ( QOS unsigned )? MODE mqttMode )
@@ -84,8 +93,8 @@ quiesceMode
 ingestorEntity
     : ( KAFKA | PULSAR | MQTT ) TOPIC
     | ( RABBITMQ | SQS ) QUEUE
-    | REDIS CHANNEL
-    | NATS SUBJECT
+    | REDIS ( CHANNEL | STREAM )
+    | NATS ( SUBJECT | STREAM )
     | PROMETHEUS QUERY
     | ZEROMQ SOCKET
     | HTTP ( POLL | ENDPOINT )
@@ -126,6 +135,7 @@ codecSink
     | pulsarSink
     | rabbitmqSink
     | redisSink
+    | redisStreamSink
     | mqttSink
     | zeromqSink
     | sqsSink
@@ -137,6 +147,7 @@ natsSink : NATS clientRef SUBJECT externalName MODE natsSinkMode ;
 pulsarSink : PULSAR clientRef TOPIC externalName ( MODE brokerMode )? ;
 rabbitmqSink : RABBITMQ clientRef QUEUE externalName ( MODE brokerMode )? ;
 redisSink : REDIS PUBSUB clientRef CHANNEL externalName ( MODE noAckMode )? ;
+redisStreamSink : REDIS STREAM clientRef KEY externalName payloadField? ( KEEP LAST count )? ( MODE brokerMode )? ;
 mqttSink : MQTT clientRef TOPIC externalName ( MODE mqttSinkMode )? ;
 zeromqSink : ZEROMQ clientRef ( MODE noAckMode )? ;
 sqsSink : SQS clientRef QUEUE sqsQueue fifoGroup? MODE sqsSinkMode ;
@@ -174,7 +185,8 @@ icebergSink
     : ICEBERG ON ( S3 | GCS | AZURE_BLOB ) clientRef TABLE externalName valuesMap?
       LOCATION QUOTED CATALOG clientRef commitPolicy
     ;
-conflictAction : DO ( NOTHING | UPDATE ) ;
+conflictAction : DO ( NOTHING | UPDATE ( IF NEWER QUOTED )? conflictDelete? ) ;
+conflictDelete : OR DELETE WHEN expr ;
 valuesMap : VALUES '{' valueItem ( ',' valueItem )* ','? '}' ;
 valueItem : QUOTED '=' expr ;
 conflictTarget : '(' QUOTED ( ',' QUOTED )* ','? ')' ;

@@ -280,7 +280,27 @@ structs:
       - {name: Retry, type: Retry, doc: Delays between attempts.}
   - name: HTTPSource
     doc: Polls of an HTTP server.
-    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Every, type: i64, doc: Nanoseconds from one poll to the next.}]
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Every, type: i64, doc: Nanoseconds from one poll to the next.}, {name: Page, type: "?PollValue", doc: NEXT PAGE.}, {name: Cursor, type: "?PollValue", doc: CURSOR.}]
+  - name: PollValue
+    doc: What a poll takes from an answer into a later request.
+    fields:
+      - {name: Program, type: string, doc: The jaq program; empty for the header Link.}
+      - {name: Parameter, type: string, doc: The parameter of the query that takes the value; empty when that is a URL.}
+  - name: JetStreamSource
+    doc: Durable pull consumer of a JetStream stream.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Stream, type: string, doc: Stream.}, {name: Consumer, type: string, doc: Consumer.}, {name: Subject, type: string, doc: Its filter; empty for none.}, {name: Instances, type: u64, doc: Connections.}]
+  - name: RedisStreamSource
+    doc: Consumer group of a Redis stream.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Stream, type: string, doc: Key.}, {name: Group, type: string, doc: Group.}, {name: Field, type: string, doc: Field of the payload.}, {name: Instances, type: u64, doc: Consumers.}]
+  - name: RedisStreamSink
+    doc: Redis stream.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Stream, type: string, doc: Key.}, {name: Field, type: string, doc: Field of the payload.}, {name: Keep, type: u64, doc: Entries that trimming leaves; 0 for no trimming.}]
+  - name: ZeroMQSource
+    doc: A PULL socket.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}]
+  - name: ZeroMQSink
+    doc: A PUSH socket.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}]
   - name: WebsocketsSource
     doc: A WebSocket that the node opens.
     fields: [{name: Client, type: u32, doc: Index in Clients.}]
@@ -444,7 +464,11 @@ structs:
       - {name: Routes, type: "[]Route", doc: Ordered routes.}
   - name: Conflict
     doc: What a row sink does with a row whose key exists.
-    fields: [{name: Columns, type: "[]string", doc: "The key; empty for every unique key."}, {name: Update, type: bool, doc: The row replaces the stored values instead of being skipped.}]
+    fields:
+      - {name: Columns, type: "[]string", doc: "The key; empty for every unique key."}
+      - {name: Update, type: bool, doc: The row replaces the stored values instead of being skipped.}
+      - {name: Newer, type: string, doc: The column in which a row must not be below the stored one to take effect; empty for none.}
+      - {name: Deletes, type: bool, doc: "A last BOOL column follows those of VALUES. Where it is true, the stored row is deleted."}
   - name: PostgresSink
     doc: PostgreSQL table.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Table, type: string, doc: Verbatim table.}, {name: Conflict, type: "?Conflict", doc: Absent when a conflict fails the row.}, {name: MaxBatch, type: u64, doc: Rows of one transaction.}]
@@ -523,7 +547,7 @@ structs:
       - {name: Nodes, type: "[]Node", doc: "Every node, also those placed elsewhere."}
 unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire, TextWire]}
-  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource, PrometheusSource, RabbitMQSource, SyslogSource]}
+  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource, PrometheusSource, RabbitMQSource, SyslogSource, ZeroMQSource, JetStreamSource, RedisStreamSource]}
   - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest, Inference]}
-  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink, ClientSink, RabbitMQSink, SentrySink, SyslogSink]}
+  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink, ClientSink, RabbitMQSink, SentrySink, SyslogSink, ZeroMQSink, RedisStreamSink]}
   - {name: Plan, doc: The typed plan of a node., variants: [RelayNode, Ingestor, Processor, Emitter]}

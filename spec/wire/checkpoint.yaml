@@ -15,6 +15,7 @@ structs:
       - {name: Epoch, type: u64, doc: Number of assignments of partitions to consumers.}
       - {name: Consumers, type: u64, doc: Consumers of the last assignment.}
       - {name: Partitions, type: "[]PartitionOffset", doc: "Every partition of the log, ascending."}
+      - {name: Cursor, type: string, doc: That of a poll. Its Topic names the client and the parameter.}
   - name: Sessions
     doc: What the sources of a domain on one node have left at brokers, which cannot be asked for it.
     fields:

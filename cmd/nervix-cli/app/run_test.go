@@ -220,24 +220,16 @@ CREATE JUNCTION naming FROM trips UNBRANCHED
 `
 
 func TestCheckFindsWhatRunRefuses(t *testing.T) {
-	const unbuilt = "CREATE SCHEMA s (a I64); CREATE RELAY r SCHEMA s UNBRANCHED; CREATE RELAY o SCHEMA s UNBRANCHED;\n" +
-		"CREATE JUNCTION j FROM r UNBRANCHED TO o INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG; CREATE CLIENT z TYPE ZEROMQ CONFIG {};\n" +
-		"CREATE INGESTOR i FROM ZEROMQ z MODE NO_ACK SEQUENTIAL ON QUIESCE SUSPEND DECODE JSON (a I64) TO r INHERIT ALL UNBRANCHED FLUSH IMMEDIATE ON MESSAGE ERROR LOG ON GENERAL ERROR LOG;\n"
 	d := newDesk(t, map[string]string{
 		"good/g.nspl": cities, "good/cities/all.jsonl": `{"code":"a","name":"Aachen"}`, "bad/g.nspl": cities, "bad/cities/all.jsonl": `{"code":1}`,
-		"unbuilt.nspl": unbuilt, "started.nspl": unbuilt + "START;",
 	})
 	d.gives(`{"code":"a","name":"Aachen"} {"code":"b"}`, `{"code":"a"} {"code":"b"}`, "good/g.nspl")
 	d.ends(0, "", "check", "--run", "good/g.nspl")
-	for file, code := range map[string]int{"bad/g.nspl": 2, "unbuilt.nspl": 6} {
-		d.ends(code, "", "run", file)
-		d.ends(1, "", "check", "--run", file)
-		out, errs := d.ends(0, "", "check", file)
-		require.Empty(t, out)
-		require.Contains(t, errs, " warning[")
-	}
-	out, _ := d.ends(1, "", "check", "--output", "plain", "started.nspl")
-	require.Contains(t, out, "started.nspl:3:1: error[engine_missing]")
+	d.ends(2, "", "run", "bad/g.nspl")
+	d.ends(1, "", "check", "--run", "bad/g.nspl")
+	out, errs := d.ends(0, "", "check", "bad/g.nspl")
+	require.Empty(t, out)
+	require.Contains(t, errs, " warning[")
 }
 
 // The batch is split until one row fails. Its other parts are then not split down to their rows.

@@ -84,6 +84,11 @@ func (sinks) VisitRedisSink(s *model.RedisSink) sink {
 	return unconfirmed("REDIS", &s.Client, &s.Mode)
 }
 
+// VisitRedisStreamSink describes TO REDIS STREAM.
+func (sinks) VisitRedisStreamSink(s *model.RedisStreamSink) sink {
+	return broker("REDIS STREAM", &s.Client, &s.Mode)
+}
+
 // VisitZeroMQSink describes TO ZEROMQ.
 func (sinks) VisitZeroMQSink(s *model.ZeroMQSink) sink {
 	return unconfirmed("ZEROMQ", &s.Client, &s.Mode)

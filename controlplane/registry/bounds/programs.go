@@ -54,6 +54,10 @@ func visitPrograms(part any, visit func(text string, below ...any)) {
 	case *model.Transformation:
 		one("Ingestion", part.Ingestion)
 		one("Emitting", part.Emitting)
+	case *model.NextPage:
+		one("Program", part.Program)
+	case *model.PollCursor:
+		visit(part.Program, "Program")
 	case *model.SignalingProtocol:
 		each("Fail", part.Fail)
 	case *model.SignalingSend:

@@ -149,7 +149,7 @@ type Emitter struct {
 	Construction Construction
 	// States are the materialized dependencies.
 	States []State
-	// Columns are the values of a row sink in written order.
+	// Columns are the values of a row sink in written order, and then the condition of OR DELETE.
 	Columns []Column
 	// Method and Path are present for TO HTTP.
 	Method, Path typing.Expression

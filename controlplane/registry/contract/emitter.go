@@ -158,6 +158,9 @@ func (r *resolver) publish(resolved *Emitter, sink model.Sink, use *connector.Si
 		}
 		resolved.Columns = append(resolved.Columns, Column{column.Column, value})
 	}
+	if conflict := conflictOf(sink); conflict != nil && conflict.Delete != nil {
+		resolved.Columns = append(resolved.Columns, Column{"OR DELETE", r.predicate("sink.conflict.delete", clause.Values, around, conflict.Delete)})
+	}
 	switch sink := sink.(type) {
 	case *model.SQSSink:
 		switch group := sink.Group.(type) {

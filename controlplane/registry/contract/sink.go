@@ -29,6 +29,7 @@ func (r *resolver) sink(m model.Sink) *connector.SinkUse {
 	}
 	if use.Values {
 		r.columns(use)
+		r.change(conflictOf(m), use.Columns)
 	}
 	switch m := m.(type) {
 	case *model.SQSSink:
@@ -134,6 +135,35 @@ func (r *resolver) conflict(clause string, m *model.Conflict, values []model.Col
 	outside := slices.ContainsFunc(values, func(v model.ColumnValue) bool { return !slices.Contains(m.Columns, v.Column) })
 	if m.Update && !outside {
 		r.report.Add("sink.conflict", &failure.MissingColumn{Clause: "DO UPDATE", Requirement: "a column of VALUES outside of the target"})
+	}
+}
+
+// conflictOf returns the ON CONFLICT of a sink; nil without one.
+func conflictOf(sink model.Sink) *model.Conflict {
+	switch sink := sink.(type) {
+	case *model.PostgresSink:
+		return sink.Conflict
+	case *model.MySQLSink:
+		return sink.Conflict
+	case *model.MongoDBSink:
+		return sink.Conflict
+	default:
+		return nil
+	}
+}
+
+// change checks the columns that IF NEWER and OR DELETE rely on.
+func (r *resolver) change(m *model.Conflict, values []model.ColumnValue) {
+	if m == nil {
+		return
+	}
+	if m.Newer != nil && (slices.Contains(m.Columns, *m.Newer) || !slices.ContainsFunc(values, func(v model.ColumnValue) bool { return v.Column == *m.Newer })) {
+		r.report.Add("sink.conflict.newer", &failure.MissingColumn{Clause: "IF NEWER", Requirement: "a column of VALUES outside of the target"})
+	}
+	for i, name := range m.Columns {
+		if m.Delete != nil && !slices.ContainsFunc(values, func(v model.ColumnValue) bool { return v.Column == name }) {
+			r.report.Add(at("sink.conflict", ".columns", i), &failure.MissingColumn{Clause: "OR DELETE", Requirement: "column '" + name + "' in VALUES"})
+		}
 	}
 }
 

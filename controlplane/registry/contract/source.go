@@ -35,6 +35,7 @@ func (r *resolver) source(m model.Source) *connector.SourceUse {
 		}
 	case *model.HTTPSource:
 		r.positive("source.every", "EVERY", m.Every.Nanoseconds)
+		r.poll(m)
 	case *model.PrometheusSource:
 		r.external("source.query", "QUERY", m.Query)
 		r.positive("source.every", "EVERY", m.Every.Nanoseconds)
@@ -232,4 +233,18 @@ func FitEntity(m *model.Ingestor, entity statement.Entity, models Models) failur
 	fault := &failure.UnfitEntity{Ingestor: m.Name, Entity: entity.Text(), Fitting: fitting.Text()}
 	fault.Locate(failure.AtPath("entity"))
 	return fault
+}
+
+// poll checks NEXT PAGE and CURSOR.
+func (r *resolver) poll(m *model.HTTPSource) {
+	if page := m.Page; page != nil && page.Program != nil {
+		r.program("source.page.program", *page.Program, "$state")
+		if page.Parameter != nil {
+			r.external("source.page.parameter", "the parameter of NEXT PAGE", *page.Parameter)
+		}
+	}
+	if m.Cursor != nil {
+		r.program("source.cursor.program", m.Cursor.Program, "$state")
+		r.external("source.cursor.parameter", "the parameter of CURSOR", m.Cursor.Parameter)
+	}
 }

@@ -24,12 +24,20 @@ func (f Folders) Outside(client, stored *model.Client) (found []*failure.ClientF
 	for i, entry := range client.Config {
 		name := strings.ToLower(entry.Key)
 		kept := stored != nil && stored.Type == client.Type && slices.Contains(stored.Config, entry)
-		if connector.Files[connector.Setting{Client: client.Type, Name: name}] && !kept && !f.allow(name, strings.TrimSpace(entry.Value)) {
+		if !kept && !f.allowSetting(client.Type, name, strings.TrimSpace(entry.Value)) {
 			place := failure.AtPath(fmt.Sprintf("config[%d].value", i))
 			found = append(found, &failure.ClientFileOutside{Client: client.Name, Setting: name, Place: place})
 		}
 	}
 	return found
+}
+
+// allowSetting also judges the socket file of ZeroMQ, which a resource cannot hold.
+func (f Folders) allowSetting(client model.ClientType, name, value string) bool {
+	if path, local := strings.CutPrefix(value, "ipc://"); local && client == model.ClientTypeZeromq && name == "addr" {
+		return !strings.Contains(path, "{{") && f.allow(name, path)
+	}
+	return !connector.Files[connector.Setting{Client: client, Name: name}] || f.allow(name, value)
 }
 
 // mount matches the start of a path in a resource. A template of one word is the mounted resource or fails;

@@ -117,3 +117,13 @@ func TestClientsNameOnlyOfferedFiles(t *testing.T) {
 		}
 	}
 }
+
+func TestASocketFileLiesInAFolderOfTheOperator(t *testing.T) {
+	folder := t.TempDir()
+	for address, allowed := range map[string]bool{
+		"tcp://h:1": true, "ipc://" + folder + "/s": true, "ipc:///any/path": false, " ipc:///any/path": false, "ipc://" + folder + "/../s": false, "ipc://{{ m }}/s": false,
+	} {
+		client := &model.Client{Type: model.ClientTypeZeromq, Config: []model.ConfigEntry{{Key: "ADDR", Value: address}}}
+		require.Equal(t, allowed, len(contentcheck.Folders{folder}.Outside(client, nil)) == 0, address)
+	}
+}

@@ -26,6 +26,7 @@ func DrawOffsets(t *rapid.T, depth int) *checkpoint.Offsets {
 		Partitions: canonicaltest.List(t, "Partitions", 0, max(0, min(3, depth)), func() checkpoint.PartitionOffset {
 			return *DrawPartitionOffset(t, depth-1)
 		}),
+		Cursor: canonicaltest.Text().Draw(t, "Cursor"),
 	}
 }
 

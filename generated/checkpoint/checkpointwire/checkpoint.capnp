@@ -22,6 +22,8 @@ struct Offsets {
   # Consumers of the last assignment.
   partitions @5 :List(PartitionOffset);
   # Every partition of the log, ascending.
+  cursor @6 :Text;
+  # That of a poll. Its Topic names the client and the parameter.
 }
 
 struct Sessions {

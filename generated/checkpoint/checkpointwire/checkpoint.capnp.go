@@ -12,12 +12,12 @@ type Offsets capnp.Struct
 const Offsets_TypeID = 0xbfc078a8cbc40ac4
 
 func NewOffsets(s *capnp.Segment) (Offsets, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 4})
 	return Offsets(st), err
 }
 
 func NewRootOffsets(s *capnp.Segment) (Offsets, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 4})
 	return Offsets(st), err
 }
 
@@ -126,13 +126,30 @@ func (s Offsets) NewPartitions(n int32) (PartitionOffset_List, error) {
 	err = capnp.Struct(s).SetPtr(2, l.ToPtr())
 	return l, err
 }
+func (s Offsets) Cursor() (string, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.Text(), err
+}
+
+func (s Offsets) HasCursor() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Offsets) CursorBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.TextBytes(), err
+}
+
+func (s Offsets) SetCursor(v string) error {
+	return capnp.Struct(s).SetText(3, v)
+}
 
 // Offsets_List is a list of Offsets.
 type Offsets_List = capnp.StructList[Offsets]
 
 // NewOffsets creates a new list of Offsets.
 func NewOffsets_List(s *capnp.Segment, sz int32) (Offsets_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 4}, sz)
 	return capnp.StructList[Offsets](l), err
 }
 

@@ -2050,6 +2050,26 @@ func DrawRedisSink(t *rapid.T, depth int) *model.RedisSink {
 	}
 }
 
+// RedisStreamSink draws values of any shape.
+func RedisStreamSink() *rapid.Generator[*model.RedisStreamSink] {
+	return rapid.Custom(func(t *rapid.T) *model.RedisStreamSink {
+		return DrawRedisStreamSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRedisStreamSink draws a value that nests freely for depth levels.
+func DrawRedisStreamSink(t *rapid.T, depth int) *model.RedisStreamSink {
+	return &model.RedisStreamSink{
+		Client: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Client"),
+		Stream: rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Stream"),
+		Field:  rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Field"),
+		Keep: canonicaltest.Pointer(t, "Keep", true, func() uint64 {
+			return rapid.Uint64Min(1).Draw(t, "Keep")
+		}),
+		Mode: DrawSinkMode(t, depth-1),
+	}
+}
+
 // MQTTSink draws values of any shape.
 func MQTTSink() *rapid.Generator[*model.MQTTSink] {
 	return rapid.Custom(func(t *rapid.T) *model.MQTTSink {
@@ -2185,6 +2205,12 @@ func DrawConflict(t *rapid.T, depth int) *model.Conflict {
 			return canonicaltest.Text().Draw(t, "Columns")
 		}),
 		Update: rapid.Bool().Draw(t, "Update"),
+		Newer: canonicaltest.Pointer(t, "Newer", true, func() string {
+			return canonicaltest.Text().Draw(t, "Newer")
+		}),
+		Delete: canonicaltest.Maybe(t, "Delete", depth > 0, func() model.Expression {
+			return DrawExpression(t, depth-1)
+		}),
 	}
 }
 
@@ -2567,6 +2593,104 @@ func DrawHTTPSource(t *rapid.T, depth int) *model.HTTPSource {
 	return &model.HTTPSource{
 		Client: rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Client"),
 		Every:  *DrawDuration(t, depth-1),
+		Page: canonicaltest.Maybe(t, "Page", depth > 0, func() *model.NextPage {
+			return DrawNextPage(t, depth-1)
+		}),
+		Cursor: canonicaltest.Maybe(t, "Cursor", depth > 0, func() *model.PollCursor {
+			return DrawPollCursor(t, depth-1)
+		}),
+	}
+}
+
+// NextPage draws values of any shape.
+func NextPage() *rapid.Generator[*model.NextPage] {
+	return rapid.Custom(func(t *rapid.T) *model.NextPage {
+		return DrawNextPage(t, canonicaltest.Depth)
+	})
+}
+
+// DrawNextPage draws a value that nests freely for depth levels.
+func DrawNextPage(t *rapid.T, depth int) *model.NextPage {
+	return &model.NextPage{
+		Program: canonicaltest.Pointer(t, "Program", true, func() string {
+			return canonicaltest.Text().Draw(t, "Program")
+		}),
+		Parameter: canonicaltest.Pointer(t, "Parameter", true, func() string {
+			return canonicaltest.Text().Draw(t, "Parameter")
+		}),
+	}
+}
+
+// PollCursor draws values of any shape.
+func PollCursor() *rapid.Generator[*model.PollCursor] {
+	return rapid.Custom(func(t *rapid.T) *model.PollCursor {
+		return DrawPollCursor(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPollCursor draws a value that nests freely for depth levels.
+func DrawPollCursor(t *rapid.T, _ int) *model.PollCursor {
+	return &model.PollCursor{
+		Program:   canonicaltest.Text().Draw(t, "Program"),
+		Parameter: canonicaltest.Text().Draw(t, "Parameter"),
+	}
+}
+
+// JetStreamSource draws values of any shape.
+func JetStreamSource() *rapid.Generator[*model.JetStreamSource] {
+	return rapid.Custom(func(t *rapid.T) *model.JetStreamSource {
+		return DrawJetStreamSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawJetStreamSource draws a value that nests freely for depth levels.
+func DrawJetStreamSource(t *rapid.T, depth int) *model.JetStreamSource {
+	return &model.JetStreamSource{
+		Client:   rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Client"),
+		Stream:   rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Stream"),
+		Consumer: rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Consumer"),
+		Subject: canonicaltest.Pointer(t, "Subject", true, func() string {
+			return rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Subject")
+		}),
+		Instances: rapid.Uint64Min(1).Draw(t, "Instances"),
+		Mode: func() model.SourceMode {
+			switch rapid.IntRange(0, 2).Draw(t, "Mode") {
+			case 0:
+				return DrawAckSequential(t, depth-1)
+			case 1:
+				return DrawAckParallel(t, depth-1)
+			default:
+				return DrawNoAckParallel(t, depth-1)
+			}
+		}(),
+	}
+}
+
+// RedisStreamSource draws values of any shape.
+func RedisStreamSource() *rapid.Generator[*model.RedisStreamSource] {
+	return rapid.Custom(func(t *rapid.T) *model.RedisStreamSource {
+		return DrawRedisStreamSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRedisStreamSource draws a value that nests freely for depth levels.
+func DrawRedisStreamSource(t *rapid.T, depth int) *model.RedisStreamSource {
+	return &model.RedisStreamSource{
+		Client:    rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Client"),
+		Stream:    rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Stream"),
+		Group:     rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Group"),
+		Field:     rapid.StringMatching("[a-z]{1,8}([.][A-Z]{1,4})?").Draw(t, "Field"),
+		Instances: rapid.Uint64Min(1).Draw(t, "Instances"),
+		Mode: func() model.SourceMode {
+			switch rapid.IntRange(0, 2).Draw(t, "Mode") {
+			case 0:
+				return DrawAckSequential(t, depth-1)
+			case 1:
+				return DrawAckParallel(t, depth-1)
+			default:
+				return DrawNoAckParallel(t, depth-1)
+			}
+		}(),
 	}
 }
 
@@ -3288,7 +3412,7 @@ func Sink() *rapid.Generator[model.Sink] {
 
 // DrawSink draws a value that nests freely for depth levels.
 func DrawSink(t *rapid.T, depth int) model.Sink {
-	variants := 17
+	variants := 18
 	if depth <= 0 {
 		variants = 8
 	}
@@ -3325,8 +3449,10 @@ func DrawSink(t *rapid.T, depth int) model.Sink {
 		return DrawZeroMQSink(t, depth-1)
 	case 15:
 		return DrawSyslogSink(t, depth-1)
-	default:
+	case 16:
 		return DrawClientSink(t, depth-1)
+	default:
+		return DrawRedisStreamSink(t, depth-1)
 	}
 }
 
@@ -3364,7 +3490,7 @@ func Source() *rapid.Generator[model.Source] {
 
 // DrawSource draws a value that nests freely for depth levels.
 func DrawSource(t *rapid.T, depth int) model.Source {
-	variants := 14
+	variants := 16
 	if depth <= 0 {
 		variants = 6
 	}
@@ -3394,6 +3520,10 @@ func DrawSource(t *rapid.T, depth int) model.Source {
 	case 11:
 		return DrawClientSource(t, depth-1)
 	case 12:
+		return DrawJetStreamSource(t, depth-1)
+	case 13:
+		return DrawRedisStreamSource(t, depth-1)
+	case 14:
 		return DrawRabbitMQSource(t, depth-1)
 	default:
 		return DrawSQSSource(t, depth-1)

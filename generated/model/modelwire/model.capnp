@@ -1553,6 +1553,22 @@ struct RedisSink {
   # The only mode.
 }
 
+struct RedisStreamSink {
+  # TO REDIS STREAM.
+  client @0 :Text;
+  # A REDIS client.
+  stream @1 :Text;
+  # Verbatim key.
+  field @2 :Text;
+  # The field of an entry that holds the payload.
+  keepPresent @3 :Bool;
+  # Whether keep has a value.
+  keep @4 :UInt64;
+  # KEEP LAST; absent when nothing is trimmed.
+  mode @5 :SinkMode;
+  # Publishing mode.
+}
+
 struct MQTTSink {
   # TO MQTT.
   client @0 :Text;
@@ -1627,6 +1643,12 @@ struct Conflict {
   # Target columns in written order.
   update @1 :Bool;
   # DO UPDATE instead of DO NOTHING.
+  newerPresent @2 :Bool;
+  # Whether newer has a value.
+  newer @3 :Text;
+  # IF NEWER: the column by which an older row leaves the stored one alone.
+  delete @4 :Expression;
+  # OR DELETE WHEN: where it holds, the stored row is deleted instead.
 }
 
 struct ClickhouseSink {
@@ -1866,6 +1888,64 @@ struct HTTPSource {
   # An HTTP client.
   every @1 :Duration;
   # Time between polls.
+  page @2 :NextPage;
+  # Absent when a poll is one request.
+  cursor @3 :PollCursor;
+  # Absent when a poll remembers nothing.
+}
+
+struct NextPage {
+  # NEXT PAGE of a poll.
+  programPresent @0 :Bool;
+  # Whether program has a value.
+  program @1 :Text;
+  # The jaq program that finds it in an answer; absent for the header Link.
+  parameterPresent @2 :Bool;
+  # Whether parameter has a value.
+  parameter @3 :Text;
+  # The parameter of the query that takes the value of the program; absent when that is a URL.
+}
+
+struct PollCursor {
+  # CURSOR of a poll.
+  program @0 :Text;
+  # The jaq program that finds it in an answer.
+  parameter @1 :Text;
+  # The parameter of the query that takes it.
+}
+
+struct JetStreamSource {
+  # FROM NATS JETSTREAM.
+  client @0 :Text;
+  # A NATS client.
+  stream @1 :Text;
+  # Verbatim stream.
+  consumer @2 :Text;
+  # Verbatim durable consumer.
+  subjectPresent @3 :Bool;
+  # Whether subject has a value.
+  subject @4 :Text;
+  # Verbatim filter of the consumer.
+  instances @5 :UInt64;
+  # Connections that share the consumer.
+  mode @6 :SourceMode;
+  # ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL.
+}
+
+struct RedisStreamSource {
+  # FROM REDIS STREAM.
+  client @0 :Text;
+  # A REDIS client.
+  stream @1 :Text;
+  # Verbatim key.
+  group @2 :Text;
+  # Verbatim consumer group.
+  field @3 :Text;
+  # The field of an entry that holds the payload.
+  instances @4 :UInt64;
+  # Consumers of the group.
+  mode @5 :SourceMode;
+  # ACK SEQUENTIAL, ACK PARALLEL or NO_ACK PARALLEL.
 }
 
 struct PrometheusSource {
@@ -2267,6 +2347,7 @@ struct Sink {
     icebergSink @15 :IcebergSink;
     httpSink @16 :HTTPSink;
     clientSink @17 :ClientSink;
+    redisStreamSink @18 :RedisStreamSink;
   }
 }
 
@@ -2301,6 +2382,8 @@ struct Source {
     websocketsSource @12 :WebsocketsSource;
     syslogSource @13 :SyslogSource;
     clientSource @14 :ClientSource;
+    jetStreamSource @15 :JetStreamSource;
+    redisStreamSource @16 :RedisStreamSource;
   }
 }
 

@@ -13716,6 +13716,151 @@ func NewRedisSink_List(s *capnp.Segment, sz int32) (RedisSink_List, error) {
 	return capnp.StructList[RedisSink](l), err
 }
 
+type RedisStreamSink capnp.Struct
+
+// RedisStreamSink_TypeID is the unique identifier for the type RedisStreamSink.
+const RedisStreamSink_TypeID = 0x8be2eed72c3b9819
+
+func NewRedisStreamSink(s *capnp.Segment) (RedisStreamSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4})
+	return RedisStreamSink(st), err
+}
+
+func NewRootRedisStreamSink(s *capnp.Segment) (RedisStreamSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4})
+	return RedisStreamSink(st), err
+}
+
+func ReadRootRedisStreamSink(msg *capnp.Message) (RedisStreamSink, error) {
+	root, err := msg.Root()
+	return RedisStreamSink(root.Struct()), err
+}
+
+func (s RedisStreamSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (RedisStreamSink) DecodeFromPtr(p capnp.Ptr) RedisStreamSink {
+	return RedisStreamSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s RedisStreamSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s RedisStreamSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s RedisStreamSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s RedisStreamSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s RedisStreamSink) Client() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s RedisStreamSink) HasClient() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RedisStreamSink) ClientBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s RedisStreamSink) SetClient(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s RedisStreamSink) Stream() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s RedisStreamSink) HasStream() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s RedisStreamSink) StreamBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s RedisStreamSink) SetStream(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s RedisStreamSink) Field() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s RedisStreamSink) HasField() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s RedisStreamSink) FieldBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s RedisStreamSink) SetField(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+func (s RedisStreamSink) KeepPresent() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s RedisStreamSink) SetKeepPresent(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s RedisStreamSink) Keep() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s RedisStreamSink) SetKeep(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s RedisStreamSink) Mode() (SinkMode, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return SinkMode(p.Struct()), err
+}
+
+func (s RedisStreamSink) HasMode() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s RedisStreamSink) SetMode(v SinkMode) error {
+	return capnp.Struct(s).SetPtr(3, capnp.Struct(v).ToPtr())
+}
+
+// NewMode sets the mode field to a newly
+// allocated SinkMode struct, preferring placement in s's segment.
+func (s RedisStreamSink) NewMode() (SinkMode, error) {
+	ss, err := NewSinkMode(capnp.Struct(s).Segment())
+	if err != nil {
+		return SinkMode{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// RedisStreamSink_List is a list of RedisStreamSink.
+type RedisStreamSink_List = capnp.StructList[RedisStreamSink]
+
+// NewRedisStreamSink creates a new list of RedisStreamSink.
+func NewRedisStreamSink_List(s *capnp.Segment, sz int32) (RedisStreamSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4}, sz)
+	return capnp.StructList[RedisStreamSink](l), err
+}
+
 type MQTTSink capnp.Struct
 
 // MQTTSink_TypeID is the unique identifier for the type MQTTSink.
@@ -14483,12 +14628,12 @@ type Conflict capnp.Struct
 const Conflict_TypeID = 0xb0dc34a59c1b8b30
 
 func NewConflict(s *capnp.Segment) (Conflict, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
 	return Conflict(st), err
 }
 
 func NewRootConflict(s *capnp.Segment) (Conflict, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
 	return Conflict(st), err
 }
 
@@ -14550,12 +14695,62 @@ func (s Conflict) SetUpdate(v bool) {
 	capnp.Struct(s).SetBit(0, v)
 }
 
+func (s Conflict) NewerPresent() bool {
+	return capnp.Struct(s).Bit(1)
+}
+
+func (s Conflict) SetNewerPresent(v bool) {
+	capnp.Struct(s).SetBit(1, v)
+}
+
+func (s Conflict) Newer() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Conflict) HasNewer() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Conflict) NewerBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Conflict) SetNewer(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s Conflict) Delete() (Expression, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return Expression(p.Struct()), err
+}
+
+func (s Conflict) HasDelete() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s Conflict) SetDelete(v Expression) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewDelete sets the delete field to a newly
+// allocated Expression struct, preferring placement in s's segment.
+func (s Conflict) NewDelete() (Expression, error) {
+	ss, err := NewExpression(capnp.Struct(s).Segment())
+	if err != nil {
+		return Expression{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // Conflict_List is a list of Conflict.
 type Conflict_List = capnp.StructList[Conflict]
 
 // NewConflict creates a new list of Conflict.
 func NewConflict_List(s *capnp.Segment, sz int32) (Conflict_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
 	return capnp.StructList[Conflict](l), err
 }
 
@@ -17009,12 +17204,12 @@ type HTTPSource capnp.Struct
 const HTTPSource_TypeID = 0xfc49a07be1fbe863
 
 func NewHTTPSource(s *capnp.Segment) (HTTPSource, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4})
 	return HTTPSource(st), err
 }
 
 func NewRootHTTPSource(s *capnp.Segment) (HTTPSource, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4})
 	return HTTPSource(st), err
 }
 
@@ -17087,13 +17282,569 @@ func (s HTTPSource) NewEvery() (Duration, error) {
 	return ss, err
 }
 
+func (s HTTPSource) Page() (NextPage, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return NextPage(p.Struct()), err
+}
+
+func (s HTTPSource) HasPage() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s HTTPSource) SetPage(v NextPage) error {
+	return capnp.Struct(s).SetPtr(2, capnp.Struct(v).ToPtr())
+}
+
+// NewPage sets the page field to a newly
+// allocated NextPage struct, preferring placement in s's segment.
+func (s HTTPSource) NewPage() (NextPage, error) {
+	ss, err := NewNextPage(capnp.Struct(s).Segment())
+	if err != nil {
+		return NextPage{}, err
+	}
+	err = capnp.Struct(s).SetPtr(2, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s HTTPSource) Cursor() (PollCursor, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return PollCursor(p.Struct()), err
+}
+
+func (s HTTPSource) HasCursor() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s HTTPSource) SetCursor(v PollCursor) error {
+	return capnp.Struct(s).SetPtr(3, capnp.Struct(v).ToPtr())
+}
+
+// NewCursor sets the cursor field to a newly
+// allocated PollCursor struct, preferring placement in s's segment.
+func (s HTTPSource) NewCursor() (PollCursor, error) {
+	ss, err := NewPollCursor(capnp.Struct(s).Segment())
+	if err != nil {
+		return PollCursor{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // HTTPSource_List is a list of HTTPSource.
 type HTTPSource_List = capnp.StructList[HTTPSource]
 
 // NewHTTPSource creates a new list of HTTPSource.
 func NewHTTPSource_List(s *capnp.Segment, sz int32) (HTTPSource_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 4}, sz)
 	return capnp.StructList[HTTPSource](l), err
+}
+
+type NextPage capnp.Struct
+
+// NextPage_TypeID is the unique identifier for the type NextPage.
+const NextPage_TypeID = 0xd5100c5168f92aaa
+
+func NewNextPage(s *capnp.Segment) (NextPage, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return NextPage(st), err
+}
+
+func NewRootNextPage(s *capnp.Segment) (NextPage, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
+	return NextPage(st), err
+}
+
+func ReadRootNextPage(msg *capnp.Message) (NextPage, error) {
+	root, err := msg.Root()
+	return NextPage(root.Struct()), err
+}
+
+func (s NextPage) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (NextPage) DecodeFromPtr(p capnp.Ptr) NextPage {
+	return NextPage(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s NextPage) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s NextPage) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s NextPage) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s NextPage) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s NextPage) ProgramPresent() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s NextPage) SetProgramPresent(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s NextPage) Program() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s NextPage) HasProgram() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s NextPage) ProgramBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s NextPage) SetProgram(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s NextPage) ParameterPresent() bool {
+	return capnp.Struct(s).Bit(1)
+}
+
+func (s NextPage) SetParameterPresent(v bool) {
+	capnp.Struct(s).SetBit(1, v)
+}
+
+func (s NextPage) Parameter() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s NextPage) HasParameter() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s NextPage) ParameterBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s NextPage) SetParameter(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// NextPage_List is a list of NextPage.
+type NextPage_List = capnp.StructList[NextPage]
+
+// NewNextPage creates a new list of NextPage.
+func NewNextPage_List(s *capnp.Segment, sz int32) (NextPage_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
+	return capnp.StructList[NextPage](l), err
+}
+
+type PollCursor capnp.Struct
+
+// PollCursor_TypeID is the unique identifier for the type PollCursor.
+const PollCursor_TypeID = 0x9d984aa8f3fab6ce
+
+func NewPollCursor(s *capnp.Segment) (PollCursor, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return PollCursor(st), err
+}
+
+func NewRootPollCursor(s *capnp.Segment) (PollCursor, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return PollCursor(st), err
+}
+
+func ReadRootPollCursor(msg *capnp.Message) (PollCursor, error) {
+	root, err := msg.Root()
+	return PollCursor(root.Struct()), err
+}
+
+func (s PollCursor) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (PollCursor) DecodeFromPtr(p capnp.Ptr) PollCursor {
+	return PollCursor(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s PollCursor) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s PollCursor) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s PollCursor) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s PollCursor) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s PollCursor) Program() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s PollCursor) HasProgram() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s PollCursor) ProgramBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s PollCursor) SetProgram(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s PollCursor) Parameter() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s PollCursor) HasParameter() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s PollCursor) ParameterBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s PollCursor) SetParameter(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// PollCursor_List is a list of PollCursor.
+type PollCursor_List = capnp.StructList[PollCursor]
+
+// NewPollCursor creates a new list of PollCursor.
+func NewPollCursor_List(s *capnp.Segment, sz int32) (PollCursor_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[PollCursor](l), err
+}
+
+type JetStreamSource capnp.Struct
+
+// JetStreamSource_TypeID is the unique identifier for the type JetStreamSource.
+const JetStreamSource_TypeID = 0x9564834f812c8d51
+
+func NewJetStreamSource(s *capnp.Segment) (JetStreamSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5})
+	return JetStreamSource(st), err
+}
+
+func NewRootJetStreamSource(s *capnp.Segment) (JetStreamSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5})
+	return JetStreamSource(st), err
+}
+
+func ReadRootJetStreamSource(msg *capnp.Message) (JetStreamSource, error) {
+	root, err := msg.Root()
+	return JetStreamSource(root.Struct()), err
+}
+
+func (s JetStreamSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (JetStreamSource) DecodeFromPtr(p capnp.Ptr) JetStreamSource {
+	return JetStreamSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s JetStreamSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s JetStreamSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s JetStreamSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s JetStreamSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s JetStreamSource) Client() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s JetStreamSource) HasClient() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s JetStreamSource) ClientBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s JetStreamSource) SetClient(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s JetStreamSource) Stream() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s JetStreamSource) HasStream() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s JetStreamSource) StreamBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s JetStreamSource) SetStream(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s JetStreamSource) Consumer() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s JetStreamSource) HasConsumer() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s JetStreamSource) ConsumerBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s JetStreamSource) SetConsumer(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+func (s JetStreamSource) SubjectPresent() bool {
+	return capnp.Struct(s).Bit(0)
+}
+
+func (s JetStreamSource) SetSubjectPresent(v bool) {
+	capnp.Struct(s).SetBit(0, v)
+}
+
+func (s JetStreamSource) Subject() (string, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.Text(), err
+}
+
+func (s JetStreamSource) HasSubject() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s JetStreamSource) SubjectBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.TextBytes(), err
+}
+
+func (s JetStreamSource) SetSubject(v string) error {
+	return capnp.Struct(s).SetText(3, v)
+}
+
+func (s JetStreamSource) Instances() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s JetStreamSource) SetInstances(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+func (s JetStreamSource) Mode() (SourceMode, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return SourceMode(p.Struct()), err
+}
+
+func (s JetStreamSource) HasMode() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s JetStreamSource) SetMode(v SourceMode) error {
+	return capnp.Struct(s).SetPtr(4, capnp.Struct(v).ToPtr())
+}
+
+// NewMode sets the mode field to a newly
+// allocated SourceMode struct, preferring placement in s's segment.
+func (s JetStreamSource) NewMode() (SourceMode, error) {
+	ss, err := NewSourceMode(capnp.Struct(s).Segment())
+	if err != nil {
+		return SourceMode{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// JetStreamSource_List is a list of JetStreamSource.
+type JetStreamSource_List = capnp.StructList[JetStreamSource]
+
+// NewJetStreamSource creates a new list of JetStreamSource.
+func NewJetStreamSource_List(s *capnp.Segment, sz int32) (JetStreamSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 5}, sz)
+	return capnp.StructList[JetStreamSource](l), err
+}
+
+type RedisStreamSource capnp.Struct
+
+// RedisStreamSource_TypeID is the unique identifier for the type RedisStreamSource.
+const RedisStreamSource_TypeID = 0xbeb2417d3f4e6208
+
+func NewRedisStreamSource(s *capnp.Segment) (RedisStreamSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	return RedisStreamSource(st), err
+}
+
+func NewRootRedisStreamSource(s *capnp.Segment) (RedisStreamSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	return RedisStreamSource(st), err
+}
+
+func ReadRootRedisStreamSource(msg *capnp.Message) (RedisStreamSource, error) {
+	root, err := msg.Root()
+	return RedisStreamSource(root.Struct()), err
+}
+
+func (s RedisStreamSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (RedisStreamSource) DecodeFromPtr(p capnp.Ptr) RedisStreamSource {
+	return RedisStreamSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s RedisStreamSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s RedisStreamSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s RedisStreamSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s RedisStreamSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s RedisStreamSource) Client() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s RedisStreamSource) HasClient() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RedisStreamSource) ClientBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s RedisStreamSource) SetClient(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s RedisStreamSource) Stream() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s RedisStreamSource) HasStream() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s RedisStreamSource) StreamBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s RedisStreamSource) SetStream(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s RedisStreamSource) Group() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s RedisStreamSource) HasGroup() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s RedisStreamSource) GroupBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s RedisStreamSource) SetGroup(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+func (s RedisStreamSource) Field() (string, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.Text(), err
+}
+
+func (s RedisStreamSource) HasField() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s RedisStreamSource) FieldBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return p.TextBytes(), err
+}
+
+func (s RedisStreamSource) SetField(v string) error {
+	return capnp.Struct(s).SetText(3, v)
+}
+
+func (s RedisStreamSource) Instances() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s RedisStreamSource) SetInstances(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+func (s RedisStreamSource) Mode() (SourceMode, error) {
+	p, err := capnp.Struct(s).Ptr(4)
+	return SourceMode(p.Struct()), err
+}
+
+func (s RedisStreamSource) HasMode() bool {
+	return capnp.Struct(s).HasPtr(4)
+}
+
+func (s RedisStreamSource) SetMode(v SourceMode) error {
+	return capnp.Struct(s).SetPtr(4, capnp.Struct(v).ToPtr())
+}
+
+// NewMode sets the mode field to a newly
+// allocated SourceMode struct, preferring placement in s's segment.
+func (s RedisStreamSource) NewMode() (SourceMode, error) {
+	ss, err := NewSourceMode(capnp.Struct(s).Segment())
+	if err != nil {
+		return SourceMode{}, err
+	}
+	err = capnp.Struct(s).SetPtr(4, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+// RedisStreamSource_List is a list of RedisStreamSource.
+type RedisStreamSource_List = capnp.StructList[RedisStreamSource]
+
+// NewRedisStreamSource creates a new list of RedisStreamSource.
+func NewRedisStreamSource_List(s *capnp.Segment, sz int32) (RedisStreamSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5}, sz)
+	return capnp.StructList[RedisStreamSource](l), err
 }
 
 type PrometheusSource capnp.Struct
@@ -22729,28 +23480,29 @@ type Sink capnp.Struct
 type Sink_Which uint16
 
 const (
-	Sink_Which_none           Sink_Which = 0
-	Sink_Which_kafkaSink      Sink_Which = 1
-	Sink_Which_natsSink       Sink_Which = 2
-	Sink_Which_pulsarSink     Sink_Which = 3
-	Sink_Which_rabbitMqSink   Sink_Which = 4
-	Sink_Which_redisSink      Sink_Which = 5
-	Sink_Which_mqttSink       Sink_Which = 6
-	Sink_Which_zeroMqSink     Sink_Which = 7
-	Sink_Which_sqsSink        Sink_Which = 8
-	Sink_Which_sentrySink     Sink_Which = 9
-	Sink_Which_syslogSink     Sink_Which = 10
-	Sink_Which_clickhouseSink Sink_Which = 11
-	Sink_Which_postgresSink   Sink_Which = 12
-	Sink_Which_mySqlSink      Sink_Which = 13
-	Sink_Which_mongoDbSink    Sink_Which = 14
-	Sink_Which_icebergSink    Sink_Which = 15
-	Sink_Which_httpSink       Sink_Which = 16
-	Sink_Which_clientSink     Sink_Which = 17
+	Sink_Which_none            Sink_Which = 0
+	Sink_Which_kafkaSink       Sink_Which = 1
+	Sink_Which_natsSink        Sink_Which = 2
+	Sink_Which_pulsarSink      Sink_Which = 3
+	Sink_Which_rabbitMqSink    Sink_Which = 4
+	Sink_Which_redisSink       Sink_Which = 5
+	Sink_Which_mqttSink        Sink_Which = 6
+	Sink_Which_zeroMqSink      Sink_Which = 7
+	Sink_Which_sqsSink         Sink_Which = 8
+	Sink_Which_sentrySink      Sink_Which = 9
+	Sink_Which_syslogSink      Sink_Which = 10
+	Sink_Which_clickhouseSink  Sink_Which = 11
+	Sink_Which_postgresSink    Sink_Which = 12
+	Sink_Which_mySqlSink       Sink_Which = 13
+	Sink_Which_mongoDbSink     Sink_Which = 14
+	Sink_Which_icebergSink     Sink_Which = 15
+	Sink_Which_httpSink        Sink_Which = 16
+	Sink_Which_clientSink      Sink_Which = 17
+	Sink_Which_redisStreamSink Sink_Which = 18
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSinkpulsarSinkrabbitMqSinkredisSinkmqttSinkzeroMqSinksqsSinksentrySinksyslogSinkclickhouseSinkpostgresSinkmySqlSinkmongoDbSinkicebergSinkhttpSinkclientSink"
+	const s = "nonekafkaSinknatsSinkpulsarSinkrabbitMqSinkredisSinkmqttSinkzeroMqSinksqsSinksentrySinksyslogSinkclickhouseSinkpostgresSinkmySqlSinkmongoDbSinkicebergSinkhttpSinkclientSinkredisStreamSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -22788,6 +23540,8 @@ func (w Sink_Which) String() string {
 		return s[154:162]
 	case Sink_Which_clientSink:
 		return s[162:172]
+	case Sink_Which_redisStreamSink:
+		return s[172:187]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -23386,6 +24140,38 @@ func (s Sink) NewClientSink() (ClientSink, error) {
 	return ss, err
 }
 
+func (s Sink) RedisStreamSink() (RedisStreamSink, error) {
+	if capnp.Struct(s).Uint16(0) != 18 {
+		panic("Which() != redisStreamSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return RedisStreamSink(p.Struct()), err
+}
+
+func (s Sink) HasRedisStreamSink() bool {
+	if capnp.Struct(s).Uint16(0) != 18 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetRedisStreamSink(v RedisStreamSink) error {
+	capnp.Struct(s).SetUint16(0, 18)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewRedisStreamSink sets the redisStreamSink field to a newly
+// allocated RedisStreamSink struct, preferring placement in s's segment.
+func (s Sink) NewRedisStreamSink() (RedisStreamSink, error) {
+	capnp.Struct(s).SetUint16(0, 18)
+	ss, err := NewRedisStreamSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return RedisStreamSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // Sink_List is a list of Sink.
 type Sink_List = capnp.StructList[Sink]
 
@@ -23614,25 +24400,27 @@ type Source capnp.Struct
 type Source_Which uint16
 
 const (
-	Source_Which_none             Source_Which = 0
-	Source_Which_endpointSource   Source_Which = 1
-	Source_Which_natsSource       Source_Which = 2
-	Source_Which_kafkaSource      Source_Which = 3
-	Source_Which_httpSource       Source_Which = 4
-	Source_Which_prometheusSource Source_Which = 5
-	Source_Which_pulsarSource     Source_Which = 6
-	Source_Which_rabbitMqSource   Source_Which = 7
-	Source_Which_sqsSource        Source_Which = 8
-	Source_Which_redisSource      Source_Which = 9
-	Source_Which_mqttSource       Source_Which = 10
-	Source_Which_zeroMqSource     Source_Which = 11
-	Source_Which_websocketsSource Source_Which = 12
-	Source_Which_syslogSource     Source_Which = 13
-	Source_Which_clientSource     Source_Which = 14
+	Source_Which_none              Source_Which = 0
+	Source_Which_endpointSource    Source_Which = 1
+	Source_Which_natsSource        Source_Which = 2
+	Source_Which_kafkaSource       Source_Which = 3
+	Source_Which_httpSource        Source_Which = 4
+	Source_Which_prometheusSource  Source_Which = 5
+	Source_Which_pulsarSource      Source_Which = 6
+	Source_Which_rabbitMqSource    Source_Which = 7
+	Source_Which_sqsSource         Source_Which = 8
+	Source_Which_redisSource       Source_Which = 9
+	Source_Which_mqttSource        Source_Which = 10
+	Source_Which_zeroMqSource      Source_Which = 11
+	Source_Which_websocketsSource  Source_Which = 12
+	Source_Which_syslogSource      Source_Which = 13
+	Source_Which_clientSource      Source_Which = 14
+	Source_Which_jetStreamSource   Source_Which = 15
+	Source_Which_redisStreamSource Source_Which = 16
 )
 
 func (w Source_Which) String() string {
-	const s = "noneendpointSourcenatsSourcekafkaSourcehttpSourceprometheusSourcepulsarSourcerabbitMqSourcesqsSourceredisSourcemqttSourcezeroMqSourcewebsocketsSourcesyslogSourceclientSource"
+	const s = "noneendpointSourcenatsSourcekafkaSourcehttpSourceprometheusSourcepulsarSourcerabbitMqSourcesqsSourceredisSourcemqttSourcezeroMqSourcewebsocketsSourcesyslogSourceclientSourcejetStreamSourceredisStreamSource"
 	switch w {
 	case Source_Which_none:
 		return s[0:4]
@@ -23664,6 +24452,10 @@ func (w Source_Which) String() string {
 		return s[149:161]
 	case Source_Which_clientSource:
 		return s[161:173]
+	case Source_Which_jetStreamSource:
+		return s[173:188]
+	case Source_Which_redisStreamSource:
+		return s[188:205]
 
 	}
 	return "Source_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -24161,6 +24953,70 @@ func (s Source) NewClientSource() (ClientSource, error) {
 	ss, err := NewClientSource(capnp.Struct(s).Segment())
 	if err != nil {
 		return ClientSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Source) JetStreamSource() (JetStreamSource, error) {
+	if capnp.Struct(s).Uint16(0) != 15 {
+		panic("Which() != jetStreamSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return JetStreamSource(p.Struct()), err
+}
+
+func (s Source) HasJetStreamSource() bool {
+	if capnp.Struct(s).Uint16(0) != 15 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetJetStreamSource(v JetStreamSource) error {
+	capnp.Struct(s).SetUint16(0, 15)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewJetStreamSource sets the jetStreamSource field to a newly
+// allocated JetStreamSource struct, preferring placement in s's segment.
+func (s Source) NewJetStreamSource() (JetStreamSource, error) {
+	capnp.Struct(s).SetUint16(0, 15)
+	ss, err := NewJetStreamSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return JetStreamSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Source) RedisStreamSource() (RedisStreamSource, error) {
+	if capnp.Struct(s).Uint16(0) != 16 {
+		panic("Which() != redisStreamSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return RedisStreamSource(p.Struct()), err
+}
+
+func (s Source) HasRedisStreamSource() bool {
+	if capnp.Struct(s).Uint16(0) != 16 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetRedisStreamSource(v RedisStreamSource) error {
+	capnp.Struct(s).SetUint16(0, 16)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewRedisStreamSource sets the redisStreamSource field to a newly
+// allocated RedisStreamSource struct, preferring placement in s's segment.
+func (s Source) NewRedisStreamSource() (RedisStreamSource, error) {
+	capnp.Struct(s).SetUint16(0, 16)
+	ss, err := NewRedisStreamSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return RedisStreamSource{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

@@ -1427,10 +1427,112 @@ func HTTPSource() *rapid.Generator[*revision.HTTPSource] {
 }
 
 // DrawHTTPSource draws a value that nests freely for depth levels.
-func DrawHTTPSource(t *rapid.T, _ int) *revision.HTTPSource {
+func DrawHTTPSource(t *rapid.T, depth int) *revision.HTTPSource {
 	return &revision.HTTPSource{
 		Client: rapid.Uint32().Draw(t, "Client"),
 		Every:  rapid.Int64().Draw(t, "Every"),
+		Page: canonicaltest.Maybe(t, "Page", depth > 0, func() *revision.PollValue {
+			return DrawPollValue(t, depth-1)
+		}),
+		Cursor: canonicaltest.Maybe(t, "Cursor", depth > 0, func() *revision.PollValue {
+			return DrawPollValue(t, depth-1)
+		}),
+	}
+}
+
+// PollValue draws values of any shape.
+func PollValue() *rapid.Generator[*revision.PollValue] {
+	return rapid.Custom(func(t *rapid.T) *revision.PollValue {
+		return DrawPollValue(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPollValue draws a value that nests freely for depth levels.
+func DrawPollValue(t *rapid.T, _ int) *revision.PollValue {
+	return &revision.PollValue{
+		Program:   canonicaltest.Text().Draw(t, "Program"),
+		Parameter: canonicaltest.Text().Draw(t, "Parameter"),
+	}
+}
+
+// JetStreamSource draws values of any shape.
+func JetStreamSource() *rapid.Generator[*revision.JetStreamSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.JetStreamSource {
+		return DrawJetStreamSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawJetStreamSource draws a value that nests freely for depth levels.
+func DrawJetStreamSource(t *rapid.T, _ int) *revision.JetStreamSource {
+	return &revision.JetStreamSource{
+		Client:    rapid.Uint32().Draw(t, "Client"),
+		Stream:    canonicaltest.Text().Draw(t, "Stream"),
+		Consumer:  canonicaltest.Text().Draw(t, "Consumer"),
+		Subject:   canonicaltest.Text().Draw(t, "Subject"),
+		Instances: rapid.Uint64().Draw(t, "Instances"),
+	}
+}
+
+// RedisStreamSource draws values of any shape.
+func RedisStreamSource() *rapid.Generator[*revision.RedisStreamSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.RedisStreamSource {
+		return DrawRedisStreamSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRedisStreamSource draws a value that nests freely for depth levels.
+func DrawRedisStreamSource(t *rapid.T, _ int) *revision.RedisStreamSource {
+	return &revision.RedisStreamSource{
+		Client:    rapid.Uint32().Draw(t, "Client"),
+		Stream:    canonicaltest.Text().Draw(t, "Stream"),
+		Group:     canonicaltest.Text().Draw(t, "Group"),
+		Field:     canonicaltest.Text().Draw(t, "Field"),
+		Instances: rapid.Uint64().Draw(t, "Instances"),
+	}
+}
+
+// RedisStreamSink draws values of any shape.
+func RedisStreamSink() *rapid.Generator[*revision.RedisStreamSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.RedisStreamSink {
+		return DrawRedisStreamSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawRedisStreamSink draws a value that nests freely for depth levels.
+func DrawRedisStreamSink(t *rapid.T, _ int) *revision.RedisStreamSink {
+	return &revision.RedisStreamSink{
+		Client: rapid.Uint32().Draw(t, "Client"),
+		Stream: canonicaltest.Text().Draw(t, "Stream"),
+		Field:  canonicaltest.Text().Draw(t, "Field"),
+		Keep:   rapid.Uint64().Draw(t, "Keep"),
+	}
+}
+
+// ZeroMQSource draws values of any shape.
+func ZeroMQSource() *rapid.Generator[*revision.ZeroMQSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.ZeroMQSource {
+		return DrawZeroMQSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawZeroMQSource draws a value that nests freely for depth levels.
+func DrawZeroMQSource(t *rapid.T, _ int) *revision.ZeroMQSource {
+	return &revision.ZeroMQSource{
+		Client: rapid.Uint32().Draw(t, "Client"),
+	}
+}
+
+// ZeroMQSink draws values of any shape.
+func ZeroMQSink() *rapid.Generator[*revision.ZeroMQSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.ZeroMQSink {
+		return DrawZeroMQSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawZeroMQSink draws a value that nests freely for depth levels.
+func DrawZeroMQSink(t *rapid.T, _ int) *revision.ZeroMQSink {
+	return &revision.ZeroMQSink{
+		Client: rapid.Uint32().Draw(t, "Client"),
 	}
 }
 
@@ -2015,7 +2117,9 @@ func DrawConflict(t *rapid.T, depth int) *revision.Conflict {
 		Columns: canonicaltest.List(t, "Columns", 0, 3, func() string {
 			return canonicaltest.Text().Draw(t, "Columns")
 		}),
-		Update: rapid.Bool().Draw(t, "Update"),
+		Update:  rapid.Bool().Draw(t, "Update"),
+		Newer:   canonicaltest.Text().Draw(t, "Newer"),
+		Deletes: rapid.Bool().Draw(t, "Deletes"),
 	}
 }
 
@@ -2415,9 +2519,9 @@ func Source() *rapid.Generator[revision.Source] {
 
 // DrawSource draws a value that nests freely for depth levels.
 func DrawSource(t *rapid.T, depth int) revision.Source {
-	variants := 11
+	variants := 14
 	if depth <= 0 {
-		variants = 10
+		variants = 13
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Source") {
 	case 0:
@@ -2440,6 +2544,12 @@ func DrawSource(t *rapid.T, depth int) revision.Source {
 		return DrawRabbitMQSource(t, depth-1)
 	case 9:
 		return DrawSyslogSource(t, depth-1)
+	case 10:
+		return DrawZeroMQSource(t, depth-1)
+	case 11:
+		return DrawJetStreamSource(t, depth-1)
+	case 12:
+		return DrawRedisStreamSource(t, depth-1)
 	default:
 		return DrawClientSource(t, depth-1)
 	}
@@ -2489,9 +2599,9 @@ func Sink() *rapid.Generator[revision.Sink] {
 
 // DrawSink draws a value that nests freely for depth levels.
 func DrawSink(t *rapid.T, depth int) revision.Sink {
-	variants := 11
+	variants := 13
 	if depth <= 0 {
-		variants = 10
+		variants = 12
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Sink") {
 	case 0:
@@ -2514,6 +2624,10 @@ func DrawSink(t *rapid.T, depth int) revision.Sink {
 		return DrawSentrySink(t, depth-1)
 	case 9:
 		return DrawSyslogSink(t, depth-1)
+	case 10:
+		return DrawZeroMQSink(t, depth-1)
+	case 11:
+		return DrawRedisStreamSink(t, depth-1)
 	default:
 		return DrawClientSink(t, depth-1)
 	}

@@ -1203,6 +1203,70 @@ struct HTTPSource {
   # Index in Clients.
   every @1 :Int64;
   # Nanoseconds from one poll to the next.
+  page @2 :PollValue;
+  # NEXT PAGE.
+  cursor @3 :PollValue;
+  # CURSOR.
+}
+
+struct PollValue {
+  # What a poll takes from an answer into a later request.
+  program @0 :Text;
+  # The jaq program; empty for the header Link.
+  parameter @1 :Text;
+  # The parameter of the query that takes the value; empty when that is a URL.
+}
+
+struct JetStreamSource {
+  # Durable pull consumer of a JetStream stream.
+  client @0 :UInt32;
+  # Index in Clients.
+  stream @1 :Text;
+  # Stream.
+  consumer @2 :Text;
+  # Consumer.
+  subject @3 :Text;
+  # Its filter; empty for none.
+  instances @4 :UInt64;
+  # Connections.
+}
+
+struct RedisStreamSource {
+  # Consumer group of a Redis stream.
+  client @0 :UInt32;
+  # Index in Clients.
+  stream @1 :Text;
+  # Key.
+  group @2 :Text;
+  # Group.
+  field @3 :Text;
+  # Field of the payload.
+  instances @4 :UInt64;
+  # Consumers.
+}
+
+struct RedisStreamSink {
+  # Redis stream.
+  client @0 :UInt32;
+  # Index in Clients.
+  stream @1 :Text;
+  # Key.
+  field @2 :Text;
+  # Field of the payload.
+  keep @3 :UInt64;
+  # Entries that trimming leaves; 0 for no trimming.
+}
+
+struct ZeroMQSource {
+  # A PULL socket.
+  client @0 :UInt32;
+  # Index in Clients.
+}
+
+struct ZeroMQSink {
+  # A PUSH socket.
+  client @0 :UInt32;
+  # Index in Clients.
 }
 
 struct WebsocketsSource {
@@ -1582,6 +1646,10 @@ struct Conflict {
   # The key; empty for every unique key.
   update @1 :Bool;
   # The row replaces the stored values instead of being skipped.
+  newer @2 :Text;
+  # The column in which a row must not be below the stored one to take effect; empty for none.
+  deletes @3 :Bool;
+  # A last BOOL column follows those of VALUES. Where it is true, the stored row is deleted.
 }
 
 struct PostgresSink {
@@ -1832,6 +1900,9 @@ struct Source {
     prometheusSource @9 :PrometheusSource;
     rabbitMqSource @10 :RabbitMQSource;
     syslogSource @11 :SyslogSource;
+    zeroMqSource @12 :ZeroMQSource;
+    jetStreamSource @13 :JetStreamSource;
+    redisStreamSource @14 :RedisStreamSource;
   }
 }
 
@@ -1868,6 +1939,8 @@ struct Sink {
     rabbitMqSink @9 :RabbitMQSink;
     sentrySink @10 :SentrySink;
     syslogSink @11 :SyslogSink;
+    zeroMqSink @12 :ZeroMQSink;
+    redisStreamSink @13 :RedisStreamSink;
   }
 }
 

@@ -9231,12 +9231,12 @@ type HTTPSource capnp.Struct
 const HTTPSource_TypeID = 0xcc7ecebe18d6c9f3
 
 func NewHTTPSource(s *capnp.Segment) (HTTPSource, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
 	return HTTPSource(st), err
 }
 
 func NewRootHTTPSource(s *capnp.Segment) (HTTPSource, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
 	return HTTPSource(st), err
 }
 
@@ -9283,13 +9283,611 @@ func (s HTTPSource) SetEvery(v int64) {
 	capnp.Struct(s).SetUint64(8, uint64(v))
 }
 
+func (s HTTPSource) Page() (PollValue, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return PollValue(p.Struct()), err
+}
+
+func (s HTTPSource) HasPage() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s HTTPSource) SetPage(v PollValue) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewPage sets the page field to a newly
+// allocated PollValue struct, preferring placement in s's segment.
+func (s HTTPSource) NewPage() (PollValue, error) {
+	ss, err := NewPollValue(capnp.Struct(s).Segment())
+	if err != nil {
+		return PollValue{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s HTTPSource) Cursor() (PollValue, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return PollValue(p.Struct()), err
+}
+
+func (s HTTPSource) HasCursor() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s HTTPSource) SetCursor(v PollValue) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewCursor sets the cursor field to a newly
+// allocated PollValue struct, preferring placement in s's segment.
+func (s HTTPSource) NewCursor() (PollValue, error) {
+	ss, err := NewPollValue(capnp.Struct(s).Segment())
+	if err != nil {
+		return PollValue{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // HTTPSource_List is a list of HTTPSource.
 type HTTPSource_List = capnp.StructList[HTTPSource]
 
 // NewHTTPSource creates a new list of HTTPSource.
 func NewHTTPSource_List(s *capnp.Segment, sz int32) (HTTPSource_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 0}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
 	return capnp.StructList[HTTPSource](l), err
+}
+
+type PollValue capnp.Struct
+
+// PollValue_TypeID is the unique identifier for the type PollValue.
+const PollValue_TypeID = 0xd70f1b16698ccda1
+
+func NewPollValue(s *capnp.Segment) (PollValue, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return PollValue(st), err
+}
+
+func NewRootPollValue(s *capnp.Segment) (PollValue, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2})
+	return PollValue(st), err
+}
+
+func ReadRootPollValue(msg *capnp.Message) (PollValue, error) {
+	root, err := msg.Root()
+	return PollValue(root.Struct()), err
+}
+
+func (s PollValue) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (PollValue) DecodeFromPtr(p capnp.Ptr) PollValue {
+	return PollValue(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s PollValue) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s PollValue) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s PollValue) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s PollValue) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s PollValue) Program() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s PollValue) HasProgram() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s PollValue) ProgramBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s PollValue) SetProgram(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s PollValue) Parameter() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s PollValue) HasParameter() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s PollValue) ParameterBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s PollValue) SetParameter(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+// PollValue_List is a list of PollValue.
+type PollValue_List = capnp.StructList[PollValue]
+
+// NewPollValue creates a new list of PollValue.
+func NewPollValue_List(s *capnp.Segment, sz int32) (PollValue_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 0, PointerCount: 2}, sz)
+	return capnp.StructList[PollValue](l), err
+}
+
+type JetStreamSource capnp.Struct
+
+// JetStreamSource_TypeID is the unique identifier for the type JetStreamSource.
+const JetStreamSource_TypeID = 0xbef7e4627e2d28b2
+
+func NewJetStreamSource(s *capnp.Segment) (JetStreamSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3})
+	return JetStreamSource(st), err
+}
+
+func NewRootJetStreamSource(s *capnp.Segment) (JetStreamSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3})
+	return JetStreamSource(st), err
+}
+
+func ReadRootJetStreamSource(msg *capnp.Message) (JetStreamSource, error) {
+	root, err := msg.Root()
+	return JetStreamSource(root.Struct()), err
+}
+
+func (s JetStreamSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (JetStreamSource) DecodeFromPtr(p capnp.Ptr) JetStreamSource {
+	return JetStreamSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s JetStreamSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s JetStreamSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s JetStreamSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s JetStreamSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s JetStreamSource) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s JetStreamSource) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s JetStreamSource) Stream() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s JetStreamSource) HasStream() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s JetStreamSource) StreamBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s JetStreamSource) SetStream(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s JetStreamSource) Consumer() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s JetStreamSource) HasConsumer() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s JetStreamSource) ConsumerBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s JetStreamSource) SetConsumer(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s JetStreamSource) Subject() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s JetStreamSource) HasSubject() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s JetStreamSource) SubjectBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s JetStreamSource) SetSubject(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+func (s JetStreamSource) Instances() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s JetStreamSource) SetInstances(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// JetStreamSource_List is a list of JetStreamSource.
+type JetStreamSource_List = capnp.StructList[JetStreamSource]
+
+// NewJetStreamSource creates a new list of JetStreamSource.
+func NewJetStreamSource_List(s *capnp.Segment, sz int32) (JetStreamSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3}, sz)
+	return capnp.StructList[JetStreamSource](l), err
+}
+
+type RedisStreamSource capnp.Struct
+
+// RedisStreamSource_TypeID is the unique identifier for the type RedisStreamSource.
+const RedisStreamSource_TypeID = 0xdee204a2c8902060
+
+func NewRedisStreamSource(s *capnp.Segment) (RedisStreamSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3})
+	return RedisStreamSource(st), err
+}
+
+func NewRootRedisStreamSource(s *capnp.Segment) (RedisStreamSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3})
+	return RedisStreamSource(st), err
+}
+
+func ReadRootRedisStreamSource(msg *capnp.Message) (RedisStreamSource, error) {
+	root, err := msg.Root()
+	return RedisStreamSource(root.Struct()), err
+}
+
+func (s RedisStreamSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (RedisStreamSource) DecodeFromPtr(p capnp.Ptr) RedisStreamSource {
+	return RedisStreamSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s RedisStreamSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s RedisStreamSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s RedisStreamSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s RedisStreamSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s RedisStreamSource) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s RedisStreamSource) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s RedisStreamSource) Stream() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s RedisStreamSource) HasStream() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RedisStreamSource) StreamBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s RedisStreamSource) SetStream(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s RedisStreamSource) Group() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s RedisStreamSource) HasGroup() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s RedisStreamSource) GroupBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s RedisStreamSource) SetGroup(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s RedisStreamSource) Field() (string, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.Text(), err
+}
+
+func (s RedisStreamSource) HasField() bool {
+	return capnp.Struct(s).HasPtr(2)
+}
+
+func (s RedisStreamSource) FieldBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(2)
+	return p.TextBytes(), err
+}
+
+func (s RedisStreamSource) SetField(v string) error {
+	return capnp.Struct(s).SetText(2, v)
+}
+
+func (s RedisStreamSource) Instances() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s RedisStreamSource) SetInstances(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// RedisStreamSource_List is a list of RedisStreamSource.
+type RedisStreamSource_List = capnp.StructList[RedisStreamSource]
+
+// NewRedisStreamSource creates a new list of RedisStreamSource.
+func NewRedisStreamSource_List(s *capnp.Segment, sz int32) (RedisStreamSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3}, sz)
+	return capnp.StructList[RedisStreamSource](l), err
+}
+
+type RedisStreamSink capnp.Struct
+
+// RedisStreamSink_TypeID is the unique identifier for the type RedisStreamSink.
+const RedisStreamSink_TypeID = 0xf34df7fc6ca56677
+
+func NewRedisStreamSink(s *capnp.Segment) (RedisStreamSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return RedisStreamSink(st), err
+}
+
+func NewRootRedisStreamSink(s *capnp.Segment) (RedisStreamSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return RedisStreamSink(st), err
+}
+
+func ReadRootRedisStreamSink(msg *capnp.Message) (RedisStreamSink, error) {
+	root, err := msg.Root()
+	return RedisStreamSink(root.Struct()), err
+}
+
+func (s RedisStreamSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (RedisStreamSink) DecodeFromPtr(p capnp.Ptr) RedisStreamSink {
+	return RedisStreamSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s RedisStreamSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s RedisStreamSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s RedisStreamSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s RedisStreamSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s RedisStreamSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s RedisStreamSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s RedisStreamSink) Stream() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s RedisStreamSink) HasStream() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s RedisStreamSink) StreamBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s RedisStreamSink) SetStream(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s RedisStreamSink) Field() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s RedisStreamSink) HasField() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s RedisStreamSink) FieldBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s RedisStreamSink) SetField(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s RedisStreamSink) Keep() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s RedisStreamSink) SetKeep(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// RedisStreamSink_List is a list of RedisStreamSink.
+type RedisStreamSink_List = capnp.StructList[RedisStreamSink]
+
+// NewRedisStreamSink creates a new list of RedisStreamSink.
+func NewRedisStreamSink_List(s *capnp.Segment, sz int32) (RedisStreamSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
+	return capnp.StructList[RedisStreamSink](l), err
+}
+
+type ZeroMQSource capnp.Struct
+
+// ZeroMQSource_TypeID is the unique identifier for the type ZeroMQSource.
+const ZeroMQSource_TypeID = 0xe40c4e0bd03cfba1
+
+func NewZeroMQSource(s *capnp.Segment) (ZeroMQSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ZeroMQSource(st), err
+}
+
+func NewRootZeroMQSource(s *capnp.Segment) (ZeroMQSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ZeroMQSource(st), err
+}
+
+func ReadRootZeroMQSource(msg *capnp.Message) (ZeroMQSource, error) {
+	root, err := msg.Root()
+	return ZeroMQSource(root.Struct()), err
+}
+
+func (s ZeroMQSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ZeroMQSource) DecodeFromPtr(p capnp.Ptr) ZeroMQSource {
+	return ZeroMQSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ZeroMQSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ZeroMQSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ZeroMQSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ZeroMQSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ZeroMQSource) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s ZeroMQSource) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+// ZeroMQSource_List is a list of ZeroMQSource.
+type ZeroMQSource_List = capnp.StructList[ZeroMQSource]
+
+// NewZeroMQSource creates a new list of ZeroMQSource.
+func NewZeroMQSource_List(s *capnp.Segment, sz int32) (ZeroMQSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[ZeroMQSource](l), err
+}
+
+type ZeroMQSink capnp.Struct
+
+// ZeroMQSink_TypeID is the unique identifier for the type ZeroMQSink.
+const ZeroMQSink_TypeID = 0x9327fd937b7fc458
+
+func NewZeroMQSink(s *capnp.Segment) (ZeroMQSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ZeroMQSink(st), err
+}
+
+func NewRootZeroMQSink(s *capnp.Segment) (ZeroMQSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return ZeroMQSink(st), err
+}
+
+func ReadRootZeroMQSink(msg *capnp.Message) (ZeroMQSink, error) {
+	root, err := msg.Root()
+	return ZeroMQSink(root.Struct()), err
+}
+
+func (s ZeroMQSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ZeroMQSink) DecodeFromPtr(p capnp.Ptr) ZeroMQSink {
+	return ZeroMQSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ZeroMQSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ZeroMQSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ZeroMQSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ZeroMQSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ZeroMQSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s ZeroMQSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+// ZeroMQSink_List is a list of ZeroMQSink.
+type ZeroMQSink_List = capnp.StructList[ZeroMQSink]
+
+// NewZeroMQSink creates a new list of ZeroMQSink.
+func NewZeroMQSink_List(s *capnp.Segment, sz int32) (ZeroMQSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[ZeroMQSink](l), err
 }
 
 type WebsocketsSource capnp.Struct
@@ -12563,12 +13161,12 @@ type Conflict capnp.Struct
 const Conflict_TypeID = 0xa72429d3f9e555b9
 
 func NewConflict(s *capnp.Segment) (Conflict, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
 	return Conflict(st), err
 }
 
 func NewRootConflict(s *capnp.Segment) (Conflict, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2})
 	return Conflict(st), err
 }
 
@@ -12630,12 +13228,38 @@ func (s Conflict) SetUpdate(v bool) {
 	capnp.Struct(s).SetBit(0, v)
 }
 
+func (s Conflict) Newer() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s Conflict) HasNewer() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s Conflict) NewerBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s Conflict) SetNewer(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s Conflict) Deletes() bool {
+	return capnp.Struct(s).Bit(1)
+}
+
+func (s Conflict) SetDeletes(v bool) {
+	capnp.Struct(s).SetBit(1, v)
+}
+
 // Conflict_List is a list of Conflict.
 type Conflict_List = capnp.StructList[Conflict]
 
 // NewConflict creates a new list of Conflict.
 func NewConflict_List(s *capnp.Segment, sz int32) (Conflict_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 2}, sz)
 	return capnp.StructList[Conflict](l), err
 }
 
@@ -15638,22 +16262,25 @@ type Source capnp.Struct
 type Source_Which uint16
 
 const (
-	Source_Which_none             Source_Which = 0
-	Source_Which_endpointSource   Source_Which = 1
-	Source_Which_natsSource       Source_Which = 2
-	Source_Which_kafkaSource      Source_Which = 3
-	Source_Which_mqttSource       Source_Which = 4
-	Source_Which_redisSource      Source_Which = 5
-	Source_Which_httpSource       Source_Which = 6
-	Source_Which_websocketsSource Source_Which = 7
-	Source_Which_clientSource     Source_Which = 8
-	Source_Which_prometheusSource Source_Which = 9
-	Source_Which_rabbitMqSource   Source_Which = 10
-	Source_Which_syslogSource     Source_Which = 11
+	Source_Which_none              Source_Which = 0
+	Source_Which_endpointSource    Source_Which = 1
+	Source_Which_natsSource        Source_Which = 2
+	Source_Which_kafkaSource       Source_Which = 3
+	Source_Which_mqttSource        Source_Which = 4
+	Source_Which_redisSource       Source_Which = 5
+	Source_Which_httpSource        Source_Which = 6
+	Source_Which_websocketsSource  Source_Which = 7
+	Source_Which_clientSource      Source_Which = 8
+	Source_Which_prometheusSource  Source_Which = 9
+	Source_Which_rabbitMqSource    Source_Which = 10
+	Source_Which_syslogSource      Source_Which = 11
+	Source_Which_zeroMqSource      Source_Which = 12
+	Source_Which_jetStreamSource   Source_Which = 13
+	Source_Which_redisStreamSource Source_Which = 14
 )
 
 func (w Source_Which) String() string {
-	const s = "noneendpointSourcenatsSourcekafkaSourcemqttSourceredisSourcehttpSourcewebsocketsSourceclientSourceprometheusSourcerabbitMqSourcesyslogSource"
+	const s = "noneendpointSourcenatsSourcekafkaSourcemqttSourceredisSourcehttpSourcewebsocketsSourceclientSourceprometheusSourcerabbitMqSourcesyslogSourcezeroMqSourcejetStreamSourceredisStreamSource"
 	switch w {
 	case Source_Which_none:
 		return s[0:4]
@@ -15679,6 +16306,12 @@ func (w Source_Which) String() string {
 		return s[114:128]
 	case Source_Which_syslogSource:
 		return s[128:140]
+	case Source_Which_zeroMqSource:
+		return s[140:152]
+	case Source_Which_jetStreamSource:
+		return s[152:167]
+	case Source_Which_redisStreamSource:
+		return s[167:184]
 
 	}
 	return "Source_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -16080,6 +16713,102 @@ func (s Source) NewSyslogSource() (SyslogSource, error) {
 	ss, err := NewSyslogSource(capnp.Struct(s).Segment())
 	if err != nil {
 		return SyslogSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Source) ZeroMqSource() (ZeroMQSource, error) {
+	if capnp.Struct(s).Uint16(0) != 12 {
+		panic("Which() != zeroMqSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ZeroMQSource(p.Struct()), err
+}
+
+func (s Source) HasZeroMqSource() bool {
+	if capnp.Struct(s).Uint16(0) != 12 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetZeroMqSource(v ZeroMQSource) error {
+	capnp.Struct(s).SetUint16(0, 12)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewZeroMqSource sets the zeroMqSource field to a newly
+// allocated ZeroMQSource struct, preferring placement in s's segment.
+func (s Source) NewZeroMqSource() (ZeroMQSource, error) {
+	capnp.Struct(s).SetUint16(0, 12)
+	ss, err := NewZeroMQSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return ZeroMQSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Source) JetStreamSource() (JetStreamSource, error) {
+	if capnp.Struct(s).Uint16(0) != 13 {
+		panic("Which() != jetStreamSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return JetStreamSource(p.Struct()), err
+}
+
+func (s Source) HasJetStreamSource() bool {
+	if capnp.Struct(s).Uint16(0) != 13 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetJetStreamSource(v JetStreamSource) error {
+	capnp.Struct(s).SetUint16(0, 13)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewJetStreamSource sets the jetStreamSource field to a newly
+// allocated JetStreamSource struct, preferring placement in s's segment.
+func (s Source) NewJetStreamSource() (JetStreamSource, error) {
+	capnp.Struct(s).SetUint16(0, 13)
+	ss, err := NewJetStreamSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return JetStreamSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Source) RedisStreamSource() (RedisStreamSource, error) {
+	if capnp.Struct(s).Uint16(0) != 14 {
+		panic("Which() != redisStreamSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return RedisStreamSource(p.Struct()), err
+}
+
+func (s Source) HasRedisStreamSource() bool {
+	if capnp.Struct(s).Uint16(0) != 14 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetRedisStreamSource(v RedisStreamSource) error {
+	capnp.Struct(s).SetUint16(0, 14)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewRedisStreamSource sets the redisStreamSource field to a newly
+// allocated RedisStreamSource struct, preferring placement in s's segment.
+func (s Source) NewRedisStreamSource() (RedisStreamSource, error) {
+	capnp.Struct(s).SetUint16(0, 14)
+	ss, err := NewRedisStreamSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return RedisStreamSource{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err
@@ -16488,22 +17217,24 @@ type Sink capnp.Struct
 type Sink_Which uint16
 
 const (
-	Sink_Which_none         Sink_Which = 0
-	Sink_Which_kafkaSink    Sink_Which = 1
-	Sink_Which_natsSink     Sink_Which = 2
-	Sink_Which_postgresSink Sink_Which = 3
-	Sink_Which_mySqlSink    Sink_Which = 4
-	Sink_Which_mqttSink     Sink_Which = 5
-	Sink_Which_redisSink    Sink_Which = 6
-	Sink_Which_httpSink     Sink_Which = 7
-	Sink_Which_clientSink   Sink_Which = 8
-	Sink_Which_rabbitMqSink Sink_Which = 9
-	Sink_Which_sentrySink   Sink_Which = 10
-	Sink_Which_syslogSink   Sink_Which = 11
+	Sink_Which_none            Sink_Which = 0
+	Sink_Which_kafkaSink       Sink_Which = 1
+	Sink_Which_natsSink        Sink_Which = 2
+	Sink_Which_postgresSink    Sink_Which = 3
+	Sink_Which_mySqlSink       Sink_Which = 4
+	Sink_Which_mqttSink        Sink_Which = 5
+	Sink_Which_redisSink       Sink_Which = 6
+	Sink_Which_httpSink        Sink_Which = 7
+	Sink_Which_clientSink      Sink_Which = 8
+	Sink_Which_rabbitMqSink    Sink_Which = 9
+	Sink_Which_sentrySink      Sink_Which = 10
+	Sink_Which_syslogSink      Sink_Which = 11
+	Sink_Which_zeroMqSink      Sink_Which = 12
+	Sink_Which_redisStreamSink Sink_Which = 13
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSink"
+	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSinkzeroMqSinkredisStreamSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -16529,6 +17260,10 @@ func (w Sink_Which) String() string {
 		return s[89:99]
 	case Sink_Which_syslogSink:
 		return s[99:109]
+	case Sink_Which_zeroMqSink:
+		return s[109:119]
+	case Sink_Which_redisStreamSink:
+		return s[119:134]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -16930,6 +17665,70 @@ func (s Sink) NewSyslogSink() (SyslogSink, error) {
 	ss, err := NewSyslogSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return SyslogSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) ZeroMqSink() (ZeroMQSink, error) {
+	if capnp.Struct(s).Uint16(0) != 12 {
+		panic("Which() != zeroMqSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ZeroMQSink(p.Struct()), err
+}
+
+func (s Sink) HasZeroMqSink() bool {
+	if capnp.Struct(s).Uint16(0) != 12 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetZeroMqSink(v ZeroMQSink) error {
+	capnp.Struct(s).SetUint16(0, 12)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewZeroMqSink sets the zeroMqSink field to a newly
+// allocated ZeroMQSink struct, preferring placement in s's segment.
+func (s Sink) NewZeroMqSink() (ZeroMQSink, error) {
+	capnp.Struct(s).SetUint16(0, 12)
+	ss, err := NewZeroMQSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return ZeroMQSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) RedisStreamSink() (RedisStreamSink, error) {
+	if capnp.Struct(s).Uint16(0) != 13 {
+		panic("Which() != redisStreamSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return RedisStreamSink(p.Struct()), err
+}
+
+func (s Sink) HasRedisStreamSink() bool {
+	if capnp.Struct(s).Uint16(0) != 13 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetRedisStreamSink(v RedisStreamSink) error {
+	capnp.Struct(s).SetUint16(0, 13)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewRedisStreamSink sets the redisStreamSink field to a newly
+// allocated RedisStreamSink struct, preferring placement in s's segment.
+func (s Sink) NewRedisStreamSink() (RedisStreamSink, error) {
+	capnp.Struct(s).SetUint16(0, 13)
+	ss, err := NewRedisStreamSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return RedisStreamSink{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

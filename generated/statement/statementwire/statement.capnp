@@ -81,6 +81,10 @@ enum Entity {
   # A syslog source.
   client @15;
   # A client source.
+  natsStream @16;
+  # A JetStream source.
+  redisStream @17;
+  # A source that reads a Redis stream.
 }
 
 enum BackupMode {

@@ -195,6 +195,8 @@ const (
 	Entity_websocketsConnection Entity = 13
 	Entity_syslogListener       Entity = 14
 	Entity_client               Entity = 15
+	Entity_natsStream           Entity = 16
+	Entity_redisStream          Entity = 17
 )
 
 // String returns the enum's constant name.
@@ -232,6 +234,10 @@ func (c Entity) String() string {
 		return "syslogListener"
 	case Entity_client:
 		return "client"
+	case Entity_natsStream:
+		return "natsStream"
+	case Entity_redisStream:
+		return "redisStream"
 
 	default:
 		return ""
@@ -274,6 +280,10 @@ func EntityFromString(c string) Entity {
 		return Entity_syslogListener
 	case "client":
 		return Entity_client
+	case "natsStream":
+		return Entity_natsStream
+	case "redisStream":
+		return Entity_redisStream
 
 	default:
 		return 0

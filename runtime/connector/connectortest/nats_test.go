@@ -30,6 +30,24 @@ func (fixtures) NatsSource() SourceFixture {
 	}
 }
 
+// A consumer forgets its place with a purge, so a source that was away cannot tell of one.
+func (fixtures) JetStreamSource() SourceFixture {
+	return func(t *testing.T, _ string) SourcePeer {
+		b := newNatsBroker(t)
+		js := b.connect()
+		defer js.Conn().Close()
+		_, err := js.CreateStream(t.Context(), jetstream.StreamConfig{Name: "IN", Subjects: []string{"in"}})
+		require.NoError(t, err)
+		return SourcePeer{
+			Server: b, Send: b.send, Keeps: true,
+			Open: func(config connector.SourceConfig, instances uint64) (connector.Source, error) {
+				config.Client, config.Source = b.client(), &revision.JetStreamSource{Stream: "IN", Consumer: "g", Instances: instances}
+				return nats.OpenStream(t.Context(), config)
+			},
+		}
+	}
+}
+
 func (fixtures) NatsSink() SinkFixture {
 	return func(t *testing.T, _ string) SinkPeer {
 		b := newNatsBroker(t)

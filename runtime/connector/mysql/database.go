@@ -85,8 +85,9 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 	if err != nil {
 		return nil, settings.Unusable("addr", "cannot be used", err)
 	}
-	d := &database{dialer: dialer, user: checked.User, plan: plan, options: options, notices: config.Notices, statement: newStatement(plan, config.Columns)}
+	d := &database{dialer: dialer, user: checked.User, plan: plan, options: options, notices: config.Notices, statement: newStatement(plan, table.Stored(plan.Conflict, config.Columns))}
 	d.acknowledged = config.Delivery.Mode != revision.AckModeNoAck
+	options.Conflict = plan.Conflict
 	return table.NewSink(config, options, plan.Table, plan.MaxBatch, d), nil
 }
 
@@ -161,6 +162,9 @@ func (d *database) describe(ctx context.Context) (transactional bool, err error)
 	if err := d.warnOfCollapse(ctx, defined); err != nil {
 		return false, err
 	}
+	if err := d.findKey(ctx); err != nil {
+		return false, err
+	}
 	space, name := table.Split(d.plan.Table)
 	within := "DATABASE()"
 	if space != "" {
@@ -217,7 +221,11 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	if len(rows) > 1 {
 		room = min(room, chunkBytes)
 	}
-	text, err := d.statement.write(columns, rows, room)
+	write := d.statement.write
+	if table.Deletes(d.plan.Conflict, columns, rows[0]) {
+		write = d.statement.writeDeletion
+	}
+	text, err := write(columns, rows, room)
 	if err != nil {
 		return 0, err
 	}

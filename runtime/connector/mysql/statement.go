@@ -35,9 +35,13 @@ var families = map[string]family{
 // numericMember finds the members that look like numbers in the definition of an enum or a set.
 var numericMember = regexp.MustCompile(`[(,]'(\s*[-+]?\d+)'`)
 
+// decimal is a number as SQL writes it.
+var decimal = regexp.MustCompile(`^-?\d+(\.\d+)?$`)
+
 // column is one column of VALUES.
 type column struct {
 	name   string
+	quoted string
 	kind   datatype.Kind
 	family family
 	// documents tells of the type JSON, or of a collection of it.
@@ -55,21 +59,33 @@ type statement struct {
 	head, tail string
 	mark       string // begins head
 	columns    []column
+	// key and newer are the columns that a deletion compares; newer is -1 without IF NEWER.
+	key   []int
+	newer int
 	// buffer holds the statement and value the text of one value.
 	buffer, value []byte
 }
 
 func newStatement(plan *revision.MySQLSink, fields []revision.Field) statement {
-	s := statement{table: plan.Table, mark: newMark()}
+	s := statement{table: plan.Table, mark: newMark(), newer: -1}
 	var names, updates []string
-	for _, field := range fields {
+	for i, field := range fields {
+		if plan.Conflict != nil && plan.Conflict.Newer == field.Name {
+			s.newer = i
+		}
 		name := quote(field.Name)
-		s.columns = append(s.columns, column{name: field.Name, kind: field.Type.Kind, documents: field.Document})
+		s.columns = append(s.columns, column{name: field.Name, quoted: name, kind: field.Type.Kind, documents: field.Document})
 		names, updates = append(names, name), append(updates, name+" = VALUES("+name+")")
 	}
 	s.head = s.mark + "INSERT INTO " + tableName(plan.Table) + " (" + strings.Join(names, ", ") + ") VALUES "
 	switch {
 	case plan.Conflict == nil:
+	case s.newer >= 0: // an assignment sees those before it, so that of the compared column comes last
+		newer := names[s.newer]
+		for i, name := range append(slices.Delete(slices.Clone(names), s.newer, s.newer+1), newer) {
+			updates[i] = name + " = IF(" + newer + " IS NULL OR " + newer + " <= VALUES(" + newer + "), VALUES(" + name + "), " + name + ")"
+		}
+		fallthrough
 	case plan.Conflict.Update:
 		s.tail = " ON DUPLICATE KEY UPDATE " + strings.Join(updates, ", ")
 	default: // INSERT IGNORE would also store values that do not fit
@@ -99,7 +115,7 @@ func (s *statement) has(name string) bool {
 
 // write returns the statement of the rows, or the outcome of rows that cannot be written in the room.
 func (s *statement) write(values []arrow.Array, rows []int32, room int) (string, error) {
-	for i := range values {
+	for i := range s.columns {
 		s.columns[i].nulls = table.NullsOf(values[i])
 	}
 	defer s.release()

@@ -5,6 +5,9 @@
 // buffers is lost and reported. What a source has received and not admitted when it ends goes to its
 // successor through the backlog. So do its open subscriptions when client, subject and queue group stay.
 //
+// A JetStream source pulls from a durable consumer, which it makes if it is missing; package pushed runs it. It tells the
+// server that its open messages are in progress, and gives them back when it ends.
+//
 // A sink publishes with a flush for NO_ACK, and through JetStream
 // with a window of confirmations otherwise. Streams are never created.
 //

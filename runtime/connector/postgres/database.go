@@ -38,8 +38,8 @@ type database struct {
 	keys []int
 
 	conn *pgconn.PgConn
-	// types are the OIDs of the columns for which statement was made on this connection.
-	types, statement string
+	// types are the OIDs of the columns for which the statements were made on this connection.
+	types, statement, deletion string
 	// arrays are the parameters of one statement. They lie in buffer. nulls tells that the rows of the transaction hold a null.
 	nulls   bool
 	arrays  [][]byte
@@ -77,12 +77,13 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 	}
 	d := &database{config: settings, plan: plan, options: options, notices: config.Notices, unwritten: map[string]bool{}}
 	d.acknowledged = config.Delivery.Mode != revision.AckModeNoAck
-	for i, field := range config.Columns {
+	for i, field := range table.Stored(plan.Conflict, config.Columns) {
 		d.columns = append(d.columns, column{name: field.Name, form: table.Form{Documents: field.Document}})
 		if plan.Conflict != nil && plan.Conflict.Update && slices.Contains(plan.Conflict.Columns, field.Name) {
 			d.keys = append(d.keys, i)
 		}
 	}
+	options.Conflict = plan.Conflict
 	return table.NewSink(config, options, plan.Table, plan.MaxBatch, d), nil
 }
 
@@ -107,6 +108,10 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	if len(rows) == 1 {
 		room = rowBytes
 	}
+	statement, deletes := d.statement, table.Deletes(d.plan.Conflict, columns, rows[0])
+	if deletes {
+		statement = d.deletion
+	}
 	d.nulls = false
 	d.repeats.reset(columns, d.columns, d.keys, rows)
 	for first := 0; first < len(rows); {
@@ -115,7 +120,7 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 			return 0, err
 		}
 		if first == 0 {
-			batch.ExecParams(d.statement, d.arrays, nil, binaryFormat, nil)
+			batch.ExecParams(statement, d.arrays, nil, binaryFormat, nil)
 		} else {
 			batch.ExecPrepared("", d.arrays, binaryFormat, nil)
 		}
@@ -132,6 +137,9 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	if cap(d.buffer) > 2*chunkBytes {
 		d.buffer, d.arrays = nil, nil
 	}
+	if deletes { // a row that is not there is as it should be
+		stored = len(rows)
+	}
 	return stored, err
 }
 
@@ -143,7 +151,11 @@ func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32, pl
 	if err := d.fill(columns, []int32{row}, rowBytes); err != nil {
 		return err
 	}
-	return d.judge(ctx, d.rollBack(ctx, insertion(&plan, d.columns), d.arrays, binaryFormat), true)
+	statement := insertion(&plan, d.columns)
+	if table.Deletes(d.plan.Conflict, columns, row) {
+		statement = d.deletion
+	}
+	return d.judge(ctx, d.rollBack(ctx, statement, d.arrays, binaryFormat), true)
 }
 
 // rollBack runs a statement and undoes it. It also checks the deferred constraints, which a rollback would skip.
@@ -191,7 +203,7 @@ func (d *database) Keys(ctx context.Context) (keys []int, _ error) {
 func (d *database) fill(columns []arrow.Array, rows []int32, room int) error {
 	to := d.buffer[:0]
 	d.arrays = d.arrays[:0]
-	for i, values := range columns {
+	for i, values := range columns[:len(d.columns)] {
 		start, nulls, c := len(to), table.NullsOf(values), &d.columns[i]
 		for _, word := range [...]uint32{1, 1, textOID, uint32(len(rows)), 1} { // dimensions, nulls allowed, type, length, first index
 			to = binary.BigEndian.AppendUint32(to, word)

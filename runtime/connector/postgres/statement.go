@@ -64,7 +64,9 @@ func (d *database) describe(ctx context.Context) error {
 	if err := errors.Join(d.warnOfCrashes(ctx), d.warnOfNoKey(ctx)); err != nil {
 		return err
 	}
-	d.types, d.statement = list, insertion(d.plan, d.columns)
+	if d.types, d.statement = list, insertion(d.plan, d.columns); d.plan.Conflict != nil && d.plan.Conflict.Deletes {
+		d.deletion = deletion(d.plan, d.columns)
+	}
 	return nil
 }
 
@@ -73,13 +75,42 @@ func (c *column) value(parameter int) string {
 	return "pg_catalog.unnest($" + strconv.Itoa(parameter) + "::pg_catalog.text[])::" + c.cast
 }
 
+// selection makes the rows from the parameters.
+func selection(columns []column) string {
+	values := make([]string, len(columns))
+	for i := range columns {
+		values[i] = columns[i].value(i + 1)
+	}
+	return "SELECT " + strings.Join(values, ", ")
+}
+
+// notOlder is the condition of IF NEWER.
+func notOlder(conflict *revision.Conflict) string {
+	column := quote(conflict.Newer)
+	return "(stored." + column + " IS NULL OR stored." + column + " <= excluded." + column + ")"
+}
+
+// deletion returns the statement of OR DELETE. The other columns of such a row often hold nothing fit, so they stay texts.
+func deletion(plan *revision.PostgresSink, columns []column) string {
+	var conditions []string
+	columns = slices.Clone(columns)
+	for i, c := range columns {
+		if slices.Contains(plan.Conflict.Columns, c.name) {
+			conditions = append(conditions, "stored."+quote(c.name)+" = excluded."+quote(c.name))
+		} else if c.name == plan.Conflict.Newer {
+			conditions = append(conditions, notOlder(plan.Conflict))
+		} else {
+			columns[i].cast = "pg_catalog.text"
+		}
+	}
+	return "DELETE FROM " + tableName(plan.Table) + " AS stored USING (" + selection(columns) + ") AS excluded (" + names(columns) + ") WHERE " +
+		strings.Join(conditions, " AND ")
+}
+
 // insertion returns the statement of a sink.
 func insertion(plan *revision.PostgresSink, columns []column) string {
-	var values, updates []string
-	for i := range columns {
-		values = append(values, columns[i].value(i+1))
-	}
-	text := "INSERT INTO " + tableName(plan.Table) + " AS stored (" + names(columns) + ") SELECT " + strings.Join(values, ", ")
+	var updates []string
+	text := "INSERT INTO " + tableName(plan.Table) + " AS stored (" + names(columns) + ") " + selection(columns)
 	if plan.Conflict == nil {
 		return text
 	}
@@ -94,7 +125,10 @@ func insertion(plan *revision.PostgresSink, columns []column) string {
 			updates = append(updates, quote(c.name)+" = excluded."+quote(c.name))
 		}
 	}
-	return text + " DO UPDATE SET " + strings.Join(updates, ", ")
+	if text += " DO UPDATE SET " + strings.Join(updates, ", "); plan.Conflict.Newer != "" {
+		text += " WHERE " + notOlder(plan.Conflict)
+	}
+	return text
 }
 
 func tableName(name string) string {

@@ -7,5 +7,7 @@
 // Every message is admitted, counted as dropped, left to a system that delivers it again, or passed to the
 // next source of the ingestor. The connections pass to that source too when the subscription stays the same.
 //
-// Main types: Subscription, Inbox, Message. Main function: NewSource.
+// A system that is asked for its messages, such as a stream, is served in the same way; Loans keeps its receipts.
+//
+// Main types: Subscription, Inbox, Message, Loans. Main function: NewSource.
 package pushed

@@ -26,7 +26,7 @@ const Name = driver.Redis
 // silence is how long a server may take for a connection or an answer.
 const silence = 15 * time.Second
 
-// database is the path of an address. Channels belong to no database, so it is allowed and not used.
+// database is the path of an address. Only streams belong to a database.
 var database = regexp.MustCompile(`^/?\d*$`)
 
 // protecting are the parameters of an address that it would be unsafe to go on without.
@@ -50,6 +50,9 @@ type dialer struct {
 	tls     *tls.Config // nil without TLS
 	login   []any       // the arguments of AUTH
 	silence time.Duration
+	// database is that of the address, which dial selects only for streams.
+	database string
+	streams  bool
 }
 
 // newDialer checks the settings of a client. What url.Parse says of a wrong address would show its password.
@@ -84,6 +87,7 @@ func newDialer(client *revision.Client, silence time.Duration, notices *connecto
 	}
 	settings = settings.WithQuery(query, nil, notices)
 	d := &dialer{address: net.JoinHostPort(parsed.Hostname(), cmp.Or(parsed.Port(), "6379")), silence: silence}
+	d.database = strings.TrimLeft(parsed.Path, "/0")
 	// As for redis-cli, one word alone is the password of the default user, and a colon makes the first word a user.
 	user := parsed.User.Username()
 	password, colon := parsed.User.Password()
@@ -146,6 +150,12 @@ func (d *dialer) dial(ctx context.Context) (*connection, error) {
 		if _, err := c.Do("AUTH", d.login...); err != nil {
 			c.cut()
 			return nil, explain("the login", err)
+		}
+	}
+	if d.streams && d.database != "" {
+		if _, err := c.Do("SELECT", d.database); err != nil {
+			c.cut()
+			return nil, explain("the database", err)
 		}
 	}
 	return c, nil

@@ -3,6 +3,7 @@ package redis
 import (
 	"cmp"
 	"context"
+	"math"
 	"strings"
 	"sync"
 	"time"
@@ -15,7 +16,7 @@ import (
 )
 
 const (
-	// pipelined is how many commands wait for their answers.
+	// pipelined is the most commands that wait for their answers.
 	pipelined = 1024
 	// checkAge is the time after which a connection is tried before its use. A server may close idle ones, or become a replica.
 	checkAge = time.Second
@@ -29,8 +30,12 @@ const (
 type sink struct {
 	dialer  *dialer
 	channel string
-	emitter string
-	notices *connector.Notices
+	stream  *revision.RedisStreamSink // nil for a channel
+	// window is how many commands wait for their answers, and confirms that the emitter has an ACK mode.
+	window   int
+	confirms bool
+	emitter  string
+	notices  *connector.Notices
 
 	mu        sync.Mutex  // Publish and Close exclude each other
 	conn      *connection // nil without one
@@ -49,19 +54,23 @@ func openSink(config connector.SinkConfig, silence time.Duration) (connector.Sin
 	if err != nil {
 		return nil, err
 	}
-	return &sink{dialer: d, channel: plan.Channel, emitter: config.Emitter, notices: config.Notices}, nil
+	return &sink{dialer: d, channel: plan.Channel, window: pipelined, emitter: config.Emitter, notices: config.Notices}, nil
 }
 
 // Publish sends the messages; a closed sink connects again.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	err := s.connect(ctx)
+	connect := s.connect
+	if s.stream != nil {
+		connect = s.connectForStream
+	}
+	err := connect(ctx)
 	if err == nil {
 		defer context.AfterFunc(ctx, s.conn.cut)()
 	}
 	for len(messages) > 0 && err == nil {
-		count := min(len(messages), pipelined)
+		count := min(len(messages), s.window)
 		err = s.pipeline(messages[:count], outcomes[:count])
 		messages, outcomes = messages[count:], outcomes[count:]
 	}
@@ -124,13 +133,20 @@ func (s *sink) pipeline(messages []connector.Message, outcomes []error) (broken 
 	for i := range messages {
 		if outcomes[i] = nil; !s.fits(len(messages[i].Payload)) {
 			outcomes[i] = &connector.RecordError{Cause: &failure.MessageTooLarge{}}
+		} else if s.stream != nil {
+			outcomes[i] = s.unfitFields(messages[i].Headers)
 		}
 	}
 	// A failed write closes the connection and stays as its Err.
-	arguments := []any{s.channel, nil}
+	command, arguments := s.command()
+	fixed := len(arguments)
 	for i := range messages {
-		if arguments[1] = messages[i].Payload; outcomes[i] == nil {
-			_ = s.conn.Send("PUBLISH", arguments...)
+		if outcomes[i] == nil {
+			arguments = append(arguments[:fixed], messages[i].Payload)
+			for _, header := range messages[i].Headers {
+				arguments = append(arguments, header.Name, header.Value)
+			}
+			_ = s.conn.Send(command, arguments...)
 		}
 	}
 	_ = s.conn.Flush()
@@ -148,6 +164,17 @@ func (s *sink) pipeline(messages []connector.Message, outcomes []error) (broken 
 		}
 	}
 	return broken
+}
+
+// command returns what stands before the payload.
+func (s *sink) command() (name string, arguments []any) {
+	switch {
+	case s.stream == nil:
+		return "PUBLISH", []any{s.channel}
+	case s.stream.Keep > 0:
+		return "XADD", []any{s.stream.Stream, "MAXLEN", "~", min(s.stream.Keep, math.MaxInt64), "*", s.stream.Field}
+	}
+	return "XADD", []any{s.stream.Stream, "*", s.stream.Field}
 }
 
 // fits reports whether the server takes a payload of a size. It answers a larger one by closing the connection,

@@ -104,6 +104,9 @@ func (s *sink) witness(ctx context.Context, columns []arrow.Array, rows []int32)
 		candidates = append(candidates, otherKey...)
 	}
 	for _, candidate := range candidates {
+		if Deletes(s.conflict, candidate.columns, candidate.index) != Deletes(s.conflict, columns, rows[0]) {
+			continue // a table may take deletions while it refuses all else, or the other way round
+		}
 		switch err := s.try(ctx, candidate); {
 		case err == nil:
 			return candidate, true

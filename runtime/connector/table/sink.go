@@ -13,6 +13,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 
 	"nervix/generated/failure"
+	"nervix/generated/revision"
 	"nervix/runtime/columnar"
 	"nervix/runtime/connector"
 )
@@ -61,6 +62,8 @@ type Options struct {
 	Timeout time.Duration
 	// AwaitsPartition tells that a row which no partition takes waits instead of failing.
 	AwaitsPartition bool
+	// Conflict is needed only where it may delete. The rows of one Insert then all delete, or all store.
+	Conflict *revision.Conflict
 }
 
 // OptionsOf reads the settings of a client. It fails with failure.ConnectorSetting.
@@ -84,6 +87,7 @@ type sink struct {
 	emitter, table string
 	maxBatch       int
 	timeout        time.Duration
+	conflict       *revision.Conflict
 	held           atomic.Int64
 	unwatch        func()
 
@@ -100,7 +104,7 @@ type sink struct {
 // NewSink returns the sink of a table.
 func NewSink(config connector.SinkConfig, options Options, table string, maxBatch uint64, database Database) connector.Sink {
 	s := &sink{
-		emitter: config.Emitter, table: table, maxBatch: int(min(max(maxBatch, 1), 1<<30)), database: database,
+		emitter: config.Emitter, table: table, maxBatch: int(min(max(maxBatch, 1), 1<<30)), database: database, conflict: options.Conflict,
 		timeout: cmp.Or(options.Timeout, time.Duration(config.Delivery.AckTimeout), DefaultTimeout),
 		skips:   skips{notices: config.Notices, table: table},
 	}
@@ -126,6 +130,7 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 		if s.transactional {
 			count = s.chunk.Of(min(len(messages)-settled, s.maxBatch))
 		}
+		count = alike(s.conflict, messages[0].Row.Columns, s.rows[settled:settled+count])
 		count, err = s.write(ctx, messages[0].Row.Columns, s.rows[settled:], count, outcomes[settled:])
 		settled += count
 	}

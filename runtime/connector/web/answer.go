@@ -5,6 +5,7 @@ import (
 	"io"
 	"maps"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -12,7 +13,6 @@ import (
 	"nervix/generated/failure"
 	"nervix/runtime/columnar/header"
 	"nervix/runtime/connector"
-	"nervix/runtime/text/charset"
 )
 
 // record is one payload of an answer.
@@ -44,8 +44,23 @@ func (a *polled) next() (record, bool) {
 	return r, len(r.payload) > 0
 }
 
-// get makes one request. A refusal is a *connector.Postponed, and comes with its answer.
-func (c *client) get(ctx context.Context, request *http.Request) (*http.Response, []byte, error) {
+// get makes a request, and makes it again if its token was refused. A refusal is a *connector.Postponed, and comes with its answer.
+func (c *client) get(ctx context.Context, method string, target *url.URL, body string) (*http.Response, []byte, error) {
+	for first := true; ; first = false {
+		if err := c.logIn(ctx); err != nil {
+			return nil, nil, err
+		}
+		request := &http.Request{Method: method, URL: target, Header: c.header, ContentLength: int64(len(body))}
+		if body != "" {
+			request.GetBody = func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(body)), nil }
+		}
+		if answer, got, err := c.roundTrip(ctx, withBody(request)); !c.expired(answer) || !first {
+			return answer, got, err
+		}
+	}
+}
+
+func (c *client) roundTrip(ctx context.Context, request *http.Request) (*http.Response, []byte, error) {
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
 	answer, err := c.transport.RoundTrip(request.WithContext(ctx))
@@ -67,22 +82,6 @@ func (c *client) get(ctx context.Context, request *http.Request) (*http.Response
 	default:
 		return answer, body, nil
 	}
-}
-
-// fetch makes the poll of FROM HTTP.
-func (p *poller) fetch(ctx context.Context, method string) (polled, error) {
-	answer, body, err := p.get(ctx, &http.Request{Method: method, URL: p.endpoint, Header: p.header})
-	if err != nil {
-		return polled{}, err
-	}
-	got := polled{body: body}
-	if p.config.Framing >= connector.FramingValues {
-		got.body, got.split = charset.UTF8(body), &connector.Splitter{Elements: p.config.Framing == connector.FramingObjects}
-	}
-	if p.config.Headers {
-		got.headers = fieldsOf(answer.Header)
-	}
-	return got, nil
 }
 
 // fieldsOf returns headers with lower-case names.

@@ -45,11 +45,12 @@ type client struct {
 	header    http.Header
 	timeout   time.Duration
 	transport *http.Transport
+	grant     *grant // nil without OAuth
 }
 
 // newClient reads the settings of a client whose endpoint stands in a setting, with one of two schemes.
 func newClient(declared *revision.Client, setting, plain, secure string) (*client, error) {
-	c := &client{settings: connector.SettingsOf(declared), header: http.Header{"User-Agent": {"nervix"}}, timeout: defaultTimeout}
+	c := &client{settings: connector.SettingsOf(declared), header: http.Header{"User-Agent": {"nervix"}}}
 	address, err := c.settings.Require(setting)
 	if err != nil {
 		return nil, err
@@ -61,17 +62,16 @@ func newClient(declared *revision.Client, setting, plain, secure string) (*clien
 	if c.endpoint.Scheme == plain && clienttls.Given(c.settings, clienttls.Standard) {
 		return nil, c.settings.Invalid(setting, "must start with "+secure+":// when TLS files are given")
 	}
-	if text := c.text("timeout_ms"); text != "" {
-		count, err := strconv.ParseInt(text, 10, 32)
-		if err != nil || count <= 0 {
-			return nil, c.settings.Invalid("timeout_ms", "must be a whole number from 1 to "+strconv.Itoa(math.MaxInt32))
-		}
-		c.timeout = time.Duration(count) * time.Millisecond
+	if c.timeout, err = c.milliseconds("timeout_ms", defaultTimeout); err != nil {
+		return nil, err
 	}
 	if err := c.addHeaders(); err != nil {
 		return nil, err
 	}
 	if err := c.authorize(); err != nil {
+		return nil, err
+	}
+	if err := c.readGrant(); err != nil {
 		return nil, err
 	}
 	config, err := clienttls.Config(c.settings, clienttls.Standard)
@@ -87,6 +87,17 @@ func newClient(declared *revision.Client, setting, plain, secure string) (*clien
 }
 
 func (c *client) text(setting string) string { return strings.TrimSpace(c.settings.Get(setting)) }
+
+func (c *client) milliseconds(setting string, usual time.Duration) (time.Duration, error) {
+	if c.text(setting) == "" {
+		return usual, nil
+	}
+	count, err := strconv.ParseInt(c.text(setting), 10, 32)
+	if err != nil || count <= 0 {
+		return 0, c.settings.Invalid(setting, "must be a whole number from 1 to "+strconv.Itoa(math.MaxInt32))
+	}
+	return time.Duration(count) * time.Millisecond, nil
+}
 
 // addHeaders reads the setting headers. They replace those that the client would send by itself.
 func (c *client) addHeaders() error {

@@ -26,8 +26,10 @@ type poller struct {
 	*connector.Status
 	*client
 	config connector.SourceConfig
-	// ask makes one poll, and returns when the next is due. An error is a *connector.Postponed if the server has refused.
-	ask     func(context.Context) (polled, time.Time, error)
+	// ask makes one request, and returns when the next is due. An error is a *connector.Postponed if the server has refused.
+	ask func(context.Context) (polled, time.Time, error)
+	// save stores the cursor, once all records before it are admitted; it is nil without one.
+	save    func(context.Context)
 	backoff connector.Backoff
 	due     time.Time
 
@@ -52,11 +54,7 @@ func OpenPoll(_ context.Context, config connector.SourceConfig) (connector.Sourc
 		return nil, err
 	}
 	p := newPoller(c, config)
-	p.ask = func(ctx context.Context) (polled, time.Time, error) {
-		due := time.Now().Add(time.Duration(plan.Every))
-		got, err := p.fetch(ctx, method)
-		return got, due, err
-	}
+	p.ask = newPages(p, plan, method).turn
 	return p, nil
 }
 
@@ -77,8 +75,13 @@ func pollingClient(declared *revision.Client) (c *client, method string, err err
 	if c, err = newClient(declared, "endpoint", "http", "https"); err != nil {
 		return nil, "", err
 	}
-	method = strings.ToUpper(cmp.Or(c.text("method"), http.MethodGet))
-	if fault := httprule.MethodFault(method, false); fault != "" {
+	method, sends := http.MethodGet, c.settings.Get("body") != ""
+	if sends {
+		method = http.MethodPost
+		c.header.Set("Content-Type", cmp.Or(c.header.Get("Content-Type"), "application/json"))
+	}
+	method = strings.ToUpper(cmp.Or(c.text("method"), method))
+	if fault := httprule.MethodFault(method, sends); fault != "" {
 		return nil, "", c.settings.Invalid("method", fault)
 	}
 	return c, method, nil
@@ -106,11 +109,17 @@ func (p *poller) Run(ctx context.Context, admission connector.Admission) error {
 	return err
 }
 
-// leave passes what was not admitted to the successor.
+// leave passes what was not admitted to the successor. With a cursor, that asks for it again instead.
 func (p *poller) leave() {
 	p.transport.CloseIdleConnections()
 	for r, more := p.answer.next(); more; r, more = p.answer.next() {
 		p.queue.Add(r, len(r.payload))
+	}
+	if p.save != nil {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(p.running), startupTimeout)
+		defer cancel()
+		p.saveIfAdmitted(ctx)
+		return
 	}
 	for records := range slices.Chunk(p.queue.Rest(), connector.GroupRecords) {
 		p.config.Backlog.Keep(p.payloads(records), int64(p.config.Quiesce.MaxBytes)+4*mostPayload)
@@ -140,8 +149,16 @@ func (p *poller) Next(ctx context.Context) (record, int, error) {
 	}
 }
 
-// poll asks once, and sets the time of the next poll.
+func (p *poller) saveIfAdmitted(ctx context.Context) {
+	if p.save != nil && len(p.queue.Rest()) == 0 {
+		p.save(ctx)
+	}
+}
+
+// poll asks once, and sets the time of the next poll. Nobody acknowledges a record, so the cursor is saved as late as
+// here, when its records have had the most time to pass the graph.
 func (p *poller) poll() {
+	p.saveIfAdmitted(p.running)
 	var err error
 	if p.answer, p.due, err = p.ask(p.running); err == nil {
 		p.size.Store(int64(len(p.answer.body)))

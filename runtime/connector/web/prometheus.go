@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"io"
 	"math"
 	"net/http"
 	"net/url"
@@ -65,11 +64,7 @@ func (q *query) evaluate(ctx context.Context) (polled, time.Time, error) {
 	// A wait may end a little early, and would ask for the same instant again.
 	due := time.Now().Add(q.config.Clock.Until(clock.Add(at, every)) + time.Millisecond)
 	form := url.Values{"query": {q.plan.Query}, "time": {time.Unix(0, at).UTC().Format(time.RFC3339Nano)}}.Encode()
-	request := &http.Request{
-		Method: http.MethodPost, URL: q.endpoint, Header: q.header, ContentLength: int64(len(form)),
-		GetBody: func() (io.ReadCloser, error) { return io.NopCloser(strings.NewReader(form)), nil },
-	}
-	answer, body, err := q.get(ctx, withBody(request))
+	answer, body, err := q.get(ctx, http.MethodPost, q.endpoint, form)
 	var result queryResult
 	if answer == nil || json.Unmarshal(body, &result) != nil || result.Status == "" {
 		return polled{}, due, cmp.Or[error](err, &failure.BrokerProtocol{Protocol: "the query API of Prometheus", Reason: "its answer is no result"})

@@ -85,6 +85,10 @@ func newSink(declared *revision.Client, plan *revision.HTTPSink) (*sink, error) 
 // Publish stops at the first request that is to be repeated, so that no later record overtakes it.
 func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcomes []error) {
 	for len(messages) > 0 {
+		if err := s.logIn(ctx); err != nil {
+			connector.Fill(outcomes, s.unavailable(err))
+			return
+		}
 		count, fits := s.next(messages)
 		request, err := s.request(&messages[0])
 		if err == nil && !fits {
@@ -152,7 +156,7 @@ func (s *sink) exchange(ctx context.Context, bare *http.Request, messages []conn
 		}
 		return 0, s.unavailable(worded(err))
 	}
-	if !s.repeats(answer) {
+	if !s.expired(answer) && !s.repeats(answer) {
 		s.notices.Warn("redirect", "")
 		return answer.StatusCode, nil
 	}

@@ -168,7 +168,7 @@ func TestAClientSendsItsHeaders(t *testing.T) {
 	require.NoError(t, err)
 	p := source.(*poller)
 	p.running = t.Context()
-	_, err = p.fetch(t.Context(), http.MethodGet)
+	_, _, err = p.ask(t.Context())
 	require.NoError(t, err)
 	p.transport.CloseIdleConnections()
 	require.Equal(t, "a:b", s.header(1).Get("X-Api-Key"))

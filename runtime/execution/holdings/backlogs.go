@@ -127,6 +127,8 @@ func subscriptionsOf(r *revision.ExecutionRevision) map[string]subscription {
 			s.topic = source.Channel
 		case *revision.WebsocketsSource:
 			s.topic = r.Clients[source.Client].Name
+		case *revision.ZeroMQSource:
+			s.topic = r.Clients[source.Client].Name
 		case *revision.SyslogSource:
 			s.topic = r.Clients[source.Client].Name
 		case *revision.MQTTSource:

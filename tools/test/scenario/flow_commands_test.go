@@ -42,6 +42,10 @@ import (
 //	kafka resize NAME TOPIC N          give TOPIC more partitions, or create it anew with fewer
 //	kafka break NAME TOPIC ERROR       answer every produce request to TOPIC with a Kafka error code
 //	kafka mend NAME TOPIC              end that
+//	zeromq PUSH|PULL NAME              bind such a socket; exports $NAME_ZEROMQ as its address
+//	zeromq stop|restart NAME           end it; bind it again
+//	zeromq send|received NAME FILE     send every line of FILE; assert that exactly those have come
+//	frames HOST URL FILE               send every line of FILE over a WebSocket
 //	signal FILE STOP|CONT              stall or continue the client that writes FILE
 //	tcp ADDRESS FILE                   send bytes and wait until the other side hangs up or 1s passed
 //	repost FILE REGEXP HOST URL BODY   post the body; passes once FILE matches (for eventually)

@@ -1,10 +1,7 @@
 package scenario
 
 import (
-	"cmp"
-	"os"
 	"slices"
-	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -49,26 +46,6 @@ func TestRabbitMQ(t *testing.T) {
 	})
 	t.Run("kills lose nothing", func(t *testing.T) {
 		p, q := begun(t), queues(t, b.Address)
-		running := startPlant(t, p, "rabbitmq.md", q.names("amqp://")...)
-		kills, err := strconv.Atoi(cmp.Or(os.Getenv("KILLS"), "1"))
-		require.NoError(t, err)
-		const each = 200
-		for round := range 2 * kills {
-			before := q.out.Declare().Messages
-			require.NoError(t, q.Send("", alarms(round*each, each)...))
-			running.until(func() (any, bool) { n := q.out.Declare().Messages; return n, n > before })
-			if round%2 == 0 {
-				require.NoError(t, p.kill())
-				require.NoError(t, p.start())
-			} else {
-				b.Kill()
-				b.Start()
-			}
-		}
-		running.until(func() (any, bool) {
-			got := q.Recorded()
-			missing := slices.DeleteFunc(alarms(0, 2*kills*each), func(alarm string) bool { return slices.Contains(got, alarm) })
-			return missing, len(missing) == 0
-		})
+		startPlant(t, p, "rabbitmq.md", q.names("amqp://")...).losesNothing(q, b, func() int { return q.out.Declare().Messages })
 	})
 }

@@ -1,12 +1,14 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -146,4 +148,34 @@ func reshapes(t *testing.T, p *process, b queue, topic, page string, address ...
 	running.connected()
 	require.NoError(t, b.Send(topic, `{"inner":`+alarms(0, 1)[0]+`}`))
 	running.expect(b, []string{`{"outer":100}`})
+}
+
+// killable is a broker that is a process.
+type killable interface {
+	Kill()
+	Start()
+}
+
+// losesNothing kills the server and the broker in turn, each KILLS times, while records are on their way.
+func (p plant) losesNothing(q queue, broker killable, stored func() int) {
+	kills, err := strconv.Atoi(cmp.Or(os.Getenv("KILLS"), "1"))
+	require.NoError(p.t, err)
+	const first, each = 10000, 200
+	for round := range 2 * kills {
+		before := stored()
+		require.NoError(p.t, q.Send("", alarms(first+round*each, each)...))
+		p.until(func() (any, bool) { n := stored(); return n, n > before })
+		if round%2 == 0 {
+			require.NoError(p.t, p.kill())
+			require.NoError(p.t, p.start())
+		} else {
+			broker.Kill()
+			broker.Start()
+		}
+	}
+	p.until(func() (any, bool) {
+		got := slices.Sorted(slices.Values(q.Recorded()))
+		missing := slices.DeleteFunc(alarms(first, 2*kills*each), func(alarm string) bool { _, found := slices.BinarySearch(got, alarm); return found })
+		return missing, len(missing) == 0
+	})
 }

@@ -32,6 +32,15 @@ func New(t testing.TB, arguments ...string) *Server {
 	s.Server = servertest.New(t, address, slices.Concat([]string{
 		program, "--bind", "127.0.0.1", "--port", port, "--save", "", "--dir", t.TempDir(), "--user", "test", "on", ">test", "+@all", "&*", "~*",
 	}, arguments)...)
+	s.Ready = func() bool {
+		conn, err := s.dial()
+		if err != nil {
+			return false
+		}
+		defer conn.Close()
+		_, err = conn.Do("PING") // refused while the files are loaded
+		return err == nil
+	}
 	t.Cleanup(s.forget)
 	s.Start()
 	return s
@@ -115,4 +124,32 @@ func (s *Server) Recorded() []string {
 			require.NoError(s.t, got)
 		}
 	}
+}
+
+// Durable returns the arguments of a server whose kill loses nothing.
+func Durable() []string { return []string{"--appendonly", "yes", "--appendfsync", "no"} }
+
+// Add returns when the entries, each of names and values, are in a stream.
+func (s *Server) Add(stream string, entries ...[]string) error {
+	conn, err := s.dial()
+	if err != nil {
+		return err
+	}
+	defer conn.Close()
+	for _, fields := range entries {
+		if _, err := conn.Do("XADD", redis.Args{stream, "*"}.AddFlat(fields)...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Entries returns the names and values of each entry of a stream.
+func (s *Server) Entries(stream string) (entries [][]string) {
+	for _, entry := range s.Do("XRANGE", stream, "-", "+").([]any) {
+		fields, err := redis.Strings(entry.([]any)[1], nil)
+		require.NoError(s.t, err)
+		entries = append(entries, fields)
+	}
+	return entries
 }

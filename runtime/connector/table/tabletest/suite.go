@@ -26,6 +26,8 @@ var Pair = []revision.Field{Column("k", datatype.KindI64), Column("v", datatype.
 // Suite runs the cases that hold for every SQL table, one after another.
 func Suite(t *testing.T, s *Subject) {
 	t.Run("rows count as written one after another", s.sequence)
+	t.Run("IF NEWER and OR DELETE mirror a stream of changes", s.mirror)
+	t.Run("a deletion fails alone", s.deletions)
 	t.Run("chunks keep to MAX BATCH", s.chunks)
 	t.Run("names and values stay text", s.text)
 	t.Run("waits for its table and follows its columns", s.definition)
@@ -70,6 +72,58 @@ func (s *Subject) sequence(t *testing.T) {
 		}
 		require.Equal(t, want, s.Must(t, "SELECT k, v FROM "+name+" ORDER BY k"), "%+v", conflict)
 	}
+}
+
+// mirror compares with a model, on few keys and with versions that are late, equal or null.
+func (s *Subject) mirror(t *testing.T) {
+	columns := []revision.Field{Pair[0], Column("version", datatype.KindI64), Pair[1], Column("OR DELETE", datatype.KindBool)}
+	for _, newer := range []string{"", "version"} {
+		name := s.Create(t, "k bigint PRIMARY KEY, version bigint, v bigint NOT NULL")
+		conflict := &revision.Conflict{Columns: []string{"k"}, Update: true, Newer: newer, Deletes: true}
+		sink, random := s.Open(t, Target{Table: name, Conflict: conflict, MaxBatch: 8, Columns: columns}), rand.New(rand.NewPCG(3, 4))
+		stored, versions := map[int]int{}, map[int]int{} // the version 0 stands for null
+		for round := range 12 {
+			var rows [4][]any
+			for i := range 25 {
+				key, version := random.IntN(8), random.IntN(6)
+				row := []any{key, version, 100*round + i, []any{true, false, false, nil}[random.IntN(4)]}
+				if takes := newer == "" || versions[key] <= version; takes && row[3] == true {
+					delete(stored, key)
+					delete(versions, key)
+				} else if takes {
+					stored[key], versions[key] = 100*round+i, version
+				}
+				if version == 0 {
+					row[1] = nil
+				}
+				if row[3] == true {
+					row[2] = nil
+				}
+				for c := range row {
+					rows[c] = append(rows[c], row[c])
+				}
+			}
+			sink.Store(List(rows[0]...), List(rows[1]...), List(rows[2]...), List(rows[3]...))
+			var want []string
+			for _, key := range slices.Sorted(maps.Keys(stored)) {
+				want = append(want, fmt.Sprint(key, "|", versions[key], "|", stored[key]))
+			}
+			require.Equal(t, want, s.Must(t, "SELECT k, coalesce(version, 0), v FROM "+name+" ORDER BY k"), "round %d under %+v", round, conflict)
+		}
+	}
+}
+
+// deletions are refused alone where the key is unfit or referred to, and delete no other row.
+func (s *Subject) deletions(t *testing.T) {
+	name := s.Create(t, "k decimal(10, 0) PRIMARY KEY, v bigint")
+	s.Must(t, "INSERT INTO "+name+" VALUES (0, 0), (1, 1), (2, 2), (3, 3)")
+	s.Must(t, "INSERT INTO "+s.Create(t, "k decimal(10, 0), FOREIGN KEY (k) REFERENCES "+name+" (k)")+" VALUES (2)")
+	texts := []revision.Field{Column("k", datatype.KindString), Column("v", datatype.KindString), Column("OR DELETE", datatype.KindBool)}
+	sink := s.Open(t, Target{Table: name, Columns: texts, Conflict: &revision.Conflict{Columns: []string{"k"}, Update: true, Deletes: true}})
+	for i, reason := range sink.Reasons(`["abc","1","2","9",null]`, `["","unfit","","",""]`, "[true,true,true,true,true]") {
+		require.Equal(t, i == 0 || i == 2, reason != "", "row %d: %s", i, reason)
+	}
+	require.Equal(t, []string{"0", "2", "3"}, s.Must(t, "SELECT k FROM "+name+" ORDER BY k"))
 }
 
 func (s *Subject) chunks(t *testing.T) {

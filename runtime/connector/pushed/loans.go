@@ -1,0 +1,85 @@
+package pushed
+
+import (
+	"slices"
+	"sync"
+
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+)
+
+// mostLoans bounds the messages that one instance has fetched and not acknowledged.
+const mostLoans = 1 << 16
+
+// Loans are the messages that an instance has fetched from a system which wants each one acknowledged by a receipt.
+// They outlast a connection, so a record that is in the graph is not admitted again when the system repeats it.
+// One goroutine lends and collects; Loans implements Acknowledger for any other.
+type Loans[Receipt any] struct {
+	// Settled wakes the lender when there is something to collect.
+	Settled chan struct{}
+	most    int
+
+	mu        sync.Mutex
+	open      []Receipt
+	collected uint64 // how many came before open
+	settled   uint64
+}
+
+// NewLoans returns loans with room for two groups: one is fetched while the other is in the graph.
+func NewLoans[Receipt any](delivery revision.Delivery) *Loans[Receipt] {
+	return &Loans[Receipt]{Settled: make(chan struct{}, 1), most: MostLoans(delivery)}
+}
+
+// MostLoans returns the room of new loans.
+func MostLoans(delivery revision.Delivery) int {
+	group, _ := connector.GroupBounds(delivery)
+	return 2 * min(group, mostLoans/2)
+}
+
+// Room returns how many more may be lent.
+func (l *Loans[Receipt]) Room() int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.most - len(l.open)
+}
+
+// Lend notes a receipt, and returns the message as it is to be put into the inbox.
+func (l *Loans[Receipt]) Lend(receipt Receipt, message Message) Message {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.open = append(l.open, receipt)
+	message.From, message.Number, message.Kept = l, l.collected+uint64(len(l.open)), true
+	return message
+}
+
+// Acknowledge implements Acknowledger.
+func (l *Loans[Receipt]) Acknowledge(number uint64) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.settled = max(l.settled, number)
+	wake(l.Settled)
+}
+
+// Collect gives the receipts of what has succeeded to confirm, if there are any. After an error it gives them again.
+func (l *Loans[Receipt]) Collect(confirm func([]Receipt) error) error {
+	l.mu.Lock()
+	done := l.open[:l.settled-l.collected]
+	l.mu.Unlock()
+	if len(done) == 0 {
+		return nil
+	}
+	if err := confirm(done); err != nil {
+		return err
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.open, l.collected = slices.Delete(l.open, 0, len(done)), l.collected+uint64(len(done))
+	return nil
+}
+
+// Open returns the receipts that were not collected, oldest first. They are valid until the next Lend or Collect.
+func (l *Loans[Receipt]) Open() []Receipt {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.open
+}
