@@ -316,7 +316,7 @@ var (
 		Modes: []string{"NO_ACK"},
 	}
 	clickhouseSink = Sink{
-		Name: "CLICKHOUSE", Runs: false, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
+		Name: "CLICKHOUSE", Runs: true, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
 		Modes: []string{"ACK"},
 	}
 	postgresSink = Sink{
@@ -328,7 +328,7 @@ var (
 		Modes: []string{"ACK"},
 	}
 	mongoDBSink = Sink{
-		Name: "MONGODB", Runs: false, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
+		Name: "MONGODB", Runs: true, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
 		Modes: []string{"ACK"},
 	}
 	icebergSink = Sink{
@@ -439,8 +439,10 @@ type SinkLowering interface {
 	ZeroMQSink(*model.ZeroMQSink) *revision.ZeroMQSink
 	SentrySink(*model.SentrySink) *revision.SentrySink
 	SyslogSink(*model.SyslogSink) *revision.SyslogSink
+	ClickhouseSink(*model.ClickhouseSink) *revision.ClickhouseSink
 	PostgresSink(*model.PostgresSink) *revision.PostgresSink
 	MySQLSink(*model.MySQLSink) *revision.MySQLSink
+	MongoDBSink(*model.MongoDBSink) *revision.MongoDBSink
 	HTTPSink(*model.HTTPSink) *revision.HTTPSink
 	ClientSink(*model.ClientSink) *revision.ClientSink
 }
@@ -466,10 +468,14 @@ func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
 		return lowering.SentrySink(m)
 	case *model.SyslogSink:
 		return lowering.SyslogSink(m)
+	case *model.ClickhouseSink:
+		return lowering.ClickhouseSink(m)
 	case *model.PostgresSink:
 		return lowering.PostgresSink(m)
 	case *model.MySQLSink:
 		return lowering.MySQLSink(m)
+	case *model.MongoDBSink:
+		return lowering.MongoDBSink(m)
 	case *model.HTTPSink:
 		return lowering.HTTPSink(m)
 	case *model.ClientSink:
@@ -837,6 +843,7 @@ var Most = map[Setting]uint64{
 	{model.ClientTypeClickhouse, "timeout_ms"}:                    2147483647,
 	{model.ClientTypePostgres, "timeout_ms"}:                      2147483647,
 	{model.ClientTypeMysql, "timeout_ms"}:                         2147483647,
+	{model.ClientTypeMongodb, "timeout_ms"}:                       2147483647,
 	{model.ClientTypeSyslog, "max_message_size"}:                  2147483647,
 	{model.ClientTypeWebsockets, "heartbeat_interval_ms"}:         2147483647,
 	{model.ClientTypeWebsockets, "timeout_ms"}:                    2147483647,
@@ -886,6 +893,8 @@ var Files = map[Setting]bool{
 	{model.ClientTypeMysql, "tls_cert_file"}:                            true,
 	{model.ClientTypeMysql, "tls_key_file"}:                             true,
 	{model.ClientTypeMongodb, "tls_ca_file"}:                            true,
+	{model.ClientTypeMongodb, "tls_cert_file"}:                          true,
+	{model.ClientTypeMongodb, "tls_key_file"}:                           true,
 	{model.ClientTypeSyslog, "tls_ca_file"}:                             true,
 	{model.ClientTypeSyslog, "tls_cert_file"}:                           true,
 	{model.ClientTypeSyslog, "tls_key_file"}:                            true,
@@ -984,7 +993,7 @@ var Names = map[model.ClientType][]string{
 	model.ClientTypeClickhouse: {"addr", "user", "password", "database", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypePostgres:   {"addr", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeMysql:      {"addr", "missing_partition", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
-	model.ClientTypeMongodb:    {"addr", "database", "tls_ca_file"},
+	model.ClientTypeMongodb:    {"addr", "database", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeSyslog:     {"protocol", "addr", "max_message_size", "framing", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeWebsockets: {"endpoint", "heartbeat", "heartbeat_interval_ms", "heartbeat_answer", "authorization", "headers", "oauth_token_url", "oauth_client_id", "oauth_client_secret", "oauth_scope", "oauth_parameters", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 }

@@ -1381,6 +1381,25 @@ func (v *MySQLSink) Clone() *MySQLSink {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *ClickhouseSink) Clone() *ClickhouseSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *MongoDBSink) Clone() *MongoDBSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Conflict = v.Conflict.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *KafkaSink) Clone() *KafkaSink {
 	if v == nil {
 		return nil
@@ -1713,6 +1732,10 @@ func CloneSink(value Sink) Sink {
 	case *SentrySink:
 		return v.Clone()
 	case *SyslogSink:
+		return v.Clone()
+	case *MongoDBSink:
+		return v.Clone()
+	case *ClickhouseSink:
 		return v.Clone()
 	case *ZeroMQSink:
 		return v.Clone()

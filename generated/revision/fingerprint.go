@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "35829752d8b785498724536558b57d785de5be6854d7f0a9bef956fcf1a056e6"
+const Fingerprint = "0bab40ac6c5a4f693fa0c28738ab9d87571196e84d0eafc71cd5453639eacdf5"

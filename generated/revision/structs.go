@@ -1304,6 +1304,28 @@ type MySQLSink struct {
 	MaxBatch uint64
 }
 
+// ClickhouseSink: ClickHouse table.
+type ClickhouseSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Table: Verbatim table.
+	Table string
+	// MaxBatch: Rows of one insert.
+	MaxBatch uint64
+}
+
+// MongoDBSink: MongoDB collection.
+type MongoDBSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Collection: Verbatim collection.
+	Collection string
+	// Conflict: Absent when a conflict fails the row.
+	Conflict *Conflict
+	// MaxBatch: Rows of one command.
+	MaxBatch uint64
+}
+
 // KafkaSink: Kafka topic.
 type KafkaSink struct {
 	// Client: Index in Clients.

@@ -352,6 +352,8 @@ func (*ClientSink) isSink()      {}
 func (*RabbitMQSink) isSink()    {}
 func (*SentrySink) isSink()      {}
 func (*SyslogSink) isSink()      {}
+func (*MongoDBSink) isSink()     {}
+func (*ClickhouseSink) isSink()  {}
 func (*ZeroMQSink) isSink()      {}
 func (*RedisStreamSink) isSink() {}
 
@@ -369,6 +371,8 @@ type SinkVisitor[R any] interface {
 	VisitRabbitMQSink(*RabbitMQSink) R
 	VisitSentrySink(*SentrySink) R
 	VisitSyslogSink(*SyslogSink) R
+	VisitMongoDBSink(*MongoDBSink) R
+	VisitClickhouseSink(*ClickhouseSink) R
 	VisitZeroMQSink(*ZeroMQSink) R
 	VisitRedisStreamSink(*RedisStreamSink) R
 }
@@ -398,6 +402,10 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitSentrySink(v)
 	case *SyslogSink:
 		return visitor.VisitSyslogSink(v)
+	case *MongoDBSink:
+		return visitor.VisitMongoDBSink(v)
+	case *ClickhouseSink:
+		return visitor.VisitClickhouseSink(v)
 	case *ZeroMQSink:
 		return visitor.VisitZeroMQSink(v)
 	case *RedisStreamSink:

@@ -1997,6 +1997,41 @@ func (v *MySQLSink) FromWire(w revisionwire.MySQLSink, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *ClickhouseSink) ToWire(w revisionwire.ClickhouseSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("table", v.Table, w.SetTable)
+	w.SetMaxBatch(v.MaxBatch)
+}
+
+// FromWire reads the wire form of the record.
+func (v *ClickhouseSink) FromWire(w revisionwire.ClickhouseSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Table = d.Text("table", w.Table)
+	v.MaxBatch = w.MaxBatch()
+}
+
+// ToWire fills the wire form of the record.
+func (v *MongoDBSink) ToWire(w revisionwire.MongoDBSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("collection", v.Collection, w.SetCollection)
+	if v.Conflict != nil {
+		canonical.PutStruct(e, "conflict", canonical.Sized(w.Segment(), v.Conflict.WireSize(), w.SetConflict), v.Conflict.ToWire)
+	}
+	w.SetMaxBatch(v.MaxBatch)
+}
+
+// FromWire reads the wire form of the record.
+func (v *MongoDBSink) FromWire(w revisionwire.MongoDBSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Collection = d.Text("collection", w.Collection)
+	if w.HasConflict() {
+		v.Conflict = new(Conflict)
+		canonical.Struct(d, "conflict", w.Conflict, v.Conflict.FromWire)
+	}
+	v.MaxBatch = w.MaxBatch()
+}
+
+// ToWire fills the wire form of the record.
 func (v *KafkaSink) ToWire(w revisionwire.KafkaSink, e *canonical.Encoder) {
 	w.SetClient(v.Client)
 	e.Text("topic", v.Topic, w.SetTopic)
@@ -2640,6 +2675,10 @@ func SinkToWire(value Sink, w revisionwire.Sink, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewSentrySink, v.ToWire)
 	case *SyslogSink:
 		canonical.PutVariant(e, w.NewSyslogSink, v.ToWire)
+	case *MongoDBSink:
+		canonical.PutVariant(e, w.NewMongoDbSink, v.ToWire)
+	case *ClickhouseSink:
+		canonical.PutVariant(e, w.NewClickhouseSink, v.ToWire)
 	case *ZeroMQSink:
 		canonical.PutVariant(e, w.NewZeroMqSink, v.ToWire)
 	case *RedisStreamSink:
@@ -2695,6 +2734,14 @@ func SinkFromWire(w revisionwire.Sink, d *canonical.Decoder) Sink {
 	case revisionwire.Sink_Which_syslogSink:
 		v := new(SyslogSink)
 		canonical.Variant(d, w.SyslogSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_mongoDbSink:
+		v := new(MongoDBSink)
+		canonical.Variant(d, w.MongoDbSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_clickhouseSink:
+		v := new(ClickhouseSink)
+		canonical.Variant(d, w.ClickhouseSink, v.FromWire)
 		return v
 	case revisionwire.Sink_Which_zeroMqSink:
 		v := new(ZeroMQSink)

@@ -109,6 +109,7 @@ sinks:
     construction: FULL
   - variant: ClickhouseSink
     name: CLICKHOUSE
+    runs: true
     doc: A ClickHouse table.
     clients: [{field: Client, type: CLICKHOUSE}]
     names: [{field: Table, clause: TABLE}]
@@ -141,6 +142,7 @@ sinks:
     construction: VALUES
   - variant: MongoDBSink
     name: MONGODB
+    runs: true
     doc: A MongoDB collection.
     clients: [{field: Client, type: MONGODB}]
     names: [{field: Collection, clause: COLLECTION}]

@@ -1676,6 +1676,28 @@ struct MySQLSink {
   # Rows of one statement.
 }
 
+struct ClickhouseSink {
+  # ClickHouse table.
+  client @0 :UInt32;
+  # Index in Clients.
+  table @1 :Text;
+  # Verbatim table.
+  maxBatch @2 :UInt64;
+  # Rows of one insert.
+}
+
+struct MongoDBSink {
+  # MongoDB collection.
+  client @0 :UInt32;
+  # Index in Clients.
+  collection @1 :Text;
+  # Verbatim collection.
+  conflict @2 :Conflict;
+  # Absent when a conflict fails the row.
+  maxBatch @3 :UInt64;
+  # Rows of one command.
+}
+
 struct KafkaSink {
   # Kafka topic.
   client @0 :UInt32;
@@ -1939,8 +1961,10 @@ struct Sink {
     rabbitMqSink @9 :RabbitMQSink;
     sentrySink @10 :SentrySink;
     syslogSink @11 :SyslogSink;
-    zeroMqSink @12 :ZeroMQSink;
-    redisStreamSink @13 :RedisStreamSink;
+    mongoDbSink @12 :MongoDBSink;
+    clickhouseSink @13 :ClickhouseSink;
+    zeroMqSink @14 :ZeroMQSink;
+    redisStreamSink @15 :RedisStreamSink;
   }
 }
 

@@ -13481,6 +13481,200 @@ func NewMySQLSink_List(s *capnp.Segment, sz int32) (MySQLSink_List, error) {
 	return capnp.StructList[MySQLSink](l), err
 }
 
+type ClickhouseSink capnp.Struct
+
+// ClickhouseSink_TypeID is the unique identifier for the type ClickhouseSink.
+const ClickhouseSink_TypeID = 0xf04c385cef4d5156
+
+func NewClickhouseSink(s *capnp.Segment) (ClickhouseSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return ClickhouseSink(st), err
+}
+
+func NewRootClickhouseSink(s *capnp.Segment) (ClickhouseSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return ClickhouseSink(st), err
+}
+
+func ReadRootClickhouseSink(msg *capnp.Message) (ClickhouseSink, error) {
+	root, err := msg.Root()
+	return ClickhouseSink(root.Struct()), err
+}
+
+func (s ClickhouseSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (ClickhouseSink) DecodeFromPtr(p capnp.Ptr) ClickhouseSink {
+	return ClickhouseSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s ClickhouseSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s ClickhouseSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s ClickhouseSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s ClickhouseSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s ClickhouseSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s ClickhouseSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s ClickhouseSink) Table() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s ClickhouseSink) HasTable() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s ClickhouseSink) TableBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s ClickhouseSink) SetTable(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s ClickhouseSink) MaxBatch() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s ClickhouseSink) SetMaxBatch(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// ClickhouseSink_List is a list of ClickhouseSink.
+type ClickhouseSink_List = capnp.StructList[ClickhouseSink]
+
+// NewClickhouseSink creates a new list of ClickhouseSink.
+func NewClickhouseSink_List(s *capnp.Segment, sz int32) (ClickhouseSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[ClickhouseSink](l), err
+}
+
+type MongoDBSink capnp.Struct
+
+// MongoDBSink_TypeID is the unique identifier for the type MongoDBSink.
+const MongoDBSink_TypeID = 0x9e76f9a26d42cb8d
+
+func NewMongoDBSink(s *capnp.Segment) (MongoDBSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return MongoDBSink(st), err
+}
+
+func NewRootMongoDBSink(s *capnp.Segment) (MongoDBSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return MongoDBSink(st), err
+}
+
+func ReadRootMongoDBSink(msg *capnp.Message) (MongoDBSink, error) {
+	root, err := msg.Root()
+	return MongoDBSink(root.Struct()), err
+}
+
+func (s MongoDBSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (MongoDBSink) DecodeFromPtr(p capnp.Ptr) MongoDBSink {
+	return MongoDBSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s MongoDBSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s MongoDBSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s MongoDBSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s MongoDBSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s MongoDBSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s MongoDBSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s MongoDBSink) Collection() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s MongoDBSink) HasCollection() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s MongoDBSink) CollectionBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s MongoDBSink) SetCollection(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s MongoDBSink) Conflict() (Conflict, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return Conflict(p.Struct()), err
+}
+
+func (s MongoDBSink) HasConflict() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s MongoDBSink) SetConflict(v Conflict) error {
+	return capnp.Struct(s).SetPtr(1, capnp.Struct(v).ToPtr())
+}
+
+// NewConflict sets the conflict field to a newly
+// allocated Conflict struct, preferring placement in s's segment.
+func (s MongoDBSink) NewConflict() (Conflict, error) {
+	ss, err := NewConflict(capnp.Struct(s).Segment())
+	if err != nil {
+		return Conflict{}, err
+	}
+	err = capnp.Struct(s).SetPtr(1, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s MongoDBSink) MaxBatch() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s MongoDBSink) SetMaxBatch(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// MongoDBSink_List is a list of MongoDBSink.
+type MongoDBSink_List = capnp.StructList[MongoDBSink]
+
+// NewMongoDBSink creates a new list of MongoDBSink.
+func NewMongoDBSink_List(s *capnp.Segment, sz int32) (MongoDBSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
+	return capnp.StructList[MongoDBSink](l), err
+}
+
 type KafkaSink capnp.Struct
 
 // KafkaSink_TypeID is the unique identifier for the type KafkaSink.
@@ -17229,12 +17423,14 @@ const (
 	Sink_Which_rabbitMqSink    Sink_Which = 9
 	Sink_Which_sentrySink      Sink_Which = 10
 	Sink_Which_syslogSink      Sink_Which = 11
-	Sink_Which_zeroMqSink      Sink_Which = 12
-	Sink_Which_redisStreamSink Sink_Which = 13
+	Sink_Which_mongoDbSink     Sink_Which = 12
+	Sink_Which_clickhouseSink  Sink_Which = 13
+	Sink_Which_zeroMqSink      Sink_Which = 14
+	Sink_Which_redisStreamSink Sink_Which = 15
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSinkzeroMqSinkredisStreamSink"
+	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSinkmongoDbSinkclickhouseSinkzeroMqSinkredisStreamSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -17260,10 +17456,14 @@ func (w Sink_Which) String() string {
 		return s[89:99]
 	case Sink_Which_syslogSink:
 		return s[99:109]
+	case Sink_Which_mongoDbSink:
+		return s[109:120]
+	case Sink_Which_clickhouseSink:
+		return s[120:134]
 	case Sink_Which_zeroMqSink:
-		return s[109:119]
+		return s[134:144]
 	case Sink_Which_redisStreamSink:
-		return s[119:134]
+		return s[144:159]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -17670,8 +17870,72 @@ func (s Sink) NewSyslogSink() (SyslogSink, error) {
 	return ss, err
 }
 
-func (s Sink) ZeroMqSink() (ZeroMQSink, error) {
+func (s Sink) MongoDbSink() (MongoDBSink, error) {
 	if capnp.Struct(s).Uint16(0) != 12 {
+		panic("Which() != mongoDbSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return MongoDBSink(p.Struct()), err
+}
+
+func (s Sink) HasMongoDbSink() bool {
+	if capnp.Struct(s).Uint16(0) != 12 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetMongoDbSink(v MongoDBSink) error {
+	capnp.Struct(s).SetUint16(0, 12)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewMongoDbSink sets the mongoDbSink field to a newly
+// allocated MongoDBSink struct, preferring placement in s's segment.
+func (s Sink) NewMongoDbSink() (MongoDBSink, error) {
+	capnp.Struct(s).SetUint16(0, 12)
+	ss, err := NewMongoDBSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return MongoDBSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) ClickhouseSink() (ClickhouseSink, error) {
+	if capnp.Struct(s).Uint16(0) != 13 {
+		panic("Which() != clickhouseSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return ClickhouseSink(p.Struct()), err
+}
+
+func (s Sink) HasClickhouseSink() bool {
+	if capnp.Struct(s).Uint16(0) != 13 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetClickhouseSink(v ClickhouseSink) error {
+	capnp.Struct(s).SetUint16(0, 13)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewClickhouseSink sets the clickhouseSink field to a newly
+// allocated ClickhouseSink struct, preferring placement in s's segment.
+func (s Sink) NewClickhouseSink() (ClickhouseSink, error) {
+	capnp.Struct(s).SetUint16(0, 13)
+	ss, err := NewClickhouseSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return ClickhouseSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) ZeroMqSink() (ZeroMQSink, error) {
+	if capnp.Struct(s).Uint16(0) != 14 {
 		panic("Which() != zeroMqSink")
 	}
 	p, err := capnp.Struct(s).Ptr(0)
@@ -17679,21 +17943,21 @@ func (s Sink) ZeroMqSink() (ZeroMQSink, error) {
 }
 
 func (s Sink) HasZeroMqSink() bool {
-	if capnp.Struct(s).Uint16(0) != 12 {
+	if capnp.Struct(s).Uint16(0) != 14 {
 		return false
 	}
 	return capnp.Struct(s).HasPtr(0)
 }
 
 func (s Sink) SetZeroMqSink(v ZeroMQSink) error {
-	capnp.Struct(s).SetUint16(0, 12)
+	capnp.Struct(s).SetUint16(0, 14)
 	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
 }
 
 // NewZeroMqSink sets the zeroMqSink field to a newly
 // allocated ZeroMQSink struct, preferring placement in s's segment.
 func (s Sink) NewZeroMqSink() (ZeroMQSink, error) {
-	capnp.Struct(s).SetUint16(0, 12)
+	capnp.Struct(s).SetUint16(0, 14)
 	ss, err := NewZeroMQSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return ZeroMQSink{}, err
@@ -17703,7 +17967,7 @@ func (s Sink) NewZeroMqSink() (ZeroMQSink, error) {
 }
 
 func (s Sink) RedisStreamSink() (RedisStreamSink, error) {
-	if capnp.Struct(s).Uint16(0) != 13 {
+	if capnp.Struct(s).Uint16(0) != 15 {
 		panic("Which() != redisStreamSink")
 	}
 	p, err := capnp.Struct(s).Ptr(0)
@@ -17711,21 +17975,21 @@ func (s Sink) RedisStreamSink() (RedisStreamSink, error) {
 }
 
 func (s Sink) HasRedisStreamSink() bool {
-	if capnp.Struct(s).Uint16(0) != 13 {
+	if capnp.Struct(s).Uint16(0) != 15 {
 		return false
 	}
 	return capnp.Struct(s).HasPtr(0)
 }
 
 func (s Sink) SetRedisStreamSink(v RedisStreamSink) error {
-	capnp.Struct(s).SetUint16(0, 13)
+	capnp.Struct(s).SetUint16(0, 15)
 	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
 }
 
 // NewRedisStreamSink sets the redisStreamSink field to a newly
 // allocated RedisStreamSink struct, preferring placement in s's segment.
 func (s Sink) NewRedisStreamSink() (RedisStreamSink, error) {
-	capnp.Struct(s).SetUint16(0, 13)
+	capnp.Struct(s).SetUint16(0, 15)
 	ss, err := NewRedisStreamSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return RedisStreamSink{}, err
