@@ -175,7 +175,7 @@ var routes = []struct {
 	{"DROP RESOURCE IF EXISTS more;", statement.ClassEffect, "", ""},
 	{"ALTER DOMAIN SET PLACEMENT SUGGEST SEPARATION;", statement.ClassEffect, "", ""},
 	{"START;", statement.ClassEffect, "", ""},
-	{"STOP;", statement.ClassEffect, "", ""},
+	{"STOP;", statement.ClassEffect, "", failure.CodeInvalidStatement},
 	{"RESET WASM PROCESSOR x STATE FOR UNBRANCHED;", statement.ClassEffect, failure.CodeUnknownModel, failure.CodeInvalidStatement},
 	{"CREATE DOMAIN other;", statement.ClassAdmin, "", failure.CodeNotQueueable},
 	{"DROP DOMAIN other;", statement.ClassAdmin, "", failure.CodeNotQueueable},
