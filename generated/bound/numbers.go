@@ -620,6 +620,10 @@ func modelSink(v model.Sink, path string, visit func(Number)) {
 		modelHTTPSink(v, path, visit)
 	case *model.ClientSink:
 		modelClientSink(v, path, visit)
+	case *model.ParquetSink:
+		modelParquetSink(v, path, visit)
+	case *model.LinesSink:
+		modelLinesSink(v, path, visit)
 	case *model.RedisStreamSink:
 		modelRedisStreamSink(v, path, visit)
 	}
@@ -1023,6 +1027,21 @@ func modelClientSink(v *model.ClientSink, path string, visit func(Number)) {
 	modelSinkMode(v.Mode, path+"mode.", visit)
 }
 
+// modelParquetSink visits the numbers in field order; their paths begin with path.
+func modelParquetSink(v *model.ParquetSink, path string, visit func(Number)) {
+	for i := range v.Values {
+		modelColumnValue(&v.Values[i], path+"values["+strconv.Itoa(i)+"].", visit)
+	}
+	modelObjects(&v.Objects, path+"objects.", visit)
+	modelRetry(&v.Retry, path+"retry.", visit)
+}
+
+// modelLinesSink visits the numbers in field order; their paths begin with path.
+func modelLinesSink(v *model.LinesSink, path string, visit func(Number)) {
+	modelObjects(&v.Objects, path+"objects.", visit)
+	modelRetry(&v.Retry, path+"retry.", visit)
+}
+
 // modelRedisStreamSink visits the numbers in field order; their paths begin with path.
 func modelRedisStreamSink(v *model.RedisStreamSink, path string, visit func(Number)) {
 	if v.Keep != nil {
@@ -1375,6 +1394,14 @@ func modelConflict(v *model.Conflict, path string, visit func(Number)) {
 	if v.Delete != nil {
 		modelExpression(v.Delete, path+"delete.", visit)
 	}
+}
+
+// modelObjects visits the numbers in field order; their paths begin with path.
+func modelObjects(v *model.Objects, path string, visit func(Number)) {
+	for i := range v.Partitions {
+		modelColumnValue(&v.Partitions[i], path+"partitions["+strconv.Itoa(i)+"].", visit)
+	}
+	modelCommitPolicy(&v.Commit, path+"commit.", visit)
 }
 
 // modelDecimalEncoding visits the numbers in field order; their paths begin with path.

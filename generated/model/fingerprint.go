@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "0f75a2a2bbce60de79f9686f3700b668623efd8b0f9323a1301e780b89b6be21"
+const Fingerprint = "f494c25def07ca0af85016cb672677abe28a7ba0a558c20b862603f37f8e84e3"

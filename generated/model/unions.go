@@ -525,6 +525,8 @@ func (*MongoDBSink) isSink()     {}
 func (*IcebergSink) isSink()     {}
 func (*HTTPSink) isSink()        {}
 func (*ClientSink) isSink()      {}
+func (*ParquetSink) isSink()     {}
+func (*LinesSink) isSink()       {}
 func (*RedisStreamSink) isSink() {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
@@ -547,6 +549,8 @@ type SinkVisitor[R any] interface {
 	VisitIcebergSink(*IcebergSink) R
 	VisitHTTPSink(*HTTPSink) R
 	VisitClientSink(*ClientSink) R
+	VisitParquetSink(*ParquetSink) R
+	VisitLinesSink(*LinesSink) R
 	VisitRedisStreamSink(*RedisStreamSink) R
 }
 
@@ -587,6 +591,10 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitHTTPSink(v)
 	case *ClientSink:
 		return visitor.VisitClientSink(v)
+	case *ParquetSink:
+		return visitor.VisitParquetSink(v)
+	case *LinesSink:
+		return visitor.VisitLinesSink(v)
 	case *RedisStreamSink:
 		return visitor.VisitRedisStreamSink(v)
 	}

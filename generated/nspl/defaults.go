@@ -73,6 +73,12 @@ var DefaultMaxBatch = Default[IMaxBatchContext]{"WITH MAX BATCH 1000", (*NsplPar
 // DefaultPayloadField stands for a missing FIELD of a Redis stream.
 var DefaultPayloadField = Default[IPayloadFieldContext]{"FIELD data", (*NsplParser).PayloadField}
 
+// DefaultParquetCompression stands for a missing COMPRESSION of TO PARQUET.
+var DefaultParquetCompression = Default[ICompressionContext]{"COMPRESSION SNAPPY", (*NsplParser).Compression}
+
+// DefaultLinesCompression stands for a missing COMPRESSION of TO LINES.
+var DefaultLinesCompression = Default[ICompressionContext]{"COMPRESSION GZIP", (*NsplParser).Compression}
+
 // DefaultMethod stands for a missing METHOD.
 var DefaultMethod = Default[IMethodContext]{"METHOD 'POST'", (*NsplParser).Method}
 

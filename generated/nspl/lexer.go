@@ -65,10 +65,10 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "'{'",
-		"'}'", "'['", "']'", "'('", "')'", "','", "';'", "'::'", "':'", "'.'",
-		"'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='", "'+'", "'*'", "'/'",
-		"'%'", "'=='", "'<>'", "'||'",
+		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
+		"", "", "", "", "", "", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'",
+		"','", "';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'",
+		"'>='", "'<='", "'+'", "'*'", "'/'", "'%'", "'=='", "'<>'", "'||'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -122,16 +122,17 @@ func nspllexerLexerInit() {
 		"DISTINCT", "ILIKE", "IS", "LIKE", "ASC", "DESC", "GAP", "LIMIT", "ORDER",
 		"ADMIN", "CERTIFICATE", "CHANGE", "EXPIRES", "GRANT", "GRANTS", "READ",
 		"REVOKE", "TOKEN", "TOKENS", "USERS", "MODELS", "REBALANCE", "ROTO_0_13",
-		"CURSOR", "NEWER", "NEXT", "PAGE", "STREAM", "GRAPH", "TRAFFIC", "ERRORS",
-		"CASE", "WHEN", "THEN", "ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT",
-		"RELAY_STATE", "UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32",
-		"UINT64", "INT64", "FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL",
-		"QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE",
-		"LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS", "RIGHT_PARENTHESIS",
-		"COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT", "MINUS", "EQUAL",
-		"NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL", "LESS_OR_EQUAL",
-		"PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL", "LESS_OR_GREATER",
-		"DOUBLE_BAR", "UNKNOWN",
+		"CURSOR", "NEWER", "NEXT", "PAGE", "STREAM", "COMPRESSION", "FOLDER",
+		"GZIP", "LINES", "NONE", "PARQUET", "PARTITION", "SNAPPY", "ZSTD", "GRAPH",
+		"TRAFFIC", "ERRORS", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT",
+		"METADATA", "PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8", "UINT16",
+		"INT16", "UINT32", "INT32", "UINT64", "INT64", "FLOAT32", "FLOAT64",
+		"UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT",
+		"LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS",
+		"RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT",
+		"MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
+		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL",
+		"LESS_OR_GREATER", "DOUBLE_BAR", "UNKNOWN",
 	}
 	staticData.RuleNames = []string{
 		"WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT", "LEFT_BRACE",
@@ -143,7 +144,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 432, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 441, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -162,11 +163,11 @@ func nspllexerLexerInit() {
 		18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20, 1, 20, 1, 21, 1, 21, 1, 22, 1, 22,
 		1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1, 24, 1, 25, 1, 25, 1, 26, 1, 26, 1,
 		27, 1, 27, 1, 28, 1, 28, 1, 28, 1, 29, 1, 29, 1, 29, 1, 30, 1, 30, 1, 30,
-		1, 31, 1, 31, 0, 0, 32, 1, 401, 3, 402, 5, 403, 7, 404, 9, 405, 11, 406,
-		13, 407, 15, 408, 17, 409, 19, 410, 21, 411, 23, 412, 25, 413, 27, 414,
-		29, 415, 31, 416, 33, 417, 35, 418, 37, 419, 39, 420, 41, 421, 43, 422,
-		45, 423, 47, 424, 49, 425, 51, 426, 53, 427, 55, 428, 57, 429, 59, 430,
-		61, 431, 63, 432, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
+		1, 31, 1, 31, 0, 0, 32, 1, 410, 3, 411, 5, 412, 7, 413, 9, 414, 11, 415,
+		13, 416, 15, 417, 17, 418, 19, 419, 21, 420, 23, 421, 25, 422, 27, 423,
+		29, 424, 31, 425, 33, 426, 35, 427, 37, 428, 39, 429, 41, 430, 43, 431,
+		45, 432, 47, 433, 49, 434, 51, 435, 53, 436, 55, 437, 57, 438, 59, 439,
+		61, 440, 63, 441, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
 		65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57, 2, 0, 10, 10, 39,
 		39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133, 133, 160, 160, 5760,
 		5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287, 12288, 12288, 2,
@@ -648,61 +649,70 @@ const (
 	NsplLexerNEXT              = 375
 	NsplLexerPAGE              = 376
 	NsplLexerSTREAM            = 377
-	NsplLexerGRAPH             = 378
-	NsplLexerTRAFFIC           = 379
-	NsplLexerERRORS            = 380
-	NsplLexerCASE              = 381
-	NsplLexerWHEN              = 382
-	NsplLexerTHEN              = 383
-	NsplLexerELSE              = 384
-	NsplLexerEND               = 385
-	NsplLexerINPUT             = 386
-	NsplLexerMETADATA          = 387
-	NsplLexerPARTIAL_OUTPUT    = 388
-	NsplLexerRELAY_STATE       = 389
-	NsplLexerUINT8             = 390
-	NsplLexerINT8              = 391
-	NsplLexerUINT16            = 392
-	NsplLexerINT16             = 393
-	NsplLexerUINT32            = 394
-	NsplLexerINT32             = 395
-	NsplLexerUINT64            = 396
-	NsplLexerINT64             = 397
-	NsplLexerFLOAT32           = 398
-	NsplLexerFLOAT64           = 399
-	NsplLexerUTF8              = 400
-	NsplLexerWORD              = 401
-	NsplLexerNUMERAL           = 402
-	NsplLexerQUOTED            = 403
-	NsplLexerDOLLAR_QUOTED     = 404
-	NsplLexerSPACE             = 405
-	NsplLexerCOMMENT           = 406
-	NsplLexerLEFT_BRACE        = 407
-	NsplLexerRIGHT_BRACE       = 408
-	NsplLexerLEFT_BRACKET      = 409
-	NsplLexerRIGHT_BRACKET     = 410
-	NsplLexerLEFT_PARENTHESIS  = 411
-	NsplLexerRIGHT_PARENTHESIS = 412
-	NsplLexerCOMMA             = 413
-	NsplLexerSEMICOLON         = 414
-	NsplLexerSCOPE_MARK        = 415
-	NsplLexerCOLON             = 416
-	NsplLexerDOT               = 417
-	NsplLexerMINUS             = 418
-	NsplLexerEQUAL             = 419
-	NsplLexerNOT_EQUAL         = 420
-	NsplLexerGREATER           = 421
-	NsplLexerLESS              = 422
-	NsplLexerGREATER_OR_EQUAL  = 423
-	NsplLexerLESS_OR_EQUAL     = 424
-	NsplLexerPLUS              = 425
-	NsplLexerSTAR              = 426
-	NsplLexerSLASH             = 427
-	NsplLexerPERCENT           = 428
-	NsplLexerDOUBLE_EQUAL      = 429
-	NsplLexerLESS_OR_GREATER   = 430
-	NsplLexerDOUBLE_BAR        = 431
-	NsplLexerUNKNOWN           = 432
+	NsplLexerCOMPRESSION       = 378
+	NsplLexerFOLDER            = 379
+	NsplLexerGZIP              = 380
+	NsplLexerLINES             = 381
+	NsplLexerNONE              = 382
+	NsplLexerPARQUET           = 383
+	NsplLexerPARTITION         = 384
+	NsplLexerSNAPPY            = 385
+	NsplLexerZSTD              = 386
+	NsplLexerGRAPH             = 387
+	NsplLexerTRAFFIC           = 388
+	NsplLexerERRORS            = 389
+	NsplLexerCASE              = 390
+	NsplLexerWHEN              = 391
+	NsplLexerTHEN              = 392
+	NsplLexerELSE              = 393
+	NsplLexerEND               = 394
+	NsplLexerINPUT             = 395
+	NsplLexerMETADATA          = 396
+	NsplLexerPARTIAL_OUTPUT    = 397
+	NsplLexerRELAY_STATE       = 398
+	NsplLexerUINT8             = 399
+	NsplLexerINT8              = 400
+	NsplLexerUINT16            = 401
+	NsplLexerINT16             = 402
+	NsplLexerUINT32            = 403
+	NsplLexerINT32             = 404
+	NsplLexerUINT64            = 405
+	NsplLexerINT64             = 406
+	NsplLexerFLOAT32           = 407
+	NsplLexerFLOAT64           = 408
+	NsplLexerUTF8              = 409
+	NsplLexerWORD              = 410
+	NsplLexerNUMERAL           = 411
+	NsplLexerQUOTED            = 412
+	NsplLexerDOLLAR_QUOTED     = 413
+	NsplLexerSPACE             = 414
+	NsplLexerCOMMENT           = 415
+	NsplLexerLEFT_BRACE        = 416
+	NsplLexerRIGHT_BRACE       = 417
+	NsplLexerLEFT_BRACKET      = 418
+	NsplLexerRIGHT_BRACKET     = 419
+	NsplLexerLEFT_PARENTHESIS  = 420
+	NsplLexerRIGHT_PARENTHESIS = 421
+	NsplLexerCOMMA             = 422
+	NsplLexerSEMICOLON         = 423
+	NsplLexerSCOPE_MARK        = 424
+	NsplLexerCOLON             = 425
+	NsplLexerDOT               = 426
+	NsplLexerMINUS             = 427
+	NsplLexerEQUAL             = 428
+	NsplLexerNOT_EQUAL         = 429
+	NsplLexerGREATER           = 430
+	NsplLexerLESS              = 431
+	NsplLexerGREATER_OR_EQUAL  = 432
+	NsplLexerLESS_OR_EQUAL     = 433
+	NsplLexerPLUS              = 434
+	NsplLexerSTAR              = 435
+	NsplLexerSLASH             = 436
+	NsplLexerPERCENT           = 437
+	NsplLexerDOUBLE_EQUAL      = 438
+	NsplLexerLESS_OR_GREATER   = 439
+	NsplLexerDOUBLE_BAR        = 440
+	NsplLexerUNKNOWN           = 441
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

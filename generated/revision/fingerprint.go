@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "0bab40ac6c5a4f693fa0c28738ab9d87571196e84d0eafc71cd5453639eacdf5"
+const Fingerprint = "e9e1c4ad81d8c58074b55bb12b4b13f9c5446bdfae1bcfc4e2fda2c58c0011ea"

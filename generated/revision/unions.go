@@ -354,6 +354,9 @@ func (*SentrySink) isSink()      {}
 func (*SyslogSink) isSink()      {}
 func (*MongoDBSink) isSink()     {}
 func (*ClickhouseSink) isSink()  {}
+func (*IcebergSink) isSink()     {}
+func (*ParquetSink) isSink()     {}
+func (*LinesSink) isSink()       {}
 func (*ZeroMQSink) isSink()      {}
 func (*RedisStreamSink) isSink() {}
 
@@ -373,6 +376,9 @@ type SinkVisitor[R any] interface {
 	VisitSyslogSink(*SyslogSink) R
 	VisitMongoDBSink(*MongoDBSink) R
 	VisitClickhouseSink(*ClickhouseSink) R
+	VisitIcebergSink(*IcebergSink) R
+	VisitParquetSink(*ParquetSink) R
+	VisitLinesSink(*LinesSink) R
 	VisitZeroMQSink(*ZeroMQSink) R
 	VisitRedisStreamSink(*RedisStreamSink) R
 }
@@ -406,6 +412,12 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitMongoDBSink(v)
 	case *ClickhouseSink:
 		return visitor.VisitClickhouseSink(v)
+	case *IcebergSink:
+		return visitor.VisitIcebergSink(v)
+	case *ParquetSink:
+		return visitor.VisitParquetSink(v)
+	case *LinesSink:
+		return visitor.VisitLinesSink(v)
 	case *ZeroMQSink:
 		return visitor.VisitZeroMQSink(v)
 	case *RedisStreamSink:

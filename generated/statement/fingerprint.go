@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "06a2240ac5fc8685473da18dc475ee1b5203ce4e1a0f9df19f7e365b23faac8d"
+const Fingerprint = "1fed33cba73d0ceee9ad966a56069a2a5c520a8dd11000b4e8d49e37395036c7"

@@ -141,6 +141,7 @@ codecSink
     | sqsSink
     | sentrySink
     | syslogSink
+    | linesSink
     ;
 kafkaSink : KAFKA clientRef TOPIC externalName ( MODE brokerMode )? ;
 natsSink : NATS clientRef SUBJECT externalName MODE natsSinkMode ;
@@ -168,6 +169,7 @@ rowSink
     | mysqlSink
     | mongodbSink
     | icebergSink
+    | parquetSink
     ;
 clickhouseSink : CLICKHOUSE clientRef INSERT TO TABLE externalName valuesMap? maxBatch? ;
 postgresSink
@@ -187,6 +189,11 @@ icebergSink
     ;
 conflictAction : DO ( NOTHING | UPDATE ( IF NEWER QUOTED )? conflictDelete? ) ;
 conflictDelete : OR DELETE WHEN expr ;
+parquetSink : PARQUET objectPlace valuesMap? partitionBy? compression? commitPolicy ;
+linesSink : LINES objectPlace partitionBy? compression? commitPolicy ( MODE requestMode )? ;
+objectPlace : ON ( S3 | GCS | AZURE_BLOB | FOLDER ) clientRef LOCATION QUOTED ;
+partitionBy : PARTITION BY '{' valueItem ( ',' valueItem )* ','? '}' ;
+compression : COMPRESSION ( NONE | GZIP | SNAPPY | ZSTD ) ;
 valuesMap : VALUES '{' valueItem ( ',' valueItem )* ','? '}' ;
 valueItem : QUOTED '=' expr ;
 conflictTarget : '(' QUOTED ( ',' QUOTED )* ','? ')' ;
