@@ -150,6 +150,11 @@ rabbitmq: build $(BIN)/rabbitmq ## Test the connector against RabbitMQ; KILLS=30
 	RABBITMQ=$(abspath $(BIN))/rabbitmq $(TEST) -count=1 '-run=^Test(WhatIsParticularToTheBroker|RabbitMQ|EveryRunningConnectorConforms)$$' \
 	  -skip='Conforms/^([^R]|RE)' ./runtime/connector/rabbitmq ./runtime/connector/connectortest ./tools/test/scenario
 
+.PHONY: kills
+kills: export TEST_BINARIES := $(abspath $(BIN))
+kills: build ## Kill Nervix and the server of JetStream or of Redis streams, each KILLS times
+	KILLS=$(or $(KILLS),30) REQUIRE_SERVERS=1 $(TEST) -count=1 '-run=^Test(JetStream|RedisStreams)$$' ./tools/test/scenario
+
 $(BIN)/lake:
 	micromamba create -q -y -p $(abspath $@) -c conda-forge seaweedfs=4.18 python=3.13 pyiceberg=0.11 pyarrow
 

@@ -467,6 +467,10 @@ func modelSource(v model.Source, path string, visit func(Number)) {
 		modelMQTTSource(v, path, visit)
 	case *model.ClientSource:
 		modelClientSource(v, path, visit)
+	case *model.JetStreamSource:
+		modelJetStreamSource(v, path, visit)
+	case *model.RedisStreamSource:
+		modelRedisStreamSource(v, path, visit)
 	}
 }
 
@@ -620,6 +624,8 @@ func modelSink(v model.Sink, path string, visit func(Number)) {
 		modelParquetSink(v, path, visit)
 	case *model.LinesSink:
 		modelLinesSink(v, path, visit)
+	case *model.RedisStreamSink:
+		modelRedisStreamSink(v, path, visit)
 	}
 }
 
@@ -750,6 +756,18 @@ func modelMQTTSource(v *model.MQTTSource, path string, visit func(Number)) {
 
 // modelClientSource visits the numbers in field order; their paths begin with path.
 func modelClientSource(v *model.ClientSource, path string, visit func(Number)) {
+	modelSourceMode(v.Mode, path+"mode.", visit)
+}
+
+// modelJetStreamSource visits the numbers in field order; their paths begin with path.
+func modelJetStreamSource(v *model.JetStreamSource, path string, visit func(Number)) {
+	visit(number(Instances, path+"instances", v, &v.Instances))
+	modelSourceMode(v.Mode, path+"mode.", visit)
+}
+
+// modelRedisStreamSource visits the numbers in field order; their paths begin with path.
+func modelRedisStreamSource(v *model.RedisStreamSource, path string, visit func(Number)) {
+	visit(number(Instances, path+"instances", v, &v.Instances))
 	modelSourceMode(v.Mode, path+"mode.", visit)
 }
 
@@ -957,6 +975,9 @@ func modelPostgresSink(v *model.PostgresSink, path string, visit func(Number)) {
 	for i := range v.Values {
 		modelColumnValue(&v.Values[i], path+"values["+strconv.Itoa(i)+"].", visit)
 	}
+	if v.Conflict != nil {
+		modelConflict(v.Conflict, path+"conflict.", visit)
+	}
 	visit(number(Count, path+"max_batch", v, &v.MaxBatch))
 	modelRetry(&v.Retry, path+"retry.", visit)
 }
@@ -966,6 +987,9 @@ func modelMySQLSink(v *model.MySQLSink, path string, visit func(Number)) {
 	for i := range v.Values {
 		modelColumnValue(&v.Values[i], path+"values["+strconv.Itoa(i)+"].", visit)
 	}
+	if v.Conflict != nil {
+		modelConflict(v.Conflict, path+"conflict.", visit)
+	}
 	visit(number(Count, path+"max_batch", v, &v.MaxBatch))
 	modelRetry(&v.Retry, path+"retry.", visit)
 }
@@ -974,6 +998,9 @@ func modelMySQLSink(v *model.MySQLSink, path string, visit func(Number)) {
 func modelMongoDBSink(v *model.MongoDBSink, path string, visit func(Number)) {
 	for i := range v.Values {
 		modelColumnValue(&v.Values[i], path+"values["+strconv.Itoa(i)+"].", visit)
+	}
+	if v.Conflict != nil {
+		modelConflict(v.Conflict, path+"conflict.", visit)
 	}
 	visit(number(Count, path+"max_batch", v, &v.MaxBatch))
 	modelRetry(&v.Retry, path+"retry.", visit)
@@ -1013,6 +1040,14 @@ func modelParquetSink(v *model.ParquetSink, path string, visit func(Number)) {
 func modelLinesSink(v *model.LinesSink, path string, visit func(Number)) {
 	modelObjects(&v.Objects, path+"objects.", visit)
 	modelRetry(&v.Retry, path+"retry.", visit)
+}
+
+// modelRedisStreamSink visits the numbers in field order; their paths begin with path.
+func modelRedisStreamSink(v *model.RedisStreamSink, path string, visit func(Number)) {
+	if v.Keep != nil {
+		visit(number(Count, path+"keep", v, v.Keep))
+	}
+	modelSinkMode(v.Mode, path+"mode.", visit)
 }
 
 // modelSinkNoAck visits the numbers in field order; their paths begin with path.
@@ -1352,6 +1387,13 @@ func modelFIFOGroup(v model.FIFOGroup, path string, visit func(Number)) {
 // modelColumnValue visits the numbers in field order; their paths begin with path.
 func modelColumnValue(v *model.ColumnValue, path string, visit func(Number)) {
 	modelExpression(v.Value, path+"value.", visit)
+}
+
+// modelConflict visits the numbers in field order; their paths begin with path.
+func modelConflict(v *model.Conflict, path string, visit func(Number)) {
+	if v.Delete != nil {
+		modelExpression(v.Delete, path+"delete.", visit)
+	}
 }
 
 // modelObjects visits the numbers in field order; their paths begin with path.

@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "5e3300da11179601dad5ec49e0b33d84b64145a4d2c7d499a12e99e57fabfa7c"
+const Fingerprint = "f494c25def07ca0af85016cb672677abe28a7ba0a558c20b862603f37f8e84e3"

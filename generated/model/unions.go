@@ -508,25 +508,26 @@ type Sink interface {
 	isSink()
 }
 
-func (*KafkaSink) isSink()      {}
-func (*NatsSink) isSink()       {}
-func (*PulsarSink) isSink()     {}
-func (*RabbitMQSink) isSink()   {}
-func (*RedisSink) isSink()      {}
-func (*MQTTSink) isSink()       {}
-func (*ZeroMQSink) isSink()     {}
-func (*SQSSink) isSink()        {}
-func (*SentrySink) isSink()     {}
-func (*SyslogSink) isSink()     {}
-func (*ClickhouseSink) isSink() {}
-func (*PostgresSink) isSink()   {}
-func (*MySQLSink) isSink()      {}
-func (*MongoDBSink) isSink()    {}
-func (*IcebergSink) isSink()    {}
-func (*HTTPSink) isSink()       {}
-func (*ClientSink) isSink()     {}
-func (*ParquetSink) isSink()    {}
-func (*LinesSink) isSink()      {}
+func (*KafkaSink) isSink()       {}
+func (*NatsSink) isSink()        {}
+func (*PulsarSink) isSink()      {}
+func (*RabbitMQSink) isSink()    {}
+func (*RedisSink) isSink()       {}
+func (*MQTTSink) isSink()        {}
+func (*ZeroMQSink) isSink()      {}
+func (*SQSSink) isSink()         {}
+func (*SentrySink) isSink()      {}
+func (*SyslogSink) isSink()      {}
+func (*ClickhouseSink) isSink()  {}
+func (*PostgresSink) isSink()    {}
+func (*MySQLSink) isSink()       {}
+func (*MongoDBSink) isSink()     {}
+func (*IcebergSink) isSink()     {}
+func (*HTTPSink) isSink()        {}
+func (*ClientSink) isSink()      {}
+func (*ParquetSink) isSink()     {}
+func (*LinesSink) isSink()       {}
+func (*RedisStreamSink) isSink() {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -550,6 +551,7 @@ type SinkVisitor[R any] interface {
 	VisitClientSink(*ClientSink) R
 	VisitParquetSink(*ParquetSink) R
 	VisitLinesSink(*LinesSink) R
+	VisitRedisStreamSink(*RedisStreamSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -593,6 +595,8 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitParquetSink(v)
 	case *LinesSink:
 		return visitor.VisitLinesSink(v)
+	case *RedisStreamSink:
+		return visitor.VisitRedisStreamSink(v)
 	}
 	panic("model: nil Sink")
 }
@@ -640,20 +644,22 @@ type Source interface {
 	isSource()
 }
 
-func (*EndpointSource) isSource()   {}
-func (*NatsSource) isSource()       {}
-func (*KafkaSource) isSource()      {}
-func (*HTTPSource) isSource()       {}
-func (*PrometheusSource) isSource() {}
-func (*PulsarSource) isSource()     {}
-func (*RabbitMQSource) isSource()   {}
-func (*SQSSource) isSource()        {}
-func (*RedisSource) isSource()      {}
-func (*MQTTSource) isSource()       {}
-func (*ZeroMQSource) isSource()     {}
-func (*WebsocketsSource) isSource() {}
-func (*SyslogSource) isSource()     {}
-func (*ClientSource) isSource()     {}
+func (*EndpointSource) isSource()    {}
+func (*NatsSource) isSource()        {}
+func (*KafkaSource) isSource()       {}
+func (*HTTPSource) isSource()        {}
+func (*PrometheusSource) isSource()  {}
+func (*PulsarSource) isSource()      {}
+func (*RabbitMQSource) isSource()    {}
+func (*SQSSource) isSource()         {}
+func (*RedisSource) isSource()       {}
+func (*MQTTSource) isSource()        {}
+func (*ZeroMQSource) isSource()      {}
+func (*WebsocketsSource) isSource()  {}
+func (*SyslogSource) isSource()      {}
+func (*ClientSource) isSource()      {}
+func (*JetStreamSource) isSource()   {}
+func (*RedisStreamSource) isSource() {}
 
 // SourceVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -672,6 +678,8 @@ type SourceVisitor[R any] interface {
 	VisitWebsocketsSource(*WebsocketsSource) R
 	VisitSyslogSource(*SyslogSource) R
 	VisitClientSource(*ClientSource) R
+	VisitJetStreamSource(*JetStreamSource) R
+	VisitRedisStreamSource(*RedisStreamSource) R
 }
 
 // VisitSource calls the method of the value's variant; value must not be nil.
@@ -705,6 +713,10 @@ func VisitSource[R any](value Source, visitor SourceVisitor[R]) R {
 		return visitor.VisitSyslogSource(v)
 	case *ClientSource:
 		return visitor.VisitClientSource(v)
+	case *JetStreamSource:
+		return visitor.VisitJetStreamSource(v)
+	case *RedisStreamSource:
+		return visitor.VisitRedisStreamSource(v)
 	}
 	panic("model: nil Source")
 }

@@ -66,9 +66,9 @@ func nspllexerLexerInit() {
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
 		"", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "", "",
-		"", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'", "','", "';'",
-		"'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'", "'>='", "'<='",
-		"'+'", "'*'", "'/'", "'%'", "'=='", "'<>'", "'||'",
+		"", "", "", "", "", "", "", "", "'{'", "'}'", "'['", "']'", "'('", "')'",
+		"','", "';'", "'::'", "':'", "'.'", "'-'", "'='", "'!='", "'>'", "'<'",
+		"'>='", "'<='", "'+'", "'*'", "'/'", "'%'", "'=='", "'<>'", "'||'",
 	}
 	staticData.SymbolicNames = []string{
 		"", "ACCEPT", "ACK", "ADD", "ADDRESSES", "ALL", "ALTER", "AND", "ARGS",
@@ -122,14 +122,15 @@ func nspllexerLexerInit() {
 		"DISTINCT", "ILIKE", "IS", "LIKE", "ASC", "DESC", "GAP", "LIMIT", "ORDER",
 		"ADMIN", "CERTIFICATE", "CHANGE", "EXPIRES", "GRANT", "GRANTS", "READ",
 		"REVOKE", "TOKEN", "TOKENS", "USERS", "MODELS", "REBALANCE", "ROTO_0_13",
-		"COMPRESSION", "FOLDER", "GZIP", "LINES", "NONE", "PARQUET", "PARTITION",
-		"SNAPPY", "ZSTD", "GRAPH", "TRAFFIC", "ERRORS", "CASE", "WHEN", "THEN",
-		"ELSE", "END", "INPUT", "METADATA", "PARTIAL_OUTPUT", "RELAY_STATE",
-		"UINT8", "INT8", "UINT16", "INT16", "UINT32", "INT32", "UINT64", "INT64",
-		"FLOAT32", "FLOAT64", "UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED",
-		"SPACE", "COMMENT", "LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET",
-		"LEFT_PARENTHESIS", "RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK",
-		"COLON", "DOT", "MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
+		"CURSOR", "NEWER", "NEXT", "PAGE", "STREAM", "COMPRESSION", "FOLDER",
+		"GZIP", "LINES", "NONE", "PARQUET", "PARTITION", "SNAPPY", "ZSTD", "GRAPH",
+		"TRAFFIC", "ERRORS", "CASE", "WHEN", "THEN", "ELSE", "END", "INPUT",
+		"METADATA", "PARTIAL_OUTPUT", "RELAY_STATE", "UINT8", "INT8", "UINT16",
+		"INT16", "UINT32", "INT32", "UINT64", "INT64", "FLOAT32", "FLOAT64",
+		"UTF8", "WORD", "NUMERAL", "QUOTED", "DOLLAR_QUOTED", "SPACE", "COMMENT",
+		"LEFT_BRACE", "RIGHT_BRACE", "LEFT_BRACKET", "RIGHT_BRACKET", "LEFT_PARENTHESIS",
+		"RIGHT_PARENTHESIS", "COMMA", "SEMICOLON", "SCOPE_MARK", "COLON", "DOT",
+		"MINUS", "EQUAL", "NOT_EQUAL", "GREATER", "LESS", "GREATER_OR_EQUAL",
 		"LESS_OR_EQUAL", "PLUS", "STAR", "SLASH", "PERCENT", "DOUBLE_EQUAL",
 		"LESS_OR_GREATER", "DOUBLE_BAR", "UNKNOWN",
 	}
@@ -143,7 +144,7 @@ func nspllexerLexerInit() {
 	}
 	staticData.PredictionContextCache = antlr.NewPredictionContextCache()
 	staticData.serializedATN = []int32{
-		4, 0, 436, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
+		4, 0, 441, 197, 6, -1, 2, 0, 7, 0, 2, 1, 7, 1, 2, 2, 7, 2, 2, 3, 7, 3,
 		2, 4, 7, 4, 2, 5, 7, 5, 2, 6, 7, 6, 2, 7, 7, 7, 2, 8, 7, 8, 2, 9, 7, 9,
 		2, 10, 7, 10, 2, 11, 7, 11, 2, 12, 7, 12, 2, 13, 7, 13, 2, 14, 7, 14, 2,
 		15, 7, 15, 2, 16, 7, 16, 2, 17, 7, 17, 2, 18, 7, 18, 2, 19, 7, 19, 2, 20,
@@ -162,11 +163,11 @@ func nspllexerLexerInit() {
 		18, 1, 18, 1, 19, 1, 19, 1, 19, 1, 20, 1, 20, 1, 21, 1, 21, 1, 22, 1, 22,
 		1, 22, 1, 23, 1, 23, 1, 23, 1, 24, 1, 24, 1, 25, 1, 25, 1, 26, 1, 26, 1,
 		27, 1, 27, 1, 28, 1, 28, 1, 28, 1, 29, 1, 29, 1, 29, 1, 30, 1, 30, 1, 30,
-		1, 31, 1, 31, 0, 0, 32, 1, 405, 3, 406, 5, 407, 7, 408, 9, 409, 11, 410,
-		13, 411, 15, 412, 17, 413, 19, 414, 21, 415, 23, 416, 25, 417, 27, 418,
-		29, 419, 31, 420, 33, 421, 35, 422, 37, 423, 39, 424, 41, 425, 43, 426,
-		45, 427, 47, 428, 49, 429, 51, 430, 53, 431, 55, 432, 57, 433, 59, 434,
-		61, 435, 63, 436, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
+		1, 31, 1, 31, 0, 0, 32, 1, 410, 3, 411, 5, 412, 7, 413, 9, 414, 11, 415,
+		13, 416, 15, 417, 17, 418, 19, 419, 21, 420, 23, 421, 25, 422, 27, 423,
+		29, 424, 31, 425, 33, 426, 35, 427, 37, 428, 39, 429, 41, 430, 43, 431,
+		45, 432, 47, 433, 49, 434, 51, 435, 53, 436, 55, 437, 57, 438, 59, 439,
+		61, 440, 63, 441, 1, 0, 8, 3, 0, 65, 90, 95, 95, 97, 122, 4, 0, 48, 57,
 		65, 90, 95, 95, 97, 122, 1, 0, 49, 57, 1, 0, 48, 57, 2, 0, 10, 10, 39,
 		39, 2, 0, 10, 10, 34, 34, 10, 0, 9, 13, 32, 32, 133, 133, 160, 160, 5760,
 		5760, 8192, 8202, 8232, 8233, 8239, 8239, 8287, 8287, 12288, 12288, 2,
@@ -643,70 +644,75 @@ const (
 	NsplLexerMODELS            = 370
 	NsplLexerREBALANCE         = 371
 	NsplLexerROTO_0_13         = 372
-	NsplLexerCOMPRESSION       = 373
-	NsplLexerFOLDER            = 374
-	NsplLexerGZIP              = 375
-	NsplLexerLINES             = 376
-	NsplLexerNONE              = 377
-	NsplLexerPARQUET           = 378
-	NsplLexerPARTITION         = 379
-	NsplLexerSNAPPY            = 380
-	NsplLexerZSTD              = 381
-	NsplLexerGRAPH             = 382
-	NsplLexerTRAFFIC           = 383
-	NsplLexerERRORS            = 384
-	NsplLexerCASE              = 385
-	NsplLexerWHEN              = 386
-	NsplLexerTHEN              = 387
-	NsplLexerELSE              = 388
-	NsplLexerEND               = 389
-	NsplLexerINPUT             = 390
-	NsplLexerMETADATA          = 391
-	NsplLexerPARTIAL_OUTPUT    = 392
-	NsplLexerRELAY_STATE       = 393
-	NsplLexerUINT8             = 394
-	NsplLexerINT8              = 395
-	NsplLexerUINT16            = 396
-	NsplLexerINT16             = 397
-	NsplLexerUINT32            = 398
-	NsplLexerINT32             = 399
-	NsplLexerUINT64            = 400
-	NsplLexerINT64             = 401
-	NsplLexerFLOAT32           = 402
-	NsplLexerFLOAT64           = 403
-	NsplLexerUTF8              = 404
-	NsplLexerWORD              = 405
-	NsplLexerNUMERAL           = 406
-	NsplLexerQUOTED            = 407
-	NsplLexerDOLLAR_QUOTED     = 408
-	NsplLexerSPACE             = 409
-	NsplLexerCOMMENT           = 410
-	NsplLexerLEFT_BRACE        = 411
-	NsplLexerRIGHT_BRACE       = 412
-	NsplLexerLEFT_BRACKET      = 413
-	NsplLexerRIGHT_BRACKET     = 414
-	NsplLexerLEFT_PARENTHESIS  = 415
-	NsplLexerRIGHT_PARENTHESIS = 416
-	NsplLexerCOMMA             = 417
-	NsplLexerSEMICOLON         = 418
-	NsplLexerSCOPE_MARK        = 419
-	NsplLexerCOLON             = 420
-	NsplLexerDOT               = 421
-	NsplLexerMINUS             = 422
-	NsplLexerEQUAL             = 423
-	NsplLexerNOT_EQUAL         = 424
-	NsplLexerGREATER           = 425
-	NsplLexerLESS              = 426
-	NsplLexerGREATER_OR_EQUAL  = 427
-	NsplLexerLESS_OR_EQUAL     = 428
-	NsplLexerPLUS              = 429
-	NsplLexerSTAR              = 430
-	NsplLexerSLASH             = 431
-	NsplLexerPERCENT           = 432
-	NsplLexerDOUBLE_EQUAL      = 433
-	NsplLexerLESS_OR_GREATER   = 434
-	NsplLexerDOUBLE_BAR        = 435
-	NsplLexerUNKNOWN           = 436
+	NsplLexerCURSOR            = 373
+	NsplLexerNEWER             = 374
+	NsplLexerNEXT              = 375
+	NsplLexerPAGE              = 376
+	NsplLexerSTREAM            = 377
+	NsplLexerCOMPRESSION       = 378
+	NsplLexerFOLDER            = 379
+	NsplLexerGZIP              = 380
+	NsplLexerLINES             = 381
+	NsplLexerNONE              = 382
+	NsplLexerPARQUET           = 383
+	NsplLexerPARTITION         = 384
+	NsplLexerSNAPPY            = 385
+	NsplLexerZSTD              = 386
+	NsplLexerGRAPH             = 387
+	NsplLexerTRAFFIC           = 388
+	NsplLexerERRORS            = 389
+	NsplLexerCASE              = 390
+	NsplLexerWHEN              = 391
+	NsplLexerTHEN              = 392
+	NsplLexerELSE              = 393
+	NsplLexerEND               = 394
+	NsplLexerINPUT             = 395
+	NsplLexerMETADATA          = 396
+	NsplLexerPARTIAL_OUTPUT    = 397
+	NsplLexerRELAY_STATE       = 398
+	NsplLexerUINT8             = 399
+	NsplLexerINT8              = 400
+	NsplLexerUINT16            = 401
+	NsplLexerINT16             = 402
+	NsplLexerUINT32            = 403
+	NsplLexerINT32             = 404
+	NsplLexerUINT64            = 405
+	NsplLexerINT64             = 406
+	NsplLexerFLOAT32           = 407
+	NsplLexerFLOAT64           = 408
+	NsplLexerUTF8              = 409
+	NsplLexerWORD              = 410
+	NsplLexerNUMERAL           = 411
+	NsplLexerQUOTED            = 412
+	NsplLexerDOLLAR_QUOTED     = 413
+	NsplLexerSPACE             = 414
+	NsplLexerCOMMENT           = 415
+	NsplLexerLEFT_BRACE        = 416
+	NsplLexerRIGHT_BRACE       = 417
+	NsplLexerLEFT_BRACKET      = 418
+	NsplLexerRIGHT_BRACKET     = 419
+	NsplLexerLEFT_PARENTHESIS  = 420
+	NsplLexerRIGHT_PARENTHESIS = 421
+	NsplLexerCOMMA             = 422
+	NsplLexerSEMICOLON         = 423
+	NsplLexerSCOPE_MARK        = 424
+	NsplLexerCOLON             = 425
+	NsplLexerDOT               = 426
+	NsplLexerMINUS             = 427
+	NsplLexerEQUAL             = 428
+	NsplLexerNOT_EQUAL         = 429
+	NsplLexerGREATER           = 430
+	NsplLexerLESS              = 431
+	NsplLexerGREATER_OR_EQUAL  = 432
+	NsplLexerLESS_OR_EQUAL     = 433
+	NsplLexerPLUS              = 434
+	NsplLexerSTAR              = 435
+	NsplLexerSLASH             = 436
+	NsplLexerPERCENT           = 437
+	NsplLexerDOUBLE_EQUAL      = 438
+	NsplLexerLESS_OR_GREATER   = 439
+	NsplLexerDOUBLE_BAR        = 440
+	NsplLexerUNKNOWN           = 441
 )
 
 func (l *NsplLexer) Action(localctx antlr.RuleContext, ruleIndex, actionIndex int) {

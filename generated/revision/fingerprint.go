@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "3b19762042b8f15e5daae3a45afb566f626d7ac3cc9a515eb75a9ce3510bf8fc"
+const Fingerprint = "e9e1c4ad81d8c58074b55bb12b4b13f9c5446bdfae1bcfc4e2fda2c58c0011ea"

@@ -4,4 +4,4 @@ package statement
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "7d56111b059d2f3280ac40ece2fa636abf9725aca90e71d9e67814cb290db223"
+const Fingerprint = "1fed33cba73d0ceee9ad966a56069a2a5c520a8dd11000b4e8d49e37395036c7"
