@@ -55,6 +55,8 @@ type puller struct {
 	late         *time.Timer
 	// known has the open loans while repeated messages arrive; otherwise it is nil.
 	known map[loan]bool
+	// latest is the sequence of the consumer in the last message.
+	latest uint64
 }
 
 func newPuller(d *durable, conn *connection, info *jetstream.ConsumerInfo, loans *pushed.Loans[loan], inbox *pushed.Inbox) *puller {
@@ -83,6 +85,7 @@ func (p *puller) run(ctx context.Context, denied <-chan error, subscribed func()
 				err = p.advance()
 			}
 		case <-p.loans.Settled:
+			p.known = nil // also where the receipts are void
 			err = p.advance()
 		case <-progress.C:
 			err = p.answer(p.loans.Open(), "+WPI")
@@ -142,6 +145,13 @@ func (p *puller) take(ctx context.Context, message *nats.Msg) error {
 	if err != nil {
 		return &failure.BrokerProtocol{Protocol: "JetStream", Reason: "a message has no position"}
 	}
+	// Only a pull that waits is told of a deletion. Between two pulls the consumer may have been made again.
+	if facts.Sequence.Consumer <= p.latest {
+		if _, err := p.attach(ctx, p.conn); err != nil {
+			return err
+		}
+	}
+	p.latest = facts.Sequence.Consumer
 	identity := loan{sequence: facts.Sequence.Stream, stored: facts.Timestamp.UnixNano()}
 	if facts.NumDelivered == 1 {
 		p.delivered(jetstream.SequencePair(facts.Sequence))

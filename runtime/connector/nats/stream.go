@@ -169,6 +169,9 @@ func (d *durable) found(info *jetstream.ConsumerInfo, made bool) {
 	anew := info.Created.Sub(d.created).Abs() > time.Second || made && !info.Created.Equal(d.created)
 	if anew && !d.created.IsZero() {
 		notices.Gap(0, "the consumer was deleted and made again; the stream is read from its start, and what it no longer has is missing")
+		for _, loans := range d.loans {
+			loans.Void() // a receipt names a sequence, which a stream that was made again gives to another message
+		}
 	}
 	if anew || info.Delivered.Consumer < d.last.Consumer {
 		d.last = jetstream.SequencePair{Consumer: info.Delivered.Consumer, Stream: info.Delivered.Stream}

@@ -23,6 +23,7 @@ type Loans[Receipt any] struct {
 	open      []Receipt
 	collected uint64 // how many came before open
 	settled   uint64
+	void      uint64 // how many of the first have no receipt any more
 }
 
 // NewLoans returns loans with room for two groups: one is fetched while the other is in the graph.
@@ -60,26 +61,42 @@ func (l *Loans[Receipt]) Acknowledge(number uint64) {
 	wake(l.Settled)
 }
 
+// Void withdraws the receipts of all that is lent, because what has given them is gone. In a successor that counts anew
+// they would acknowledge other messages. Any goroutine may call it.
+func (l *Loans[Receipt]) Void() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.void = l.collected + uint64(len(l.open))
+}
+
+// valid returns those of the first open receipts that are not void.
+func (l *Loans[Receipt]) valid(count int) []Receipt {
+	return l.open[min(int(max(l.void, l.collected)-l.collected), count):count]
+}
+
 // Collect gives the receipts of what has succeeded to confirm, if there are any. After an error it gives them again.
 func (l *Loans[Receipt]) Collect(confirm func([]Receipt) error) error {
 	l.mu.Lock()
-	done := l.open[:l.settled-l.collected]
+	count := int(l.settled - l.collected)
+	done := l.valid(count)
 	l.mu.Unlock()
-	if len(done) == 0 {
+	if count == 0 {
 		return nil
 	}
-	if err := confirm(done); err != nil {
-		return err
+	if len(done) > 0 {
+		if err := confirm(done); err != nil {
+			return err
+		}
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.open, l.collected = slices.Delete(l.open, 0, len(done)), l.collected+uint64(len(done))
+	l.open, l.collected = slices.Delete(l.open, 0, count), l.collected+uint64(count)
 	return nil
 }
 
-// Open returns the receipts that were not collected, oldest first. They are valid until the next Lend or Collect.
+// Open returns the receipts that are neither collected nor void, oldest first. The list lasts until the next Lend or Collect.
 func (l *Loans[Receipt]) Open() []Receipt {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.open
+	return l.valid(len(l.open))
 }

@@ -38,7 +38,40 @@ func (c *consumer) join() error {
 func (c *consumer) miss() {
 	if c.existed.Swap(false) {
 		c.config.Notices.Gap(0, "the stream or its group is gone; the group begins anew, and entries that the stream no longer has are missing")
+		for _, loans := range c.group.loans {
+			loans.Void() // a producer that chooses the ids may use them again
+		}
 	}
+}
+
+// findStrays reads the pending entries again if one has long been pending under the own name without being here. A former
+// owner of the ingestor may have read it after this one had begun.
+func (c *consumer) findStrays() error {
+	summary, err := c.conn.Do("XPENDING", c.plan.Stream, c.plan.Group)
+	open := c.loans.Open()
+	if !slices.ContainsFunc(list(summary, 3), func(holder any) bool {
+		count, _ := strconv.Atoi(text(list(holder), 1))
+		return text(list(holder), 0) == c.name && count > len(open)
+	}) {
+		return err
+	}
+	pending, err := redis.Values(c.conn.Do("XPENDING", c.plan.Stream, c.plan.Group, "-", "+", len(open)+1, c.name))
+	here := c.lent()
+	for _, entry := range pending {
+		if facts := list(entry); len(facts) > 2 && !here[text(facts, 0)] && number(facts[2]) >= c.abandoned.Milliseconds() {
+			c.from = "0"
+		}
+	}
+	return err
+}
+
+// lent returns the ids that the instance has read and not acknowledged.
+func (c *consumer) lent() map[string]bool {
+	ids := map[string]bool{}
+	for _, id := range c.loans.Open() {
+		ids[id] = true
+	}
+	return ids
 }
 
 // attend does the chores of the whole group.

@@ -34,7 +34,7 @@ type group struct {
 	loans  []*pushed.Loans[string] // the ids of each instance
 	// existed tells that the group was there, and that no gap has told of its end.
 	existed atomic.Bool
-	// abandoned is how long the entry of a foreign consumer must be idle to be taken over.
+	// abandoned is how long an entry that another has read must be idle to be taken over.
 	abandoned time.Duration
 	// reading is shared by reads, and held by who corrects the count of the group.
 	reading sync.RWMutex
@@ -106,6 +106,9 @@ func (g *group) receive(ctx context.Context, instance int, inbox *pushed.Inbox, 
 		if due && instance == 0 {
 			err = c.attend()
 		}
+		if err == nil && due && c.from == ">" {
+			err = c.findStrays()
+		}
 		if err == nil {
 			err = c.loans.Collect(c.acknowledge)
 		}
@@ -176,10 +179,7 @@ func (c *consumer) read(ctx context.Context, count int) error {
 	entries, pending := list(answer, 0, 1), c.from != ">"
 	var open map[string]bool
 	if pending {
-		c.from, open = ">", map[string]bool{}
-		for _, id := range c.loans.Open() {
-			open[id] = true
-		}
+		c.from, open = ">", c.lent()
 	}
 	var trimmed []string
 	largest := 1
