@@ -137,7 +137,7 @@ func (a *appender) attempt(ctx context.Context, parts []*connector.Part) error {
 		return err
 	}
 	added, err := a.snapshotOn(ctx, loaded)
-	if err != nil {
+	if added == nil {
 		return err
 	}
 	return a.catalog.commit(ctx, loaded, added)

@@ -6,6 +6,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"reflect"
+	"slices"
 	"strconv"
 	"time"
 
@@ -87,6 +88,7 @@ func (a *appender) addAt(path string, content []byte, rows int) error {
 }
 
 // snapshotOn stores a list of the manifests of the head and that of the draft, and returns the snapshot that has it.
+// That is nil if the head has the draft already, from a snapshot that has expired.
 func (a *appender) snapshotOn(ctx context.Context, loaded *metadata) (*snapshot, error) {
 	added := &snapshot{ID: a.draft.snapshotID, Parent: loaded.head(), Time: max(time.Now().UnixMilli(), loaded.Updated), SchemaID: loaded.SchemaID}
 	if loaded.Version > 1 {
@@ -103,7 +105,7 @@ func (a *appender) snapshotOn(ctx context.Context, loaded *metadata) (*snapshot,
 			return nil, a.catalog.unfit("has no list of manifests for its current snapshot")
 		}
 		earlier, err := a.manifestsOf(ctx, parent)
-		if err != nil {
+		if err != nil || slices.ContainsFunc(earlier, func(m iceberg.ManifestFile) bool { return m.FilePath() == a.draft.manifest.FilePath() }) {
 			return nil, err
 		}
 		manifests = append(manifests, earlier...)

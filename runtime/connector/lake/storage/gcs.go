@@ -78,9 +78,22 @@ func (g gcs) Put(ctx context.Context, at location.Location, content []byte) erro
 	var stored struct{ Name string }
 	switch {
 	case Refused(err, http.StatusPreconditionFailed):
-		return nil
+		return g.confirm(ctx, at, err)
 	case err == nil && (json.Unmarshal(answer, &stored) != nil || stored.Name != at.Key):
 		return g.Foreign("the answer does not name the stored object")
+	}
+	return err
+}
+
+// confirm returns a refusal unless the object exists: a policy of the organisation refuses with the same status. A login
+// that may only write has to believe it.
+func (g gcs) confirm(ctx context.Context, at location.Location, refusal error) error {
+	_, _, err := g.Call(ctx, http.MethodGet, Below(g.Address, "storage", "v1", "b", at.Bucket, "o", at.Key), nil, nil)
+	switch {
+	case Refused(err, http.StatusNotFound):
+		return refusal
+	case Refused(err, http.StatusForbidden):
+		return nil
 	}
 	return err
 }
