@@ -61,7 +61,7 @@ func (g *pages) saveCursor(ctx context.Context) {
 	warning := ""
 	if err := g.config.Offsets.Save(ctx, &checkpoint.Offsets{Topic: g.scope(), Cursor: g.reached}); err == nil {
 		g.saved = g.reached
-	} else if g.running.Err() == nil {
+	} else if !errors.Is(ctx.Err(), context.Canceled) { // the end of the source tries once more
 		warning = "the cursor is not saved, so a restart repeats records: " + err.Error()
 	}
 	g.config.Notices.Warn("saving", warning)
