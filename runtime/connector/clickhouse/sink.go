@@ -55,6 +55,8 @@ type sink struct {
 	unknown   int
 	witnessed bool
 	suspects  []line
+	// unanswered is how many of the last suspects no success has followed.
+	unanswered int
 }
 
 // line is a row as it is sent.
@@ -117,7 +119,7 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 	if err == nil {
 		err = s.judge(ctx)
 	}
-	if s.suspects = nil; cap(s.data) > 2*requestBytes {
+	if s.suspects, s.unanswered = nil, 0; cap(s.data) > 2*requestBytes {
 		s.data = nil
 	}
 	clear(s.lines)
@@ -199,6 +201,7 @@ func (s *sink) write(ctx context.Context, lines []line) error {
 	case reasons[refusal.code] != "":
 		*lines[0].outcome = table.Refused(s.table, refusal.reason())
 	default:
+		s.unanswered++
 		if s.suspects = append(s.suspects, lines[0]); len(s.suspects) >= mostSuspects && !s.witnessed {
 			return err
 		}
@@ -208,6 +211,9 @@ func (s *sink) write(ctx context.Context, lines []line) error {
 
 // judge settles the rows that got an unknown code alone. They are at fault if they keep getting it after others were taken.
 func (s *sink) judge(ctx context.Context) error {
+	if s.unanswered >= mostSuspects {
+		s.witnessed = false // an outage may have begun since
+	}
 	for i := range s.suspects {
 		data, _ := s.append(s.data[:0], s.suspects[i].message.Row) // it had a line before
 		for round := 1; ; round++ {
@@ -245,7 +251,7 @@ func (s *sink) send(ctx context.Context, lines []line, data []byte) error {
 		return err
 	}
 	s.chunk.Succeeded(len(lines))
-	s.doubt, s.witnessed = doubt{}, true
+	s.doubt, s.witnessed, s.unanswered = doubt{}, true, 0
 	for _, l := range lines {
 		*l.outcome = nil
 	}
