@@ -209,11 +209,32 @@ func TestProgramsContainNoHarness(t *testing.T) {
 		t.Fatalf("go list gave %d programs", len(programs))
 	}
 	for _, p := range programs {
+		importers := importersOfTestify(t, p.ImportPath)
 		for _, dependency := range p.Deps {
+			// iceberg-go has a mock of its own in a file that is no test. Nothing else may bring testify along.
+			if strings.HasPrefix(dependency, testify) && slices.Equal(importers, []string{"github.com/apache/iceberg-go/internal"}) {
+				continue
+			}
 			// graphtest is the command nervix-cli test.
 			if harness.MatchString(dependency) && dependency != "nervix/cmd/nervix-cli/graphtest" {
 				t.Errorf("%s depends on %s", p.ImportPath, dependency)
 			}
 		}
 	}
+}
+
+const testify = "github.com/stretchr/testify"
+
+// importersOfTestify returns the packages of a program that import it directly.
+func importersOfTestify(t *testing.T, program string) (importers []string) {
+	output, err := exec.CommandContext(t.Context(), "go", "list", "-deps", "-f", "{{.ImportPath}} {{.Imports}}", program).Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(output)) {
+		if name, imports, _ := strings.Cut(line, " "); !strings.HasPrefix(name, testify) && strings.Contains(imports, testify) {
+			importers = append(importers, name)
+		}
+	}
+	return importers
 }
