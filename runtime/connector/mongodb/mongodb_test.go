@@ -152,6 +152,25 @@ func TestAgainstMongoDB(t *testing.T) {
 			}
 		}
 	})
+	t.Run("IF NEWER and OR DELETE mirror a stream of changes", func(t *testing.T) {
+		for _, key := range []string{"k", "_id"} {
+			name, conflict := s.Collection(t), &revision.Conflict{Columns: []string{key}, Update: true, Newer: "v", Deletes: true}
+			sink := sinkOf(t, name, conflict, column(key, datatype.KindString), pair[1], column("text", datatype.KindString), column("OR DELETE", datatype.KindBool))
+			stored := func() string {
+				return strings.NewReplacer(`"k":"a",`, "", `"k":"b",`, "").Replace(strings.Join(s.Documents(t, name), ""))
+			}
+			sink.Store(`["a","a","a","a","a"]`, `[null,2,2,1,null]`, `["none","first","$equal","late","null"]`, `[false,null,false,false,false]`)
+			require.Equal(t, `{"v":2,"text":"$equal"}`, stored())
+			sink.Store(`["a","a","b","c"]`, `[1,null,null,9]`, `["","","b",""]`, `[true,true,false,true]`)
+			require.Equal(t, `{"v":2,"text":"$equal"}{"v":null,"text":"b"}`, stored())
+			sink.Store(`["b","a","a"]`, `[null,2,1]`, `["","","again"]`, `[true,true,false]`)
+			require.Equal(t, `{"v":1,"text":"again"}`, stored())
+		}
+		name := s.Collection(t, "k")
+		sink := sinkOf(t, name, &revision.Conflict{Columns: []string{"k"}, Update: true, Deletes: true}, pair[0], pair[1], column("OR DELETE", datatype.KindBool))
+		require.Equal(t, []string{"", "", errNullKey.Error() + " (field 'k')", ""}, sink.Reasons(`["a","b",null,"a"]`, `[2,2,1,1]`, `[false,false,true,true]`))
+		require.Equal(t, []string{`{"k":"b","v":2}`}, s.Documents(t, name))
+	})
 	t.Run("a conflict on another index fails the row", func(t *testing.T) {
 		sink := sinkOf(t, s.Collection(t, "k", "v"), &revision.Conflict{Columns: []string{"k"}, Update: true}, pair...)
 		require.Equal(t, []string{"", "a unique index has its key already (code 11000, index on v)", ""}, sink.Reasons(`["a","b","c"]`, `[1,1,2]`))

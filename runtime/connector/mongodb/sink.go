@@ -38,7 +38,8 @@ type sink struct {
 	skips      table.Skips
 	command    []byte
 	// example is the entry of the row that was stored last; empty if there is none, or if it is large.
-	example []byte
+	example        []byte
+	exampleDeletes bool
 }
 
 // Open checks the client and prepares a sink. It does not connect.
@@ -116,10 +117,10 @@ func (s *sink) write(ctx context.Context, messages []connector.Message, outcomes
 	return taken + settled, err
 }
 
-// fill makes the command of as many of the rows as fit. It ends before a row that has no entry, and returns why.
+// fill makes the command of as many of the rows as fit, and all delete or all store. It ends before a row that has no entry, and returns why.
 func (s *sink) fill(messages []connector.Message) (count int, err error) {
-	list, to := s.open()
-	for ; count < len(messages); count++ {
+	list, to := s.open(&messages[0])
+	for ; count < len(messages) && s.statements.deletes(&messages[count]) == s.statements.deletes(&messages[0]); count++ {
 		longer, at := beginItem(to, count)
 		longer[at] = byte(bsoncore.TypeEmbeddedDocument)
 		if longer, err = s.statements.append(longer, &messages[count]); err != nil || count > 0 && len(longer) > commandBytes {
@@ -131,9 +132,9 @@ func (s *sink) fill(messages []connector.Message) (count int, err error) {
 	return count, err
 }
 
-// open begins a command, up to its first entry.
-func (s *sink) open() (list int32, to []byte) {
-	command, entries := s.statements.names()
+// open begins the command for a row, up to its first entry.
+func (s *sink) open(first *connector.Message) (list int32, to []byte) {
+	command, entries := s.statements.names(first)
 	_, to = bsoncore.ReserveLength(s.command[:0])
 	to = bsoncore.AppendStringElement(to, command, s.collection.plan.Collection)
 	to = bsoncore.AppendDocumentElement(bsoncore.AppendBooleanElement(to, "ordered", true), "writeConcern", s.concern)
@@ -148,6 +149,7 @@ func (s *sink) note(taken []connector.Message, inserted int) {
 	if conflict := s.collection.plan.Conflict; conflict != nil && !conflict.Update {
 		s.skips.Note(len(taken), inserted)
 	}
+	s.exampleDeletes = s.statements.deletes(&taken[0])
 	if s.example, _ = s.statements.append(s.example[:0], &taken[len(taken)-1]); len(s.example) > largestExample {
 		s.example = nil
 	}
@@ -177,10 +179,12 @@ func (s *sink) repeats(objected *objection) bool {
 
 // blame finds out whether the first row is at fault for an unknown code. It is if the server takes a witness and refuses
 // this row, in turns. The witness is the row that was stored last, whose repetition changes nothing, or else the next one.
+// It must be of the same kind: a collection may take deletions while it refuses all else.
 func (s *sink) blame(ctx context.Context, messages []connector.Message, outcomes []error, objected *objection) (settled int, err error) {
 	witness, settled := s.example, 1
-	if len(witness) == 0 {
-		if settled = 2; len(messages) < settled {
+	deletes := s.statements.deletes(&messages[0])
+	if len(witness) == 0 || s.exampleDeletes != deletes {
+		if settled = 2; len(messages) < settled || s.statements.deletes(&messages[1]) != deletes {
 			return 0, objected
 		}
 		if witness, err = s.statements.append(nil, &messages[1]); err != nil {
@@ -188,7 +192,7 @@ func (s *sink) blame(ctx context.Context, messages []connector.Message, outcomes
 		}
 	}
 	for round := range rounds {
-		list, to := s.open()
+		list, to := s.open(&messages[0])
 		s.command = end(end(bsoncore.AppendDocumentElement(to, "0", witness), list), 0)
 		_, _, err := s.collection.run(ctx, s.command, 1)
 		again, is := errors.AsType[*objection](err)
@@ -201,7 +205,8 @@ func (s *sink) blame(ctx context.Context, messages []connector.Message, outcomes
 		}
 	}
 	clear(outcomes[:settled])
-	s.example, outcomes[0] = witness, table.Refused(s.collection.plan.Collection, objected.reason("the server refuses its values and takes others"))
+	s.example, s.exampleDeletes = witness, deletes
+	outcomes[0] = table.Refused(s.collection.plan.Collection, objected.reason("the server refuses its values and takes others"))
 	return settled, nil
 }
 

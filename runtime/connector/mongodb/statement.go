@@ -19,7 +19,7 @@ var (
 	noArray    = bsoncore.NewDocumentBuilder().AppendString("$type", "array").Build()
 )
 
-// statements writes each row as one entry of a command: a document of an insert, or with ON CONFLICT an upsert.
+// statements writes each row as one entry of a command: a document of an insert, or with ON CONFLICT an upsert or a deletion.
 type statements struct {
 	values
 	plan   *revision.MongoDBSink
@@ -28,19 +28,32 @@ type statements struct {
 	keys []bool
 	// identifies tells that the sink makes the _id of each document.
 	identifies bool
+	// newer is the field of IF NEWER, and stored the expression of its value in a document; empty without that clause.
+	newer  int
+	stored string
 }
 
 func newStatements(plan *revision.MongoDBSink, fields []revision.Field) *statements {
-	s := &statements{plan: plan, fields: fields, identifies: plan.Conflict == nil}
-	for _, field := range fields {
+	s := &statements{plan: plan, fields: table.Stored(plan.Conflict, fields), identifies: plan.Conflict == nil}
+	for i, field := range s.fields {
+		if plan.Conflict != nil && plan.Conflict.Newer == field.Name {
+			s.newer, s.stored = i, "$"+field.Name
+		}
 		s.keys = append(s.keys, plan.Conflict != nil && slices.Contains(plan.Conflict.Columns, field.Name))
 		s.identifies = s.identifies && field.Name != "_id"
 	}
 	return s
 }
 
-// names returns the command and its list of entries.
-func (s *statements) names() (command, list string) {
+func (s *statements) deletes(message *connector.Message) bool {
+	return table.Deletes(s.plan.Conflict, message.Row.Columns, message.Row.Index)
+}
+
+// names returns the command for a row and its list of entries.
+func (s *statements) names(message *connector.Message) (command, list string) {
+	if s.deletes(message) {
+		return "delete", "deletes"
+	}
 	if s.plan.Conflict == nil {
 		return "insert", "documents"
 	}
@@ -56,7 +69,7 @@ func (s *statements) append(to []byte, message *connector.Message) (_ []byte, er
 	if s.plan.Conflict == nil {
 		to, err = s.assign(to, message.Row, true)
 	} else {
-		to, err = s.upsert(to, message.Row)
+		to, err = s.change(to, message.Row, s.deletes(message))
 	}
 	if err == nil && len(to)-int(start) >= largestDocument {
 		err = table.TooLarge()
@@ -76,7 +89,8 @@ func (s *statements) assign(to []byte, row *connector.Row, keys bool) (_ []byte,
 	return to, nil
 }
 
-func (s *statements) upsert(to []byte, row *connector.Row) (_ []byte, err error) {
+// change appends the filter on the keys, and what becomes of the documents that it finds.
+func (s *statements) change(to []byte, row *connector.Row, deletes bool) (_ []byte, err error) {
 	filter, to := bsoncore.AppendDocumentElementStart(to, "q")
 	for i := range s.fields {
 		if s.keys[i] {
@@ -85,14 +99,61 @@ func (s *statements) upsert(to []byte, row *connector.Row) (_ []byte, err error)
 			}
 		}
 	}
+	switch {
+	case deletes:
+		if s.stored != "" {
+			to, err = s.notNewer(to, "$expr", row)
+		}
+		return bsoncore.AppendInt32Element(end(to, filter), "limit", 0), err
+	case s.stored != "":
+		to, err = s.replaceOlder(end(to, filter), row)
+	default:
+		to, err = s.set(end(to, filter), row)
+	}
+	return bsoncore.AppendBooleanElement(to, "upsert", true), err
+}
+
+func (s *statements) set(to []byte, row *connector.Row) (_ []byte, err error) {
 	operator := "$setOnInsert"
 	if s.plan.Conflict.Update {
 		operator = "$set"
 	}
-	update, to := bsoncore.AppendDocumentElementStart(end(to, filter), "u")
+	update, to := bsoncore.AppendDocumentElementStart(to, "u")
 	assigned, to := bsoncore.AppendDocumentElementStart(to, operator)
 	to, err = s.assign(to, row, !s.plan.Conflict.Update) // a new document gets its keys from the filter, but an operator must not be empty
-	return bsoncore.AppendBooleanElement(end(end(to, assigned), update), "upsert", true), err
+	return end(end(to, assigned), update), err
+}
+
+// replaceOlder appends a pipeline that sets the fields unless the document is newer. In the filter that condition would
+// make the upsert insert a second document.
+func (s *statements) replaceOlder(to []byte, row *connector.Row) (_ []byte, err error) {
+	pipeline, to := bsoncore.AppendArrayElementStart(to, "u")
+	stage, to := bsoncore.AppendDocumentElementStart(to, "0")
+	replacement, to := bsoncore.AppendDocumentElementStart(to, "$replaceWith")
+	choice, to := bsoncore.AppendDocumentElementStart(to, "$cond")
+	if to, err = s.notNewer(to, "if", row); err != nil {
+		return to, err
+	}
+	then, to := bsoncore.AppendDocumentElementStart(bsoncore.AppendStringElement(to, "else", "$$ROOT"), "then")
+	merged, to := bsoncore.AppendArrayElementStart(to, "$mergeObjects")
+	second, to := bsoncore.AppendDocumentElementStart(bsoncore.AppendStringElement(to, "0", "$$ROOT"), "1")
+	literal, to := bsoncore.AppendDocumentElementStart(to, "$literal")
+	to, err = s.assign(to, row, false)
+	for _, start := range [...]int32{literal, second, merged, then, choice, replacement, stage, pipeline} {
+		to = end(to, start)
+	}
+	return to, err
+}
+
+// notNewer appends the condition that a document is not newer than a row. Null and a missing field are below every value.
+func (s *statements) notNewer(to []byte, name string, row *connector.Row) (_ []byte, err error) {
+	condition, to := bsoncore.AppendDocumentElementStart(to, name)
+	operands, to := bsoncore.AppendArrayElementStart(to, "$lte")
+	second, to := bsoncore.AppendDocumentElementStart(bsoncore.AppendStringElement(to, "0", s.stored), "1")
+	if to, err = s.element(to, "$literal", row.Columns[s.newer], int(row.Index), s.fields[s.newer].Document); err != nil {
+		return to, s.refused(s.newer, err)
+	}
+	return end(end(end(to, second), operands), condition), nil
 }
 
 // match appends the condition on one key. Under $eq a value is never read as an operator.
