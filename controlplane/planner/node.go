@@ -170,10 +170,12 @@ func (t *tables) emitter(m *contract.Emitter) *revision.Emitter {
 		OnError: t.policy(&m.OnError), GeneralError: errorAction(m.Model.GeneralError),
 	}
 	lowered.Sink = connector.LowerSink(m.Model.Sink, connectorLowering{t})
-	lowered.Delivery = sinkDelivery(connector.UseSink(m.Model.Sink).Mode)
-	if request, is := m.Model.Sink.(*model.HTTPSink); is {
-		lowered.Delivery = revision.Delivery{Mode: revision.AckModeSequential, Window: 1, Retry: retry(request.Retry)}
-		lowerBody(m, lowered.Sink.(*revision.HTTPSink))
+	use := connector.UseSink(m.Model.Sink)
+	if lowered.Delivery = sinkDelivery(use.Mode); use.Retry != nil { // a sink without a mode waits for each answer
+		lowered.Delivery = revision.Delivery{Mode: revision.AckModeSequential, Window: 1, Retry: retry(*use.Retry)}
+	}
+	if request, is := lowered.Sink.(*revision.HTTPSink); is {
+		lowerBody(m, request)
 	}
 	if lines, is := m.Model.Sink.(*model.LinesSink); is {
 		lowered.Delivery = revision.Delivery{Mode: revision.AckModeSequential, Window: 1, Retry: retry(lines.Retry)}
