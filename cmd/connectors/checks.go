@@ -11,8 +11,10 @@ import (
 	"nervix/runtime/connector/mysql"
 	"nervix/runtime/connector/nats"
 	"nervix/runtime/connector/postgres"
+	"nervix/runtime/connector/pulsar"
 	"nervix/runtime/connector/rabbitmq"
 	"nervix/runtime/connector/redis"
+	"nervix/runtime/connector/sqs"
 	"nervix/runtime/connector/syslog"
 	"nervix/runtime/connector/web"
 	"nervix/runtime/connector/zeromq"
@@ -25,6 +27,8 @@ func Checks() connector.Checks {
 	c.SinkRules = map[string]connector.Rules{kafka.Name: kafka.Rules(), mqtt.Name: mqtt.SinkRules(), nats.Name: nats.SinkRules()}
 	c.SinkRules[driver.Iceberg] = connector.Rules{Catalog: lake.CheckCatalog}
 	c.SourceRules[driver.RabbitMQ], c.SinkRules[driver.RabbitMQ] = rabbitmq.Rules(), rabbitmq.Rules()
+	c.SourceRules[driver.SQS], c.SinkRules[driver.SQS] = sqs.Rules(), sqs.Rules()
+	c.SourceRules[driver.Pulsar], c.SinkRules[driver.Pulsar] = pulsar.Rules(), pulsar.Rules()
 	return c
 }
 
@@ -54,6 +58,10 @@ func (checks) RedisSink() connector.Check        { return redis.Check }
 func (checks) PostgresSink() connector.Check     { return postgres.Check }
 func (checks) MySQLSink() connector.Check        { return mysql.Check }
 func (checks) MongoDBSink() connector.Check      { return mongodb.Check }
+func (checks) SQSSource() connector.Check        { return sqs.Check }
+func (checks) SQSSink() connector.Check          { return sqs.Check }
+func (checks) PulsarSource() connector.Check     { return pulsar.Check }
+func (checks) PulsarSink() connector.Check       { return pulsar.Check }
 func (checks) ClickhouseSink() connector.Check   { return clickhouse.Check }
 func (checks) PrometheusSource() connector.Check { return web.CheckQuery }
 func (checks) SentrySink() connector.Check       { return web.CheckSentry }

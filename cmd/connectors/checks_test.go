@@ -41,6 +41,8 @@ var required = map[string][]string{"MONGODB": {"database", "d"}, "SYSLOG": {"pro
 var (
 	rows    = " c INSERT TO TABLE t VALUES {'id' = input.id} WITH MAX BATCH 9 MODE ACK" + retry
 	sources = map[string]use{
+		"SQS":            {ingestor("SQS c QUEUE t MODE ACK SEQUENTIAL ACK TIMEOUT 1s" + retry + " ON QUIESCE SUSPEND"), "SQS", "endpoint", "https://h"},
+		"PULSAR":         {ingestor("PULSAR c TOPIC t SUBSCRIPTION s MODE NO_ACK PARALLEL ON QUIESCE SUSPEND"), "PULSAR", "addr", "pulsar+ssl://h"},
 		"HTTP":           {ingestor("HTTP c EVERY 1s ON QUIESCE SUSPEND"), "HTTP", "endpoint", "https://u:{{ secret a }}@h/a?key={{ secret b }}"},
 		"WEBSOCKETS":     {ingestor("WEBSOCKETS c MODE NO_ACK SEQUENTIAL ON QUIESCE DROP"), "WEBSOCKETS", "endpoint", "wss://h?a=1&key={{ secret b }}"},
 		"KAFKA":          {ingestor("KAFKA c TOPIC t OFFSET BY DOMAIN MODE NO_ACK PARALLEL ON QUIESCE SUSPEND"), "KAFKA", "bootstrap.servers", "h:9092"},
@@ -63,6 +65,8 @@ var (
 		"REDIS STREAM": {emitter("REDIS STREAM c KEY t"), "REDIS", "addr", "redis://h"},
 		"ZEROMQ":       {emitter("ZEROMQ c"), "ZEROMQ", "addr", "tcp://h:1"},
 		"CLICKHOUSE":   {emitter("CLICKHOUSE" + rows), "CLICKHOUSE", "addr", "https://u:{{ secret a }}@h:8443"},
+		"SQS":          {emitter("SQS c QUEUE t MODE SINGLE" + retry), "SQS", "endpoint", "https://h"},
+		"PULSAR":       {emitter("PULSAR c TOPIC t MODE NO_ACK" + retry), "PULSAR", "addr", "pulsar+ssl://a,b:1"},
 		"RABBITMQ":     {emitter("RABBITMQ c QUEUE t MODE NO_ACK" + retry), "RABBITMQ", "addr", "amqps://h"},
 		"SENTRY":       {emitter("SENTRY c MODE ACK" + retry), "SENTRY", "dsn", "https://{{ secret a }}@h/1"},
 		"SYSLOG": {

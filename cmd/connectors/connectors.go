@@ -12,8 +12,10 @@ import (
 	"nervix/runtime/connector/mysql"
 	"nervix/runtime/connector/nats"
 	"nervix/runtime/connector/postgres"
+	"nervix/runtime/connector/pulsar"
 	"nervix/runtime/connector/rabbitmq"
 	"nervix/runtime/connector/redis"
+	"nervix/runtime/connector/sqs"
 	"nervix/runtime/connector/syslog"
 	"nervix/runtime/connector/web"
 	"nervix/runtime/connector/zeromq"
@@ -69,6 +71,11 @@ func (connectors) MySQLSink() connector.SinkOpener    { return mysql.Open }
 func (connectors) MongoDBSink() connector.SinkOpener  { return mongodb.Open }
 
 func (connectors) ClickhouseSink() connector.SinkOpener { return clickhouse.Open }
+
+func (connectors) SQSSource() connector.SourceOpener    { return sqs.OpenSource }
+func (connectors) SQSSink() connector.SinkOpener        { return sqs.OpenSink }
+func (connectors) PulsarSource() connector.SourceOpener { return pulsar.OpenSource }
+func (connectors) PulsarSink() connector.SinkOpener     { return pulsar.OpenSink }
 
 func (c connectors) ClientSource() connector.SourceOpener { return c.clients.OpenSource }
 func (c connectors) ClientSink() connector.SinkOpener     { return c.clients.OpenSink }

@@ -104,6 +104,23 @@ func (l connectorLowering) RabbitMQSink(m *model.RabbitMQSink) *revision.RabbitM
 	return &revision.RabbitMQSink{Client: l.client(m.Client), Queue: m.Queue}
 }
 
+func (l connectorLowering) SQSSource(m *model.SQSSource) *revision.SQSSource {
+	return &revision.SQSSource{Client: l.client(m.Client), Queue: m.Queue, Instances: m.Instances}
+}
+
+func (l connectorLowering) SQSSink(m *model.SQSSink) *revision.SQSSink {
+	_, byBranch := m.Group.(*model.FIFOGroupBranch)
+	return &revision.SQSSink{Client: l.client(m.Client), Queue: m.Queue, Batch: m.Batch, ByBranch: byBranch}
+}
+
+func (l connectorLowering) PulsarSource(m *model.PulsarSource) *revision.PulsarSource {
+	return &revision.PulsarSource{Client: l.client(m.Client), Topic: m.Topic, Subscription: m.Subscription, Instances: m.Instances}
+}
+
+func (l connectorLowering) PulsarSink(m *model.PulsarSink) *revision.PulsarSink {
+	return &revision.PulsarSink{Client: l.client(m.Client), Topic: m.Topic}
+}
+
 func (l connectorLowering) SentrySink(m *model.SentrySink) *revision.SentrySink {
 	return &revision.SentrySink{Client: l.client(m.Client)}
 }

@@ -8,12 +8,16 @@ import (
 	"nervix/generated/revision"
 )
 
-// published returns the construction of an emitter. Method and path of a request follow its INVOKE list.
+// published returns the construction of an emitter. Method and path of a request follow its INVOKE list, and so does a FIFO GROUP.
 func published(m *contract.Emitter) *contract.Construction {
-	if m.Method == nil {
+	if m.Method == nil && m.Group == nil {
 		return partitioned(&m.Construction, m)
 	}
 	whole, next := m.Construction, len(m.Construction.Headers)+len(m.Construction.Attributes)
+	if m.Group != nil {
+		whole.Attributes = append(slices.Clone(whole.Attributes), contract.Attribute{Kind: revision.RecordAttributeKey, Position: next, Value: m.Group})
+		return &whole
+	}
 	whole.Attributes = append(slices.Clone(whole.Attributes),
 		contract.Attribute{Kind: revision.RecordAttributeMethod, Position: next, Value: m.Method},
 		contract.Attribute{Kind: revision.RecordAttributePath, Position: next + 1, Value: m.Path})

@@ -182,7 +182,7 @@ var (
 		},
 	}
 	pulsarSource = Source{
-		Name: "PULSAR", Runs: false, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "PULSAR", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityPulsarTopic},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
@@ -194,7 +194,7 @@ var (
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	sQSSource = Source{
-		Name: "SQS", Runs: false, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "SQS", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntitySqsQueue},
 		Modes:    []string{"ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
@@ -276,7 +276,7 @@ var (
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	pulsarSink = Sink{
-		Name: "PULSAR", Runs: false, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "PULSAR", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	rabbitMQSink = Sink{
@@ -304,7 +304,7 @@ var (
 		Modes: []string{"NO_ACK"},
 	}
 	sQSSink = Sink{
-		Name: "SQS", Runs: false, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "SQS", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
 		Modes: []string{"SINGLE", "BATCH"},
 	}
 	sentrySink = Sink{
@@ -388,7 +388,9 @@ type SourceLowering interface {
 	HTTPSource(*model.HTTPSource) *revision.HTTPSource
 	PrometheusSource(*model.PrometheusSource) *revision.PrometheusSource
 	KafkaSource(*model.KafkaSource) *revision.KafkaSource
+	PulsarSource(*model.PulsarSource) *revision.PulsarSource
 	RabbitMQSource(*model.RabbitMQSource) *revision.RabbitMQSource
+	SQSSource(*model.SQSSource) *revision.SQSSource
 	RedisSource(*model.RedisSource) *revision.RedisSource
 	RedisStreamSource(*model.RedisStreamSource) *revision.RedisStreamSource
 	JetStreamSource(*model.JetStreamSource) *revision.JetStreamSource
@@ -410,8 +412,12 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 		return lowering.PrometheusSource(m)
 	case *model.KafkaSource:
 		return lowering.KafkaSource(m)
+	case *model.PulsarSource:
+		return lowering.PulsarSource(m)
 	case *model.RabbitMQSource:
 		return lowering.RabbitMQSource(m)
+	case *model.SQSSource:
+		return lowering.SQSSource(m)
 	case *model.RedisSource:
 		return lowering.RedisSource(m)
 	case *model.RedisStreamSource:
@@ -439,12 +445,14 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 // SinkLowering turns the model of each running sink into its plan.
 type SinkLowering interface {
 	KafkaSink(*model.KafkaSink) *revision.KafkaSink
+	PulsarSink(*model.PulsarSink) *revision.PulsarSink
 	RabbitMQSink(*model.RabbitMQSink) *revision.RabbitMQSink
 	RedisSink(*model.RedisSink) *revision.RedisSink
 	RedisStreamSink(*model.RedisStreamSink) *revision.RedisStreamSink
 	MQTTSink(*model.MQTTSink) *revision.MQTTSink
 	NatsSink(*model.NatsSink) *revision.NatsSink
 	ZeroMQSink(*model.ZeroMQSink) *revision.ZeroMQSink
+	SQSSink(*model.SQSSink) *revision.SQSSink
 	SentrySink(*model.SentrySink) *revision.SentrySink
 	SyslogSink(*model.SyslogSink) *revision.SyslogSink
 	ClickhouseSink(*model.ClickhouseSink) *revision.ClickhouseSink
@@ -463,6 +471,8 @@ func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
 	switch m := m.(type) {
 	case *model.KafkaSink:
 		return lowering.KafkaSink(m)
+	case *model.PulsarSink:
+		return lowering.PulsarSink(m)
 	case *model.RabbitMQSink:
 		return lowering.RabbitMQSink(m)
 	case *model.RedisSink:
@@ -475,6 +485,8 @@ func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
 		return lowering.NatsSink(m)
 	case *model.ZeroMQSink:
 		return lowering.ZeroMQSink(m)
+	case *model.SQSSink:
+		return lowering.SQSSink(m)
 	case *model.SentrySink:
 		return lowering.SentrySink(m)
 	case *model.SyslogSink:
@@ -868,6 +880,7 @@ var Most = map[Setting]uint64{
 	{model.ClientTypeKafka, "message.max.bytes"}:                  2147483647,
 	{model.ClientTypeKafka, "queue.buffering.max.kbytes"}:         2147483647,
 	{model.ClientTypeKafka, "queue.buffering.max.messages"}:       2147483647,
+	{model.ClientTypePulsar, "timeout_ms"}:                        2147483647,
 	{model.ClientTypeHTTP, "timeout_ms"}:                          2147483647,
 	{model.ClientTypeSentry, "timeout_ms"}:                        2147483647,
 	{model.ClientTypePrometheus, "timeout_ms"}:                    2147483647,
@@ -897,6 +910,8 @@ var Files = map[Setting]bool{
 	{model.ClientTypeKafka, "schema.registry.ssl.key.location"}:         true,
 	{model.ClientTypeKafka, "schema.directory"}:                         true,
 	{model.ClientTypePulsar, "tls_ca_file"}:                             true,
+	{model.ClientTypePulsar, "tls_cert_file"}:                           true,
+	{model.ClientTypePulsar, "tls_key_file"}:                            true,
 	{model.ClientTypeHTTP, "tls_ca_file"}:                               true,
 	{model.ClientTypeHTTP, "tls_cert_file"}:                             true,
 	{model.ClientTypeHTTP, "tls_key_file"}:                              true,
@@ -921,6 +936,8 @@ var Files = map[Setting]bool{
 	{model.ClientTypeNats, "tls_cert_file"}:                             true,
 	{model.ClientTypeNats, "tls_key_file"}:                              true,
 	{model.ClientTypeSqs, "tls_ca_file"}:                                true,
+	{model.ClientTypeSqs, "tls_cert_file"}:                              true,
+	{model.ClientTypeSqs, "tls_key_file"}:                               true,
 	{model.ClientTypeS3, "tls_ca_file"}:                                 true,
 	{model.ClientTypeS3, "tls_cert_file"}:                               true,
 	{model.ClientTypeS3, "tls_key_file"}:                                true,
@@ -964,6 +981,7 @@ var Credentials = map[Setting]bool{
 	{model.ClientTypeKafka, "schema.registry.basic.auth.user.info"}: true,
 	{model.ClientTypeKafka, "basic.auth.user.info"}:                 true,
 	{model.ClientTypeKafka, "schema.registry.bearer.auth.token"}:    true,
+	{model.ClientTypePulsar, "token"}:                               true,
 	{model.ClientTypeHTTP, "body"}:                                  true,
 	{model.ClientTypeHTTP, "authorization"}:                         true,
 	{model.ClientTypeHTTP, "headers"}:                               true,
@@ -978,6 +996,7 @@ var Credentials = map[Setting]bool{
 	{model.ClientTypeNats, "nkey"}:                                  true,
 	{model.ClientTypeSqs, "access_key_id"}:                          true,
 	{model.ClientTypeSqs, "secret_access_key"}:                      true,
+	{model.ClientTypeSqs, "session_token"}:                          true,
 	{model.ClientTypeS3, "access_key_id"}:                           true,
 	{model.ClientTypeS3, "secret_access_key"}:                       true,
 	{model.ClientTypeS3, "session_token"}:                           true,
@@ -1031,7 +1050,7 @@ var Queries = map[Setting]bool{
 // Names has the settings of each type of client. A type that passes further settings on to its system has no entry.
 var Names = map[model.ClientType][]string{
 	model.ClientTypeKafka:      {"bootstrap.servers", "auto.offset.reset", "security.protocol", "ssl.ca.location", "ssl.ca.pem", "ssl.certificate.location", "ssl.certificate.pem", "ssl.key.location", "ssl.key.pem", "ssl.key.password", "enable.ssl.certificate.verification", "ssl.endpoint.identification.algorithm", "sasl.mechanism", "sasl.username", "sasl.password", "request.timeout.ms", "metadata.max.age.ms", "connections.max.idle.ms", "socket.connection.setup.timeout.ms", "session.timeout.ms", "heartbeat.interval.ms", "max.poll.interval.ms", "fetch.wait.max.ms", "fetch.min.bytes", "fetch.max.bytes", "max.partition.fetch.bytes", "fetch.message.max.bytes", "linger.ms", "queue.buffering.max.ms", "message.timeout.ms", "delivery.timeout.ms", "message.max.bytes", "queue.buffering.max.kbytes", "queue.buffering.max.messages", "client.id", "isolation.level", "partition.assignment.strategy", "acks", "enable.idempotence", "compression.type", "partitioner", "allow.auto.create.topics", "schema.registry.url", "schema.registry.basic.auth.user.info", "basic.auth.user.info", "schema.registry.bearer.auth.token", "schema.registry.ssl.ca.location", "schema.registry.ssl.certificate.location", "schema.registry.ssl.key.location", "schema.directory", "use.schema.id", "use.latest.version"},
-	model.ClientTypePulsar:     {"addr", "namespace", "tls_allow_insecure_connection", "tls_hostname_verification_enabled", "tls_ca_file"},
+	model.ClientTypePulsar:     {"addr", "namespace", "tls_allow_insecure_connection", "token", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeHTTP:       {"endpoint", "method", "body", "batch_format", "fail_on_status", "retry_on_status", "authorization", "headers", "oauth_token_url", "oauth_client_id", "oauth_client_secret", "oauth_scope", "oauth_parameters", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeSentry:     {"dsn", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypePrometheus: {"addr", "authorization", "headers", "oauth_token_url", "oauth_client_id", "oauth_client_secret", "oauth_scope", "oauth_parameters", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
@@ -1040,7 +1059,7 @@ var Names = map[model.ClientType][]string{
 	model.ClientTypeMqtt:       {"addr", "client_id", "emitter_client_id", "read_retained", "protocol_version", "keep_alive_seconds", "max_packet_bytes", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeNats:       {"addr", "credentials_file", "credentials", "nkey_file", "nkey", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeZeromq:     {"addr", "bind"},
-	model.ClientTypeSqs:        {"endpoint", "region", "access_key_id", "secret_access_key", "timeout_ms", "tls_ca_file"},
+	model.ClientTypeSqs:        {"endpoint", "region", "access_key_id", "secret_access_key", "session_token", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeS3:         {"endpoint", "region", "access_key_id", "secret_access_key", "session_token", "path_style_access", "allow_anonymous", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeGcs:        {"service_path", "token", "credentials_json", "no_auth", "allow_anonymous", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},
 	model.ClientTypeAzureBlob:  {"account_name", "account_key", "sas_token", "tenant_id", "client_id", "client_secret", "authority_host", "connection_string", "endpoint", "timeout_ms", "tls_ca_file", "tls_cert_file", "tls_key_file", "tls_hostname_verification_enabled"},

@@ -25,9 +25,11 @@ const (
 	Parquet     = "PARQUET"
 	Postgres    = "POSTGRES"
 	Prometheus  = "PROMETHEUS"
+	Pulsar      = "PULSAR"
 	RabbitMQ    = "RABBITMQ"
 	Redis       = "REDIS PUBSUB"
 	RedisStream = "REDIS STREAM"
+	SQS         = "SQS"
 	Sentry      = "SENTRY"
 	Syslog      = "SYSLOG"
 	Websockets  = "WEBSOCKETS"
@@ -37,7 +39,7 @@ const (
 // Files has the settings that name a local file or directory, by the System of a client.
 var Files = map[string][]string{
 	"KAFKA":        {"ssl.ca.location", "ssl.certificate.location", "ssl.key.location", "schema.registry.ssl.ca.location", "schema.registry.ssl.certificate.location", "schema.registry.ssl.key.location", "schema.directory"},
-	"PULSAR":       {"tls_ca_file"},
+	"PULSAR":       {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"HTTP":         {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"SENTRY":       {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"PROMETHEUS":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
@@ -46,7 +48,7 @@ var Files = map[string][]string{
 	"MQTT":         {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"NATS":         {"credentials_file", "nkey_file", "tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"ZEROMQ":       {},
-	"SQS":          {"tls_ca_file"},
+	"SQS":          {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"S3":           {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"GCS":          {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 	"AZURE_BLOB":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
@@ -107,7 +109,9 @@ type Set[ForSource, ForSink any] interface {
 	HTTPSource() ForSource
 	PrometheusSource() ForSource
 	KafkaSource() ForSource
+	PulsarSource() ForSource
 	RabbitMQSource() ForSource
+	SQSSource() ForSource
 	RedisSource() ForSource
 	RedisStreamSource() ForSource
 	JetStreamSource() ForSource
@@ -119,12 +123,14 @@ type Set[ForSource, ForSink any] interface {
 	SyslogSource() ForSource
 	ClientSource() ForSource
 	KafkaSink() ForSink
+	PulsarSink() ForSink
 	RabbitMQSink() ForSink
 	RedisSink() ForSink
 	RedisStreamSink() ForSink
 	MQTTSink() ForSink
 	NatsSink() ForSink
 	ZeroMQSink() ForSink
+	SQSSink() ForSink
 	SentrySink() ForSink
 	SyslogSink() ForSink
 	ClickhouseSink() ForSink
@@ -143,7 +149,9 @@ func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Sour
 	source(&hTTPSource, set.HTTPSource())
 	source(&prometheusSource, set.PrometheusSource())
 	source(&kafkaSource, set.KafkaSource())
+	source(&pulsarSource, set.PulsarSource())
 	source(&rabbitMQSource, set.RabbitMQSource())
+	source(&sQSSource, set.SQSSource())
 	source(&redisSource, set.RedisSource())
 	source(&redisStreamSource, set.RedisStreamSource())
 	source(&jetStreamSource, set.JetStreamSource())
@@ -155,12 +163,14 @@ func Each[ForSource, ForSink any](set Set[ForSource, ForSink], source func(*Sour
 	source(&syslogSource, set.SyslogSource())
 	source(&clientSource, set.ClientSource())
 	sink(&kafkaSink, set.KafkaSink())
+	sink(&pulsarSink, set.PulsarSink())
 	sink(&rabbitMQSink, set.RabbitMQSink())
 	sink(&redisSink, set.RedisSink())
 	sink(&redisStreamSink, set.RedisStreamSink())
 	sink(&mQTTSink, set.MQTTSink())
 	sink(&natsSink, set.NatsSink())
 	sink(&zeroMQSink, set.ZeroMQSink())
+	sink(&sQSSink, set.SQSSink())
 	sink(&sentrySink, set.SentrySink())
 	sink(&syslogSink, set.SyslogSink())
 	sink(&clickhouseSink, set.ClickhouseSink())
@@ -216,6 +226,17 @@ func (uses) VisitKafkaSource(p *revision.KafkaSource) SourceUse {
 	return SourceUse{Source: &kafkaSource, Client: &p.Client, OwnsOffsets: p.ConsumerGroup == nil}
 }
 
+var pulsarSource = Source{
+	Name: "PULSAR", Headers: true, Caseless: false, Instanced: true, Backlog: true,
+	Modes:   []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
+	Quiesce: []string{"SUSPEND"},
+}
+
+// VisitPulsarSource describes a source.
+func (uses) VisitPulsarSource(p *revision.PulsarSource) SourceUse {
+	return SourceUse{Source: &pulsarSource, Client: &p.Client}
+}
+
 var rabbitMQSource = Source{
 	Name: "RABBITMQ", Headers: true, Caseless: false, Instanced: true, Backlog: true,
 	Modes:   []string{"ACK SEQUENTIAL"},
@@ -225,6 +246,17 @@ var rabbitMQSource = Source{
 // VisitRabbitMQSource describes a source.
 func (uses) VisitRabbitMQSource(p *revision.RabbitMQSource) SourceUse {
 	return SourceUse{Source: &rabbitMQSource, Client: &p.Client}
+}
+
+var sQSSource = Source{
+	Name: "SQS", Headers: true, Caseless: false, Instanced: true, Backlog: true,
+	Modes:   []string{"ACK SEQUENTIAL"},
+	Quiesce: []string{"SUSPEND"},
+}
+
+// VisitSQSSource describes a source.
+func (uses) VisitSQSSource(p *revision.SQSSource) SourceUse {
+	return SourceUse{Source: &sQSSource, Client: &p.Client}
 }
 
 var redisSource = Source{
@@ -344,6 +376,13 @@ func (uses) VisitKafkaSink(p *revision.KafkaSink) SinkUse {
 	return SinkUse{Sink: &kafkaSink, Client: &p.Client}
 }
 
+var pulsarSink = Sink{Name: "PULSAR", Headers: true, Rows: false, Modes: []string{"NO_ACK", "ACK"}}
+
+// VisitPulsarSink describes a sink.
+func (uses) VisitPulsarSink(p *revision.PulsarSink) SinkUse {
+	return SinkUse{Sink: &pulsarSink, Client: &p.Client}
+}
+
 var rabbitMQSink = Sink{Name: "RABBITMQ", Headers: true, Rows: false, Modes: []string{"NO_ACK", "ACK"}}
 
 // VisitRabbitMQSink describes a sink.
@@ -384,6 +423,13 @@ var zeroMQSink = Sink{Name: "ZEROMQ", Headers: false, Rows: false, Modes: []stri
 // VisitZeroMQSink describes a sink.
 func (uses) VisitZeroMQSink(p *revision.ZeroMQSink) SinkUse {
 	return SinkUse{Sink: &zeroMQSink, Client: &p.Client}
+}
+
+var sQSSink = Sink{Name: "SQS", Headers: true, Rows: false, Modes: []string{"SINGLE", "BATCH"}}
+
+// VisitSQSSink describes a sink.
+func (uses) VisitSQSSink(p *revision.SQSSink) SinkUse {
+	return SinkUse{Sink: &sQSSink, Client: &p.Client}
 }
 
 var sentrySink = Sink{Name: "SENTRY", Headers: false, Rows: false, Modes: []string{"ACK"}}

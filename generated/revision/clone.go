@@ -1381,6 +1381,42 @@ func (v *MySQLSink) Clone() *MySQLSink {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *SQSSource) Clone() *SQSSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *SQSSink) Clone() *SQSSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *PulsarSource) Clone() *PulsarSource {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
+func (v *PulsarSink) Clone() *PulsarSink {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *ClickhouseSink) Clone() *ClickhouseSink {
 	if v == nil {
 		return nil
@@ -1729,6 +1765,10 @@ func CloneSource(value Source) Source {
 		return v.Clone()
 	case *RedisStreamSource:
 		return v.Clone()
+	case *SQSSource:
+		return v.Clone()
+	case *PulsarSource:
+		return v.Clone()
 	}
 	return nil
 }
@@ -1796,6 +1836,10 @@ func CloneSink(value Sink) Sink {
 	case *ZeroMQSink:
 		return v.Clone()
 	case *RedisStreamSink:
+		return v.Clone()
+	case *SQSSink:
+		return v.Clone()
+	case *PulsarSink:
 		return v.Clone()
 	}
 	return nil

@@ -2581,6 +2581,82 @@ func (v *MySQLSink) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *SQSSource) Encode() ([]byte, error) {
+	return canonical.Encode("SQSSource", revisionwire.NewRootSQSSource, v.ToWire)
+}
+
+// DecodeSQSSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSQSSource(data []byte) (*SQSSource, error) {
+	v := new(SQSSource)
+	if err := canonical.Decode("SQSSource", data, revisionwire.ReadRootSQSSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *SQSSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *SQSSink) Encode() ([]byte, error) {
+	return canonical.Encode("SQSSink", revisionwire.NewRootSQSSink, v.ToWire)
+}
+
+// DecodeSQSSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSQSSink(data []byte) (*SQSSink, error) {
+	v := new(SQSSink)
+	if err := canonical.Decode("SQSSink", data, revisionwire.ReadRootSQSSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *SQSSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *PulsarSource) Encode() ([]byte, error) {
+	return canonical.Encode("PulsarSource", revisionwire.NewRootPulsarSource, v.ToWire)
+}
+
+// DecodePulsarSource reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodePulsarSource(data []byte) (*PulsarSource, error) {
+	v := new(PulsarSource)
+	if err := canonical.Decode("PulsarSource", data, revisionwire.ReadRootPulsarSource, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *PulsarSource) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *PulsarSink) Encode() ([]byte, error) {
+	return canonical.Encode("PulsarSink", revisionwire.NewRootPulsarSink, v.ToWire)
+}
+
+// DecodePulsarSink reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodePulsarSink(data []byte) (*PulsarSink, error) {
+	v := new(PulsarSink)
+	if err := canonical.Decode("PulsarSink", data, revisionwire.ReadRootPulsarSink, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *PulsarSink) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ClickhouseSink) Encode() ([]byte, error) {
 	return canonical.Encode("ClickhouseSink", revisionwire.NewRootClickhouseSink, v.ToWire)
 }

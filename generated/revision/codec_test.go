@@ -1090,6 +1090,42 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*revision.MySQLSink).Equal,
 		})
 	})
+	t.Run("SQSSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.SQSSource]{
+			Clone:  (*revision.SQSSource).Clone,
+			Decode: revision.DecodeSQSSource,
+			Draw:   revisiontest.SQSSource(),
+			Encode: (*revision.SQSSource).Encode,
+			Equal:  (*revision.SQSSource).Equal,
+		})
+	})
+	t.Run("SQSSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.SQSSink]{
+			Clone:  (*revision.SQSSink).Clone,
+			Decode: revision.DecodeSQSSink,
+			Draw:   revisiontest.SQSSink(),
+			Encode: (*revision.SQSSink).Encode,
+			Equal:  (*revision.SQSSink).Equal,
+		})
+	})
+	t.Run("PulsarSource", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.PulsarSource]{
+			Clone:  (*revision.PulsarSource).Clone,
+			Decode: revision.DecodePulsarSource,
+			Draw:   revisiontest.PulsarSource(),
+			Encode: (*revision.PulsarSource).Encode,
+			Equal:  (*revision.PulsarSource).Equal,
+		})
+	})
+	t.Run("PulsarSink", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.PulsarSink]{
+			Clone:  (*revision.PulsarSink).Clone,
+			Decode: revision.DecodePulsarSink,
+			Draw:   revisiontest.PulsarSink(),
+			Encode: (*revision.PulsarSink).Encode,
+			Equal:  (*revision.PulsarSink).Equal,
+		})
+	})
 	t.Run("ClickhouseSink", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ClickhouseSink]{
 			Clone:  (*revision.ClickhouseSink).Clone,

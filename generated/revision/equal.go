@@ -1321,6 +1321,47 @@ func (a *MySQLSink) Equal(b *MySQLSink) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *SQSSource) Equal(b *SQSSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Queue == b.Queue &&
+		a.Instances == b.Instances
+}
+
+// Equal compares all fields deeply.
+func (a *SQSSink) Equal(b *SQSSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Queue == b.Queue &&
+		a.Batch == b.Batch &&
+		a.ByBranch == b.ByBranch
+}
+
+// Equal compares all fields deeply.
+func (a *PulsarSource) Equal(b *PulsarSource) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Topic == b.Topic &&
+		a.Subscription == b.Subscription &&
+		a.Instances == b.Instances
+}
+
+// Equal compares all fields deeply.
+func (a *PulsarSink) Equal(b *PulsarSink) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Client == b.Client &&
+		a.Topic == b.Topic
+}
+
+// Equal compares all fields deeply.
 func (a *ClickhouseSink) Equal(b *ClickhouseSink) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -1705,6 +1746,12 @@ func EqualSource(a, b Source) bool {
 	case *RedisStreamSource:
 		y, same := b.(*RedisStreamSource)
 		return same && x.Equal(y)
+	case *SQSSource:
+		y, same := b.(*SQSSource)
+		return same && x.Equal(y)
+	case *PulsarSource:
+		y, same := b.(*PulsarSource)
+		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
 }
@@ -1799,6 +1846,12 @@ func EqualSink(a, b Sink) bool {
 		return same && x.Equal(y)
 	case *RedisStreamSink:
 		y, same := b.(*RedisStreamSink)
+		return same && x.Equal(y)
+	case *SQSSink:
+		y, same := b.(*SQSSink)
+		return same && x.Equal(y)
+	case *PulsarSink:
+		y, same := b.(*PulsarSink)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "e9e1c4ad81d8c58074b55bb12b4b13f9c5446bdfae1bcfc4e2fda2c58c0011ea"
+const Fingerprint = "1d8da061d12503fb502ee35db34ca5f1147afead30a3a08ae64f163bba483e0f"

@@ -1304,6 +1304,48 @@ type MySQLSink struct {
 	MaxBatch uint64
 }
 
+// SQSSource: SQS queue.
+type SQSSource struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Queue: Name or URL.
+	Queue string
+	// Instances: Receivers.
+	Instances uint64
+}
+
+// SQSSink: SQS queue. The key of a record is its FIFO group.
+type SQSSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Queue: Name or URL.
+	Queue string
+	// Batch: A call has several records.
+	Batch bool
+	// ByBranch: The key is a hash of the branch.
+	ByBranch bool
+}
+
+// PulsarSource: Shared subscription of a Pulsar topic.
+type PulsarSource struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Topic: Topic.
+	Topic string
+	// Subscription: Subscription.
+	Subscription string
+	// Instances: Consumers.
+	Instances uint64
+}
+
+// PulsarSink: Pulsar topic.
+type PulsarSink struct {
+	// Client: Index in Clients.
+	Client uint32
+	// Topic: Topic.
+	Topic string
+}
+
 // ClickhouseSink: ClickHouse table.
 type ClickhouseSink struct {
 	// Client: Index in Clients.

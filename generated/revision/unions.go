@@ -223,6 +223,8 @@ func (*SyslogSource) isSource()      {}
 func (*ZeroMQSource) isSource()      {}
 func (*JetStreamSource) isSource()   {}
 func (*RedisStreamSource) isSource() {}
+func (*SQSSource) isSource()         {}
+func (*PulsarSource) isSource()      {}
 
 // SourceVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -241,6 +243,8 @@ type SourceVisitor[R any] interface {
 	VisitZeroMQSource(*ZeroMQSource) R
 	VisitJetStreamSource(*JetStreamSource) R
 	VisitRedisStreamSource(*RedisStreamSource) R
+	VisitSQSSource(*SQSSource) R
+	VisitPulsarSource(*PulsarSource) R
 }
 
 // VisitSource calls the method of the value's variant; value must not be nil.
@@ -274,6 +278,10 @@ func VisitSource[R any](value Source, visitor SourceVisitor[R]) R {
 		return visitor.VisitJetStreamSource(v)
 	case *RedisStreamSource:
 		return visitor.VisitRedisStreamSource(v)
+	case *SQSSource:
+		return visitor.VisitSQSSource(v)
+	case *PulsarSource:
+		return visitor.VisitPulsarSource(v)
 	}
 	panic("revision: nil Source")
 }
@@ -359,6 +367,8 @@ func (*ParquetSink) isSink()     {}
 func (*LinesSink) isSink()       {}
 func (*ZeroMQSink) isSink()      {}
 func (*RedisStreamSink) isSink() {}
+func (*SQSSink) isSink()         {}
+func (*PulsarSink) isSink()      {}
 
 // SinkVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -381,6 +391,8 @@ type SinkVisitor[R any] interface {
 	VisitLinesSink(*LinesSink) R
 	VisitZeroMQSink(*ZeroMQSink) R
 	VisitRedisStreamSink(*RedisStreamSink) R
+	VisitSQSSink(*SQSSink) R
+	VisitPulsarSink(*PulsarSink) R
 }
 
 // VisitSink calls the method of the value's variant; value must not be nil.
@@ -422,6 +434,10 @@ func VisitSink[R any](value Sink, visitor SinkVisitor[R]) R {
 		return visitor.VisitZeroMQSink(v)
 	case *RedisStreamSink:
 		return visitor.VisitRedisStreamSink(v)
+	case *SQSSink:
+		return visitor.VisitSQSSink(v)
+	case *PulsarSink:
+		return visitor.VisitPulsarSink(v)
 	}
 	panic("revision: nil Sink")
 }

@@ -1997,6 +1997,64 @@ func (v *MySQLSink) FromWire(w revisionwire.MySQLSink, d *canonical.Decoder) {
 }
 
 // ToWire fills the wire form of the record.
+func (v *SQSSource) ToWire(w revisionwire.SQSSource, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("queue", v.Queue, w.SetQueue)
+	w.SetInstances(v.Instances)
+}
+
+// FromWire reads the wire form of the record.
+func (v *SQSSource) FromWire(w revisionwire.SQSSource, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Queue = d.Text("queue", w.Queue)
+	v.Instances = w.Instances()
+}
+
+// ToWire fills the wire form of the record.
+func (v *SQSSink) ToWire(w revisionwire.SQSSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("queue", v.Queue, w.SetQueue)
+	w.SetBatch(v.Batch)
+	w.SetByBranch(v.ByBranch)
+}
+
+// FromWire reads the wire form of the record.
+func (v *SQSSink) FromWire(w revisionwire.SQSSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Queue = d.Text("queue", w.Queue)
+	v.Batch = w.Batch()
+	v.ByBranch = w.ByBranch()
+}
+
+// ToWire fills the wire form of the record.
+func (v *PulsarSource) ToWire(w revisionwire.PulsarSource, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("topic", v.Topic, w.SetTopic)
+	e.Text("subscription", v.Subscription, w.SetSubscription)
+	w.SetInstances(v.Instances)
+}
+
+// FromWire reads the wire form of the record.
+func (v *PulsarSource) FromWire(w revisionwire.PulsarSource, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Topic = d.Text("topic", w.Topic)
+	v.Subscription = d.Text("subscription", w.Subscription)
+	v.Instances = w.Instances()
+}
+
+// ToWire fills the wire form of the record.
+func (v *PulsarSink) ToWire(w revisionwire.PulsarSink, e *canonical.Encoder) {
+	w.SetClient(v.Client)
+	e.Text("topic", v.Topic, w.SetTopic)
+}
+
+// FromWire reads the wire form of the record.
+func (v *PulsarSink) FromWire(w revisionwire.PulsarSink, d *canonical.Decoder) {
+	v.Client = w.Client()
+	v.Topic = d.Text("topic", w.Topic)
+}
+
+// ToWire fills the wire form of the record.
 func (v *ClickhouseSink) ToWire(w revisionwire.ClickhouseSink, e *canonical.Encoder) {
 	w.SetClient(v.Client)
 	e.Text("table", v.Table, w.SetTable)
@@ -2583,6 +2641,10 @@ func SourceToWire(value Source, w revisionwire.Source, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewJetStreamSource, v.ToWire)
 	case *RedisStreamSource:
 		canonical.PutVariant(e, w.NewRedisStreamSource, v.ToWire)
+	case *SQSSource:
+		canonical.PutVariant(e, w.NewSqsSource, v.ToWire)
+	case *PulsarSource:
+		canonical.PutVariant(e, w.NewPulsarSource, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2646,6 +2708,14 @@ func SourceFromWire(w revisionwire.Source, d *canonical.Decoder) Source {
 	case revisionwire.Source_Which_redisStreamSource:
 		v := new(RedisStreamSource)
 		canonical.Variant(d, w.RedisStreamSource, v.FromWire)
+		return v
+	case revisionwire.Source_Which_sqsSource:
+		v := new(SQSSource)
+		canonical.Variant(d, w.SqsSource, v.FromWire)
+		return v
+	case revisionwire.Source_Which_pulsarSource:
+		v := new(PulsarSource)
+		canonical.Variant(d, w.PulsarSource, v.FromWire)
 		return v
 	}
 	d.Missing()
@@ -2761,6 +2831,10 @@ func SinkToWire(value Sink, w revisionwire.Sink, e *canonical.Encoder) {
 		canonical.PutVariant(e, w.NewZeroMqSink, v.ToWire)
 	case *RedisStreamSink:
 		canonical.PutVariant(e, w.NewRedisStreamSink, v.ToWire)
+	case *SQSSink:
+		canonical.PutVariant(e, w.NewSqsSink, v.ToWire)
+	case *PulsarSink:
+		canonical.PutVariant(e, w.NewPulsarSink, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -2840,6 +2914,14 @@ func SinkFromWire(w revisionwire.Sink, d *canonical.Decoder) Sink {
 	case revisionwire.Sink_Which_redisStreamSink:
 		v := new(RedisStreamSink)
 		canonical.Variant(d, w.RedisStreamSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_sqsSink:
+		v := new(SQSSink)
+		canonical.Variant(d, w.SqsSink, v.FromWire)
+		return v
+	case revisionwire.Sink_Which_pulsarSink:
+		v := new(PulsarSink)
+		canonical.Variant(d, w.PulsarSink, v.FromWire)
 		return v
 	}
 	d.Missing()

@@ -362,6 +362,9 @@ func (e *emitter) written(b *batch.Batch, row int) []connector.Header {
 
 // attributes returns what is written beside the payload of each row; nil when the emitter writes none.
 func (e *emitter) attributes(b *batch.Batch) []connector.Attributes {
+	if sink, is := e.plan.Sink.(*revision.SQSSink); is && sink.ByBranch {
+		return branchKeys(b)
+	}
 	writes := e.plan.Construction.Attributes
 	if len(writes) == 0 {
 		return nil

@@ -2,7 +2,10 @@ package node
 
 import (
 	"context"
+	"encoding/hex"
 
+	"nervix/runtime/batch"
+	"nervix/runtime/branch"
 	"nervix/runtime/connector"
 )
 
@@ -63,4 +66,18 @@ func troubleOf(sink any) error {
 		return troubled.Trouble()
 	}
 	return nil
+}
+
+// branchKeys gives each row the digest of its branch as its key. The text of a branch may be sensitive, and has no bound.
+func branchKeys(b *batch.Batch) []connector.Attributes {
+	all, digests := make([]connector.Attributes, b.Rows), make(map[*branch.Key]string, len(b.Keys.Table))
+	for _, key := range b.Keys.Table {
+		if key != nil {
+			digests[key] = hex.EncodeToString(key.Digest[:])
+		}
+	}
+	for row := range all {
+		all[row].Key, all[row].HasKey = digests[b.Keys.Key(row)], true
+	}
+	return all
 }

@@ -53,6 +53,8 @@ func (sourcePlace) VisitMQTTSource(s *revision.MQTTSource) string         { retu
 func (sourcePlace) VisitNatsSource(s *revision.NatsSource) string         { return s.Subject }
 func (sourcePlace) VisitRedisSource(s *revision.RedisSource) string       { return s.Channel }
 func (sourcePlace) VisitRabbitMQSource(s *revision.RabbitMQSource) string { return s.Queue }
+func (sourcePlace) VisitSQSSource(s *revision.SQSSource) string           { return s.Queue }
+func (sourcePlace) VisitPulsarSource(s *revision.PulsarSource) string     { return s.Topic }
 
 func (sourcePlace) VisitJetStreamSource(s *revision.JetStreamSource) string     { return s.Stream }
 func (sourcePlace) VisitRedisStreamSource(s *revision.RedisStreamSource) string { return s.Stream }

@@ -9,7 +9,6 @@
 # A client that is `open` passes further settings on to its system.
 groups:
   - {name: tls, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}, {name: tls_cert_file, file: true, doc: Own certificate; only with tls_key_file.}, {name: tls_key_file, file: true, doc: Key of the own certificate.}, {name: tls_hostname_verification_enabled, default: "true", doc: "false takes every certificate that an authority of tls_ca_file has signed, whatever host it names."}]}
-  - {name: authority, settings: [{name: tls_ca_file, file: true, doc: Certificates of trusted authorities.}]}
   - name: request
     settings:
       - {name: authorization, credential: true, doc: "Value of the header Authorization, such as Bearer and a token."}
@@ -78,7 +77,7 @@ clients:
       - {name: schema.directory, file: true, doc: "Directory of schemas named by id, such as 7.avsc, 8-order.proto or 9.json. They come before the registry."}
       - {name: use.schema.id, only: emitter, doc: "Emitters write the Confluent header with this id."}
       - {name: use.latest.version, only: emitter, doc: "With true, emitters write the Confluent header with the latest schema of the subject TOPIC-value."}
-  - {type: PULSAR, groups: [authority], settings: [{name: addr, url: true, required: true, doc: "Address, pulsar:// or pulsar+ssl://."}, {name: namespace, default: public/default, doc: Namespace of short topic names.}, {name: tls_allow_insecure_connection, default: "false", doc: Accept any certificate.}, {name: tls_hostname_verification_enabled, doc: Check the host name of the certificate.}]}
+  - {type: PULSAR, groups: [timeout, tls], settings: [{name: addr, url: true, required: true, doc: "Address, pulsar:// or pulsar+ssl://."}, {name: namespace, default: public/default, doc: Namespace of short topic names.}, {name: tls_allow_insecure_connection, default: "false", doc: Accept any certificate.}, {name: token, credential: true, doc: Token of the login.}]}
   - type: HTTP
     groups: [request, timeout, tls]
     settings:
@@ -111,7 +110,7 @@ clients:
       - {name: nkey_file, file: true, doc: File with the seed of a user's NKey.}
       - {name: nkey, credential: true, doc: Such a seed as text.}
   - {type: ZEROMQ, settings: [{name: addr, url: true, required: true, doc: "tcp://host:port, with * for every interface of a bound socket; or ipc:// and a path in a folder of --client-files."}, {name: bind, default: "false", doc: Bind instead of connect.}]}
-  - {type: SQS, groups: [timeout, authority], settings: [{name: endpoint, url: true, required: true, doc: URL of the service.}, {name: region, default: us-east-1, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}]}
+  - {type: SQS, groups: [timeout, tls], settings: [{name: endpoint, url: true, required: true, doc: URL of the service.}, {name: region, default: us-east-1, doc: Region.}, {name: access_key_id, credential: true, doc: Access key.}, {name: secret_access_key, credential: true, doc: Secret of the access key.}, {name: session_token, credential: true, doc: Token of temporary keys.}]}
   - type: S3
     groups: [timeout, tls]
     prefixes: [s3.]

@@ -16,6 +16,7 @@ sinks:
     writes: [write_key, write_key_base64, write_timestamp, write_tombstone]
   - variant: PulsarSink
     name: PULSAR
+    runs: true
     doc: A Pulsar topic.
     clients: [{field: Client, type: PULSAR}]
     names: [{field: Topic, clause: TOPIC}]
@@ -82,6 +83,7 @@ sinks:
     construction: FULL
   - variant: SQSSink
     name: SQS
+    runs: true
     doc: An SQS queue.
     clients: [{field: Client, type: SQS}]
     names: [{field: Queue, clause: QUEUE}]

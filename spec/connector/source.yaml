@@ -51,6 +51,8 @@ sources:
     placed: true
   - variant: PulsarSource
     name: PULSAR
+    runs: true
+    backlog: true
     doc: A Pulsar subscription.
     clients: [{field: Client, type: PULSAR}]
     names: [{field: Topic, clause: TOPIC}, {field: Subscription, clause: SUBSCRIPTION}]
@@ -77,6 +79,8 @@ sources:
     placed: true
   - variant: SQSSource
     name: SQS
+    runs: true
+    backlog: true
     doc: An SQS queue.
     clients: [{field: Client, type: SQS}]
     names: [{field: Queue, clause: QUEUE}]

@@ -478,6 +478,18 @@ structs:
   - name: MySQLSink
     doc: MySQL or MariaDB table.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Table, type: string, doc: Verbatim table.}, {name: Conflict, type: "?Conflict", doc: Absent when a conflict fails the row.}, {name: MaxBatch, type: u64, doc: Rows of one statement.}]
+  - name: SQSSource
+    doc: SQS queue.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Queue, type: string, doc: Name or URL.}, {name: Instances, type: u64, doc: Receivers.}]
+  - name: SQSSink
+    doc: SQS queue. The key of a record is its FIFO group.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Queue, type: string, doc: Name or URL.}, {name: Batch, type: bool, doc: A call has several records.}, {name: ByBranch, type: bool, doc: The key is a hash of the branch.}]
+  - name: PulsarSource
+    doc: Shared subscription of a Pulsar topic.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}, {name: Subscription, type: string, doc: Subscription.}, {name: Instances, type: u64, doc: Consumers.}]
+  - name: PulsarSink
+    doc: Pulsar topic.
+    fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Topic, type: string, doc: Topic.}]
   - name: ClickhouseSink
     doc: ClickHouse table.
     fields: [{name: Client, type: u32, doc: Index in Clients.}, {name: Table, type: string, doc: Verbatim table.}, {name: MaxBatch, type: u64, doc: Rows of one insert.}]
@@ -571,7 +583,7 @@ structs:
       - {name: Nodes, type: "[]Node", doc: "Every node, also those placed elsewhere."}
 unions:
   - {name: CodecWire, doc: The external side of a codec., variants: [FieldWire, AvroWire, DocumentWire, ProtobufWire, SyslogWire, TextWire]}
-  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource, PrometheusSource, RabbitMQSource, SyslogSource, ZeroMQSource, JetStreamSource, RedisStreamSource]}
+  - {name: Source, doc: Where an ingestor's records come from., variants: [EndpointSource, NatsSource, KafkaSource, MQTTSource, RedisSource, HTTPSource, WebsocketsSource, ClientSource, PrometheusSource, RabbitMQSource, SyslogSource, ZeroMQSource, JetStreamSource, RedisStreamSource, SQSSource, PulsarSource]}
   - {name: ProcessorOperation, doc: The operation between filter and routes., variants: [Junction, Deduplicator, WindowProcessor, Reorderer, Reingest, Correlator, Generator, Guest, Inference]}
-  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink, ClientSink, RabbitMQSink, SentrySink, SyslogSink, MongoDBSink, ClickhouseSink, IcebergSink, ParquetSink, LinesSink, ZeroMQSink, RedisStreamSink]}
+  - {name: Sink, doc: Where an emitter's records go., variants: [KafkaSink, NatsSink, PostgresSink, MySQLSink, MQTTSink, RedisSink, HTTPSink, ClientSink, RabbitMQSink, SentrySink, SyslogSink, MongoDBSink, ClickhouseSink, IcebergSink, ParquetSink, LinesSink, ZeroMQSink, RedisStreamSink, SQSSink, PulsarSink]}
   - {name: Plan, doc: The typed plan of a node., variants: [RelayNode, Ingestor, Processor, Emitter]}

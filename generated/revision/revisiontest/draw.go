@@ -2161,6 +2161,71 @@ func DrawMySQLSink(t *rapid.T, depth int) *revision.MySQLSink {
 	}
 }
 
+// SQSSource draws values of any shape.
+func SQSSource() *rapid.Generator[*revision.SQSSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.SQSSource {
+		return DrawSQSSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSQSSource draws a value that nests freely for depth levels.
+func DrawSQSSource(t *rapid.T, _ int) *revision.SQSSource {
+	return &revision.SQSSource{
+		Client:    rapid.Uint32().Draw(t, "Client"),
+		Queue:     canonicaltest.Text().Draw(t, "Queue"),
+		Instances: rapid.Uint64().Draw(t, "Instances"),
+	}
+}
+
+// SQSSink draws values of any shape.
+func SQSSink() *rapid.Generator[*revision.SQSSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.SQSSink {
+		return DrawSQSSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSQSSink draws a value that nests freely for depth levels.
+func DrawSQSSink(t *rapid.T, _ int) *revision.SQSSink {
+	return &revision.SQSSink{
+		Client:   rapid.Uint32().Draw(t, "Client"),
+		Queue:    canonicaltest.Text().Draw(t, "Queue"),
+		Batch:    rapid.Bool().Draw(t, "Batch"),
+		ByBranch: rapid.Bool().Draw(t, "ByBranch"),
+	}
+}
+
+// PulsarSource draws values of any shape.
+func PulsarSource() *rapid.Generator[*revision.PulsarSource] {
+	return rapid.Custom(func(t *rapid.T) *revision.PulsarSource {
+		return DrawPulsarSource(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPulsarSource draws a value that nests freely for depth levels.
+func DrawPulsarSource(t *rapid.T, _ int) *revision.PulsarSource {
+	return &revision.PulsarSource{
+		Client:       rapid.Uint32().Draw(t, "Client"),
+		Topic:        canonicaltest.Text().Draw(t, "Topic"),
+		Subscription: canonicaltest.Text().Draw(t, "Subscription"),
+		Instances:    rapid.Uint64().Draw(t, "Instances"),
+	}
+}
+
+// PulsarSink draws values of any shape.
+func PulsarSink() *rapid.Generator[*revision.PulsarSink] {
+	return rapid.Custom(func(t *rapid.T) *revision.PulsarSink {
+		return DrawPulsarSink(t, canonicaltest.Depth)
+	})
+}
+
+// DrawPulsarSink draws a value that nests freely for depth levels.
+func DrawPulsarSink(t *rapid.T, _ int) *revision.PulsarSink {
+	return &revision.PulsarSink{
+		Client: rapid.Uint32().Draw(t, "Client"),
+		Topic:  canonicaltest.Text().Draw(t, "Topic"),
+	}
+}
+
 // ClickhouseSink draws values of any shape.
 func ClickhouseSink() *rapid.Generator[*revision.ClickhouseSink] {
 	return rapid.Custom(func(t *rapid.T) *revision.ClickhouseSink {
@@ -2637,9 +2702,9 @@ func Source() *rapid.Generator[revision.Source] {
 
 // DrawSource draws a value that nests freely for depth levels.
 func DrawSource(t *rapid.T, depth int) revision.Source {
-	variants := 14
+	variants := 16
 	if depth <= 0 {
-		variants = 13
+		variants = 15
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Source") {
 	case 0:
@@ -2668,6 +2733,10 @@ func DrawSource(t *rapid.T, depth int) revision.Source {
 		return DrawJetStreamSource(t, depth-1)
 	case 12:
 		return DrawRedisStreamSource(t, depth-1)
+	case 13:
+		return DrawSQSSource(t, depth-1)
+	case 14:
+		return DrawPulsarSource(t, depth-1)
 	default:
 		return DrawClientSource(t, depth-1)
 	}
@@ -2717,9 +2786,9 @@ func Sink() *rapid.Generator[revision.Sink] {
 
 // DrawSink draws a value that nests freely for depth levels.
 func DrawSink(t *rapid.T, depth int) revision.Sink {
-	variants := 18
+	variants := 20
 	if depth <= 0 {
-		variants = 14
+		variants = 16
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Sink") {
 	case 0:
@@ -2751,10 +2820,14 @@ func DrawSink(t *rapid.T, depth int) revision.Sink {
 	case 13:
 		return DrawRedisStreamSink(t, depth-1)
 	case 14:
-		return DrawClientSink(t, depth-1)
+		return DrawSQSSink(t, depth-1)
 	case 15:
-		return DrawIcebergSink(t, depth-1)
+		return DrawPulsarSink(t, depth-1)
 	case 16:
+		return DrawClientSink(t, depth-1)
+	case 17:
+		return DrawIcebergSink(t, depth-1)
+	case 18:
 		return DrawParquetSink(t, depth-1)
 	default:
 		return DrawLinesSink(t, depth-1)

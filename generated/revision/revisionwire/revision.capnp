@@ -1688,6 +1688,48 @@ struct MySQLSink {
   # Rows of one statement.
 }
 
+struct SQSSource {
+  # SQS queue.
+  client @0 :UInt32;
+  # Index in Clients.
+  queue @1 :Text;
+  # Name or URL.
+  instances @2 :UInt64;
+  # Receivers.
+}
+
+struct SQSSink {
+  # SQS queue. The key of a record is its FIFO group.
+  client @0 :UInt32;
+  # Index in Clients.
+  queue @1 :Text;
+  # Name or URL.
+  batch @2 :Bool;
+  # A call has several records.
+  byBranch @3 :Bool;
+  # The key is a hash of the branch.
+}
+
+struct PulsarSource {
+  # Shared subscription of a Pulsar topic.
+  client @0 :UInt32;
+  # Index in Clients.
+  topic @1 :Text;
+  # Topic.
+  subscription @2 :Text;
+  # Subscription.
+  instances @3 :UInt64;
+  # Consumers.
+}
+
+struct PulsarSink {
+  # Pulsar topic.
+  client @0 :UInt32;
+  # Index in Clients.
+  topic @1 :Text;
+  # Topic.
+}
+
 struct ClickhouseSink {
   # ClickHouse table.
   client @0 :UInt32;
@@ -1989,6 +2031,8 @@ struct Source {
     zeroMqSource @12 :ZeroMQSource;
     jetStreamSource @13 :JetStreamSource;
     redisStreamSource @14 :RedisStreamSource;
+    sqsSource @15 :SQSSource;
+    pulsarSource @16 :PulsarSource;
   }
 }
 
@@ -2032,6 +2076,8 @@ struct Sink {
     linesSink @16 :LinesSink;
     zeroMqSink @17 :ZeroMQSink;
     redisStreamSink @18 :RedisStreamSink;
+    sqsSink @19 :SQSSink;
+    pulsarSink @20 :PulsarSink;
   }
 }
 

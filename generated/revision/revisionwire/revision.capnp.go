@@ -13535,6 +13535,364 @@ func NewMySQLSink_List(s *capnp.Segment, sz int32) (MySQLSink_List, error) {
 	return capnp.StructList[MySQLSink](l), err
 }
 
+type SQSSource capnp.Struct
+
+// SQSSource_TypeID is the unique identifier for the type SQSSource.
+const SQSSource_TypeID = 0xa9cf248043567961
+
+func NewSQSSource(s *capnp.Segment) (SQSSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return SQSSource(st), err
+}
+
+func NewRootSQSSource(s *capnp.Segment) (SQSSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1})
+	return SQSSource(st), err
+}
+
+func ReadRootSQSSource(msg *capnp.Message) (SQSSource, error) {
+	root, err := msg.Root()
+	return SQSSource(root.Struct()), err
+}
+
+func (s SQSSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (SQSSource) DecodeFromPtr(p capnp.Ptr) SQSSource {
+	return SQSSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s SQSSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s SQSSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s SQSSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s SQSSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s SQSSource) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s SQSSource) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s SQSSource) Queue() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s SQSSource) HasQueue() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s SQSSource) QueueBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s SQSSource) SetQueue(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s SQSSource) Instances() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s SQSSource) SetInstances(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// SQSSource_List is a list of SQSSource.
+type SQSSource_List = capnp.StructList[SQSSource]
+
+// NewSQSSource creates a new list of SQSSource.
+func NewSQSSource_List(s *capnp.Segment, sz int32) (SQSSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 1}, sz)
+	return capnp.StructList[SQSSource](l), err
+}
+
+type SQSSink capnp.Struct
+
+// SQSSink_TypeID is the unique identifier for the type SQSSink.
+const SQSSink_TypeID = 0x9bf37ae7ed766b21
+
+func NewSQSSink(s *capnp.Segment) (SQSSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return SQSSink(st), err
+}
+
+func NewRootSQSSink(s *capnp.Segment) (SQSSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return SQSSink(st), err
+}
+
+func ReadRootSQSSink(msg *capnp.Message) (SQSSink, error) {
+	root, err := msg.Root()
+	return SQSSink(root.Struct()), err
+}
+
+func (s SQSSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (SQSSink) DecodeFromPtr(p capnp.Ptr) SQSSink {
+	return SQSSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s SQSSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s SQSSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s SQSSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s SQSSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s SQSSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s SQSSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s SQSSink) Queue() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s SQSSink) HasQueue() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s SQSSink) QueueBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s SQSSink) SetQueue(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s SQSSink) Batch() bool {
+	return capnp.Struct(s).Bit(32)
+}
+
+func (s SQSSink) SetBatch(v bool) {
+	capnp.Struct(s).SetBit(32, v)
+}
+
+func (s SQSSink) ByBranch() bool {
+	return capnp.Struct(s).Bit(33)
+}
+
+func (s SQSSink) SetByBranch(v bool) {
+	capnp.Struct(s).SetBit(33, v)
+}
+
+// SQSSink_List is a list of SQSSink.
+type SQSSink_List = capnp.StructList[SQSSink]
+
+// NewSQSSink creates a new list of SQSSink.
+func NewSQSSink_List(s *capnp.Segment, sz int32) (SQSSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[SQSSink](l), err
+}
+
+type PulsarSource capnp.Struct
+
+// PulsarSource_TypeID is the unique identifier for the type PulsarSource.
+const PulsarSource_TypeID = 0xcd8bfcc713ce4650
+
+func NewPulsarSource(s *capnp.Segment) (PulsarSource, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return PulsarSource(st), err
+}
+
+func NewRootPulsarSource(s *capnp.Segment) (PulsarSource, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2})
+	return PulsarSource(st), err
+}
+
+func ReadRootPulsarSource(msg *capnp.Message) (PulsarSource, error) {
+	root, err := msg.Root()
+	return PulsarSource(root.Struct()), err
+}
+
+func (s PulsarSource) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (PulsarSource) DecodeFromPtr(p capnp.Ptr) PulsarSource {
+	return PulsarSource(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s PulsarSource) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s PulsarSource) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s PulsarSource) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s PulsarSource) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s PulsarSource) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s PulsarSource) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s PulsarSource) Topic() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s PulsarSource) HasTopic() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s PulsarSource) TopicBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s PulsarSource) SetTopic(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+func (s PulsarSource) Subscription() (string, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.Text(), err
+}
+
+func (s PulsarSource) HasSubscription() bool {
+	return capnp.Struct(s).HasPtr(1)
+}
+
+func (s PulsarSource) SubscriptionBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(1)
+	return p.TextBytes(), err
+}
+
+func (s PulsarSource) SetSubscription(v string) error {
+	return capnp.Struct(s).SetText(1, v)
+}
+
+func (s PulsarSource) Instances() uint64 {
+	return capnp.Struct(s).Uint64(8)
+}
+
+func (s PulsarSource) SetInstances(v uint64) {
+	capnp.Struct(s).SetUint64(8, v)
+}
+
+// PulsarSource_List is a list of PulsarSource.
+type PulsarSource_List = capnp.StructList[PulsarSource]
+
+// NewPulsarSource creates a new list of PulsarSource.
+func NewPulsarSource_List(s *capnp.Segment, sz int32) (PulsarSource_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 2}, sz)
+	return capnp.StructList[PulsarSource](l), err
+}
+
+type PulsarSink capnp.Struct
+
+// PulsarSink_TypeID is the unique identifier for the type PulsarSink.
+const PulsarSink_TypeID = 0xa92625ab59a4fe5a
+
+func NewPulsarSink(s *capnp.Segment) (PulsarSink, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return PulsarSink(st), err
+}
+
+func NewRootPulsarSink(s *capnp.Segment) (PulsarSink, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return PulsarSink(st), err
+}
+
+func ReadRootPulsarSink(msg *capnp.Message) (PulsarSink, error) {
+	root, err := msg.Root()
+	return PulsarSink(root.Struct()), err
+}
+
+func (s PulsarSink) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (PulsarSink) DecodeFromPtr(p capnp.Ptr) PulsarSink {
+	return PulsarSink(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s PulsarSink) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s PulsarSink) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s PulsarSink) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s PulsarSink) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s PulsarSink) Client() uint32 {
+	return capnp.Struct(s).Uint32(0)
+}
+
+func (s PulsarSink) SetClient(v uint32) {
+	capnp.Struct(s).SetUint32(0, v)
+}
+
+func (s PulsarSink) Topic() (string, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.Text(), err
+}
+
+func (s PulsarSink) HasTopic() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s PulsarSink) TopicBytes() ([]byte, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return p.TextBytes(), err
+}
+
+func (s PulsarSink) SetTopic(v string) error {
+	return capnp.Struct(s).SetText(0, v)
+}
+
+// PulsarSink_List is a list of PulsarSink.
+type PulsarSink_List = capnp.StructList[PulsarSink]
+
+// NewPulsarSink creates a new list of PulsarSink.
+func NewPulsarSink_List(s *capnp.Segment, sz int32) (PulsarSink_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[PulsarSink](l), err
+}
+
 type ClickhouseSink capnp.Struct
 
 // ClickhouseSink_TypeID is the unique identifier for the type ClickhouseSink.
@@ -17027,10 +17385,12 @@ const (
 	Source_Which_zeroMqSource      Source_Which = 12
 	Source_Which_jetStreamSource   Source_Which = 13
 	Source_Which_redisStreamSource Source_Which = 14
+	Source_Which_sqsSource         Source_Which = 15
+	Source_Which_pulsarSource      Source_Which = 16
 )
 
 func (w Source_Which) String() string {
-	const s = "noneendpointSourcenatsSourcekafkaSourcemqttSourceredisSourcehttpSourcewebsocketsSourceclientSourceprometheusSourcerabbitMqSourcesyslogSourcezeroMqSourcejetStreamSourceredisStreamSource"
+	const s = "noneendpointSourcenatsSourcekafkaSourcemqttSourceredisSourcehttpSourcewebsocketsSourceclientSourceprometheusSourcerabbitMqSourcesyslogSourcezeroMqSourcejetStreamSourceredisStreamSourcesqsSourcepulsarSource"
 	switch w {
 	case Source_Which_none:
 		return s[0:4]
@@ -17062,6 +17422,10 @@ func (w Source_Which) String() string {
 		return s[152:167]
 	case Source_Which_redisStreamSource:
 		return s[167:184]
+	case Source_Which_sqsSource:
+		return s[184:193]
+	case Source_Which_pulsarSource:
+		return s[193:205]
 
 	}
 	return "Source_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -17564,6 +17928,70 @@ func (s Source) NewRedisStreamSource() (RedisStreamSource, error) {
 	return ss, err
 }
 
+func (s Source) SqsSource() (SQSSource, error) {
+	if capnp.Struct(s).Uint16(0) != 15 {
+		panic("Which() != sqsSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return SQSSource(p.Struct()), err
+}
+
+func (s Source) HasSqsSource() bool {
+	if capnp.Struct(s).Uint16(0) != 15 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetSqsSource(v SQSSource) error {
+	capnp.Struct(s).SetUint16(0, 15)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewSqsSource sets the sqsSource field to a newly
+// allocated SQSSource struct, preferring placement in s's segment.
+func (s Source) NewSqsSource() (SQSSource, error) {
+	capnp.Struct(s).SetUint16(0, 15)
+	ss, err := NewSQSSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return SQSSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Source) PulsarSource() (PulsarSource, error) {
+	if capnp.Struct(s).Uint16(0) != 16 {
+		panic("Which() != pulsarSource")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return PulsarSource(p.Struct()), err
+}
+
+func (s Source) HasPulsarSource() bool {
+	if capnp.Struct(s).Uint16(0) != 16 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Source) SetPulsarSource(v PulsarSource) error {
+	capnp.Struct(s).SetUint16(0, 16)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewPulsarSource sets the pulsarSource field to a newly
+// allocated PulsarSource struct, preferring placement in s's segment.
+func (s Source) NewPulsarSource() (PulsarSource, error) {
+	capnp.Struct(s).SetUint16(0, 16)
+	ss, err := NewPulsarSource(capnp.Struct(s).Segment())
+	if err != nil {
+		return PulsarSource{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
 // Source_List is a list of Source.
 type Source_List = capnp.StructList[Source]
 
@@ -17986,10 +18414,12 @@ const (
 	Sink_Which_linesSink       Sink_Which = 16
 	Sink_Which_zeroMqSink      Sink_Which = 17
 	Sink_Which_redisStreamSink Sink_Which = 18
+	Sink_Which_sqsSink         Sink_Which = 19
+	Sink_Which_pulsarSink      Sink_Which = 20
 )
 
 func (w Sink_Which) String() string {
-	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSinkmongoDbSinkclickhouseSinkicebergSinkparquetSinklinesSinkzeroMqSinkredisStreamSink"
+	const s = "nonekafkaSinknatsSinkpostgresSinkmySqlSinkmqttSinkredisSinkhttpSinkclientSinkrabbitMqSinksentrySinksyslogSinkmongoDbSinkclickhouseSinkicebergSinkparquetSinklinesSinkzeroMqSinkredisStreamSinksqsSinkpulsarSink"
 	switch w {
 	case Sink_Which_none:
 		return s[0:4]
@@ -18029,6 +18459,10 @@ func (w Sink_Which) String() string {
 		return s[165:175]
 	case Sink_Which_redisStreamSink:
 		return s[175:190]
+	case Sink_Which_sqsSink:
+		return s[190:197]
+	case Sink_Which_pulsarSink:
+		return s[197:207]
 
 	}
 	return "Sink_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -18654,6 +19088,70 @@ func (s Sink) NewRedisStreamSink() (RedisStreamSink, error) {
 	ss, err := NewRedisStreamSink(capnp.Struct(s).Segment())
 	if err != nil {
 		return RedisStreamSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) SqsSink() (SQSSink, error) {
+	if capnp.Struct(s).Uint16(0) != 19 {
+		panic("Which() != sqsSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return SQSSink(p.Struct()), err
+}
+
+func (s Sink) HasSqsSink() bool {
+	if capnp.Struct(s).Uint16(0) != 19 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetSqsSink(v SQSSink) error {
+	capnp.Struct(s).SetUint16(0, 19)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewSqsSink sets the sqsSink field to a newly
+// allocated SQSSink struct, preferring placement in s's segment.
+func (s Sink) NewSqsSink() (SQSSink, error) {
+	capnp.Struct(s).SetUint16(0, 19)
+	ss, err := NewSQSSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return SQSSink{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Sink) PulsarSink() (PulsarSink, error) {
+	if capnp.Struct(s).Uint16(0) != 20 {
+		panic("Which() != pulsarSink")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return PulsarSink(p.Struct()), err
+}
+
+func (s Sink) HasPulsarSink() bool {
+	if capnp.Struct(s).Uint16(0) != 20 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Sink) SetPulsarSink(v PulsarSink) error {
+	capnp.Struct(s).SetUint16(0, 20)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewPulsarSink sets the pulsarSink field to a newly
+// allocated PulsarSink struct, preferring placement in s's segment.
+func (s Sink) NewPulsarSink() (PulsarSink, error) {
+	capnp.Struct(s).SetUint16(0, 20)
+	ss, err := NewPulsarSink(capnp.Struct(s).Segment())
+	if err != nil {
+		return PulsarSink{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

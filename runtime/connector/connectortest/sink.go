@@ -49,6 +49,8 @@ func conformSink(t *testing.T, declared *driver.Sink, fixture SinkFixture) {
 		acks := []revision.AckMode{revision.AckModeNoAck}
 		if slices.Contains(strings.Fields(mode), "ACK") {
 			acks = []revision.AckMode{revision.AckModeSequential, revision.AckModeParallel}
+		} else if declared.Name == driver.SQS { // each of its modes waits for the answer
+			acks = []revision.AckMode{revision.AckModeSequential}
 		}
 		for _, ack := range acks {
 			subject := func(t *testing.T) *sinkTest { return &sinkTest{t: t, peer: fixture(t, mode), delivery: delivery(ack)} }

@@ -43,6 +43,13 @@ func (l *Loans[Receipt]) Room() int {
 	return l.most - len(l.open)
 }
 
+// Unsettled returns how many have not succeeded yet.
+func (l *Loans[Receipt]) Unsettled() int {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return len(l.open) - int(l.settled-l.collected)
+}
+
 // Lend notes a receipt, and returns the message as it is to be put into the inbox.
 func (l *Loans[Receipt]) Lend(receipt Receipt, message Message) Message {
 	l.mu.Lock()

@@ -1,0 +1,123 @@
+package pulsar
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/apache/pulsar-client-go/pulsar"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/columnar/header"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/pushed"
+)
+
+// mostPrefetched bounds the messages of each partition that wait in the library.
+const mostPrefetched = 256
+
+// subscription is what a successor must agree on to take the consumers over.
+type subscription struct {
+	topic, name string
+	instances   uint64
+	headers     bool
+}
+
+type consumers struct {
+	*broker
+	config connector.SourceConfig
+	plan   *revision.PulsarSource
+	// loans are those of each instance. The id of a message is good on any connection.
+	loans []*pushed.Loans[pulsar.MessageID]
+}
+
+// OpenSource opens the source of FROM PULSAR.
+func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Source, error) {
+	plan, is := config.Source.(*revision.PulsarSource)
+	if !is {
+		return nil, &failure.Internal{Detail: "a Pulsar source has another plan"}
+	}
+	b, err := newBroker(config.Client, config.Notices)
+	if err != nil {
+		return nil, err
+	}
+	c := &consumers{broker: b, config: config, plan: plan}
+	for range plan.Instances {
+		c.loans = append(c.loans, pushed.NewLoans[pulsar.MessageID](config.Delivery))
+	}
+	return pushed.NewSource(config, pushed.Subscription{
+		Instances: len(c.loans), Keeps: true, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
+		Key: subscription{plan.Topic, plan.Subscription, plan.Instances, config.Headers}, Receive: c.receive,
+	}), nil
+}
+
+// receive implements pushed.Subscription. The broker gives what a consumer leaves open to the others, or to the next.
+func (c *consumers) receive(ctx context.Context, instance int, inbox *pushed.Inbox, subscribed func()) error {
+	l, err := c.connect(ctx, c.config.Notices)
+	if err != nil {
+		return err
+	}
+	defer l.close()
+	var consumer pulsar.Consumer
+	err = l.call(ctx, "the subscription", func() (err error) {
+		consumer, err = l.Subscribe(pulsar.ConsumerOptions{
+			Topic: c.fullName(c.plan.Topic), SubscriptionName: c.plan.Subscription, Name: fmt.Sprintf("%s~%s-%d", c.config.Domain, c.config.Ingestor, instance),
+			Type: pulsar.Shared, SubscriptionInitialPosition: pulsar.SubscriptionPositionEarliest,
+			ReceiverQueueSize: min(pushed.MostLoans(c.config.Delivery), mostPrefetched), AckWithResponse: true, EnableBatchIndexAcknowledgment: true,
+			AckGroupingOptions: &pulsar.AckGroupingOptions{MaxSize: 1}, MaxReconnectToBroker: new(uint), BackOffPolicyFunc: l.lost,
+		})
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	subscribed()
+	acknowledge := func(ids []pulsar.MessageID) error {
+		ids = slices.Clone(ids) // the call may outlast them
+		return l.call(ctx, "an acknowledgement", func() error { return firstOf(consumer.AckIDList(ids)) })
+	}
+	for loans := c.loans[instance]; ; {
+		if err := loans.Collect(acknowledge); err != nil {
+			return err
+		}
+		var arrivals <-chan pulsar.ConsumerMessage
+		if loans.Room() > 0 {
+			arrivals = consumer.Chan()
+		}
+		select {
+		case arrival := <-arrivals:
+			inbox.Put(ctx, loans.Lend(arrival.ID(), c.message(arrival)))
+		case <-loans.Settled:
+		case <-l.alive.Done():
+			return context.Cause(l.alive)
+		case <-ctx.Done():
+			_ = loans.Collect(acknowledge) // what is not acknowledged comes again
+			return context.Cause(ctx)
+		}
+	}
+}
+
+// firstOf returns the failure of one id where the library lists that of each.
+func firstOf(err error) error {
+	if each, is := errors.AsType[pulsar.AckError](err); is {
+		for _, err := range each {
+			return err
+		}
+	}
+	return err
+}
+
+func (c *consumers) message(arrival pulsar.Message) pushed.Message {
+	message := pushed.Message{Payload: arrival.Payload()}
+	if c.config.Headers {
+		message.Headers = []connector.Header{}
+		for _, name := range slices.Sorted(maps.Keys(arrival.Properties())) {
+			message.Headers = header.Text(message.Headers, name, arrival.Properties()[name])
+		}
+	}
+	return message
+}

@@ -1,0 +1,166 @@
+package sqs
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net"
+	"net/http"
+	"net/url"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/aws/aws-sdk-go-v2/aws"
+	"github.com/aws/aws-sdk-go-v2/service/sqs"
+	"github.com/aws/smithy-go"
+	smithyhttp "github.com/aws/smithy-go/transport/http"
+
+	"nervix/generated/failure"
+	"nervix/generated/revision"
+	"nervix/runtime/connector"
+	"nervix/runtime/connector/clienttls"
+	"nervix/runtime/connector/table"
+)
+
+// mostEntries is the limit of every call that takes or gives several messages.
+const mostEntries = 10
+
+var (
+	queueName  = regexp.MustCompile(`^(https?://\S+/)?[\w-]{1,80}(\.fifo)?$`)
+	regionName = regexp.MustCompile(`^[a-zA-Z0-9-]{1,63}$`)
+	codeName   = regexp.MustCompile(`^[\w.]{1,80}$`)
+	errNoQueue = &failure.BrokerRefusal{Request: "the call", Reason: "there is no such queue"}
+)
+
+// queue is the way of one goroutine to one.
+type queue struct {
+	service   *sqs.Client
+	transport *http.Transport
+	timeout   time.Duration
+	name      string
+	url       *string // nil until it is looked up
+}
+
+// Check implements connector.Check.
+func Check(client *revision.Client, _ bool) error {
+	_, err := newQueue(client, "")
+	return err
+}
+
+// Rules returns those of sources and sinks.
+func Rules() connector.Rules {
+	return connector.Rules{Topic: func(name string) string {
+		if !queueName.MatchString(name) {
+			return "is neither a name of up to 80 letters, digits, - and _, nor the URL of a queue"
+		}
+		return ""
+	}}
+}
+
+func newQueue(client *revision.Client, name string) (*queue, error) {
+	settings := connector.SettingsOf(client)
+	text := func(setting string) string { return strings.TrimSpace(settings.Get(setting)) }
+	endpoint, err := settings.Require("endpoint")
+	if err != nil {
+		return nil, err
+	}
+	region := cmp.Or(text("region"), "us-east-1")
+	keys := aws.Credentials{AccessKeyID: text("access_key_id"), SecretAccessKey: text("secret_access_key"), SessionToken: text("session_token")}
+	switch address, err := url.Parse(endpoint); {
+	case err != nil || address.Hostname() == "" || address.Scheme != "http" && address.Scheme != "https" || strings.ContainsAny(endpoint, "@?#"):
+		return nil, settings.Invalid("endpoint", "is no address such as https://sqs.eu-west-1.amazonaws.com, without a login and parameters")
+	case address.Scheme == "http" && clienttls.Given(settings, clienttls.Standard):
+		return nil, settings.Invalid("endpoint", "must start with https:// when TLS files are given")
+	case !regionName.MatchString(region):
+		return nil, settings.Invalid("region", "is no name such as eu-west-1")
+	case keys != (aws.Credentials{}) && keys.AccessKeyID == "":
+		return nil, &failure.ConnectorSettingMissing{Client: client.Name, Setting: "access_key_id"}
+	case keys != (aws.Credentials{}) && keys.SecretAccessKey == "":
+		return nil, &failure.ConnectorSettingMissing{Client: client.Name, Setting: "secret_access_key"}
+	}
+	bounds, err := table.OptionsOf(settings)
+	if err != nil {
+		return nil, err
+	}
+	secure, err := clienttls.Config(settings, clienttls.Standard)
+	if err != nil {
+		return nil, err
+	}
+	q := &queue{name: name, timeout: cmp.Or(bounds.Timeout, table.DefaultTimeout)}
+	q.transport = &http.Transport{
+		Proxy: http.ProxyFromEnvironment, DialContext: (&net.Dialer{Timeout: q.timeout}).DialContext, TLSClientConfig: secure,
+		TLSHandshakeTimeout: q.timeout, IdleConnTimeout: 15 * time.Second,
+	}
+	options := sqs.Options{
+		Region: region, BaseEndpoint: &endpoint, Retryer: aws.NopRetryer{}, Credentials: aws.AnonymousCredentials{},
+		HTTPClient: smithyhttp.ClientDoFunc(q.transport.RoundTrip), // which follows no redirect
+	}
+	if keys.HasKeys() {
+		options.Credentials = aws.CredentialsProviderFunc(func(context.Context) (aws.Credentials, error) { return keys, nil })
+	}
+	q.service = sqs.New(options)
+	return q, nil
+}
+
+// find looks the URL of the queue up, unless it is known.
+func (q *queue) find(ctx context.Context) error {
+	if strings.Contains(q.name, "://") {
+		q.url = &q.name
+	}
+	if q.url != nil {
+		return nil
+	}
+	found, err := call(ctx, q, 0, "to look the queue up", q.service.GetQueueUrl, &sqs.GetQueueUrlInput{QueueName: &q.name})
+	if err == nil {
+		q.url = found.QueueUrl
+	}
+	return err
+}
+
+// call makes one, for which the service may wait a while. A refusal is a *failure.BrokerRefusal whose reason is its code.
+func call[In, Out any](ctx context.Context, q *queue, wait time.Duration, request string,
+	operation func(context.Context, *In, ...func(*sqs.Options)) (*Out, error), input *In,
+) (*Out, error) {
+	ctx, cancel := context.WithTimeout(ctx, q.timeout+wait)
+	defer cancel()
+	output, err := operation(ctx, input)
+	if err == nil {
+		return output, nil
+	}
+	if refusal, is := errors.AsType[smithy.APIError](err); is && refusal.ErrorCode() != "UnknownError" {
+		return nil, refused(request, refusal.ErrorCode())
+	}
+	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		return nil, errors.New("the service did not answer within " + q.timeout.String())
+	}
+	if unsent, is := errors.AsType[*smithyhttp.RequestSendError](err); is {
+		return nil, unsent.Err
+	}
+	if answer, is := errors.AsType[interface {
+		error
+		HTTPStatusCode() int
+	}](err); is && answer.HTTPStatusCode() > http.StatusOK {
+		return nil, &failure.UnwantedStatus{Status: strconv.Itoa(answer.HTTPStatusCode()) + " " + http.StatusText(answer.HTTPStatusCode())}
+	}
+	return nil, &failure.BrokerProtocol{Protocol: "SQS", Reason: "an answer is cut off, is no JSON, or has a wrong checksum"}
+}
+
+func refused(request, code string) error {
+	switch code = strings.TrimPrefix(code, "AWS.SimpleQueueService."); {
+	case code == "QueueDoesNotExist" || code == "NonExistentQueue":
+		return errNoQueue
+	case !codeName.MatchString(code):
+		code = "an unknown error"
+	}
+	return &failure.BrokerRefusal{Request: request, Reason: code}
+}
+
+// codeOf returns the code of a refusal; empty for another error.
+func codeOf(err error) string {
+	if refusal, is := errors.AsType[*failure.BrokerRefusal](err); is {
+		return refusal.Reason
+	}
+	return ""
+}
