@@ -201,8 +201,9 @@ func TestTableGuardsEdgesInsideALayer(t *testing.T) {
 }
 
 func TestProgramsContainNoHarness(t *testing.T) {
-	harness := regexp.MustCompile(`^nervix/tools/|^nervix/.*test$|^testing/|^github.com/stretchr/testify|^pgregory.net/rapid|/kfake$`)
-	programs := slices.DeleteFunc(list(t), func(p listed) bool {
+	harness := regexp.MustCompile(`^nervix/tools/|^nervix/.*test$|^testing/|^pgregory.net/rapid|/kfake$`)
+	all := list(t)
+	programs := slices.DeleteFunc(slices.Clone(all), func(p listed) bool {
 		return !slices.Contains([]string{"nervix/cmd/nervix-server", "nervix/cmd/nervix-cli"}, p.ImportPath)
 	})
 	if len(programs) != 2 {
@@ -213,6 +214,12 @@ func TestProgramsContainNoHarness(t *testing.T) {
 			// graphtest is the command nervix-cli test.
 			if harness.MatchString(dependency) && dependency != "nervix/cmd/nervix-cli/graphtest" {
 				t.Errorf("%s depends on %s", p.ImportPath, dependency)
+			}
+		}
+		// The library of Iceberg ships its mocks, and with them testify. No package of ours may.
+		for _, own := range all {
+			if slices.Contains(p.Deps, own.ImportPath) && strings.Contains(strings.Join(own.Imports, " "), "stretchr/testify") {
+				t.Errorf("%s imports testify", own.ImportPath)
 			}
 		}
 	}
