@@ -59,7 +59,7 @@ func (s *subject) rows(columns ...string) *connector.Part {
 }
 
 func columnOf(t testing.TB, kind arrow.DataType, text string) arrow.Array {
-	column, _, err := array.FromJSON(memory.DefaultAllocator, kind, strings.NewReader(text), array.WithUseNumber())
+	column, _, err := array.FromJSON(memory.DefaultAllocator, kind, strings.NewReader(text))
 	require.NoError(t, err)
 	return column
 }
