@@ -24,6 +24,7 @@ const mostPrefetched = 256
 type subscription struct {
 	topic, name string
 	instances   uint64
+	room        int
 	headers     bool
 }
 
@@ -51,7 +52,7 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	}
 	return pushed.NewSource(config, pushed.Subscription{
 		Instances: len(c.loans), Keeps: true, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
-		Key: subscription{plan.Topic, plan.Subscription, plan.Instances, config.Headers}, Receive: c.receive,
+		Key: subscription{plan.Topic, plan.Subscription, plan.Instances, pushed.MostLoans(config.Delivery), config.Headers}, Receive: c.receive,
 	}), nil
 }
 
