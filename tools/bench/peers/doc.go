@@ -19,7 +19,7 @@
 //     figure is the median of all runs. The share of the machine that nobody in the benchmark used is
 //     printed, and a run that was disturbed more than -noise percent is made again once.
 //   - Counting starts with the process between files, and with the first record sent for HTTP and
-//     NATS. For Kafka it starts with the first result, because joining a group is no part of the
+//     NATS. For Kafka and RabbitMQ it starts with the first result, because joining is no part of the
 //     rate. It ends with the last result.
 //   - Every result is counted; lost ones are in the table. A sample of the records is checked, and
 //     the sums of windows must add up to those of the input.

@@ -53,6 +53,10 @@ func (b *bench) measure(r *row, withPeer bool) {
 		fmt.Fprintf(os.Stderr, "%-10s is left out: Mosquitto is not installed\n", r.name)
 		return
 	}
+	if _, err := os.Stat(b.rabbitHome()); r.in == byRabbitMQ && err != nil {
+		fmt.Fprintf(os.Stderr, "%-10s is left out: RabbitMQ is not installed\n", r.name)
+		return
+	}
 	if r.guest {
 		b.buildGuest(r)
 	}
@@ -98,13 +102,13 @@ func (b *bench) set(r *row, d *dataset) *setting {
 	s.environment = []string{
 		"IN=" + d.path, "OUT=" + s.out, "HTTP_ADDR=" + intakeAddress, "NATS_URL=nats://" + natsAddress, "KAFKA_ADDR=" + kafkaAddress,
 		"TOPIC_IN=" + s.topicIn, "TOPIC_OUT=" + s.topicOut, "GROUP=group." + id,
-		"GUEST=" + b.guestFolder(), "POSTGRES_URL=" + postgresURL, "MQTT_URL=" + mqttURL, "RECEIVER_URL=http://" + receiverAddress,
+		"GUEST=" + b.guestFolder(), "POSTGRES_URL=" + postgresURL, "MQTT_URL=" + mqttURL, "RABBITMQ_URL=" + rabbitURL, "RECEIVER_URL=http://" + receiverAddress,
 		fmt.Sprint("PER_BATCH=", r.perPost/2), // half of the records are kept
 	}
 	return s
 }
 
-// openBroker starts the broker of a row; Kafka gets its records before the run.
+// openBroker starts the broker of a row; Kafka and RabbitMQ get their records before the run.
 func (b *bench) openBroker(r *row, d *dataset, s *setting) {
 	if r.out == byPostgres {
 		s.broker = b.startPostgres()
@@ -116,6 +120,8 @@ func (b *bench) openBroker(r *row, d *dataset, s *setting) {
 		awaitPort(s.broker, natsAddress)
 	case byMQTT:
 		s.broker = b.startMosquitto()
+	case byRabbitMQ:
+		s.broker = b.startRabbitMQ(d, s.topicIn, s.topicOut)
 	case byKafka:
 		s.broker = b.start("broker", nil, program, "kafka", kafkaPort)
 		awaitPort(s.broker, kafkaAddress)
@@ -138,6 +144,8 @@ func openSink(r *row, d *dataset, s *setting) *sink {
 		return subscribe("nats://"+natsAddress, s.topicOut)
 	case byMQTT:
 		return watchMQTT(d, s.topicOut)
+	case byRabbitMQ:
+		return watchQueue(d, s.topicOut)
 	case byKafka:
 		return watchTopic(kafkaAddress, s.topicOut)
 	}
@@ -195,7 +203,7 @@ func feed(r *row, d *dataset, s *setting, out *sink, process *child, want int64,
 		awaitMQTTSubscriber(process, s.broker, s.topicIn)
 		from = usageNow(process, s.broker)
 		go publishMQTT(d, s.topicIn, ahead)
-	case byKafka:
+	case byKafka, byRabbitMQ:
 		await := time.Now().Add(patience)
 		for out.count.Load() == 0 {
 			if !process.running() || time.Now().After(await) {

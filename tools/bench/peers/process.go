@@ -25,6 +25,7 @@ type child struct {
 	err     error
 	log     string // file of what it printed
 	forks   bool   // its children do the work
+	beside  *child // is stopped behind it
 }
 
 // programs are those of Nervix that are measured.
@@ -77,7 +78,11 @@ func (c *child) running() bool {
 }
 
 func (c *child) stop() {
-	if c == nil || !c.running() {
+	if c == nil {
+		return
+	}
+	defer c.beside.stop()
+	if !c.running() {
 		return
 	}
 	_ = c.command.Process.Signal(syscall.SIGTERM)

@@ -52,6 +52,10 @@ var rows = []row{
 		records: 1_000_000, expect: kept, graph: "mqtt.nspl", peer: "mqtt.yaml", recorded: recorded{peer: "Benthos 4.60"}, target: 3,
 	},
 	{
+		name: "rabbitmq", work: "as w1a, durable queues, 64 messages under way", in: byRabbitMQ, out: byRabbitMQ,
+		records: 200_000, expect: kept, graph: "rabbitmq.nspl", peer: "rabbitmq.yaml", recorded: recorded{peer: "Benthos 4.60"}, target: 1,
+	},
+	{
 		name: "w2", work: "count, sum, average, min, max in windows of 1 s, 1,000 tenants", in: byFile, out: byFile,
 		records: 5_000_000, expect: every, each: addWindow, graph: "windows.nspl", recorded: ekuiperWindow, target: 10,
 	},
