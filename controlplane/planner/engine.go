@@ -41,11 +41,11 @@ func Unheard(graph *registry.Graph) []error {
 func NewConnector(m model.Model) string {
 	switch m := m.(type) {
 	case *model.Ingestor:
-		if use := connector.UseSource(m.Source); use.Runs && !slices.Contains(releasedSystems, use.Name) {
+		if use := connector.UseSource(m.Source); !slices.Contains(releasedSystems, use.Name) {
 			return "the " + use.Name + " source"
 		}
 	case *model.Emitter:
-		if use := connector.UseSink(m.Sink); use.Runs && !slices.Contains(releasedSystems, use.Name) {
+		if use := connector.UseSink(m.Sink); !slices.Contains(releasedSystems, use.Name) {
 			return "the " + use.Name + " sink"
 		}
 	}
@@ -77,7 +77,14 @@ func lacks(graph *registry.Graph, key model.Key) (missing []error) {
 	}
 	m, _ := graph.Find(key)
 	n := &need{}
-	n.parts(m)
+	if m, is := m.(*model.Inferencer); is {
+		for i := range m.Tensors {
+			n.tensor(&m.Tensors[i].Tensor)
+		}
+		for i := range m.Outputs {
+			n.tensor(&m.Outputs[i])
+		}
+	}
 	n.calls(m)
 	for _, engine := range n.engines {
 		missing = append(missing, &failure.EngineMissing{Node: violation.Owner(key), Engine: engine})
@@ -96,23 +103,6 @@ type need struct {
 func (n *need) add(engine string) {
 	if engine != "" && !slices.Contains(n.engines, engine) {
 		n.engines = append(n.engines, engine)
-	}
-}
-
-// parts looks at the clauses of a node and at what it is bound to.
-func (n *need) parts(m model.Model) {
-	switch m := m.(type) {
-	case *model.Ingestor:
-		n.source(m.Source)
-	case *model.Emitter:
-		n.sink(m.Sink)
-	case *model.Inferencer:
-		for i := range m.Tensors {
-			n.tensor(&m.Tensors[i].Tensor)
-		}
-		for i := range m.Outputs {
-			n.tensor(&m.Outputs[i])
-		}
 	}
 }
 
@@ -153,19 +143,5 @@ func (n *need) call(call *model.Call, window bool) {
 	}
 	if known && !found.Supported {
 		n.add("function " + found.Name)
-	}
-}
-
-// source looks at the connector of an ingestor.
-func (n *need) source(m model.Source) {
-	if use := connector.UseSource(m); !use.Runs {
-		n.add("the " + use.Name + " source")
-	}
-}
-
-// sink looks at the connector of an emitter.
-func (n *need) sink(m model.Sink) {
-	if use := connector.UseSink(m); !use.Runs {
-		n.add("the " + use.Name + " sink")
 	}
 }

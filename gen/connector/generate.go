@@ -26,7 +26,7 @@ func Generate(root string) error {
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(write(root, "connector", connectorText, c), write(root, "driver", driverText, c.Running())); err != nil {
+	if err := errors.Join(write(root, "connector", connectorText, c), write(root, "driver", driverText, c)); err != nil {
 		return err
 	}
 	pages := &spec.Output{Directory: filepath.Join(root, "generated", "reference")}
@@ -73,11 +73,11 @@ func page(c *catalog) []byte {
 			metadata = append(metadata, emit.Ticks(field.Name+" "+field.Type))
 		}
 		rows = append(rows, []string{
-			emit.Ticks(s.Name), s.Doc, yes(s.Runs), ticks(s.clientTypes()), yes(s.Instances), ticks(s.Mode.Offered),
+			emit.Ticks(s.Name), s.Doc, ticks(s.clientTypes()), yes(s.Instances), ticks(s.Mode.Offered),
 			strings.Join(forms, ", "), yes(s.Headers), strings.Join(metadata, ", "),
 		})
 	}
-	p.Table([]string{"Source", "What it is", "Runs", "Client", "INSTANCES", "Modes", "ON QUIESCE", "Headers", "Metadata"}, rows)
+	p.Table([]string{"Source", "What it is", "Client", "INSTANCES", "Modes", "ON QUIESCE", "Headers", "Metadata"}, rows)
 	p.Heading(2, "What ON QUIESCE does")
 	rows = nil
 	for _, form := range c.Forms {
@@ -88,11 +88,11 @@ func page(c *catalog) []byte {
 	rows = nil
 	for _, s := range c.Sinks {
 		rows = append(rows, []string{
-			emit.Ticks(s.Name), s.Doc, yes(s.Runs), ticks(s.clientTypes()), ticks(s.Mode.Offered), strings.ToLower(s.Codec),
+			emit.Ticks(s.Name), s.Doc, ticks(s.clientTypes()), ticks(s.Mode.Offered), strings.ToLower(s.Codec),
 			map[string]string{"FULL": "all clauses", "VALUES": "VALUES and WHERE"}[s.Construction], yes(s.Headers),
 		})
 	}
-	p.Table([]string{"Sink", "What it is", "Runs", "Client", "Modes", "Codec", "Construction", "Headers"}, rows)
+	p.Table([]string{"Sink", "What it is", "Client", "Modes", "Codec", "Construction", "Headers"}, rows)
 	p.Heading(2, "Settings of clients")
 	p.Text("CONFIG of a client. Names are compared without regard to case; any other name has no effect, and gets a warning. A required setting is needed when the client is used. In every value, {{ name }} stands for the local directory of the resource version that the client mounts.")
 	rows = nil

@@ -103,7 +103,6 @@ type Common struct {
 	Names   []Name   `yaml:"names"`
 	Mode    Mode     `yaml:"mode"`
 	Headers bool     `yaml:"headers"`
-	Runs    bool     `yaml:"runs"`
 }
 
 // Source is one variant of model.Source.
@@ -139,15 +138,6 @@ type catalog struct {
 	Sources []Source
 	Sinks   []Sink
 	Clients []System
-}
-
-// Running returns the sources and sinks that have a driver.
-func (c *catalog) Running() *catalog {
-	return &catalog{
-		Sources: slices.DeleteFunc(slices.Clone(c.Sources), func(s Source) bool { return !s.Runs }),
-		Sinks:   slices.DeleteFunc(slices.Clone(c.Sinks), func(s Sink) bool { return !s.Runs }),
-		Clients: c.Clients,
-	}
 }
 
 // Names maps an identifier to the name of each system. A source and a sink of one system share an entry.

@@ -65,8 +65,6 @@ const (
 type Source struct {
 	// Name is how FROM calls it.
 	Name string
-	// Runs tells that the server has a driver for it.
-	Runs bool
 	// Entities are the entity prefixes that fit.
 	Entities []statement.Entity
 	// Modes are the offered delivery modes; none when the source has none.
@@ -91,8 +89,6 @@ type Source struct {
 type Sink struct {
 	// Name is how TO calls it.
 	Name string
-	// Runs tells that the server has a driver for it.
-	Runs bool
 	// Modes are the offered publishing modes.
 	Modes []string
 	// Codec tells whether ENCODE USING may stand.
@@ -155,19 +151,19 @@ type SinkUse struct {
 
 var (
 	hTTPSource = Source{
-		Name: "HTTP", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "HTTP", Headers: true, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityHTTPPoll},
 		Modes:    []string{},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow},
 	}
 	prometheusSource = Source{
-		Name: "PROMETHEUS", Runs: true, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "PROMETHEUS", Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityPrometheusQuery},
 		Modes:    []string{},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow},
 	}
 	kafkaSource = Source{
-		Name: "KAFKA", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "KAFKA", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityKafkaTopic},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
@@ -182,37 +178,37 @@ var (
 		},
 	}
 	pulsarSource = Source{
-		Name: "PULSAR", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "PULSAR", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityPulsarTopic},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	rabbitMQSource = Source{
-		Name: "RABBITMQ", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "RABBITMQ", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityRabbitmqQueue},
 		Modes:    []string{"ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	sQSSource = Source{
-		Name: "SQS", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "SQS", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntitySqsQueue},
 		Modes:    []string{"ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	redisSource = Source{
-		Name: "REDIS PUBSUB", Runs: true, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "REDIS PUBSUB", Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityRedisChannel},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceOverflow, QuiesceDrop},
 	}
 	redisStreamSource = Source{
-		Name: "REDIS STREAM", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "REDIS STREAM", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityRedisStream},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	jetStreamSource = Source{
-		Name: "NATS JETSTREAM", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "NATS JETSTREAM", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityNatsStream},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
@@ -221,7 +217,7 @@ var (
 		},
 	}
 	natsSource = Source{
-		Name: "NATS", Runs: true, Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "NATS", Headers: true, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityNatsSubject},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceOverflow, QuiesceDrop},
@@ -230,7 +226,7 @@ var (
 		},
 	}
 	mQTTSource = Source{
-		Name: "MQTT", Runs: true, Headers: false, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
+		Name: "MQTT", Headers: false, Codec: true, Placed: true, Instanced: true, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityMqttTopic},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL", "NO_ACK SEQUENTIAL", "NO_ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow, QuiesceDrop},
@@ -239,25 +235,25 @@ var (
 		},
 	}
 	zeroMQSource = Source{
-		Name: "ZEROMQ", Runs: true, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "ZEROMQ", Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityZeromqSocket},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow, QuiesceDrop},
 	}
 	endpointSource = Source{
-		Name: "ENDPOINT", Runs: true, Headers: true, Codec: true, Placed: false, Instanced: false, Ungrouped: false,
+		Name: "ENDPOINT", Headers: true, Codec: true, Placed: false, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityHTTPEndpoint, statement.EntityWebsocketsEndpoint},
 		Modes:    []string{"NO_ACK SEQUENTIAL", "ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceReject, QuiesceBuffer},
 	}
 	websocketsSource = Source{
-		Name: "WEBSOCKETS", Runs: true, Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
+		Name: "WEBSOCKETS", Headers: false, Codec: true, Placed: true, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntityWebsocketsConnection},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceOverflow, QuiesceDrop},
 	}
 	syslogSource = Source{
-		Name: "SYSLOG", Runs: true, Headers: false, Codec: true, Placed: false, Instanced: false, Ungrouped: false,
+		Name: "SYSLOG", Headers: false, Codec: true, Placed: false, Instanced: false, Ungrouped: false,
 		Entities: []statement.Entity{statement.EntitySyslogListener},
 		Modes:    []string{"NO_ACK SEQUENTIAL"},
 		Quiesce:  []Quiesce{QuiesceSuspend, QuiesceOverflow, QuiesceDrop},
@@ -266,89 +262,89 @@ var (
 		},
 	}
 	clientSource = Source{
-		Name: "CLIENT", Runs: true, Headers: false, Codec: false, Placed: true, Instanced: false, Ungrouped: true,
+		Name: "CLIENT", Headers: false, Codec: false, Placed: true, Instanced: false, Ungrouped: true,
 		Entities: []statement.Entity{statement.EntityClient},
 		Modes:    []string{"ACK SEQUENTIAL", "ACK PARALLEL"},
 		Quiesce:  []Quiesce{QuiesceSuspend},
 	}
 	kafkaSink = Sink{
-		Name: "KAFKA", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false, Writes: []string{"write_key", "write_key_base64", "write_timestamp", "write_tombstone"},
+		Name: "KAFKA", Codec: CodecRequired, Values: false, Headers: true, Batched: false, Writes: []string{"write_key", "write_key_base64", "write_timestamp", "write_tombstone"},
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	pulsarSink = Sink{
-		Name: "PULSAR", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "PULSAR", Codec: CodecRequired, Values: false, Headers: true, Batched: false,
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	rabbitMQSink = Sink{
-		Name: "RABBITMQ", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "RABBITMQ", Codec: CodecRequired, Values: false, Headers: true, Batched: false,
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	redisSink = Sink{
-		Name: "REDIS PUBSUB", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "REDIS PUBSUB", Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"NO_ACK"},
 	}
 	redisStreamSink = Sink{
-		Name: "REDIS STREAM", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "REDIS STREAM", Codec: CodecRequired, Values: false, Headers: true, Batched: false,
 		Modes: []string{"NO_ACK", "ACK"},
 	}
 	mQTTSink = Sink{
-		Name: "MQTT", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false, Writes: []string{"write_topic", "write_retain"},
+		Name: "MQTT", Codec: CodecRequired, Values: false, Headers: false, Batched: false, Writes: []string{"write_topic", "write_retain"},
 		Modes: []string{"QOS 0", "QOS 1 ACK", "QOS 2 ACK"},
 	}
 	natsSink = Sink{
-		Name: "NATS", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "NATS", Codec: CodecRequired, Values: false, Headers: true, Batched: false,
 		Modes: []string{"NO_ACK", "JETSTREAM ACK"},
 	}
 	zeroMQSink = Sink{
-		Name: "ZEROMQ", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "ZEROMQ", Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"NO_ACK"},
 	}
 	sQSSink = Sink{
-		Name: "SQS", Runs: true, Codec: CodecRequired, Values: false, Headers: true, Batched: false,
+		Name: "SQS", Codec: CodecRequired, Values: false, Headers: true, Batched: false,
 		Modes: []string{"SINGLE", "BATCH"},
 	}
 	sentrySink = Sink{
-		Name: "SENTRY", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "SENTRY", Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"ACK"},
 	}
 	syslogSink = Sink{
-		Name: "SYSLOG", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "SYSLOG", Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"NO_ACK"},
 	}
 	clickhouseSink = Sink{
-		Name: "CLICKHOUSE", Runs: true, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
+		Name: "CLICKHOUSE", Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
 		Modes: []string{"ACK"},
 	}
 	postgresSink = Sink{
-		Name: "POSTGRES", Runs: true, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
+		Name: "POSTGRES", Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
 		Modes: []string{"ACK"},
 	}
 	mySQLSink = Sink{
-		Name: "MYSQL", Runs: true, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
+		Name: "MYSQL", Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
 		Modes: []string{"ACK"},
 	}
 	mongoDBSink = Sink{
-		Name: "MONGODB", Runs: true, Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
+		Name: "MONGODB", Codec: CodecForbidden, Values: true, Headers: false, Batched: true,
 		Modes: []string{"ACK"},
 	}
 	icebergSink = Sink{
-		Name: "ICEBERG", Runs: true, Codec: CodecForbidden, Values: true, Headers: false, Batched: false,
+		Name: "ICEBERG", Codec: CodecForbidden, Values: true, Headers: false, Batched: false,
 		Modes: []string{"ACK"},
 	}
 	parquetSink = Sink{
-		Name: "PARQUET", Runs: true, Codec: CodecForbidden, Values: true, Headers: false, Batched: false,
+		Name: "PARQUET", Codec: CodecForbidden, Values: true, Headers: false, Batched: false,
 		Modes: []string{"ACK"},
 	}
 	linesSink = Sink{
-		Name: "LINES", Runs: true, Codec: CodecRequired, Values: false, Headers: false, Batched: false,
+		Name: "LINES", Codec: CodecRequired, Values: false, Headers: false, Batched: false,
 		Modes: []string{"ACK"},
 	}
 	hTTPSink = Sink{
-		Name: "HTTP", Runs: true, Codec: CodecOptional, Values: false, Headers: true, Batched: false,
+		Name: "HTTP", Codec: CodecOptional, Values: false, Headers: true, Batched: false,
 		Modes: []string{"ACK"},
 	}
 	clientSink = Sink{
-		Name: "CLIENT", Runs: true, Codec: CodecForbidden, Values: false, Headers: false, Batched: false,
+		Name: "CLIENT", Codec: CodecForbidden, Values: false, Headers: false, Batched: false,
 		Modes: []string{"ACK"},
 	}
 )
@@ -383,7 +379,7 @@ func UseSink(m model.Sink) *SinkUse {
 	return model.VisitSink[*SinkUse](m, sinks{})
 }
 
-// SourceLowering turns the model of each running source into its plan.
+// SourceLowering turns the model of each source into its plan.
 type SourceLowering interface {
 	HTTPSource(*model.HTTPSource) *revision.HTTPSource
 	PrometheusSource(*model.PrometheusSource) *revision.PrometheusSource
@@ -403,7 +399,7 @@ type SourceLowering interface {
 	ClientSource(*model.ClientSource) *revision.ClientSource
 }
 
-// LowerSource returns the plan of a source; nil for one that does not run.
+// LowerSource returns the plan of a source; nil for none.
 func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 	switch m := m.(type) {
 	case *model.HTTPSource:
@@ -442,7 +438,7 @@ func LowerSource(m model.Source, lowering SourceLowering) revision.Source {
 	return nil
 }
 
-// SinkLowering turns the model of each running sink into its plan.
+// SinkLowering turns the model of each sink into its plan.
 type SinkLowering interface {
 	KafkaSink(*model.KafkaSink) *revision.KafkaSink
 	PulsarSink(*model.PulsarSink) *revision.PulsarSink
@@ -466,7 +462,7 @@ type SinkLowering interface {
 	ClientSink(*model.ClientSink) *revision.ClientSink
 }
 
-// LowerSink returns the plan of a sink; nil for one that does not run.
+// LowerSink returns the plan of a sink; nil for none.
 func LowerSink(m model.Sink, lowering SinkLowering) revision.Sink {
 	switch m := m.(type) {
 	case *model.KafkaSink:

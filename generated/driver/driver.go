@@ -1,6 +1,6 @@
 // Code generated from spec/ by go generate. DO NOT EDIT.
 
-// Package driver tells the data plane about the sources and sinks that run.
+// Package driver tells the data plane about the sources and sinks.
 //
 // It owns their names, what they offer, and what the engine must lend to them. It reads plans and
 // never a Model. Main types: Source, Sink, Set.
@@ -62,7 +62,7 @@ var Files = map[string][]string{
 	"WEBSOCKETS":   {"tls_ca_file", "tls_cert_file", "tls_key_file"},
 }
 
-// Source describes a source that runs.
+// Source describes a source.
 type Source struct {
 	Name string
 	// Modes and Quiesce are the offered delivery modes and forms of ON QUIESCE, as the spec names them.
@@ -77,7 +77,7 @@ type Source struct {
 	Backlog bool
 }
 
-// Sink describes a sink that runs.
+// Sink describes a sink.
 type Sink struct {
 	Name string
 	// Modes are the offered publishing modes, as the spec names them.
@@ -104,7 +104,7 @@ type SinkUse struct {
 	Client *uint32
 }
 
-// Set has a value for every source and sink that runs. An implementation that lacks one does not compile.
+// Set has a value for every source and sink. An implementation that lacks one does not compile.
 type Set[ForSource, ForSink any] interface {
 	HTTPSource() ForSource
 	PrometheusSource() ForSource
@@ -190,7 +190,7 @@ func UseSource(plan revision.Source) SourceUse { return revision.VisitSource[Sou
 // UseSink describes the plan of a sink, which must not be nil.
 func UseSink(plan revision.Sink) SinkUse { return revision.VisitSink[SinkUse](plan, uses{}) }
 
-// uses compiles only while the variants of revisions are exactly the connectors that run.
+// uses compiles only while the variants of revisions are exactly the connectors.
 type uses struct{}
 
 var hTTPSource = Source{

@@ -1,11 +1,9 @@
 # What emitters may declare per sink. One entry per variant of model.Sink.
 # codec is REQUIRED, OPTIONAL or FORBIDDEN; construction is FULL, or VALUES for columns with WHERE.
 # writes lists the functions beside write_header that INVOKE may call.
-# runs: the server has a driver, and revision.Sink has a variant of the same name.
 sinks:
   - variant: KafkaSink
     name: KAFKA
-    runs: true
     doc: A Kafka topic.
     clients: [{field: Client, type: KAFKA}]
     names: [{field: Topic, clause: TOPIC}]
@@ -16,7 +14,6 @@ sinks:
     writes: [write_key, write_key_base64, write_timestamp, write_tombstone]
   - variant: PulsarSink
     name: PULSAR
-    runs: true
     doc: A Pulsar topic.
     clients: [{field: Client, type: PULSAR}]
     names: [{field: Topic, clause: TOPIC}]
@@ -26,7 +23,6 @@ sinks:
     headers: true
   - variant: RabbitMQSink
     name: RABBITMQ
-    runs: true
     doc: A RabbitMQ queue.
     clients: [{field: Client, type: RABBITMQ}]
     names: [{field: Queue, clause: QUEUE}]
@@ -36,7 +32,6 @@ sinks:
     headers: true
   - variant: RedisSink
     name: REDIS PUBSUB
-    runs: true
     doc: A Redis channel.
     clients: [{field: Client, type: REDIS}]
     names: [{field: Channel, clause: CHANNEL}]
@@ -45,7 +40,6 @@ sinks:
     construction: FULL
   - variant: RedisStreamSink
     name: REDIS STREAM
-    runs: true
     doc: A Redis stream.
     clients: [{field: Client, type: REDIS}]
     names: [{field: Stream, clause: KEY}, {field: Field, clause: FIELD}]
@@ -55,7 +49,6 @@ sinks:
     headers: true
   - variant: MQTTSink
     name: MQTT
-    runs: true
     doc: An MQTT topic.
     clients: [{field: Client, type: MQTT}]
     names: [{field: Topic, clause: TOPIC}]
@@ -65,7 +58,6 @@ sinks:
     writes: [write_topic, write_retain]
   - variant: NatsSink
     name: NATS
-    runs: true
     doc: A NATS subject; the confirming mode publishes through JetStream.
     clients: [{field: Client, type: NATS}]
     names: [{field: Subject, clause: SUBJECT}]
@@ -75,7 +67,6 @@ sinks:
     headers: true
   - variant: ZeroMQSink
     name: ZEROMQ
-    runs: true
     doc: A PUSH socket of ZeroMQ.
     clients: [{field: Client, type: ZEROMQ}]
     mode: {field: Mode, offered: [NO_ACK]}
@@ -83,7 +74,6 @@ sinks:
     construction: FULL
   - variant: SQSSink
     name: SQS
-    runs: true
     doc: An SQS queue.
     clients: [{field: Client, type: SQS}]
     names: [{field: Queue, clause: QUEUE}]
@@ -94,7 +84,6 @@ sinks:
     headers: true
   - variant: SentrySink
     name: SENTRY
-    runs: true
     doc: A Sentry project.
     clients: [{field: Client, type: SENTRY}]
     mode: {offered: [ACK]}
@@ -103,7 +92,6 @@ sinks:
     construction: FULL
   - variant: SyslogSink
     name: SYSLOG
-    runs: true
     doc: A syslog receiver; the codec is a SYSLOG one.
     clients: [{field: Client, type: SYSLOG}]
     mode: {field: Mode, offered: [NO_ACK]}
@@ -111,7 +99,6 @@ sinks:
     construction: FULL
   - variant: ClickhouseSink
     name: CLICKHOUSE
-    runs: true
     doc: A ClickHouse table.
     clients: [{field: Client, type: CLICKHOUSE}]
     names: [{field: Table, clause: TABLE}]
@@ -122,7 +109,6 @@ sinks:
     construction: VALUES
   - variant: PostgresSink
     name: POSTGRES
-    runs: true
     doc: A PostgreSQL table.
     clients: [{field: Client, type: POSTGRES}]
     names: [{field: Table, clause: TABLE}]
@@ -133,7 +119,6 @@ sinks:
     construction: VALUES
   - variant: MySQLSink
     name: MYSQL
-    runs: true
     doc: A MySQL table.
     clients: [{field: Client, type: MYSQL}]
     names: [{field: Table, clause: TABLE}]
@@ -144,7 +129,6 @@ sinks:
     construction: VALUES
   - variant: MongoDBSink
     name: MONGODB
-    runs: true
     doc: A MongoDB collection.
     clients: [{field: Client, type: MONGODB}]
     names: [{field: Collection, clause: COLLECTION}]
@@ -155,7 +139,6 @@ sinks:
     construction: VALUES
   - variant: IcebergSink
     name: ICEBERG
-    runs: true
     doc: An Iceberg table in object storage.
     clients: [{field: Client, by: Storage, types: [S3, GCS, AZURE_BLOB]}, {field: Catalog, type: ICEBERG_REST, clause: CATALOG}]
     names: [{field: Table, clause: TABLE}, {field: Location, clause: LOCATION}]
@@ -165,7 +148,6 @@ sinks:
     construction: VALUES
   - variant: ParquetSink
     name: PARQUET
-    runs: true
     doc: Parquet files in object storage or a folder.
     clients: [{field: Client, by: Storage, types: [S3, GCS, AZURE_BLOB, FOLDER]}]
     mode: {offered: [ACK]}
@@ -174,7 +156,6 @@ sinks:
     construction: VALUES
   - variant: LinesSink
     name: LINES
-    runs: true
     doc: Files with a record on each line, in object storage or a folder.
     clients: [{field: Client, by: Storage, types: [S3, GCS, AZURE_BLOB, FOLDER]}]
     mode: {offered: [ACK]}
@@ -183,7 +164,6 @@ sinks:
     construction: FULL
   - variant: HTTPSink
     name: HTTP
-    runs: true
     doc: Requests to an HTTP server, one for each record or BATCH. Without a body only WHERE and INVOKE remain of the construction.
     clients: [{field: Client, type: HTTP}]
     mode: {offered: [ACK]}
@@ -193,7 +173,6 @@ sinks:
     headers: true
   - variant: ClientSink
     name: CLIENT
-    runs: true
     doc: Records that client programs consume.
     mode: {field: Mode, offered: [ACK]}
     codec: FORBIDDEN

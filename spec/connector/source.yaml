@@ -1,5 +1,4 @@
 # What ingestors may declare per source. One entry per variant of model.Source.
-#   runs          the server has a driver, and revision.Source has a variant of the same name
 #   endpoint      records arrive at the intake listener, through the endpoint in this field
 #   backlog       the connection, and records that the system does not deliver again, pass to the next source
 #   caseless      names of headers match in any capitals
@@ -13,7 +12,6 @@ quiesce:
 sources:
   - variant: HTTPSource
     name: HTTP
-    runs: true
     backlog: true
     owns_offsets: "p.Cursor != nil"
     doc: A poll of an HTTP server.
@@ -26,7 +24,6 @@ sources:
     placed: true
   - variant: PrometheusSource
     name: PROMETHEUS
-    runs: true
     backlog: true
     doc: A query of a Prometheus server.
     clients: [{field: Client, type: PROMETHEUS}]
@@ -36,7 +33,6 @@ sources:
     placed: true
   - variant: KafkaSource
     name: KAFKA
-    runs: true
     owns_offsets: "p.ConsumerGroup == nil"
     doc: A Kafka topic.
     clients: [{field: Client, type: KAFKA}]
@@ -51,7 +47,6 @@ sources:
     placed: true
   - variant: PulsarSource
     name: PULSAR
-    runs: true
     backlog: true
     doc: A Pulsar subscription.
     clients: [{field: Client, type: PULSAR}]
@@ -65,7 +60,6 @@ sources:
     placed: true
   - variant: RabbitMQSource
     name: RABBITMQ
-    runs: true
     backlog: true
     doc: A RabbitMQ queue.
     clients: [{field: Client, type: RABBITMQ}]
@@ -79,7 +73,6 @@ sources:
     placed: true
   - variant: SQSSource
     name: SQS
-    runs: true
     backlog: true
     doc: An SQS queue.
     clients: [{field: Client, type: SQS}]
@@ -93,7 +86,6 @@ sources:
     placed: true
   - variant: RedisSource
     name: REDIS PUBSUB
-    runs: true
     backlog: true
     doc: A Redis channel.
     clients: [{field: Client, type: REDIS}]
@@ -105,7 +97,6 @@ sources:
     placed: true
   - variant: RedisStreamSource
     name: REDIS STREAM
-    runs: true
     backlog: true
     doc: A Redis stream, read by a consumer group.
     clients: [{field: Client, type: REDIS}]
@@ -119,7 +110,6 @@ sources:
     placed: true
   - variant: JetStreamSource
     name: NATS JETSTREAM
-    runs: true
     backlog: true
     doc: A JetStream stream, read by a durable consumer.
     clients: [{field: Client, type: NATS}]
@@ -134,7 +124,6 @@ sources:
     placed: true
   - variant: NatsSource
     name: NATS
-    runs: true
     backlog: true
     doc: A NATS subject, shared by a queue group.
     clients: [{field: Client, type: NATS}]
@@ -149,7 +138,6 @@ sources:
     placed: true
   - variant: MQTTSource
     name: MQTT
-    runs: true
     backlog: true
     doc: An MQTT topic filter. The ACK modes and SUSPEND need SESSION PERSISTENT QOS 1.
     clients: [{field: Client, type: MQTT}]
@@ -164,7 +152,6 @@ sources:
     placed: true
   - variant: ZeroMQSource
     name: ZEROMQ
-    runs: true
     backlog: true
     doc: A PULL socket of ZeroMQ.
     clients: [{field: Client, type: ZEROMQ}]
@@ -175,7 +162,6 @@ sources:
     placed: true
   - variant: EndpointSource
     name: ENDPOINT
-    runs: true
     endpoint: Endpoint
     doc: Requests or frames of the intake listener.
     entities: [HTTP_ENDPOINT, WEBSOCKETS_ENDPOINT]
@@ -186,7 +172,6 @@ sources:
     codec: true
   - variant: WebsocketsSource
     name: WEBSOCKETS
-    runs: true
     backlog: true
     doc: A WebSocket that the cluster opens.
     clients: [{field: Client, type: WEBSOCKETS}]
@@ -197,7 +182,6 @@ sources:
     placed: true
   - variant: SyslogSource
     name: SYSLOG
-    runs: true
     backlog: true
     doc: A syslog listener on every node.
     clients: [{field: Client, type: SYSLOG}]
@@ -208,7 +192,6 @@ sources:
     codec: true
   - variant: ClientSource
     name: CLIENT
-    runs: true
     doc: Records that client programs publish.
     entities: [CLIENT]
     mode: {field: Mode, offered: [ACK SEQUENTIAL, ACK PARALLEL], ungrouped: true}

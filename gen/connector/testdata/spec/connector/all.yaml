@@ -4,7 +4,6 @@ quiesce:
 sources:
   - variant: MQTTSource
     name: MQTT
-    runs: true
     backlog: true
     owns_offsets: "p.GroupName == nil"
     doc: A topic.
@@ -36,7 +35,6 @@ sinks:
     construction: VALUES
   - variant: RedisSink
     name: REDIS
-    runs: true
     doc: A channel.
     mode: {field: Mode, offered: [NO_ACK]}
     codec: REQUIRED
