@@ -1,6 +1,9 @@
 package connectors
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestSinksOfFilesAreJudgedBeforehand(t *testing.T) {
 	const commit, keys = " COMMIT EACH 1s MAX SIZE 1MiB", "'access_key_id' = 'a', 'secret_access_key' = '{{ secret a }}'"
@@ -17,6 +20,10 @@ func TestSinksOfFilesAreJudgedBeforehand(t *testing.T) {
 	catalog := func(config string) string {
 		return "CREATE CLIENT k TYPE ICEBERG_REST CONFIG {" + config + "};" + script("S3", "", "ICEBERG ON S3 c TABLE t VALUES {'id' = id} LOCATION 's3://b/t' CATALOG k"+commit)
 	}
+	csv := func(header string) string {
+		return "CREATE SCHEMA o (id I64); CREATE CODEC o FROM CSV " + header + " TO SCHEMA o;" +
+			script("S3", keys, "LINES ON S3 c LOCATION 's3://b'"+commit+" ENCODE USING o INHERIT id")
+	}
 	for _, c := range [][2]string{
 		{parquet("PARTITION BY {'name' = name} COMPRESSION ZSTD"), ""},
 		{parquet("PARTITION BY {'id' = name}"), "'id'"},
@@ -27,6 +34,9 @@ func TestSinksOfFilesAreJudgedBeforehand(t *testing.T) {
 		{script("S3", keys, "PARQUET ON S3 c LOCATION 's3://b'"+commit), "sensitive"},
 		{script("S3", keys, "PARQUET ON GCS c LOCATION 'gs://b' VALUES {'id' = id}"+commit), "GCS"},
 		{script("S3", keys, "LINES ON S3 c LOCATION 's3://b' COMPRESSION SNAPPY"+commit+" ENCODE JSON INHERIT id"), "is not available for TO LINES"},
+		{strings.Replace(script("S3", keys, "PARQUET ON S3 c LOCATION 's3://b' PARTITION BY {'name' = upper(name)}"+commit), " SENSITIVE", "", 1), "column 'name' is named twice"},
+		{csv(""), "CSV WITHOUT HEADER"},
+		{csv("WITHOUT HEADER"), ""},
 		{lines("S3", keys, "gs://b"), "must start with s3://"},
 		{lines("S3", "", "s3://b"), "setting 'access_key_id' of client 'c' is required"},
 		{lines("S3", keys+", 's3.path-style-access' = 'maybe'", "s3://b"), "must be true or false"},

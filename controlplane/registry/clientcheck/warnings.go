@@ -37,7 +37,7 @@ func Warnings(m model.Model) (warnings []*failure.SettingWithoutEffect) {
 		case slices.ContainsFunc(client.Config[i+1:last[name]+1], func(later model.ConfigEntry) bool { return strings.EqualFold(later.Key, entry.Key) }):
 			w.Reason = "it is given again, and the last value counts"
 		case needs && !met(client, last, need):
-			w.Reason = fmt.Sprintf("it needs '%s' to be %s", need.Name, strings.Join(need.Values, " or "))
+			w.Reason = fmt.Sprintf("it needs '%s' to be %s", need.Name, cmp.Or(strings.Join(need.Values, " or "), "set"))
 		default:
 			if w.Reason = overruled(client, entry); w.Reason == "" {
 				continue
@@ -121,7 +121,7 @@ func nameOf(client *model.Client, entry model.ConfigEntry) string {
 
 func met(client *model.Client, last map[string]int, need catalogue.Need) bool {
 	at, given := last[need.Name]
-	return given && slices.Contains(need.Values, strings.ToLower(strings.TrimSpace(client.Config[at].Value)))
+	return given && (len(need.Values) == 0 || slices.Contains(need.Values, strings.ToLower(strings.TrimSpace(client.Config[at].Value))))
 }
 
 // inAddress are settings of other programs whose place is within the address here.

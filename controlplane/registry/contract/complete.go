@@ -177,7 +177,7 @@ func (c *completer) closeEmitter() {
 	if values := valuesOf(emitter.Sink); values != nil && len(*values) == 0 {
 		if input := c.relay(c.step.input); input != nil {
 			for _, field := range input.Shape.Fields {
-				if parquet, is := emitter.Sink.(*model.ParquetSink); is && hasColumn(parquet.Objects.Partitions, field.Name) {
+				if parquet, is := emitter.Sink.(*model.ParquetSink); is && holdsField(parquet.Objects.Partitions, field.Name) {
 					continue
 				}
 				*values = append(*values, model.ColumnValue{Column: field.Name, Value: &model.FieldReference{Scope: model.ScopeInput, Field: field.Name}})

@@ -38,6 +38,14 @@ func hasColumn(columns []model.ColumnValue, name string) bool {
 	return slices.ContainsFunc(columns, func(column model.ColumnValue) bool { return column.Column == name })
 }
 
+// holdsField reports whether a level has the name and the value of a field, which the files then need not repeat.
+func holdsField(levels []model.ColumnValue, name string) bool {
+	return slices.ContainsFunc(levels, func(level model.ColumnValue) bool {
+		field, is := level.Value.(*model.FieldReference)
+		return is && field.Field == name && level.Column == name
+	})
+}
+
 func (r *resolver) partitions(m *model.Objects, around *frame) (levels []typing.Expression) {
 	for i, level := range m.Partitions {
 		levels = append(levels, r.text(at("sink.objects", ".partitions", i)+".value", level.Column, clause.Partition, around, level.Value))
@@ -49,8 +57,12 @@ func (r *resolver) lines(m *model.LinesSink, codec *Codec) {
 	if m.Objects.Compression == model.CompressionSnappy {
 		r.report.Add("sink.objects.compression", &failure.MisplacedClause{Clause: "COMPRESSION SNAPPY", Requirement: "is not available for TO LINES"})
 	}
-	if codec != nil && Extension(codec) == "" {
-		r.report.Add("codec", &failure.MisplacedClause{Clause: "ENCODE USING", Requirement: "needs a JSON, CSV, text or SYSLOG codec for TO LINES"})
+	if codec == nil {
+		return
+	}
+	text, _ := codec.Model.Wire.(*model.WireText)
+	if Extension(codec) == "" || text != nil && text.Format == model.TextFormatCsv && !text.WithoutHeader {
+		r.report.Add("codec", &failure.MisplacedClause{Clause: "ENCODE USING", Requirement: "needs a JSON, CSV WITHOUT HEADER, text or SYSLOG codec for TO LINES"})
 	}
 }
 

@@ -18,6 +18,10 @@ import (
 // races is how often a commit that others overtake is tried at once, before the retry policy takes over.
 const races = 5
 
+// turns has a lock for the location of each table. The catalogue of SeaweedFS confirms several commits on one head that
+// arrive together, and keeps one. So those of a process take turns.
+var turns sync.Map
+
 // CheckIceberg is the Check of the storage of TO ICEBERG. Only the opener misses credentials: releases took such a client.
 func CheckIceberg(client *revision.Client, _ bool) error {
 	if err := storage.Check(client); !errors.Is(err, failure.CodeConnectorSettingMissing) {
@@ -140,7 +144,14 @@ func (a *appender) attempt(ctx context.Context, parts []*connector.Part) error {
 	if added == nil {
 		return err
 	}
-	return a.catalog.commit(ctx, loaded, added)
+	turn, _ := turns.LoadOrStore(loaded.Location, make(chan struct{}, 1))
+	select {
+	case turn.(chan struct{}) <- struct{}{}:
+		defer func() { <-turn.(chan struct{}) }()
+		return a.catalog.commit(ctx, loaded, added)
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
 }
 
 // Close implements connector.Sink.

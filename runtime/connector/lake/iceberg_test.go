@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/datatype"
@@ -124,6 +125,14 @@ func TestAnUnknownOutcomeNeverAppendsTwice(t *testing.T) {
 
 func TestWritersThatOvertakeEachOtherKeepTheirFiles(t *testing.T) {
 	cloud, first := openTable(t, idTable, ids...)
+	var commits atomic.Int32
+	cloud.Play(func(w http.ResponseWriter, r *http.Request, serve http.HandlerFunc) {
+		if isCommit(r) {
+			defer commits.Add(-1)
+			assert.EqualValues(t, 1, commits.Add(1), "commits take turns")
+		}
+		serve(w, r)
+	})
 	var writers sync.WaitGroup
 	var want []string
 	for writer := range 4 {
@@ -246,6 +255,20 @@ func TestEachPartitionHasItsFile(t *testing.T) {
 	require.Equal(t, []string{
 		"map[1000:10 1001:1] 2 [11 0 0 0 0 0 0 0] 0", "map[1000:-10 1001:-1] 1 [255 255 255 255 255 255 255 255] 0", "map[1000:<nil> 1001:<nil>] 1 [] 1",
 	}, got)
+}
+
+func TestAnEmptyTextIsTheBoundOfItsPartitions(t *testing.T) {
+	cloud, s := openTable(t, laketest.Table{Name: "d.t", Columns: []string{"x string"}, Partitions: []string{"x identity"}}, tabletest.Column("x", datatype.KindString))
+	require.NoError(t, s.commit(s.rows(`["","a"]`)))
+	require.NoError(t, s.commit(s.rows(`[""]`)))
+	var bounds []string
+	for _, manifest := range cloud.Manifests("d.t") {
+		summary := manifest.Partitions()[0]
+		require.NotNil(t, summary.LowerBound)
+		require.NotNil(t, summary.UpperBound)
+		bounds = append(bounds, string(*summary.LowerBound), string(*summary.UpperBound))
+	}
+	require.Equal(t, []string{"", "", "", "a"}, bounds)
 }
 
 func TestLoginsOfACatalogue(t *testing.T) {

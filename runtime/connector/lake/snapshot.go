@@ -146,6 +146,9 @@ func (a *appender) manifestsOf(ctx context.Context, s *snapshot) ([]iceberg.Mani
 
 // listOf encodes the manifests of a snapshot. In format 3 that also gives the snapshot its range of row ids.
 func listOf(loaded *metadata, added *snapshot, manifests []iceberg.ManifestFile) ([]byte, error) {
+	for _, manifest := range manifests {
+		keepEmptyBounds(manifest)
+	}
 	var content bytes.Buffer
 	if loaded.Version < 3 {
 		err := iceberg.WriteManifestList(loaded.Version, &content, added.ID, added.Parent, &added.Sequence, 0, manifests)
@@ -181,4 +184,20 @@ func (a *appender) summary(parent *snapshot) map[string]string {
 		}
 	}
 	return summary
+}
+
+// keepEmptyBounds mends the summaries of a manifest. The library has nil for an empty text and would write null, for which
+// readers skip the whole manifest. Its method Partitions returns only copies.
+func keepEmptyBounds(manifest iceberg.ManifestFile) {
+	summaries := reflect.ValueOf(manifest).Elem().FieldByName("PartitionList").Interface().(*[]iceberg.FieldSummary)
+	if summaries == nil {
+		return
+	}
+	for _, summary := range *summaries {
+		for _, bound := range []*[]byte{summary.LowerBound, summary.UpperBound} {
+			if bound != nil && *bound == nil {
+				*bound = []byte{}
+			}
+		}
+	}
 }

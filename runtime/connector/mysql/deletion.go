@@ -1,9 +1,12 @@
 package mysql
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -72,6 +75,7 @@ func (s *statement) compare(i int, operator string, values []arrow.Array, row in
 		s.buffer = append(s.buffer, "NULL"...)
 		return nil
 	}
+	s.buffer = append(s.buffer, c.stored.before...)
 	start := len(s.buffer)
 	unfit := s.add(c, values[i], int(row))
 	if c.family == fractions && s.buffer[min(start, len(s.buffer)-1)] == '_' {
@@ -82,5 +86,43 @@ func (s *statement) compare(i int, operator string, values []arrow.Array, row in
 	if unfit != "" {
 		return table.Refused(s.table, unfit+" (column '"+c.name+"')")
 	}
+	if padding := c.stored.bytes - len(s.value); padding > 0 {
+		s.buffer = append(append(s.buffer[:len(s.buffer)-1], strings.Repeat("00", padding)...), '\'')
+	}
+	s.buffer = append(s.buffer, c.stored.after...)
 	return nil
+}
+
+// storing makes of a value what its column would store. A column rounds or pads, so the value itself may equal no row.
+type storing struct {
+	before, after string // stand around the value
+	bytes         int    // to which it is padded with zeros
+}
+
+// sized splits a type such as "decimal(9,2) unsigned".
+var sized = regexp.MustCompile(`^(\w*)(?:\((\d+)(?:,(\d+))?\))?`)
+
+func storingOf(definition string) storing {
+	parts := sized.FindStringSubmatch(definition)
+	base, size, scale := parts[1], cmp.Or(parts[2], "0"), parts[3]
+	switch {
+	case base == "decimal":
+		return storing{before: "CAST(", after: " AS DECIMAL(65, " + cmp.Or(scale, "0") + "))"}
+	case base == "float" && scale != "":
+		return storing{before: "CAST(ROUND(", after: ", " + scale + ") AS FLOAT)"}
+	case base == "double" && scale != "":
+		return storing{before: "ROUND(", after: ", " + scale + ")"}
+	case base == "float", base == "date":
+		return storing{before: "CAST(", after: " AS " + base + ")"}
+	case base == "datetime", base == "timestamp":
+		return storing{before: "CAST(", after: " AS DATETIME(" + size + "))"}
+	case base == "time":
+		return storing{before: "CAST(", after: " AS TIME(" + size + "))"}
+	case base == "char":
+		return storing{before: "RTRIM(", after: ")"}
+	case base == "binary":
+		bytes, _ := strconv.Atoi(size) // they are digits
+		return storing{bytes: bytes}
+	}
+	return storing{}
 }

@@ -50,7 +50,9 @@ type column struct {
 	stamps bool
 	// numbers are the members of an enum or a set that look like numbers. The server reads any other number as a position.
 	numbers [][]byte
-	nulls   table.Nulls // of the batch that is written
+	// stored is what a deletion makes of a value.
+	stored storing
+	nulls  table.Nulls // of the batch that is written
 }
 
 // statement writes the INSERT of a chunk.
@@ -100,6 +102,7 @@ func (s *statement) define(name, definition string, nullable bool) {
 	for i := range s.columns {
 		if c := &s.columns[i]; strings.EqualFold(c.name, name) {
 			c.family, c.numbers = families[strings.ToLower(base)], nil
+			c.stored = storingOf(strings.ToLower(definition))
 			c.stamps = !nullable && strings.EqualFold(base, "timestamp")
 			for _, found := range numericMember.FindAllSubmatch([]byte(definition), -1) {
 				c.numbers = append(c.numbers, found[1])

@@ -216,6 +216,11 @@ func (p *puller) leave(subscription *nats.Subscription, arrivals chan *nats.Msg)
 			open = append(open, loan{reply: message.Reply})
 		}
 	}
+	// A question makes the server forget the pull that has just ended. Version 2.9 would give that a returned message, and
+	// then send its latest one twice.
+	if len(open) > 0 {
+		_, _ = p.conn.Request(jetstream.DefaultAPIPrefix+"CONSUMER.INFO."+p.plan.Stream+"."+p.plan.Consumer, nil, time.Second)
+	}
 	if len(open) > 0 && p.answer(open[:len(open)-1], "-NAK") == nil {
 		// The consumer takes its answers in order, and confirms a request.
 		_, _ = p.conn.Request(open[len(open)-1].reply, []byte("-NAK"), time.Second)

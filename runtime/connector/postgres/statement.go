@@ -17,7 +17,9 @@ type column struct {
 	// cast is the type without its length and without a domain around it. A cast to those would cut a text that is
 	// too long, where the assignment to the column refuses it.
 	cast string
-	form table.Form
+	// rounded is cast with the precision of a number or a time, by which the column rounds what it stores.
+	rounded string
+	form    table.Form
 	// longest is the most bytes of a type that cuts longer texts without an error; 0 for all others.
 	longest int
 }
@@ -25,8 +27,9 @@ type column struct {
 // cutting lists the types that cut texts, with the bytes that they keep.
 var cutting = map[string]int{`"char"`: 1, "name": 63}
 
-// typesQuery returns the name of each type, whether it is an array, and whether it or its elements are dates or times.
-const typesQuery = `SELECT pg_catalog.format_type(t.oid, -1), t.typcategory = 'A', 'D' IN (t.typcategory, e.typcategory)
+// typesQuery returns the name of each type, whether it is an array, whether it or its elements are dates or times, and its rounded name.
+const typesQuery = `SELECT pg_catalog.format_type(t.oid, -1), t.typcategory = 'A', 'D' IN (t.typcategory, e.typcategory),
+pg_catalog.format_type(t.oid, CASE WHEN coalesce(e.typcategory, t.typcategory) IN ('N', 'D', 'T') THEN ($2::pg_catalog.int4[])[c.place] ELSE -1 END)
 FROM pg_catalog.unnest($1::pg_catalog.oid[]) WITH ORDINALITY AS c (oid, place)
 JOIN pg_catalog.pg_type t ON t.oid = c.oid LEFT JOIN pg_catalog.pg_type e ON e.oid = t.typelem ORDER BY c.place`
 
@@ -37,15 +40,16 @@ func (d *database) describe(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var oids []string
+	var oids, modifiers []string
 	for _, field := range described.Fields {
 		oids = append(oids, strconv.FormatUint(uint64(field.DataTypeOID), 10))
+		modifiers = append(modifiers, strconv.Itoa(int(field.TypeModifier)))
 	}
-	list := "{" + strings.Join(oids, ",") + "}"
-	if list == d.types {
+	list, precisions := "{"+strings.Join(oids, ",")+"}", "{"+strings.Join(modifiers, ",")+"}"
+	if list+precisions == d.types {
 		return nil
 	}
-	types := d.conn.ExecParams(ctx, typesQuery, [][]byte{[]byte(list)}, nil, nil, nil).Read()
+	types := d.conn.ExecParams(ctx, typesQuery, [][]byte{[]byte(list), []byte(precisions)}, nil, nil, nil).Read()
 	if types.Err != nil {
 		return types.Err
 	}
@@ -54,7 +58,7 @@ func (d *database) describe(ctx context.Context) error {
 	}
 	for i, row := range types.Rows {
 		c := &d.columns[i]
-		c.cast = string(row[0])
+		c.cast, c.rounded = string(row[0]), string(row[3])
 		element := strings.TrimSuffix(c.cast, "[]")
 		c.longest, c.form = cutting[c.cast], table.Form{
 			Braces: string(row[1]) == "t", Microseconds: string(row[2]) == "t",
@@ -64,7 +68,7 @@ func (d *database) describe(ctx context.Context) error {
 	if err := errors.Join(d.warnOfCrashes(ctx), d.warnOfNoKey(ctx)); err != nil {
 		return err
 	}
-	if d.types, d.statement = list, insertion(d.plan, d.columns); d.plan.Conflict != nil && d.plan.Conflict.Deletes {
+	if d.types, d.statement = list+precisions, insertion(d.plan, d.columns); d.plan.Conflict != nil && d.plan.Conflict.Deletes {
 		d.deletion = deletion(d.plan, d.columns)
 	}
 	return nil
@@ -95,7 +99,7 @@ func deletion(plan *revision.PostgresSink, columns []column) string {
 	var conditions []string
 	columns = slices.Clone(columns)
 	for i, c := range columns {
-		if slices.Contains(plan.Conflict.Columns, c.name) {
+		if columns[i].cast = c.rounded; slices.Contains(plan.Conflict.Columns, c.name) {
 			conditions = append(conditions, "stored."+quote(c.name)+" = excluded."+quote(c.name))
 		} else if c.name == plan.Conflict.Newer {
 			conditions = append(conditions, notOlder(plan.Conflict))

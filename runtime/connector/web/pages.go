@@ -51,8 +51,11 @@ func newPages(p *poller, plan *revision.HTTPSource, method string) *pages {
 	return g
 }
 
-// scope tells which cursor was saved. One of another client or parameter does not count.
-func (g *pages) scope() string { return g.config.Client.Name + " " + g.plan.Cursor.Parameter }
+// scope tells which cursor was saved. That of another request would skip records. The request may hold a secret, so it is hashed.
+func (g *pages) scope() string {
+	request := sha256.Sum256([]byte(origin(g.endpoint) + g.endpoint.RequestURI() + " " + g.settings.Get("body")))
+	return fmt.Sprintf("%s %s %x", g.config.Client.Name, g.plan.Cursor.Parameter, request[:8])
+}
 
 func (g *pages) saveCursor(ctx context.Context) {
 	if g.reached == g.saved || g.config.Offsets == nil {
@@ -102,6 +105,8 @@ func (g *pages) begin(ctx context.Context) error {
 		}
 		if g.loaded = true; stored != nil && stored.Topic == g.scope() {
 			g.reached, g.saved = stored.Cursor, stored.Cursor
+		} else if stored != nil && stored.Cursor != "" {
+			g.config.Notices.Warn("cursor", "the stored cursor belongs to another request, so the polls have begun anew")
 		}
 	}
 	if g.at, g.found, g.seen = g.endpoint, g.reached, map[[sha256.Size]byte]bool{}; g.reached != "" {

@@ -90,13 +90,14 @@ type cursors struct {
 }
 
 func (c *cursors) Load(context.Context) (*checkpoint.Offsets, error) { return c.Pointer.Load(), nil }
+
 func (c *cursors) Save(_ context.Context, offsets *checkpoint.Offsets) error {
 	c.Store(offsets)
 	return nil
 }
 
 func TestTheCursorOutlastsItsSourceAndNeverPassesAWaitingRecord(t *testing.T) {
-	s := answers(t, map[string]string{"/": `{"at":1}`, "/?since=1": `{"at":2}`, "/?other=2": "never"})
+	s := answers(t, map[string]string{"/": `{"at":1}`, "/?since=1": `{"at":2}`, "/?shop=b": "{}"})
 	stored := &cursors{}
 	start := func(t *testing.T, parameter string, every time.Duration, graph *connectortest.Graph) *connectortest.Graph {
 		return paged(t, declared(s.URL), revision.HTTPSource{Every: int64(every), Cursor: &revision.PollValue{Program: ".at", Parameter: parameter}}, stored, graph)
@@ -115,6 +116,11 @@ func TestTheCursorOutlastsItsSourceAndNeverPassesAWaitingRecord(t *testing.T) {
 		expect(t, graph, `{"at":2}`)
 	})
 	require.Equal(t, "2", stored.Pointer.Load().Cursor, "an empty answer keeps it")
+	t.Run("another endpoint", func(t *testing.T) {
+		plan, copied := revision.HTTPSource{Every: int64(time.Hour), Cursor: &revision.PollValue{Program: ".at", Parameter: "since"}}, &cursors{}
+		copied.Store(stored.Pointer.Load())
+		expect(t, paged(t, declared(s.URL+"/?shop=b"), plan, copied, &connectortest.Graph{}), "{}")
+	})
 	t.Run("another parameter", func(t *testing.T) { expect(t, start(t, "other", time.Hour, &connectortest.Graph{}), `{"at":1}`) })
 }
 

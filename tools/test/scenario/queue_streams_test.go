@@ -108,5 +108,27 @@ func TestJetStream(t *testing.T) {
 	}))
 	running := startPlant(t, p, "jetstream.md", "nats://localhost:4222", j.url)
 	running.passesAndSurvives(j, "")
+	running.stopsWithoutRepeating(j)
 	running.losesNothing(j, j.Server, func() int { return len(j.Recorded()) })
+}
+
+// stopsWithoutRepeating ends the ingestor while it holds messages that it must give back.
+func (p plant) stopsWithoutRepeating(j *jetStreams) {
+	const mode = "ALTER INGESTOR sensors SET FROM NATS JETSTREAM bus STREAM 'READINGS' CONSUMER nervix MODE ACK PARALLEL"
+	p.cli(mode + " MAX 100 BATCH TIMEOUT 1h;")
+	before := len(j.Recorded())
+	require.NoError(p.t, j.Send("", alarms(5000, 5)...))
+	p.until(func() (seen any, holds bool) {
+		return j.do(func(ctx context.Context, js jetstream.JetStream) error {
+			consumer, err := js.Consumer(ctx, "READINGS", "nervix")
+			holds = err == nil && consumer.CachedInfo().NumPending == 0
+			return err
+		}), holds
+	})
+	for _, statement := range []string{"STOP;", mode + ";", "START;"} {
+		p.cli(statement)
+	}
+	require.NoError(p.t, j.Send("", alarms(5005, 1)...))
+	p.until(func() (any, bool) { got := j.Recorded()[before:]; return got, slices.Contains(got, alarms(5005, 1)[0]) })
+	require.Equal(p.t, alarms(5000, 6), j.Recorded()[before:])
 }

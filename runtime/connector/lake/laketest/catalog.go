@@ -113,15 +113,20 @@ func (c *Cloud) content(location string) []byte {
 	return content
 }
 
-// Files returns the data files of the last snapshot of a table, the oldest commit first.
-func (c *Cloud) Files(table string) (files []iceberg.DataFile) {
+// Manifests returns those of the last snapshot of a table, the newest first.
+func (c *Cloud) Manifests(table string) []iceberg.ManifestFile {
 	snapshots := c.Snapshots(table)
 	if len(snapshots) == 0 {
 		return nil
 	}
 	manifests, err := iceberg.ReadManifestList(bytes.NewReader(c.content(snapshots[len(snapshots)-1]["manifest-list"].(string))))
 	require.NoError(c.t, err)
-	for _, manifest := range slices.Backward(manifests) {
+	return manifests
+}
+
+// Files returns the data files of the last snapshot of a table, the oldest commit first.
+func (c *Cloud) Files(table string) (files []iceberg.DataFile) {
+	for _, manifest := range slices.Backward(c.Manifests(table)) {
 		content := c.content(manifest.FilePath())
 		require.Len(c.t, content, int(manifest.Length()))
 		entries, err := iceberg.ReadManifest(manifest, bytes.NewReader(content), true)

@@ -43,6 +43,15 @@ type Subject struct {
 	Widen string
 	// Login is the statement that makes the user %s with the password secret, who may insert into the table %s and no more.
 	Login string
+	// Rounding lists further types that change what they store.
+	Rounding []Rounded
+}
+
+// Rounded is a type of a column, and a value in JSON that it does not store as it is.
+type Rounded struct {
+	Type  string
+	Kind  datatype.Kind
+	Value string
 }
 
 // Column describes a column of VALUES. Several kinds are a collection and its elements.

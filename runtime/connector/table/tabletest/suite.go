@@ -28,6 +28,7 @@ func Suite(t *testing.T, s *Subject) {
 	t.Run("rows count as written one after another", s.sequence)
 	t.Run("IF NEWER and OR DELETE mirror a stream of changes", s.mirror)
 	t.Run("a deletion fails alone", s.deletions)
+	t.Run("a deletion finds what its columns have rounded", s.rounded)
 	t.Run("chunks keep to MAX BATCH", s.chunks)
 	t.Run("names and values stay text", s.text)
 	t.Run("waits for its table and follows its columns", s.definition)
@@ -124,6 +125,22 @@ func (s *Subject) deletions(t *testing.T) {
 		require.Equal(t, i == 0 || i == 2, reason != "", "row %d: %s", i, reason)
 	}
 	require.Equal(t, []string{"0", "2", "3"}, s.Must(t, "SELECT k FROM "+name+" ORDER BY k"))
+}
+
+func (s *Subject) rounded(t *testing.T) {
+	for _, c := range append(s.Rounding, Rounded{"decimal(9, 2)", datatype.KindF64, "0.30000000000000004"}, Rounded{"decimal(9, 2)", datatype.KindString, `"1.005"`},
+		Rounded{"timestamp(3)", datatype.KindDatetime, `"2026-01-02T03:04:05.1236Z"`}, Rounded{"date", datatype.KindDatetime, `"2026-01-02T03:04:05Z"`},
+		Rounded{"float(24)", datatype.KindF64, "0.1"}, Rounded{"char(5)", datatype.KindString, `"a "`}) {
+		name, value := s.Create(t, "k "+c.Type+" NOT NULL PRIMARY KEY, v "+c.Type+" NULL"), "["+c.Value+"]"
+		sink := s.Open(t, Target{
+			Table: name, Conflict: &revision.Conflict{Columns: []string{"k"}, Update: true, Newer: "v", Deletes: true},
+			Columns: []revision.Field{Column("k", c.Kind), Column("v", c.Kind), Column("OR DELETE", datatype.KindBool)},
+		})
+		for deletes, rows := range []string{"1", "0"} {
+			sink.Store(value, value, fmt.Sprintf("[%t]", deletes == 1))
+			require.Equal(t, []string{rows}, s.Must(t, "SELECT count(*) FROM "+name), c.Type)
+		}
+	}
 }
 
 func (s *Subject) chunks(t *testing.T) {
