@@ -81,7 +81,6 @@ const secretClient = `CREATE CLIENT broker TYPE KAFKA CONFIG {'bootstrap.servers
 
 func TestAPlanIsWhatItsStatementsDo(t *testing.T) {
 	admin, _, admins, _ := editors(t)
-	must(t, admin, "DROP INGESTOR app;")
 	upload(t, admin)
 	must(t, admin, "START;")
 	text := textOf(t, admin)
