@@ -111,7 +111,7 @@ func connect(ctx context.Context, config *Config, release int, address, former s
 func (c *connection) open(ctx, lifetime context.Context, config *Config, reach time.Duration) error {
 	ctx, cancel := context.WithTimeout(ctx, config.ConnectTimeout)
 	defer cancel()
-	defer context.AfterFunc(ctx, c.cancel)()
+	// One context at a time can end the stream. A parent ends before its child, which would then not know the cause yet.
 	reaching, reached := context.WithTimeout(ctx, reach)
 	defer reached()
 	spare := context.AfterFunc(reaching, c.cancel)
@@ -119,6 +119,7 @@ func (c *connection) open(ctx, lifetime context.Context, config *Config, reach t
 	if !spare() || err != nil {
 		return c.unreachable(reaching, err)
 	}
+	defer context.AfterFunc(ctx, c.cancel)()
 	c.stream = stream
 	fingerprint := wire.FingerprintOf(c.sends.Release)
 	login, err := c.encode(&wire.Request{Action: &wire.Authenticate{
