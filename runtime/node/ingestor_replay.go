@@ -28,8 +28,12 @@ type Records struct {
 	before []int
 }
 
-// Decode begins to decode payloads. Their memory is free when Next has returned nil.
+// Decode begins to decode payloads. Their memory is free when Next has returned nil. A Record is taken as their rows;
+// it must not be given where refused records are sent on.
 func (n *Ingestor) Decode(ctx context.Context, payloads connector.Payloads) *Decoding {
+	if payloads.Record != nil {
+		payloads.Lines, payloads.Records = nil, nil
+	}
 	d := &Decoding{of: n.work, left: n.work.arrivals(payloads)}
 	d.left.work = budget.Work{Done: ctx.Done()}
 	return d
@@ -41,6 +45,10 @@ func (d *Decoding) Next() *Records {
 		return nil
 	}
 	n := d.of
+	if record := d.left.Record; record != nil {
+		d.done = true
+		return &Records{group: n.groupOf(record)}
+	}
 	group := n.newGroup()
 	n.decode(group, &d.left)
 	d.done = d.left.stopped || d.left.next >= len(d.left.Records)
@@ -56,6 +64,18 @@ func (d *Decoding) Next() *Records {
 		r.before = append(r.before, group.refused[i].before)
 	}
 	return r
+}
+
+// groupOf returns rows that need no decoder, and have neither positions nor headers.
+func (n *ingestor) groupOf(record arrow.RecordBatch) *decoded {
+	group := &decoded{columns: record.Columns(), rows: int(record.NumRows())}
+	if n.positions {
+		group.positions = appendTimes(nil, n.position(&connector.Payloads{}, 0), group.rows)
+	}
+	if n.headers {
+		group.addHeaders(nil, group.rows)
+	}
+	return group
 }
 
 // Rows is the number of records that were decoded.

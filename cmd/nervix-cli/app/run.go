@@ -112,6 +112,7 @@ func (a *application) replayCommand() *cobra.Command {
 	flags.BoolVar(&r.printSchema, "print-schema", false, "Prints the inferred schema as NSPL instead of running.")
 	flags.BoolVar(&r.printGraph, "print-graph", false, "Prints the graph that the flags stand for instead of running.")
 	flags.IntVar(&r.shown, "failures", 20, "Failed records that are named; all are counted.")
+	flags.IntVar(&r.job.Threads, "threads", 0, "Threads that work on regular files; the output is the same with any number. Default: the cores, at most 8, for inputs from 16 MiB on.")
 	flags.BoolVar(&r.job.LeakSensitive, "leak-sensitive", false, "Writes the sensitive fields of relays unmasked.")
 	flags.BoolVar(&r.job.Formulas, "csv-formulas", false, "Writes texts such as =1+1 to CSV without the apostrophe that keeps spreadsheets from running them.")
 	flags.BoolVar(&r.derive, "derive-quiesce", false, aboutDerive)
@@ -129,6 +130,7 @@ func misuse(format string, arguments ...any) error {
 }
 
 func (r *running) run(ctx context.Context, arguments []string, given func(flag string) bool) error {
+	defer runtime.KeepAlive(make([]byte, ballastBytes))
 	var graph *replay.Graph
 	scripts := 0
 	for scripts < len(arguments) && strings.EqualFold(filepath.Ext(arguments[scripts]), ".nspl") {
@@ -230,6 +232,8 @@ func (r *running) configure(given func(flag string) bool) (err error) {
 		return misuse("--limit is at least 1, and needs --order")
 	case r.short.Window > 0 && given("fields"):
 		return misuse("--fields does not go with --window, which writes the fields of --by and --set")
+	case given("threads") && (r.job.Threads < 1 || r.job.Threads > mostThreads):
+		return misuse("--threads is from 1 to %d", mostThreads)
 	case r.job.Sample < 1:
 		return misuse("--sample is at least 1")
 	}
@@ -253,8 +257,10 @@ func formatOf(flag, text string, known []datafile.Format) (datafile.Format, erro
 func (r *running) draw(patient bool) (*replay.Graph, error) {
 	r.short.Time, r.job.Time = r.job.Time, ""
 	inference := datafile.Inference{Paths: r.short.Paths(), Named: r.short.Names, Patient: patient}
+	var written []datafile.Format
 	for _, out := range r.job.Outputs {
 		format := datafile.FormatOf(out.Path, r.job.Format)
+		written = append(written, format)
 		r.short.Stored = r.short.Stored || format == datafile.Arrow || format == datafile.Parquet
 		inference.Spelled = inference.Spelled || format == datafile.JSON
 	}
@@ -272,6 +278,7 @@ func (r *running) draw(patient bool) (*replay.Graph, error) {
 	if err := r.reading.declareTypes(&inference); err != nil {
 		return nil, err
 	}
+	inference.Carry(r.inputs, written)
 	drawn, err := r.short.Draw(inference.Columns)
 	if errors.Is(err, replay.ErrNoValue) {
 		return nil, r.job.Empty()
@@ -314,10 +321,31 @@ func (r *running) remark(drawn *replay.Drawn) {
 // after every few pieces, because little else stays alive.
 const ballastBytes = 16 << 20
 
+const (
+	// The graph has one thread, and cannot keep more than usualThreads busy.
+	usualThreads, mostThreads = 8, 64
+	// threadedBytes is the size of the inputs from which further threads save time that people notice.
+	threadedBytes = 16 << 20
+)
+
+// threads returns the number of those that work. The records of a pipe go on as they come, so nothing reads ahead there.
+func (r *running) threads() int {
+	size := int64(0)
+	for _, in := range r.inputs {
+		if size += in.Size; in.Size == 0 && (!in.Empty() || !in.Regular()) {
+			return 1
+		}
+	}
+	if r.job.Threads == 0 && size >= threadedBytes {
+		return min(runtime.GOMAXPROCS(0), usualThreads)
+	}
+	return max(1, r.job.Threads)
+}
+
 func (r *running) execute(ctx context.Context, graph *replay.Graph) error {
-	defer runtime.KeepAlive(make([]byte, ballastBytes))
-	// A replay is one goroutine. On more processors the collector spins, and costs a fifth more CPU time.
-	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+	r.job.Threads = r.threads()
+	// On processors without other work the collector spins, and costs a fifth more CPU time.
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(r.job.Threads))
 	total := 0
 	r.job.Failed = func(f replay.Failure) {
 		code := f.Code

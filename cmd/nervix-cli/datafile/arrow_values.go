@@ -39,14 +39,15 @@ func (f *Inference) sampleArrow(in *Input, records int) error {
 		}
 		batches, err := in.batches.peek(records)
 		line, most := 0, max(records, pieceRecords)
+		var seen []byte
 		for _, batch := range batches {
-			rows := min(int(batch.NumRows()), most-line)
+			rows := min(batch.rows, most-line)
 			for i, name := range names {
-				value, tally, from := in.batches.values(batch, i, new(Times)), tallies[i], in.batches.typeAt(i)
+				value, tally, from := in.batches.appender(in.batches.column(batch, i), i, new(Times)), tallies[i], in.batches.typeAt(i)
 				t, fits := typeOf(from)
 				for row := range rows {
-					seen, at := value(nil, row), sight{in, line + row + 1}
-					if string(seen) != "null" && fits {
+					at := sight{in, line + row + 1}
+					if seen = value(seen[:0], row); string(seen) != "null" && fits {
 						tally.arrow(from, &t, seen, at)
 					}
 					f.lift(name, seen, at)
@@ -112,6 +113,9 @@ const decimalDigits = codec.ShortDigits
 
 // holds reports whether a type holds a value of an Arrow type as it is.
 func holds(from arrow.DataType, t *datatype.Type, value jsontext.Value) bool {
+	if dictionary, is := from.(*arrow.DictionaryType); is {
+		from = dictionary.ValueType
+	}
 	switch list, _ := from.(arrow.ListLikeType); {
 	case len(value) == 0 || value.Kind() == 'n':
 		return false

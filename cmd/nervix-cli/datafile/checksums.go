@@ -7,21 +7,20 @@ import (
 	"hash/crc32"
 	"io"
 
-	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/parquet/metadata"
 	"github.com/apache/thrift/lib/go/thrift"
 )
 
 // checked lets next read only row groups whose pages match their checksums. The Arrow module ignores those, and would
 // give other values for a damaged page.
-func (in *Input) checked(next func() (arrow.RecordBatch, error), file io.ReaderAt, meta *metadata.FileMetaData) func() (arrow.RecordBatch, error) {
+func (in *Input) checked(next func() (arrowBatch, error), file io.ReaderAt, meta *metadata.FileMetaData) func() (arrowBatch, error) {
 	group, ahead := 0, int64(0)
-	return func() (arrow.RecordBatch, error) {
+	return func() (arrowBatch, error) {
 		for ; ahead < pieceRecords && group < meta.NumRowGroups(); group++ {
 			rows := meta.RowGroup(group)
 			for column := range rows.NumColumns() {
 				if chunk, err := rows.ColumnChunk(column); err == nil && damaged(file, chunk) {
-					return nil, unusable(in.Name, fmt.Sprintf("it is damaged: in row group %d, a page of column %d does not match its checksum", group+1, column+1))
+					return arrowBatch{}, unusable(in.Name, fmt.Sprintf("it is damaged: in row group %d, a page of column %d does not match its checksum", group+1, column+1))
 				}
 			}
 			ahead += rows.NumRows()

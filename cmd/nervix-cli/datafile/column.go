@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/apache/arrow-go/v18/arrow"
+
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
 )
@@ -44,7 +46,11 @@ type Column struct {
 	Lifted bool
 	// Largest and Smallest are magnitudes of the numbers that are not 0.
 	Largest, Smallest float64
+	// Carries is the type whose values a carrier has; nil for any other column.
+	Carries arrow.DataType
 
+	// own is the type of its files, if it can be carried.
+	own arrow.DataType
 	// open tells that there was no value yet. With a VEC, no element.
 	open bool
 	// negative and long tell of a number below zero, and of an integer that a float would round.

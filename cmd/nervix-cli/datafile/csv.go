@@ -23,7 +23,9 @@ func (d *delimited) scan(text []byte, ended bool, to []cell) ([]cell, int, error
 		return to[:0], size, err
 	}
 	for i := range to {
-		to[i].Text = unguarded(to[i].Text)
+		if text := to[i].Text; len(text) > 0 && text[0] == '\'' && isFormula(text) {
+			to[i].Text = text[1:]
+		}
 	}
 	return to, size, nil
 }
@@ -62,11 +64,4 @@ func isFormula[Text string | []byte](text Text) bool {
 		return strings.Trim(string(text), "+-0123456789., ()") != "" && !isNumber(string(text))
 	}
 	return false
-}
-
-func unguarded(text []byte) []byte {
-	if len(text) > 0 && text[0] == '\'' && isFormula(text) {
-		return text[1:]
-	}
-	return text
 }

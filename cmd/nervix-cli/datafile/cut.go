@@ -14,7 +14,7 @@ import (
 // pieceRecords bounds the records of a piece that is no run of lines.
 const pieceRecords = 4096
 
-// Piece is a part of an input. It is valid until the next one is cut.
+// Piece is a part of an input. It is valid until the next one is cut. If it has a Record, that stands for its payloads.
 type Piece struct {
 	connector.Payloads
 	// Idle tells that the input has nothing more for now.
@@ -43,22 +43,25 @@ func (p *Piece) Single() connector.Payloads {
 }
 
 // Objects cuts the input into JSON objects. A table gives those of its columns that are named by fields.
-func (in *Input) Objects(fields []revision.WireField) (cut Cutter, err error) {
-	switch in.Format {
-	case JSON:
-		seen := in.members
-		if in.inference == nil {
-			seen = in.tellUnmatched(fields)
-		} else {
-			in.tellLacking()
-		}
-		cut = in.tellRespelled(in.Values(true), fields, seen)
-	case Arrow, Parquet:
-		cut, err = in.arrowObjects(fields)
-	default:
-		cut, err = in.textObjects(fields)
+func (in *Input) Objects(fields []revision.WireField) (Cutter, error) {
+	if in.Format != JSON {
+		cut, err := in.cutTable(fields, nil)
+		return in.withFolders(cut, fields), err
 	}
-	return in.withFolders(cut, fields), err
+	seen := in.members
+	if in.inference == nil {
+		seen = in.tellUnmatched(fields)
+	} else {
+		in.tellLacking()
+	}
+	return in.withFolders(in.tellRespelled(in.Values(true), fields, seen), fields), nil
+}
+
+func (in *Input) cutTable(fields []revision.WireField, f *filler) (Cutter, error) {
+	if in.Format == Arrow || in.Format == Parquet {
+		return in.cutArrow(fields, f)
+	}
+	return in.cutText(fields, f)
 }
 
 // rewritten changes each record of a cutter.

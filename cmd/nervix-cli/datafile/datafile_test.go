@@ -46,7 +46,7 @@ func copyRows(in *Input, table Table, out *Output) (failures []string, err error
 		return nil, err
 	}
 	decoder, err := json.NewDecoder(table.Codec(true), table.Schema)
-	if err = errors.Join(err, out.Begin(table)); err != nil {
+	if err = errors.Join(err, out.Begin(table, nil)); err != nil {
 		return nil, err
 	}
 	for {
@@ -279,7 +279,7 @@ func TestAnAbandonedOutputLeavesTheEarlierFile(t *testing.T) {
 	require.NoError(t, os.WriteFile(path, []byte("earlier"), 0o600))
 	out, err := Create(path, nil, "")
 	require.NoError(t, err)
-	require.NoError(t, errors.Join(out.Begin(everyKind), out.Flush()))
+	require.NoError(t, errors.Join(out.Begin(everyKind, nil), out.Flush()))
 	out.Abandon()
 	left, _ := os.ReadDir(filepath.Dir(path))
 	text, _ := os.ReadFile(path)

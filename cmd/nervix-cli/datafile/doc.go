@@ -1,9 +1,10 @@
 // Package datafile reads and writes the files of nervix-cli run: JSON, CSV, Arrow, Parquet, access logs and plain lines,
 // compressed or not.
 //
-// An Input is cut into pieces of payloads for an ingestor. Rows of tables become JSON objects first, so that one decoder
-// judges every type and names every mistake. An Inference finds the columns of files that come without a schema. An
-// Output takes batches, and appears under its name only when it is complete.
+// An Input is cut into pieces for an ingestor. The rows of a table mean what their JSON objects would, so that one decoder
+// judges every type and names every mistake; for a Target they go into columns without that text. An Inference finds the
+// columns of files that come without a schema. An Output takes batches, and appears under its name only when it is complete.
+// Threads work ahead of the graph and behind it, and change no result.
 //
 // What a file does not declare is guessed. A guess that could be wrong goes to the Notice of its Options, which also
 // correct it.

@@ -43,23 +43,37 @@ func (in *Input) inFolder(name string) bool {
 	return slices.ContainsFunc(in.folders, func(f folder) bool { return f.name == strings.TrimPrefix(name, Original) })
 }
 
-// withFolders adds the values of the folders to each object.
-func (in *Input) withFolders(cut Cutter, fields []revision.WireField) Cutter {
-	var members []byte
+// folderValue returns the JSON that a folder has for a field; nil without any.
+func (in *Input) folderValue(field revision.WireField) []byte {
 	for _, f := range in.folders {
-		for i := range fields {
-			field := fields[i]
-			if field.Type == revision.WireTypeObject { // the value has no spelling in JSON that could be kept
-				field = f.inference.column(f.name).Wire()
-			}
-			if strings.TrimPrefix(fields[i].Name, Original) == f.name && f.value != "" && (isText(&field) || !in.options.isNull([]byte(f.value), 0)) {
-				members = append(appendText(members, fields[i].Name), ':')
-				members = append(in.options.Times.appendCell(members, &field, []byte(f.value)), ',')
-			}
+		if strings.TrimPrefix(field.Name, Original) != f.name || f.value == "" {
+			continue
+		}
+		if field.Type == revision.WireTypeObject { // the value has no spelling in JSON that could be kept
+			field = f.inference.column(f.name).Wire()
+		}
+		if isText(&field) || !in.options.isNull([]byte(f.value), 0) {
+			return in.options.Times.appendCell(nil, &field, []byte(f.value))
 		}
 	}
+	return nil
+}
+
+// folderMembers returns those that the folders add to each object; nil without any.
+func (in *Input) folderMembers(fields []revision.WireField) (members []byte) {
+	for _, field := range fields {
+		if value := in.folderValue(field); value != nil {
+			members = append(append(appendText(append(members, ','), field.Name), ':'), value...)
+		}
+	}
+	return members[min(1, len(members)):]
+}
+
+// withFolders adds the values of the folders to each object.
+func (in *Input) withFolders(cut Cutter, fields []revision.WireField) Cutter {
+	members := in.folderMembers(fields)
 	if members == nil {
 		return cut
 	}
-	return rewritten(cut, func(to, record []byte) []byte { return AppendWith(to, record, members[:len(members)-1]) })
+	return rewritten(cut, func(to, record []byte) []byte { return AppendWith(to, record, members) })
 }

@@ -45,7 +45,7 @@ type Input struct {
 	options Options
 	each    *elements // nil without --each
 	// told are the notices that were given.
-	told   []string
+	told   map[string]bool
 	counts []counts
 	// members are the keys and paths that the sample of JSON has.
 	members map[string]bool
@@ -58,6 +58,11 @@ type Input struct {
 	day string
 	// folders are the columns that the path of the file has.
 	folders []folder
+	// carried are the fields that get the carriers of their columns.
+	carried []string
+	// threads is 0 until the input is read ahead. cutting is then the piece that is being cut, if any.
+	threads int
+	cutting *prepared
 
 	file   *os.File // nil for standard input
 	pipe   *pipe    // nil for a regular file
@@ -88,7 +93,7 @@ func Open(ctx context.Context, path string, standard io.Reader, format Format) (
 // Open opens a file, and reads as much as tells its compression and its format. The context ends every later read.
 func (o Options) Open(ctx context.Context, path string, standard io.Reader) (_ *Input, err error) {
 	o.nullNumbers = numbersOf(o.Nulls)
-	in := &Input{Name: path, reader: standard, options: o}
+	in := &Input{Name: path, reader: standard, options: o, told: map[string]bool{}}
 	if path == Standard {
 		in.Name = "<standard input>"
 	} else if in.file, err = os.Open(path); err != nil {

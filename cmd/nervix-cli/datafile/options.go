@@ -51,9 +51,15 @@ func EncodingOf(name string) (encoding.Encoding, bool) {
 
 // notice tells of a guess once.
 func (in *Input) notice(format string, arguments ...any) {
-	if line := in.Name + ": " + fmt.Sprintf(format, arguments...); in.options.Notice != nil && !slices.Contains(in.told, line) {
-		in.told = append(in.told, line)
-		in.options.Notice(line)
+	if text := fmt.Sprintf(format, arguments...); !in.told[text] {
+		in.told[text] = true
+		in.inOrder(func() { in.tell(text) })
+	}
+}
+
+func (in *Input) tell(text string) {
+	if in.options.Notice != nil {
+		in.options.Notice(in.Name + ": " + text)
 	}
 }
 

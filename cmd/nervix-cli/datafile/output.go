@@ -28,6 +28,7 @@ type Output struct {
 	packer io.WriteCloser // nil without compression
 	to     *bufio.Writer
 	rows   rowWriter // nil for messages
+	writes writes
 }
 
 // unwritten are extensions that people try, and under which JSON lines would mislead.
@@ -118,7 +119,12 @@ func (o *Output) Messages(messages []connector.Message, textual bool) error {
 }
 
 // Flush hands on the text that is written so far.
-func (o *Output) Flush() error { return o.failed(o.to.Flush()) }
+func (o *Output) Flush() error {
+	if _, joins := o.rows.(*batchWriter); joins && len(o.writes.places) > 0 {
+		return nil // it would wait for the batch that is under way
+	}
+	return o.failed(o.writes.then(o.to.Flush))
+}
 
 // Close completes the file and gives it its name. After a failure nothing of it is left.
 func (o *Output) Close() error {
@@ -126,7 +132,7 @@ func (o *Output) Close() error {
 	if o.rows != nil {
 		err = o.rows.close()
 	}
-	if err = cmp.Or(err, o.to.Flush()); err == nil && o.packer != nil {
+	if err = cmp.Or(err, o.writes.wait(), o.to.Flush()); err == nil && o.packer != nil {
 		err = o.packer.Close()
 	}
 	if err == nil && o.file != nil {
@@ -144,7 +150,7 @@ func (o *Output) Close() error {
 // Abandon removes what was written of a file that is not closed. An earlier file of its name stays. A stream gets
 // what is written so far.
 func (o *Output) Abandon() {
-	if o.final == "" && o.to != nil {
+	if o.writes.wait() == nil && o.final == "" && o.to != nil {
 		_ = o.to.Flush() // the failure that led here is reported
 	}
 	o.remove()

@@ -24,11 +24,15 @@ type Reshaping struct {
 	Day, Clock string
 	// ClockDigits are those of a time of day that is a number: 2 for hours, 4 with minutes, 6 with seconds. 0 takes no number.
 	ClockDigits int
+	// Carried are the keys whose values are those of a Carrier.
+	Carried []string
 }
 
-// Objects is that of an input, with the changes. What is no valid object stays as it is, for the decoder to name.
-func (r Reshaping) Objects(in *Input, fields []revision.WireField) (Cutter, error) {
-	all := fields
+// Cut is Objects of an input, with the changes. What is no valid object stays as it is, for the decoder to name.
+// With a target, pieces may have its columns instead.
+func (r Reshaping) Cut(in *Input, fields []revision.WireField, to *Target, threads *Threads) (Cutter, error) {
+	floats := in.roundings(fields)
+	in.carried = r.Carried
 	fields = slices.DeleteFunc(slices.Clone(fields), func(f revision.WireField) bool { return slices.Contains(r.Lifted, f.Name) })
 	s := &reshaper{Reshaping: r, in: in, options: &in.options}
 	for i, field := range fields {
@@ -42,11 +46,15 @@ func (r Reshaping) Objects(in *Input, fields []revision.WireField) (Cutter, erro
 	if in.Format != JSON && in.Format != Arrow && in.Format != Parquet { // a table of text converts its cells
 		s.Converted = slices.DeleteFunc(slices.Clone(r.Converted), func(f revision.WireField) bool { return r.Clock == "" || f.Name != r.Day })
 	}
+	if in.Format != JSON && to != nil && to.flat() && len(r.Lifted) == 0 && r.Clock == "" {
+		cut, err := in.cutTable(fields, newFiller(to, s, fields, floats))
+		return in.ahead(in.tellRounded(cut, floats), to, threads), err
+	}
 	cut, err := in.Objects(fields)
 	if len(s.Lifted)+len(s.Converted) > 0 {
 		cut = rewritten(cut, s.append)
 	}
-	return in.tellRounded(cut, all), err
+	return in.tellRounded(in.ahead(cut, to, threads), floats), err
 }
 
 // reshaper changes the objects of one input.

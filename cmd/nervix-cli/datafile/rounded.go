@@ -24,15 +24,19 @@ type rounding struct {
 	escaped bool
 }
 
-// tellRounded tells of the numbers that would have kept their column from being one of floats, had the sample seen them.
-func (in *Input) tellRounded(cut Cutter, fields []revision.WireField) Cutter {
-	var floats []rounding
+// roundings returns one for each field of guessed floats.
+func (in *Input) roundings(fields []revision.WireField) (floats []rounding) {
 	for _, field := range fields {
 		if in.inference != nil && in.inference.guessesFloats(&field) && (in.batches == nil || !in.batches.hasFloats(field.Name)) {
 			escaped := strings.ContainsFunc(field.Name, func(r rune) bool { return r < ' ' || r > '~' || strings.ContainsRune(`"\/<>&'+`, r) })
 			floats = append(floats, rounding{field: field.Name, key: appendText(nil, field.Name), escaped: escaped})
 		}
 	}
+	return floats
+}
+
+// tellRounded tells of the numbers that would have kept their column from being one of floats, had the sample seen them.
+func (in *Input) tellRounded(cut Cutter, floats []rounding) Cutter {
 	if len(floats) == 0 {
 		return cut
 	}
@@ -90,14 +94,19 @@ func countRounded(finder *finder, record []byte, line int, floats []rounding) {
 	for i := range floats {
 		f := &floats[i]
 		value, _ := finder.member(record, func(name []byte) bool { return string(name) == f.field })
-		for from, end := nextLong(value, 0); from < end; from, end = nextLong(value, end) {
-			if rounds(value[from:end]) {
-				f.count, f.line = f.count+1, cmp.Or(f.line, line)
-			}
-		}
-		for rest := behindTiny(value); rest != nil; rest = behindTiny(rest) {
+		f.note(value, line)
+	}
+}
+
+// note counts the numbers of a value that are rounded.
+func (f *rounding) note(value []byte, line int) {
+	for from, end := nextLong(value, 0); from < end; from, end = nextLong(value, end) {
+		if rounds(value[from:end]) {
 			f.count, f.line = f.count+1, cmp.Or(f.line, line)
 		}
+	}
+	for rest := behindTiny(value); rest != nil; rest = behindTiny(rest) {
+		f.count, f.line = f.count+1, cmp.Or(f.line, line)
 	}
 }
 

@@ -1,21 +1,11 @@
 package datafile
 
 import (
-	"bufio"
-	"errors"
-	"io"
+	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
-	"github.com/apache/arrow-go/v18/arrow/array"
-	"github.com/apache/arrow-go/v18/arrow/extensions"
-	"github.com/apache/arrow-go/v18/arrow/ipc"
-	"github.com/apache/arrow-go/v18/arrow/memory"
-	"github.com/apache/arrow-go/v18/parquet"
-	"github.com/apache/arrow-go/v18/parquet/compress"
-	"github.com/apache/arrow-go/v18/parquet/pqarrow"
 
 	"nervix/generated/datatype"
 	"nervix/generated/revision"
@@ -23,6 +13,7 @@ import (
 	"nervix/runtime/codec/json"
 	"nervix/runtime/columnar"
 	"nervix/runtime/text/charset"
+	"nervix/runtime/text/csv"
 	"nervix/runtime/text/instant"
 )
 
@@ -31,6 +22,8 @@ type Table struct {
 	Schema *revision.Schema
 	// Fields are the external sides of the columns.
 	Fields []revision.WireField
+	// Carried has the types whose values some fields of the schema carry, by their names.
+	Carried map[string]arrow.DataType
 	// Formulas writes the texts of CSV as they are, even if a spreadsheet would run them.
 	Formulas bool
 	// Refused gets the failure of a row that the format cannot hold.
@@ -49,18 +42,14 @@ type rowWriter interface {
 }
 
 // Begin prepares the output for rows.
-func (o *Output) Begin(table Table) (err error) {
-	switch o.Format {
-	case CSV:
-		o.rows, err = newCSVWriter(o.to, table, ',')
-	case TSV:
-		o.rows, err = newCSVWriter(o.to, table, '\t')
-	case Arrow, Parquet:
-		o.rows, err = newBatchWriter(o, table)
-	default:
-		writer := &jsonWriter{to: o.to, refused: table.Refused}
-		writer.encoder, err = json.NewEncoder(table.Codec(false), table.Schema)
-		o.rows = writer
+func (o *Output) Begin(table Table, threads *Threads) (err error) {
+	if threads != nil {
+		o.writes.places = make([]*write, 2*threads.depth()) // a flush follows each piece
+	}
+	if o.Format == Arrow || o.Format == Parquet {
+		o.rows = newBatchWriter(o, table)
+	} else {
+		o.rows, err = newTextWriter(o, table)
 	}
 	return o.failed(err)
 }
@@ -70,31 +59,79 @@ func (o *Output) Rows(columns []arrow.Array, rows int) error {
 	return o.failed(o.rows.write(columns, rows))
 }
 
-type jsonWriter struct {
-	to      *bufio.Writer
-	encoder *json.Encoder
-	refused func(error)
+// lineEncoder appends a line for each row of a batch.
+type lineEncoder func(to []byte, columns []arrow.Array, rows int) []byte
+
+// textWriter has an encoder and a text for each place of its writes.
+type textWriter struct {
+	out      *Output
+	encoders []lineEncoder
+	texts    [][]byte
 }
 
-func (w *jsonWriter) write(columns []arrow.Array, rows int) (err error) {
-	text, ends, failed := w.encoder.Encode(columns, rows, nil)
-	for _, row := range failed {
-		w.refused(row.Err)
-	}
-	from := int32(0)
-	for _, end := range ends {
-		if end > from {
-			_, _ = w.to.Write(text[from:end]) // the writer keeps its error
-			from, err = end, w.to.WriteByte('\n')
+func newTextWriter(o *Output, table Table) (_ *textWriter, err error) {
+	places := max(1, len(o.writes.places))
+	w := &textWriter{out: o, encoders: make([]lineEncoder, places), texts: make([][]byte, places)}
+	var header []byte
+	for i := range w.encoders {
+		switch o.Format {
+		case CSV:
+			w.encoders[i], header = csvLines(table, ',')
+		case TSV:
+			w.encoders[i], header = csvLines(table, '\t')
+		default:
+			if w.encoders[i], err = jsonLines(table); err != nil {
+				return nil, err
+			}
 		}
 	}
-	return err
+	_, err = o.to.Write(header)
+	return w, err
 }
 
-func (*jsonWriter) close() error { return nil }
+// fewRows are not worth a goroutine.
+const fewRows = 64
+
+func (w *textWriter) write(columns []arrow.Array, rows int) error {
+	writes, kept := &w.out.writes, slices.Clone(columns)
+	encode := func(place int) func() error {
+		w.texts[place] = w.encoders[place](w.texts[place][:0], kept, rows)
+		return func() error {
+			_, err := w.out.to.Write(w.texts[place])
+			return err
+		}
+	}
+	// Only a float that is not finite fails its row, and that must be told in its turn.
+	if len(writes.places) > 0 && rows > fewRows && !slices.ContainsFunc(columns, func(column arrow.Array) bool { return !finite(column) }) {
+		return writes.add(encode)
+	}
+	if err := writes.wait(); err != nil {
+		return err
+	}
+	return encode(0)()
+}
+
+func (*textWriter) close() error { return nil }
+
+func jsonLines(table Table) (lineEncoder, error) {
+	encoder, err := json.NewEncoder(table.Codec(false), table.Schema)
+	return func(to []byte, columns []arrow.Array, rows int) []byte {
+		text, ends, failed := encoder.Encode(columns, rows, nil)
+		for _, row := range failed {
+			table.Refused(row.Err)
+		}
+		to = slices.Grow(to, len(text)+rows)
+		from := int32(0)
+		for _, end := range ends {
+			if end > from {
+				to, from = append(append(to, text[from:end]...), '\n'), end
+			}
+		}
+		return to
+	}, err
+}
 
 type csvWriter struct {
-	to        *bufio.Writer
 	separator byte
 	formulas  bool
 	views     []*codec.View
@@ -103,11 +140,12 @@ type csvWriter struct {
 	// documents has the field of each column of the type JSON, or of lists of it; nil for the others.
 	documents []*codec.Field
 	json      json.Writer
+	instants  instant.Writer
 	list      []byte
 }
 
-func newCSVWriter(to *bufio.Writer, table Table, separator byte) (*csvWriter, error) {
-	w := &csvWriter{to: to, separator: separator, formulas: table.Formulas}
+func csvLines(table Table, separator byte) (_ lineEncoder, header []byte) {
+	w := &csvWriter{separator: separator, formulas: table.Formulas}
 	var line []byte
 	for i, field := range table.Fields {
 		w.views, w.verbatim = append(w.views, codec.NewView(&table.Schema.Fields[i].Type)), append(w.verbatim, field.Type == revision.WireTypeObject)
@@ -117,24 +155,24 @@ func newCSVWriter(to *bufio.Writer, table Table, separator byte) (*csvWriter, er
 			w.documents[i].HoldDocuments()
 		}
 	}
-	return w, w.writeLine(line)
+	return w.appendLines, endLine(line, 0)
 }
 
-// writeLine writes cells that each have a separator behind them. A lone null is quoted, or it would be an empty line.
-func (w *csvWriter) writeLine(line []byte) error {
-	if line = line[:len(line)-1]; len(line) == 0 {
-		line = append(line, `""`...)
+// endLine ends the line at an index, whose cells each have a separator behind them. A lone null is quoted, or it would be
+// an empty line.
+func endLine(text []byte, from int) []byte {
+	if text = text[:len(text)-1]; len(text) == from {
+		text = append(text, `""`...)
 	}
-	_, err := w.to.Write(append(line, '\n'))
-	return err
+	return append(text, '\n')
 }
 
-func (w *csvWriter) write(columns []arrow.Array, rows int) error {
+func (w *csvWriter) appendLines(line []byte, columns []arrow.Array, rows int) []byte {
 	for i, view := range w.views {
 		view.Read(columns[i])
 	}
 	for row := range rows {
-		line := w.to.AvailableBuffer()
+		from := len(line)
 		for i, view := range w.views {
 			switch {
 			case view.Null(row):
@@ -147,19 +185,19 @@ func (w *csvWriter) write(columns []arrow.Array, rows int) error {
 				line = w.appendText(line, plainText(view.Text(row)))
 			case view.Kind == datatype.KindString:
 				line = w.appendText(line, view.Text(row))
+			case view.Kind == datatype.KindDatetime:
+				line = w.instants.Append(line, int64(view.Bits64(row)))
 			case view.Items != nil:
-				w.list = appendValue(w.list[:0], view, row, true)
+				w.list = appendValue(w.list[:0], view, row)
 				line = w.appendText(line, string(w.list))
 			default:
-				line = appendValue(line, view, row, false)
+				line = appendValue(line, view, row)
 			}
 			line = append(line, w.separator)
 		}
-		if err := w.writeLine(line); err != nil {
-			return err
-		}
+		line = endLine(line, from)
 	}
-	return nil
+	return line
 }
 
 // appendText quotes every separator that readers guess, whichever the file has.
@@ -167,7 +205,7 @@ func (w *csvWriter) appendText(to []byte, text string) []byte {
 	if !w.formulas && isFormula(text) {
 		text = "'" + text
 	}
-	if strings.TrimSpace(text) != "" && !strings.ContainsAny(text, "\",;\t\r\n") && !strings.HasPrefix(text, charset.Mark) {
+	if strings.TrimSpace(text) != "" && !csv.HasMarks(text) && !strings.HasPrefix(text, charset.Mark) {
 		return append(to, text...)
 	}
 	return append(append(append(to, '"'), strings.ReplaceAll(text, `"`, `""`)...), '"')
@@ -184,8 +222,8 @@ func plainText(value string) string {
 	return string(unquoted([]byte(value)))
 }
 
-// appendValue writes a value that is not null. Lists are JSON, and so are their items.
-func appendValue(to []byte, view *codec.View, row int, inList bool) []byte {
+// appendValue writes a value that is not null. Lists, texts and instants are JSON.
+func appendValue(to []byte, view *codec.View, row int) []byte {
 	switch view.Kind {
 	case datatype.KindString:
 		return appendText(to, view.Text(row))
@@ -198,10 +236,7 @@ func appendValue(to []byte, view *codec.View, row int, inList bool) []byte {
 	case datatype.KindU64:
 		return strconv.AppendUint(to, view.Bits64(row), 10)
 	case datatype.KindDatetime:
-		if inList {
-			return append(instant.Append(append(to, '"'), int64(view.Bits64(row))), '"')
-		}
-		return instant.Append(to, int64(view.Bits64(row)))
+		return append(instant.Append(append(to, '"'), int64(view.Bits64(row))), '"')
 	case datatype.KindArray, datatype.KindVec:
 		to = append(to, '[')
 		from, end := view.Span(row)
@@ -209,7 +244,7 @@ func appendValue(to []byte, view *codec.View, row int, inList bool) []byte {
 			if item > from {
 				to = append(to, ',')
 			}
-			to = appendValue(to, view.Items, item, true)
+			to = appendValue(to, view.Items, item)
 		}
 		return append(to, ']')
 	}
@@ -218,162 +253,4 @@ func appendValue(to []byte, view *codec.View, row int, inList bool) []byte {
 		to = append(to, '-')
 	}
 	return strconv.AppendUint(to, magnitude, 10)
-}
-
-func (*csvWriter) close() error { return nil }
-
-// A batch of a file, or a row group of Parquet, is written when it has either size.
-const (
-	batchRows  = 64 << 10
-	batchBytes = 8 << 20
-	// mostParts bounds the small batches that wait: each keeps the columns alive that it was cut from.
-	mostParts = 256
-)
-
-// documentType is arrow.json, which Parquet stores as its type JSON.
-var documentType, _ = extensions.NewJSONType(arrow.BinaryTypes.String) // it fails only for what is no text
-
-func isDocument(t arrow.DataType) bool {
-	_, is := t.(*extensions.JSONType)
-	return is
-}
-
-// batchWriter joins small batches, and writes them as Arrow or Parquet.
-type batchWriter struct {
-	schema *arrow.Schema
-	fields []revision.WireField
-	put    func(arrow.RecordBatch) error
-	end    func() error
-	// parts holds the waiting arrays of each column. The first joined ones are not joined again before they are written.
-	parts        [][]arrow.Array
-	joined, rows int
-	bytes        int64
-}
-
-func newBatchWriter(o *Output, table Table) (*batchWriter, error) {
-	fields := columnar.ArrowSchema(table.Schema).Fields()
-	for i := range fields {
-		if fields[i].Name = table.Fields[i].Name; table.Fields[i].Type == revision.WireTypeObject && table.Fields[i].RFC3339 {
-			fields[i].Type = arrow.FixedWidthTypes.Timestamp_us
-		} else if table.Schema.Fields[i].Document && fields[i].Type.ID() == arrow.STRING {
-			fields[i].Type = documentType
-		}
-	}
-	w := &batchWriter{fields: table.Fields, schema: arrow.NewSchema(fields, nil), parts: make([][]arrow.Array, len(fields))}
-	to := struct{ io.Writer }{o.to}
-	switch {
-	case o.Format == Parquet:
-		properties := parquet.NewWriterProperties(parquet.WithCompression(compress.Codecs.Snappy))
-		writer, err := pqarrow.NewFileWriter(w.schema, to, properties, pqarrow.NewArrowWriterProperties(pqarrow.WithStoreSchema()))
-		w.put, w.end = writer.Write, writer.Close
-		return w, err
-	case o.file == nil || strings.Contains(strings.ToLower(o.Name), ".arrows"):
-		writer := ipc.NewWriter(to, ipc.WithSchema(w.schema))
-		w.put, w.end = writer.Write, writer.Close
-		return w, nil
-	}
-	writer, err := ipc.NewFileWriter(to, ipc.WithSchema(w.schema))
-	w.put, w.end = writer.Write, writer.Close
-	return w, err
-}
-
-func (w *batchWriter) write(columns []arrow.Array, rows int) error {
-	for i, column := range columns {
-		w.parts[i] = append(w.parts[i], column)
-	}
-	w.rows, w.bytes = w.rows+rows, w.bytes+columnar.Bytes(columns)
-	switch {
-	case w.rows >= batchRows || w.bytes >= batchBytes:
-		return w.flush()
-	case len(w.parts[0])-w.joined >= mostParts:
-		w.joined++
-		return w.join(w.joined - 1)
-	}
-	return nil
-}
-
-// join makes one array of those of each column from an index on.
-func (w *batchWriter) join(from int) error {
-	for i, parts := range w.parts {
-		whole, err := columnar.Concat(parts[from:])
-		if err != nil {
-			return err
-		}
-		clear(parts[from:])
-		w.parts[i] = append(parts[:from], whole)
-	}
-	return nil
-}
-
-func (w *batchWriter) flush() error {
-	if w.rows == 0 {
-		return nil
-	}
-	if err := w.join(0); err != nil {
-		return err
-	}
-	columns := make([]arrow.Array, len(w.parts))
-	for i := range columns {
-		switch columns[i], w.parts[i] = w.parts[i][0], nil; {
-		case isDocument(w.schema.Field(i).Type):
-			columns[i] = array.NewExtensionArrayWithStorage(documentType, columns[i])
-		case w.fields[i].Type != revision.WireTypeObject:
-		case !w.fields[i].RFC3339:
-			columns[i] = plainTexts(columns[i].(*array.String))
-		default:
-			var err error
-			if columns[i], err = anyInstants(columns[i].(*array.String)); err != nil {
-				return err
-			}
-		}
-	}
-	batch := array.NewRecordBatch(w.schema, columns, int64(w.rows))
-	w.joined, w.rows, w.bytes = 0, 0, 0
-	return w.put(batch)
-}
-
-// plainTexts returns a column of verbatim values without the quotes of its strings.
-func plainTexts(values *array.String) arrow.Array {
-	texts, offsets := make([]byte, 0, len(values.ValueBytes())), make([]int32, values.Data().Offset()+values.Len()+1)
-	for row := range values.Len() {
-		if value := values.Value(row); value != "" {
-			texts = append(texts, plainText(value)...)
-		}
-		offsets[values.Data().Offset()+row+1] = int32(len(texts))
-	}
-	buffers := []*memory.Buffer{values.Data().Buffers()[0], memory.NewBufferBytes(arrow.Int32Traits.CastToBytes(offsets)), memory.NewBufferBytes(texts)}
-	return array.NewStringData(array.NewData(values.DataType(), values.Len(), buffers, nil, values.NullN(), values.Data().Offset()))
-}
-
-// anyInstants returns a column of verbatim instants in microseconds, which hold every year.
-func anyInstants(values *array.String) (arrow.Array, error) {
-	times := array.NewTimestampBuilder(allocator, arrow.FixedWidthTypes.Timestamp_us.(*arrow.TimestampType))
-	for row := range values.Len() {
-		if values.IsNull(row) {
-			times.AppendNull()
-			continue
-		}
-		at, is := anyInstant(plainText(values.Value(row)))
-		if !is {
-			return nil, errors.New("an instant lies beyond what microseconds hold; --type reads its column as STRING")
-		}
-		times.Append(arrow.Timestamp(at.UnixMicro()))
-	}
-	return times.NewArray(), nil
-}
-
-// anyInstant reads what appendTime writes, whose year may have a sign or more than four digits.
-func anyInstant(text string) (time.Time, bool) {
-	end := strings.IndexByte(text[min(1, len(text)):], '-') + 1
-	year, err := strconv.Atoi(text[:end])
-	at, other := time.Parse(time.RFC3339Nano, "2000"+text[end:])
-	at = at.AddDate(year-2000, 0, 0)
-	return at, err == nil && other == nil && time.UnixMicro(at.UnixMicro()).Year() == at.Year()
-}
-
-func (w *batchWriter) close() error {
-	if err := w.flush(); err != nil {
-		return err
-	}
-	return w.end()
 }

@@ -1,9 +1,10 @@
 package datafile
 
 import (
-	"bytes"
 	"regexp"
 	"slices"
+
+	"nervix/runtime/text/csv"
 )
 
 // rowOfSums finds the row with which a spreadsheet opens or closes its table. Summed with the others, it doubles every total.
@@ -39,7 +40,7 @@ func (r *rowOfSums) note(table *textTable, cells []cell, line, behind int) {
 		return
 	}
 	r.rows, r.bareLine = r.rows+1, 0
-	at := slices.IndexFunc(cells, func(c cell) bool { return len(bytes.TrimSpace(c.Text)) > 0 })
+	at := slices.IndexFunc(cells, func(c cell) bool { return csv.HasText(c.Text) })
 	if at != 0 {
 		r.blanks++
 	}

@@ -6,15 +6,12 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode/utf8"
 
 	"nervix/generated/datatype"
 	"nervix/generated/failure"
 	"nervix/generated/revision"
-	"nervix/runtime/columnar"
-	"nervix/runtime/connector"
 	"nervix/runtime/text/csv"
 )
 
@@ -143,7 +140,8 @@ func (t *textTable) row(text []byte, ended bool, to []cell) ([]cell, int, error)
 	for t.surplus = 0; len(cells) > len(t.names) && len(cells[len(cells)-1].Text) == 0; t.surplus++ {
 		cells = cells[:len(cells)-1]
 	}
-	t.repeated = len(cells) > 1 && slices.EqualFunc(cells, t.header, func(c cell, name string) bool { return strings.EqualFold(string(bytes.TrimSpace(c.Text)), name) })
+	t.repeated = len(cells) > 1 && len(t.header) > 0 && mayEqual(cells[0].Text, t.header[0]) &&
+		slices.EqualFunc(cells, t.header, func(c cell, name string) bool { return strings.EqualFold(string(bytes.TrimSpace(c.Text)), name) })
 	if t.repeated {
 		return cells[:0], size, err
 	}
@@ -155,6 +153,11 @@ func (t *textTable) row(text []byte, ended bool, to []cell) ([]cell, int, error)
 		err = &failure.MalformedPayload{Format: "CSV", Reason: fmt.Sprintf("the row has %d cells and %s %d", len(cells), model, len(t.names))}
 	}
 	return cells, size, err
+}
+
+// mayEqual spares most cells the comparison with a name in any capitals, by their first characters.
+func mayEqual(text []byte, name string) bool {
+	return len(text) == 0 || name == "" || text[0] <= ' ' || text[0]|name[0] >= utf8.RuneSelf || text[0]|0x20 == name[0]|0x20
 }
 
 // shufflesHeader reports whether a row has the cells of the header in another order. Their lengths spare most rows the comparison.
@@ -197,8 +200,8 @@ func (in *Input) mark(column int) (mark byte, guessed bool) {
 	return ',', true
 }
 
-// textObjects turns the rows into JSON objects.
-func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
+// cutText cuts the rows into columns, or without a filler into JSON objects.
+func (in *Input) cutText(fields []revision.WireField, f *filler) (Cutter, error) {
 	table, err := in.openTable(fields)
 	if err != nil {
 		return nil, err
@@ -211,7 +214,10 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 		return nil, err
 	}
 	unread := in.prepare(members)
-	var group records
+	group, err := newTextRows(in, members, f)
+	if err != nil {
+		return nil, err
+	}
 	var cells []cell
 	empty := 0 // the line of the first row without a value; -1 once that is told
 	var repeats repeatedHeaders
@@ -247,9 +253,8 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 				empty = -1
 			}
 			switch {
-			case size == 0 && len(group.list)+len(group.refused) > 0:
-				in.recode(&group)
-				return group.piece(!full && in.idle), nil
+			case size == 0 && group.count+len(group.refused) > 0:
+				return group.finish(!full && in.idle), nil
 			case size == 0 && in.ended:
 				sums.tell(in)
 				return Piece{}, io.EOF
@@ -267,9 +272,7 @@ func (in *Input) textObjects(fields []revision.WireField) (Cutter, error) {
 					in.notice("line %d has the names of the header in another order; if tables were joined, the rows behind it are in the wrong columns, "+
 						"so give each file by its name", in.lines+1)
 				}
-				from := len(group.made)
-				group.made = in.appendObject(group.made, members, cells)
-				full = group.add(group.made[from:], connector.Start{Lines: in.lines})
+				full = group.addRow(cells, size)
 				for i, column := range unread {
 					if len(cells[column].Text) > 0 {
 						in.notice("line %d is the first with a '%[2]s', which is left out; a flag that names '%[2]s' keeps it", in.lines+1, table.names[column])
@@ -346,165 +349,4 @@ func (in *Input) prepare(members []member) (unread []int) {
 		}
 	}
 	return unread
-}
-
-// recode converts the records of a piece that are not UTF-8. Their keys are UTF-8 already.
-func (in *Input) recode(group *records) {
-	if in.unicode || utf8.Valid(group.made) {
-		return
-	}
-	for i, record := range group.list {
-		var made []byte
-		for part := range bytes.SplitAfterSeq(record, []byte(`"`)) {
-			made = append(made, in.recoded(part)...)
-		}
-		group.list[i] = made
-	}
-}
-
-func (in *Input) appendObject(to []byte, members []member, cells []cell) []byte {
-	from, options := len(to), &in.options
-	for i := range members {
-		m := &members[i]
-		c := cells[m.column]
-		if isText(m.field) {
-			if len(c.Text) == 0 && !c.Quoted && m.field.Optional || options.Nulls != nil && m.isNullText(options, bytes.TrimSpace(c.Text)) {
-				continue
-			}
-			to = appendText(append(to, m.key...), c.Text)
-			continue
-		}
-		value := bytes.TrimSpace(c.Text)
-		if len(value) == 0 || (value[0]-'0' > 9 || options.Nulls != nil) && options.isNull(value, m.mark) {
-			continue
-		}
-		if m.versions != nil && m.versions.note(value, m.mark, sight{in, in.lines + 1}) {
-			in.notice("%s", shortened(m.inferred.Name, m.versions.found))
-		}
-		switch to = append(to, m.key...); {
-		case m.field.Type == revision.WireTypeObject && m.inferred != nil:
-			to = in.appendAny(to, m, c.Text)
-			continue
-		case m.field.Type != revision.WireTypeNumber && m.field.Type != revision.WireTypeInteger:
-		case m.refusesCodes && isCode(value):
-			value = noNumber
-		case m.mark != 0 || m.guessed:
-			value = in.plain(m, value)
-		}
-		to = options.Times.appendCell(to, m.field, value)
-	}
-	return closeObject(to, from)
-}
-
-// plain returns a number without the marks of its country, and tells where those could mean something else.
-func (in *Input) plain(m *member, value []byte) []byte {
-	plain := plainNumber(value, m.mark)
-	if !m.guessed || bytes.Equal(plain, noNumber) {
-		return plain
-	}
-	switch name, comma := in.table.names[m.column], bytes.IndexByte(value, ',') >= 0; {
-	case m.mark == 0 && !comma && bytes.IndexByte(value, '.') >= 0:
-		if m.guessed = false; groupedNumber.Match(value) {
-			in.notice("'%s' is read with decimal points, which could stand between thousands; --decimal '%[1]s=,' reads them so, and --decimal . confirms it", name)
-		}
-	case m.mark == ',' && (comma && in.table.doubtful || !comma && len(plain) < len(value)):
-		example := ""
-		if m.inferred != nil { // a graph may declare the field sensitive
-			example = fmt.Sprintf(", so %s is %s", value, plain)
-		}
-		in.notice("'%s' is read with decimal commas and points between thousands%s; --decimal '%[1]s=.' reads decimal points, and --decimal , confirms it", name, example)
-		m.guessed = false
-	}
-	return plain
-}
-
-// appendAny appends a cell of a column that has odd values: as the others would be without them, or else as text.
-func (in *Input) appendAny(to []byte, m *member, text []byte) []byte {
-	value, usual := bytes.TrimSpace(text), m.usual
-	if truth, is := parseTruth(value); is && usual == datatype.KindBool {
-		return append(to, truth...)
-	}
-	if usual > datatype.KindF64 || isCode(value) {
-		return appendText(to, text)
-	}
-	number, is := appendNumber(to, in.plain(m, value))
-	switch {
-	case !is:
-		return appendText(to, text)
-	case usual == datatype.KindF64 && len(significantDigits(number[len(to):])) <= decimalDigits:
-		if float, err := strconv.ParseFloat(string(number[len(to):]), 64); err == nil {
-			return columnar.AppendFloat(to, float, 64)
-		}
-	}
-	return number
-}
-
-// closeObject ends the object at an index, whose members each begin with a comma.
-func closeObject(to []byte, from int) []byte {
-	if len(to) == from {
-		return append(to, '{', '}')
-	}
-	to[from] = '{'
-	return append(to, '}')
-}
-
-// member is a field with the column of a table that has its values.
-type member struct {
-	field  *revision.WireField
-	column int
-	// key stands before the value: a comma, the quoted name and a colon.
-	key []byte
-
-	// inferred is nil where the type is declared.
-	inferred     *Column
-	usual        datatype.Kind
-	refusesCodes bool
-	versions     *versions
-	// mark is the decimal mark, and guessed tells that no notice has named it yet.
-	mark    byte
-	guessed bool
-}
-
-// isNullText reports whether the options make null of a cell that goes on as text. Numbers may do so only to be written.
-func (m *member) isNullText(o *Options, value []byte) bool {
-	return o.namesNull(value) || m.inferred != nil && (m.usual <= datatype.KindF64 || m.inferred.open) && o.equalsNull(value, m.mark)
-}
-
-// match finds the column of each field.
-func (in *Input) match(names []string, fields []revision.WireField) ([]member, error) {
-	var members []member
-	var absent []string
-	for i := range fields {
-		field := &fields[i]
-		name := strings.TrimPrefix(field.Name, Original)
-		switch column := csv.Find(names, name); {
-		case in.inFolder(field.Name):
-		case column >= 0:
-			if in.inference != nil && csv.Signs(names[column]) != csv.Signs(name) {
-				in.notice("its column '%s' is read as '%s' of another file", names[column], name)
-			}
-			members = append(members, member{field: field, column: column, key: append(appendText([]byte{','}, []byte(field.Name)), ':')})
-		case !field.Optional && in.table != nil && in.table.header == nil && in.table.known == nil && in.options.Header == nil:
-			return nil, unusable(in.Name, fmt.Sprintf("it has no header that names '%s'; --no-header takes its columns in the order of the fields", field.Name))
-		case !field.Optional:
-			return nil, unusable(in.Name, fmt.Sprintf("it has no column '%s' among its %d; it was read as %s", field.Name, len(names), in.Format))
-		case in.inference != nil && in.inference.named(field.Name):
-			in.notice("it has no column '%s', so the flags see null in all its rows", field.Name)
-		case slices.ContainsFunc(foldersOf(in.Name, func(string) bool { return false }), func(f folder) bool { return strings.EqualFold(f.name, field.Name) }):
-			in.notice("only its folder has '%s', which a graph does not read; a run without a graph adds the column", field.Name)
-		case in.inference == nil:
-			absent = append(absent, field.Name)
-		}
-	}
-	if len(members) == 0 && len(in.folders) == 0 {
-		return nil, unusable(in.Name, fmt.Sprintf("none of its columns is a field of the schema; it was read as %s", in.Format))
-	}
-	in.tellTwins(members)
-	unread := slices.DeleteFunc(slices.Clone(names), func(name string) bool {
-		return slices.ContainsFunc(members, func(m member) bool { return names[m.column] == name })
-	})
-	for _, name := range absent {
-		in.notice("it has no column '%s', so that field is null%s", name, nearest(unread, name))
-	}
-	return members, nil
 }

@@ -33,10 +33,10 @@ const (
 	minorSorts
 )
 
-// note takes a cell with its decimal mark, and reports whether it is the first that shows such numbers.
-func (v *versions) note(value []byte, mark byte, at sight) bool {
-	major, rest := leadingDigits(bytes.TrimPrefix(value, []byte("-")))
-	minor, rest := leadingDigits(bytes.TrimPrefix(rest, []byte{cmp.Or(mark, '.')}))
+// note takes a cell with its decimal mark, and reports whether it adds to what is known.
+func (v *versions) note(value []byte, mark byte, at sight) (news bool) {
+	major, rest := leadingDigits(behind(value, '-'))
+	minor, rest := leadingDigits(behind(rest, cmp.Or(mark, '.')))
 	switch {
 	case v.found != nil, len(major)+len(minor) == 0, string(value) == "0": // many programs write 0 so at any width
 		return false
@@ -60,15 +60,35 @@ func (v *versions) note(value []byte, mark byte, at sight) bool {
 	}
 	seen, length := &v.byMajor[whole][sort], int32(len(minor)+1)
 	if seen.shortest == 0 || length < seen.shortest {
-		seen.shortest = length
+		seen.shortest, news = length, true
 	}
 	if length > seen.longestPadded && len(minor) > 0 && minor[len(minor)-1] == '0' {
-		seen.longestPadded, seen.padded = length, &place{at.in.Name, at.line, shown(value)}
+		seen.longestPadded, seen.padded, news = length, &place{at.in.Name, at.line, shown(value)}, true
 	}
 	if seen.shortest < seen.longestPadded {
 		v.found = seen.padded
 	}
-	return v.found != nil
+	return news
+}
+
+// behind returns a text without a first character, if it has that.
+func behind(text []byte, first byte) []byte {
+	if len(text) > 0 && text[0] == first {
+		return text[1:]
+	}
+	return text
+}
+
+// noteVersion looks at a cell. Inputs may be read side by side, so they share only the few cells that are news to them.
+func (in *Input) noteVersion(m *member, value []byte) {
+	if at := (sight{in, in.lines + 1}); m.versions != nil && m.ownVersions.note(value, m.mark, at) {
+		kept := bytes.Clone(value)
+		in.inOrder(func() {
+			if m.versions.note(kept, m.mark, at) && m.versions.found != nil {
+				in.tell(shortened(m.inferred.Name, m.versions.found))
+			}
+		})
+	}
 }
 
 func shortened(column string, padded *place) string {

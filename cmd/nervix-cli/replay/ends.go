@@ -105,7 +105,7 @@ func (p *Plan) Exit(name string) (Exit, error) {
 }
 
 func (p *Plan) relayExit(relay *revision.Relay) Exit {
-	table := &datafile.Table{Schema: &p.Revision.Schemas[relay.Schema]}
+	table := &datafile.Table{Schema: &p.Revision.Schemas[relay.Schema], Carried: p.graph.carried}
 	for _, field := range table.Schema.Fields {
 		wire, renamed := p.graph.names[field.Name]
 		if !renamed || field.Document {

@@ -97,7 +97,11 @@ func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter,
 		if err != nil {
 			return nil, false, err
 		}
-		cut, err := p.graph.reshaping.Objects(in, fields)
+		target, err := p.target(e)
+		if err != nil {
+			return nil, false, err
+		}
+		cut, err := p.graph.reshaping.Cut(in, fields, target, p.threads)
 		return cut, in.Format != datafile.JSON, err
 	}
 	document, _ := e.Codec.Wire.(*revision.DocumentWire)
@@ -124,6 +128,17 @@ func (p *Plan) Cut(e *Entry, in *datafile.Input, sample int) (_ datafile.Cutter,
 	return datafile.Records(records, nil), false, err
 }
 
+// target returns nil where the records themselves are needed: by an error route, for their offsets, or to be dated.
+func (p *Plan) target(e *Entry) (*datafile.Target, error) {
+	if e.Plan == nil || e.Plan.GeneralRoute != nil || p.graph.timing != nil {
+		return nil, nil
+	}
+	if _, is := e.Plan.Source.(*revision.KafkaSource); is {
+		return nil, nil
+	}
+	return datafile.NewTarget(e.Codec, e.Schema)
+}
+
 // allColumns turns the rows of a table into objects with all of its columns, for a program that reads documents.
 func allColumns(in *datafile.Input, sample int) (datafile.Cutter, bool, error) {
 	inference := datafile.Inference{Spelled: true}
@@ -134,7 +149,7 @@ func allColumns(in *datafile.Input, sample int) (datafile.Cutter, bool, error) {
 	for i := range fields {
 		fields[i] = inference.Columns[i].Wire()
 	}
-	cut, err := datafile.Reshaping{}.Objects(in, fields)
+	cut, err := datafile.Reshaping{}.Cut(in, fields, nil, nil)
 	return cut, true, err
 }
 

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"os"
 
+	"github.com/apache/arrow-go/v18/arrow"
+
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/cmd/nervix-cli/script"
 	"nervix/controlplane/check"
@@ -38,6 +40,8 @@ type Graph struct {
 	// amend changes a revision in what NSPL cannot say; it may be nil.
 	amend     func(*revision.ExecutionRevision)
 	reshaping datafile.Reshaping
+	// carried is that of datafile.Table.
+	carried map[string]arrow.DataType
 	// timing makes the time of each record before this graph sees it; it may be nil.
 	timing *timing
 	// names are those under which the fields of relays are written, where they are others.

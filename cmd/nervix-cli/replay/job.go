@@ -32,6 +32,8 @@ type Job struct {
 	Start int64
 	// Sample is the number of records from which the columns of a table are inferred.
 	Sample int
+	// Threads is the number that read and write. More than one need inputs that are regular files.
+	Threads int
 	// LeakSensitive writes sensitive fields of relays. Formulas is that of datafile.Table.
 	LeakSensitive, Formulas bool
 	// Failed gets each record or row that no policy takes.
@@ -88,6 +90,7 @@ func (j *Job) Run(ctx context.Context, graph *Graph) (err error) {
 	if r.plan, err = graph.Plan(selection); err != nil {
 		return err
 	}
+	r.plan.threads = datafile.NewThreads(j.Threads)
 	r.config = offline.Config{
 		Content: r.plan.Content, Secrets: r.plan.Secrets, Guests: r.plan.Guests, Start: j.Start, Report: func(event report.Event) { j.Failed(FailureOf(event)) },
 		Relays: map[string]func(*batch.Batch) error{}, Emitters: map[string]func([]connector.Message) error{},
@@ -237,7 +240,7 @@ func (r *running) writeRelay(exit Exit, out *datafile.Output) error {
 		take = func(b *batch.Batch) error { return out.Rows(mask.Record(b.Columns, b.Rows).Columns(), b.Rows) }
 	}
 	r.config.Relays[exit.Name] = both(r.config.Relays[exit.Name], take)
-	return out.Begin(table)
+	return out.Begin(table, r.plan.threads)
 }
 
 func (r *running) writeEmitter(exit Exit, out *datafile.Output) error {

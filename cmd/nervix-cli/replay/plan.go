@@ -24,6 +24,7 @@ type Plan struct {
 	Secrets  content.Secrets
 	Guests   *guest.Engine
 	graph    *Graph
+	threads  *datafile.Threads
 	entries  map[string][]Entry
 	// declared is the revision without the ingestors that feed relays.
 	declared *revision.ExecutionRevision

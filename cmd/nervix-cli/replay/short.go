@@ -8,6 +8,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/apache/arrow-go/v18/arrow"
+
 	"nervix/cmd/nervix-cli/datafile"
 	"nervix/cmd/nervix-cli/script"
 	"nervix/controlplane/check"
@@ -216,6 +218,7 @@ var word = regexp.MustCompile(`[a-z_][a-z0-9_]*`)
 func (d *Drawn) Lean(columns []datafile.Column) (*Drawn, error) {
 	s := d.short
 	words := word.FindAllString(strings.ToLower(d.input.flatten(strings.Join(slices.Concat(s.Set, s.By, s.Fields, []string{s.Where}), " "))), -1)
+	assigned := word.FindAllString(strings.ToLower(d.input.flatten(strings.Join(s.Set, " "))), -1)
 	selects := s.Aggregates() || len(s.Fields) > 0
 	var originals []inferred
 	s.columns, s.loose = nil, selects
@@ -225,15 +228,20 @@ func (d *Drawn) Lean(columns []datafile.Column) (*Drawn, error) {
 			continue
 		}
 		nests := slices.ContainsFunc(columns, liftedFrom(column.field))
+		carrier, carried := columns[i].Carrier()
+		carried = carried && !s.Aggregates() && (!selects || d.Reads(column.Name))
 		switch used := d.used[column.field]; {
+		case carried && !used && !nests && !slices.Contains(assigned, column.field):
+			column.Column, carried = carrier, false
+		case carried && !used:
+			column.Column = s.passed(columns[i])
 		case used && column.Verbatim && !nests:
 			d.remark("the values of '%s' have no type of NSPL, so expressions see their JSON text", column.field)
 		case used:
 			d.remark("%s", column.Doubt(true, s.Stored))
-			if original := s.passed(columns[i]); !s.Aggregates() && s.keepsOriginal(&column.Column, &original) {
+			if original := s.passed(columns[i]); !carried && !s.Aggregates() && s.keepsOriginal(&column.Column, &original) {
 				d.remark("%s", original.Nulled(&column.Column))
-				original.Name, column.original = datafile.Original+original.Name, fmt.Sprintf("__0_%d", i)
-				originals = append(originals, inferred{Column: original, field: column.original})
+				originals = append(originals, column.writtenAs(original, i))
 			}
 		case slices.Contains(words, column.field) || slices.Contains(s.By, column.Name) || slices.Contains(s.Fields, column.Name):
 			if column.Column = columns[i].Passed(s.Stored); len(column.Readings) > 1 && !column.Lifted && (column.Verbatim || !column.Instants) {
@@ -245,6 +253,9 @@ func (d *Drawn) Lean(columns []datafile.Column) (*Drawn, error) {
 		default:
 			column.Column = s.passed(columns[i])
 			d.remark("%s", s.doubt(&column.Column))
+		}
+		if carried {
+			originals = append(originals, column.writtenAs(carrier, i))
 		}
 		d.remark("%s", column.Shortened())
 		s.columns = append(s.columns, column)
@@ -260,6 +271,12 @@ func (d *Drawn) Lean(columns []datafile.Column) (*Drawn, error) {
 		s.columns = append(s.columns, inferred{Column: datafile.Column{Name: others, Type: datatype.Type{Kind: datatype.KindString}}, field: others})
 	}
 	return s.draw()
+}
+
+// writtenAs returns the further column that is written in the place of the one at an index.
+func (c *inferred) writtenAs(original datafile.Column, index int) inferred {
+	original.Name, c.original = datafile.Original+original.Name, fmt.Sprintf("__0_%d", index)
+	return inferred{Column: original, field: c.original}
 }
 
 // passed returns a column as it goes from the inputs to the outputs.
@@ -300,7 +317,12 @@ func (d *Drawn) Graph() (*Graph, []check.Finding) {
 	if graph == nil {
 		return nil, findings
 	}
-	graph.names, graph.reshaping = d.names, d.reshaping
+	graph.names, graph.reshaping, graph.carried = d.names, d.reshaping, map[string]arrow.DataType{}
+	for _, column := range d.short.columns {
+		if column.Carries != nil {
+			graph.carried[column.field], graph.reshaping.Carried = column.Carries, append(graph.reshaping.Carried, column.Name)
+		}
+	}
 	if d.short.timing != "" {
 		if graph.timing, findings = d.timingGraph(); graph.timing == nil {
 			return nil, findings

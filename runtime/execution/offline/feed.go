@@ -23,7 +23,7 @@ type Feed struct {
 	// Time is the DATETIME column of the codec's schema that tells when a record arrives. Without one, all arrive at once.
 	Time *uint32
 	// Next returns the next payloads, or io.EOF. They need a Piece, and stay valid until the next call. idle tells that
-	// the following ones may take long, so that nothing waits for them.
+	// the following ones may take long, so that nothing waits for them. With a Record, the Piece lists the rows that it lacks.
 	Next func() (payloads connector.Payloads, idle bool, err error)
 	// Refused gets the records that do not decode, where the ingestor would log them.
 	Refused func(error)

@@ -16,7 +16,12 @@ type Cell struct {
 }
 
 // Filled reports whether a cell holds more than blanks.
-func (c Cell) Filled() bool { return c.Quoted || len(bytes.TrimSpace(c.Text)) > 0 }
+func (c Cell) Filled() bool { return c.Quoted || HasText(c.Text) }
+
+// HasText reports whether a text holds more than blanks.
+func HasText(text []byte) bool {
+	return len(text) > 0 && (text[0]-'!' <= '~'-'!' || len(bytes.TrimSpace(text)) > 0)
+}
 
 // Blank reports whether no cell of a row is filled.
 func Blank(row []Cell) bool { return !slices.ContainsFunc(row, Cell.Filled) }
@@ -54,9 +59,7 @@ func (s *Scanner) Scan(text []byte, ended bool, to []Cell) ([]Cell, int, error) 
 			}
 		} else {
 			from := at
-			for at < len(text) && !s.Ends(text[at]) {
-				at++
-			}
+			at = s.cellEnd(text, at)
 			c.Text = text[from:at]
 		}
 		if s.Most == 0 || len(to) < s.Most {

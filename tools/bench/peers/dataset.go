@@ -96,7 +96,7 @@ func appendRecord(line []byte, random *rand.Rand, id int) []byte {
 	line = append(line, `","amount":`...)
 	line = strconv.AppendFloat(line, float64(random.IntN(1_000_000))/100, 'f', -1, 64)
 	line = append(line, `,"ts":"`...)
-	line = start.Add(time.Duration(id)*time.Millisecond).AppendFormat(line, "2006-01-02T15:04:05.000Z")
+	line = start.Add(time.Duration(id)*time.Millisecond).AppendFormat(line, timeLayout)
 	return append(line, "\"}\n"...)
 }
 

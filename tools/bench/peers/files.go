@@ -1,9 +1,7 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"maps"
 	"math"
@@ -20,32 +18,36 @@ import (
 // Commands read $IN and write $OUT.
 type fileRow struct {
 	name, work string
-	commands   map[string]string
-	// right judges the lines of a result.
-	right func(in []fileRecord, out [][]byte) error
+	// from and to are the extensions of the files.
+	from, to string
+	// goal is the share of DuckDB's CPU time that run aims at.
+	goal     float64
+	commands map[string]string
+	// right judges a result.
+	right func(in, got []fileRecord) error
 }
 
 const (
 	fileRecords = 1_000_000
-	// mostMemory is what run may take, in MB.
-	mostMemory = 150
-	runTool    = "nervix-cli"
+	// mostMemory is what run may take, in MB. With Parquet it also holds pages and a row group.
+	mostMemory, mostWithParquet = 150, 220
+	runTool                     = "nervix-cli"
 )
 
-// fileTools are the programs with the share of their CPU time that run aims at.
+// fileTools are the programs with the share of their CPU time that run aims at; 0 is that of the row.
 var fileTools = []struct {
 	program, name string
 	goal          float64
-}{{runTool, "`nervix-cli run`", 1}, {"duckdb", "DuckDB", 0.8}, {"mlr", "Miller", 0.1}, {"jq", "jq", 0.1}}
+}{{runTool, "`nervix-cli run`", 1}, {"duckdb", "DuckDB", 0}, {"mlr", "Miller", 0.1}, {"jq", "jq", 0.1}}
 
 // duckdbInput names the columns, so that DuckDB spends nothing on finding them. One thread costs it the least CPU.
 const duckdbInput = `read_json('$IN', format = 'newline_delimited', columns = {id: 'BIGINT', value: 'VARCHAR', tenant: 'VARCHAR', amount: 'DOUBLE', ts: '%s'})`
 
 var fileRows = []fileRow{
 	{
-		name: "f1", work: "`contains` filter, `upper`, write JSON", right: rightRewriting,
+		name: "f1", work: "`contains` filter, `upper`, write JSON", right: rightRewriting, from: ".ndjson", to: ".json", goal: 0.5,
 		commands: map[string]string{
-			runTool: `run "$IN" --where "contains(value, 'x')" --set 'value = upper(value)' >"$OUT"`,
+			runTool: `run --threads 1 "$IN" --where "contains(value, 'x')" --set 'value = upper(value)' >"$OUT"`,
 			"duckdb": `-c "SET threads = 1; COPY (SELECT * REPLACE (upper(value) AS value) FROM ` + fmt.Sprintf(duckdbInput, "VARCHAR") +
 				` WHERE contains(value, 'x')) TO '$OUT' (FORMAT json)"`,
 			"mlr": `--ijsonl --ojsonl filter 'contains($value, "x")' then put '$value = toupper($value)' "$IN" >"$OUT"`,
@@ -53,9 +55,9 @@ var fileRows = []fileRow{
 		},
 	},
 	{
-		name: "f2", work: "count, sum and max in windows of 1 s, 1,000 tenants", right: rightWindows,
+		name: "f2", work: "count, sum and max in windows of 1 s, 1,000 tenants", right: rightWindows, from: ".ndjson", to: ".json", goal: 0.9,
 		commands: map[string]string{
-			runTool: `run "$IN" --window 1s --lateness 0s --by tenant --set 'n = count(*), total = sum(amount), top = max(amount)' >"$OUT"`,
+			runTool: `run --threads 1 "$IN" --window 1s --lateness 0s --by tenant --set 'n = count(*), total = sum(amount), top = max(amount)' >"$OUT"`,
 			"duckdb": `-c "SET threads = 1; COPY (SELECT date_trunc('second', ts) AS window_start, tenant, count(*) AS n, sum(amount) AS total, max(amount) AS top FROM ` +
 				fmt.Sprintf(duckdbInput, "TIMESTAMP") + ` GROUP BY ALL) TO '$OUT' (FORMAT json)"`,
 			"mlr": `--ijsonl --ojsonl put '$window_start = substr($ts, 0, 18)' then stats1 -a count,sum,max -f amount -g window_start,tenant ` +
@@ -65,6 +67,32 @@ var fileRows = []fileRow{
 				`.done // empty | .[])' "$IN" >"$OUT"`,
 		},
 	},
+	rewritingRow("csv-filter", ".csv", duckdbCSV, 1.2),
+	totalsRow("csv-totals", ".csv", duckdbCSV, 1.2),
+	rewritingRow("pq-filter", ".parquet", "'$IN'", 2),
+	totalsRow("pq-totals", ".parquet", "'$IN'", 2),
+}
+
+const duckdbCSV = `read_csv('$IN', auto_detect = false, header = true, columns = {id: 'BIGINT', value: 'VARCHAR', tenant: 'VARCHAR', amount: 'DOUBLE', ts: 'VARCHAR'})`
+
+func rewritingRow(name, format, table string, goal float64) fileRow {
+	return fileRow{
+		name: name, work: "`contains` filter, `upper`, write the same format", right: rightRewriting, from: format, to: format, goal: goal,
+		commands: map[string]string{
+			runTool:  `run --threads 1 "$IN" --where "contains(value, 'x')" --set 'value = upper(value)' --csv-formulas --out "$OUT"`,
+			"duckdb": `-c "SET threads = 1; COPY (SELECT * REPLACE (upper(value) AS value) FROM ` + table + ` WHERE contains(value, 'x')) TO '$OUT'"`,
+		},
+	}
+}
+
+func totalsRow(name, format, table string, goal float64) fileRow {
+	return fileRow{
+		name: name, work: "count, sum and max of three columns, 1,000 tenants", right: rightTotals, from: format, to: ".json", goal: goal,
+		commands: map[string]string{
+			runTool:  `run --threads 1 "$IN" --by tenant --set 'n = count(*), total = sum(amount), top = max(id)' --out "$OUT"`,
+			"duckdb": `-c "SET threads = 1; COPY (SELECT tenant, count(*) AS n, sum(amount) AS total, max(id) AS top FROM ` + table + ` GROUP BY ALL) TO '$OUT'"`,
+		},
+	}
 }
 
 // fileRecord is a record of the input or of a result.
@@ -77,17 +105,7 @@ type fileRecord struct {
 	Total, Top        float64
 }
 
-func parseLines(lines [][]byte) ([]fileRecord, error) {
-	records := make([]fileRecord, len(lines))
-	for i, line := range lines {
-		if err := json.Unmarshal(line, &records[i]); err != nil {
-			return nil, fmt.Errorf("line %d: %w", i+1, err)
-		}
-	}
-	return records, nil
-}
-
-func rightRewriting(in []fileRecord, out [][]byte) error {
+func rightRewriting(in, got []fileRecord) error {
 	var want []fileRecord
 	for _, record := range in {
 		if strings.Contains(record.Value, "x") {
@@ -95,22 +113,36 @@ func rightRewriting(in []fileRecord, out [][]byte) error {
 			want = append(want, record)
 		}
 	}
-	got, err := parseLines(out)
-	if err == nil && !slices.Equal(want, got) {
-		err = fmt.Errorf("%d records instead of %d, or other ones", len(got), len(want))
+	if !slices.Equal(want, got) {
+		return fmt.Errorf("%d records instead of %d, or other ones", len(got), len(want))
 	}
-	return err
+	return nil
 }
 
-func rightWindows(in []fileRecord, out [][]byte) error {
-	const second = len("2026-01-01T00:00:00")
+func rightTotals(in, got []fileRecord) error {
+	want := map[string]fileRecord{}
+	for _, record := range in {
+		before := want[record.Tenant]
+		want[record.Tenant] = fileRecord{N: before.N + 1, Total: before.Total + record.Amount, Top: max(before.Top, float64(record.ID))}
+	}
+	return sameGroups(want, got)
+}
+
+// second is the length of a time up to its fraction.
+const second = len("2026-01-01T00:00:00")
+
+func rightWindows(in, got []fileRecord) error {
 	want := map[string]fileRecord{}
 	for _, record := range in {
 		key := record.TS[:second] + record.Tenant
 		before := want[key]
 		want[key] = fileRecord{N: before.N + 1, Total: before.Total + record.Amount, Top: max(before.Top, record.Amount)}
 	}
-	got, err := parseLines(out)
+	return sameGroups(want, got)
+}
+
+// sameGroups compares results with those that are wanted, by the start of their window and their tenant.
+func sameGroups(want map[string]fileRecord, got []fileRecord) error {
 	for _, window := range got {
 		key := strings.Replace(window.Start[:min(second, len(window.Start))], " ", "T", 1) + window.Tenant
 		if wanted, open := want[key]; !open || wanted.N != window.N || wanted.Top != window.Top || math.Abs(wanted.Total-window.Total) > 1e-6 {
@@ -118,10 +150,10 @@ func rightWindows(in []fileRecord, out [][]byte) error {
 		}
 		delete(want, key)
 	}
-	if err == nil && len(want) > 0 {
-		err = fmt.Errorf("%d windows are missing, such as %s", len(want), slices.Min(slices.Collect(maps.Keys(want))))
+	if len(want) > 0 {
+		return fmt.Errorf("%d windows are missing, such as %s", len(want), slices.Min(slices.Collect(maps.Keys(want))))
 	}
-	return err
+	return nil
 }
 
 // fileFigures are the runs of one tool in one row.
@@ -144,15 +176,19 @@ func (b *bench) files(chosen *regexp.Regexp, withPeers bool) string {
 		own := figures[runTool]
 		for _, tool := range fileTools {
 			if of := figures[tool.program]; of != nil {
-				ratio := fmt.Sprintf("%.3f | %.1f", middle(own.cpu)/middle(of.cpu), tool.goal)
+				ratio := fmt.Sprintf("%.3f | %.1f", middle(own.cpu)/middle(of.cpu), cmp.Or(tool.goal, r.goal))
 				if of == own {
 					ratio = "| "
 				}
 				table, label = table+fmt.Sprintf("| %s | %s | %.2f | %.0f | %s |\n", label, tool.name, middle(of.cpu), of.peak, ratio), "| "
 			}
 		}
-		if own.peak >= mostMemory {
-			fatal("%s: run took %.0f MB, and may take %d", r.name, own.peak, mostMemory)
+		most := mostMemory
+		if r.from == ".parquet" {
+			most = mostWithParquet
+		}
+		if own.peak >= float64(most) {
+			fatal("%s: run took %.0f MB, and may take %d", r.name, own.peak, most)
 		}
 	}
 	if table != "" {
@@ -167,22 +203,22 @@ func middle(values []float64) float64 { return slices.Sorted(slices.Values(value
 func (b *bench) measureFiles(r *fileRow, withPeers bool) map[string]*fileFigures {
 	d := b.dataset(max(fileRecords/b.scale, leastRecords), false)
 	defer d.close()
-	in, err := parseLines(slices.Collect(bytes.Lines(d.data)))
-	check(err)
-	figures, out := map[string]*fileFigures{}, filepath.Join(b.dir, "out.json")
+	in, path := readRecords(d.path), strings.TrimSuffix(d.path, ".ndjson")+r.from
+	if _, err := os.Stat(path); err != nil {
+		writeTable(path, in)
+	}
+	figures, out := map[string]*fileFigures{}, filepath.Join(b.dir, "out"+r.to)
 	for turn := range b.runs {
 		for _, tool := range fileTools {
-			if tool.program != runTool && !withPeers {
+			if tool.program != runTool && !withPeers || r.commands[tool.program] == "" {
 				continue
 			}
-			cpu, peak := b.runTool(tool.program, r.commands[tool.program], d.path, out)
+			cpu, peak := b.runTool(tool.program, r.commands[tool.program], path, out)
 			of := cmp.Or(figures[tool.program], &fileFigures{})
 			of.cpu, of.peak, figures[tool.program] = append(of.cpu, cpu.Seconds()/float64(len(in))*1e6), max(of.peak, float64(peak)/1e6), of
 			fmt.Fprintf(os.Stderr, "%-10s %-10s CPU s per M %.2f, peak %.0f MB\n", r.name, tool.program, of.cpu[turn], float64(peak)/1e6)
 			if turn == 0 {
-				written, err := os.ReadFile(out)
-				check(err)
-				if err := r.right(in, slices.Collect(bytes.Lines(written))); err != nil {
+				if err := r.right(in, readRecords(out)); err != nil {
 					fatal("%s: %s: %v", r.name, tool.program, err)
 				}
 			}
