@@ -33,7 +33,9 @@ func open(t *testing.T, address string, target tabletest.Target) *tabletest.Sink
 	subject := tabletest.Subject{Database: &tabletest.Database{}, Opener: Open, Plan: func(target tabletest.Target) revision.Sink {
 		return &revision.ClickhouseSink{Table: target.Table, MaxBatch: target.MaxBatch}
 	}}
-	return subject.Open(t, target)
+	opened := subject.Open(t, target)
+	opened.Sink.(*sink).pause = 0
+	return opened
 }
 
 func TestAddressesThatAreRefused(t *testing.T) {

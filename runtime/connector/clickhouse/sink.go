@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
@@ -54,9 +55,13 @@ type sink struct {
 	// unknown is the last code that is in no list, and witnessed tells that the server has taken rows since it first came.
 	unknown   int
 	witnessed bool
-	suspects  []line
+	suspects  []suspect
 	// unanswered is how many of the last suspects no success has followed.
 	unanswered int
+	// fickle is a code that has proved to be the server's since the last whole flush, and proven has those that were a row's.
+	fickle int
+	proven map[int]bool
+	pause  time.Duration
 }
 
 // line is a row as it is sent.
@@ -92,6 +97,7 @@ func Open(_ context.Context, config connector.SinkConfig) (connector.Sink, error
 		columns = append(columns, quoted(field.Name))
 	}
 	s := &sink{
+		pause: firstPause, proven: map[int]bool{},
 		server: server, config: config, table: plan.Table, maxBatch: int(min(max(plan.MaxBatch, 1), mostRows)),
 		describe: []byte("DESCRIBE TABLE " + name + " FORMAT JSONCompactEachRow"),
 		insert:   []byte("INSERT INTO " + name + " (" + strings.Join(columns, ", ") + ") FORMAT JSONCompactEachRow"),
@@ -125,7 +131,7 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 	clear(s.lines)
 	s.held.Store(int64(cap(s.data)))
 	if err == nil {
-		s.unknown, s.witnessed = 0, false
+		s.unknown, s.witnessed, s.fickle = 0, false, 0
 		return
 	}
 	err = (&failure.SinkUnavailable{Emitter: s.config.Emitter}).WithCause(err)
@@ -202,33 +208,8 @@ func (s *sink) write(ctx context.Context, lines []line) error {
 		*lines[0].outcome = table.Refused(s.table, refusal.reason())
 	default:
 		s.unanswered++
-		if s.suspects = append(s.suspects, lines[0]); len(s.suspects) >= mostSuspects && !s.witnessed {
+		if s.suspects = append(s.suspects, suspect{lines[0], refusal}); len(s.suspects) >= mostSuspects && !s.witnessed {
 			return err
-		}
-	}
-	return nil
-}
-
-// judge settles the rows that got an unknown code alone. They are at fault if they keep getting it after others were taken.
-func (s *sink) judge(ctx context.Context) error {
-	if s.unanswered >= mostSuspects {
-		s.witnessed = false // an outage may have begun since
-	}
-	for i := range s.suspects {
-		data, _ := s.append(s.data[:0], s.suspects[i].message.Row) // it had a line before
-		for round := 1; ; round++ {
-			err := s.send(ctx, s.suspects[i:i+1], data)
-			if err == nil {
-				break
-			}
-			refusal, refused := errors.AsType[*exception](err)
-			if !refused || refusal.passes() || !s.witnessed {
-				return err
-			}
-			if round == rounds {
-				*s.suspects[i].outcome = table.Refused(s.table, refusal.reason())
-				break
-			}
 		}
 	}
 	return nil
