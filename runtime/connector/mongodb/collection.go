@@ -95,8 +95,8 @@ func (c *collection) checkIndexes(ctx context.Context, database *mongo.Database)
 }
 
 // run sends an ordered command with a count of entries. It returns how many the server has taken, and how many of those
-// are new documents. An *objection concerns the next entry. After any other error nobody knows what is stored.
-func (c *collection) run(ctx context.Context, command []byte, count int) (taken, inserted int, err error) {
+// have made or changed a document. An *objection concerns the next entry. After any other error nobody knows what is stored.
+func (c *collection) run(ctx context.Context, command []byte, count int) (taken, changed int, err error) {
 	var answer bson.Raw
 	err = c.bounded(ctx, func(ctx context.Context, database *mongo.Database) (err error) {
 		answer, err = database.RunCommand(ctx, bson.Raw(command)).Raw()
@@ -115,7 +115,8 @@ func (c *collection) run(ctx context.Context, command []byte, count int) (taken,
 	}
 	upserted, _ := answer.Lookup("upserted").ArrayOK()
 	ids, _ := upserted.Values() // none without the list
-	return count, len(ids), err
+	modified, _ := answer.Lookup("nModified").AsInt64OK()
+	return count, len(ids) + int(modified), err
 }
 
 func (c *collection) bounded(ctx context.Context, call func(context.Context, *mongo.Database) error) error {

@@ -101,9 +101,9 @@ func (s *sink) write(ctx context.Context, messages []connector.Message, outcomes
 		outcomes[0] = err
 		return 1, nil
 	}
-	taken, inserted, err := s.collection.run(ctx, s.command, count)
+	taken, changed, err := s.collection.run(ctx, s.command, count)
 	clear(outcomes[:taken])
-	s.note(messages[:taken], inserted)
+	s.note(messages[:taken], changed)
 	objected, is := errors.AsType[*objection](err)
 	switch {
 	case err == nil:
@@ -142,14 +142,14 @@ func (s *sink) open(first *connector.Message) (list int32, to []byte) {
 }
 
 // note counts the rows that the server has taken.
-func (s *sink) note(taken []connector.Message, inserted int) {
+func (s *sink) note(taken []connector.Message, changed int) {
 	if len(taken) == 0 {
 		return
 	}
-	if conflict := s.collection.plan.Conflict; conflict != nil && !conflict.Update {
-		s.skips.Note(len(taken), inserted)
-	}
 	s.exampleDeletes = s.statements.deletes(&taken[0])
+	if conflict := s.collection.plan.Conflict; conflict != nil && !s.exampleDeletes && (!conflict.Update || conflict.Newer != "") {
+		s.skips.Note(len(taken), changed)
+	}
 	if s.example, _ = s.statements.append(s.example[:0], &taken[len(taken)-1]); len(s.example) > largestExample {
 		s.example = nil
 	}
@@ -178,7 +178,7 @@ func (s *sink) repeats(objected *objection) bool {
 }
 
 // blame finds out whether the first row is at fault for an unknown code. It is if the server takes a witness and refuses
-// this row, in turns. The witness is the row that was stored last, whose repetition changes nothing, or else the next one.
+// this row, in turns. The witness is the row that was stored last, or else the next one.
 // It must be of the same kind: a collection may take deletions while it refuses all else.
 func (s *sink) blame(ctx context.Context, messages []connector.Message, outcomes []error, objected *objection) (settled int, err error) {
 	witness, settled := s.example, 1
@@ -192,11 +192,14 @@ func (s *sink) blame(ctx context.Context, messages []connector.Message, outcomes
 		}
 	}
 	for round := range rounds {
+		entry, stored := witness, settled == 1 || round > 0
+		if stored && s.collection.plan.Conflict != nil {
+			entry = withoutEffect(witness, deletes)
+		}
 		list, to := s.open(&messages[0])
-		s.command = end(end(bsoncore.AppendDocumentElement(to, "0", witness), list), 0)
+		s.command = end(end(bsoncore.AppendDocumentElement(to, "0", entry), list), 0)
 		_, _, err := s.collection.run(ctx, s.command, 1)
 		again, is := errors.AsType[*objection](err)
-		stored := settled == 1 || round > 0
 		if err != nil && !(is && (s.repeats(again) || stored && again.code == duplicateKey)) {
 			return 0, objected
 		}
@@ -215,8 +218,8 @@ func (s *sink) alone(ctx context.Context, messages []connector.Message) error {
 	if _, err := s.fill(messages[:1]); err != nil {
 		return err
 	}
-	taken, inserted, err := s.collection.run(ctx, s.command, 1)
-	s.note(messages[:taken], inserted)
+	taken, changed, err := s.collection.run(ctx, s.command, 1)
+	s.note(messages[:taken], changed)
 	return err
 }
 

@@ -113,6 +113,18 @@ func (s *statements) change(to []byte, row *connector.Row, deletes bool) (_ []by
 	return bsoncore.AppendBooleanElement(to, "upsert", true), err
 }
 
+// withoutEffect returns an entry that has the filter of an upsert or a deletion, and changes no document. The entry itself
+// would undo what another writer has done since.
+func withoutEffect(entry bsoncore.Document, deletes bool) bsoncore.Document {
+	document, filter := bsoncore.NewDocumentBuilder, entry.Lookup("q").Document()
+	if deletes {
+		never := bsoncore.NewArrayBuilder().AppendDocument(filter).AppendDocument(document().AppendBoolean("$expr", false).Build()).Build()
+		return document().AppendDocument("q", document().AppendArray("$and", never).Build()).AppendInt32("limit", 0).Build()
+	}
+	update := document().AppendDocument("$setOnInsert", document().AppendNull("unused").Build()).Build() // without upsert nothing is inserted
+	return document().AppendDocument("q", filter).AppendDocument("u", update).Build()
+}
+
 func (s *statements) set(to []byte, row *connector.Row) (_ []byte, err error) {
 	operator := "$setOnInsert"
 	if s.plan.Conflict.Update {
