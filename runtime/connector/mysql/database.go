@@ -221,25 +221,41 @@ func (d *database) Insert(ctx context.Context, columns []arrow.Array, rows []int
 	if len(rows) > 1 {
 		room = min(room, chunkBytes)
 	}
-	write := d.statement.write
+	write, counts := d.statement.write, d.statement.newer >= 0
 	if table.Deletes(d.plan.Conflict, columns, rows[0]) {
-		write = d.statement.writeDeletion
+		write, counts = d.statement.writeDeletion, false
 	}
 	text, err := write(columns, rows, room)
 	if err != nil {
 		return 0, err
+	}
+	if counts {
+		if _, err := d.conn.ExecContext(ctx, "SET "+outdated+" = 0", nil); err != nil {
+			return 0, d.trouble(err)
+		}
 	}
 	result, err := d.conn.ExecContext(ctx, text, nil)
 	if err != nil {
 		d.stale, d.abandoned = true, !isAnswer(err)
 		return 0, d.judge(ctx, err)
 	}
-	// Only DO NOTHING skips rows. An update counts as two rows, or as none if the table has its values already.
+	if counts {
+		return len(rows) - d.skipped(ctx), nil
+	}
+	// Otherwise only DO NOTHING skips rows. An update counts as two rows, or as none if the table has its values already.
 	if d.plan.Conflict == nil || d.plan.Conflict.Update {
 		return len(rows), nil
 	}
 	affected, err := result.RowsAffected()
 	return int(affected), err
+}
+
+// skipped returns how many rows of the last statement were outdated. They are committed, so a failure costs only the count.
+func (d *database) skipped(ctx context.Context) (count int) {
+	if answer, _ := d.query(ctx, "SELECT "+outdated); len(answer) > 0 {
+		count, _ = strconv.Atoi(answer[0][0])
+	}
+	return count
 }
 
 func (d *database) Try(ctx context.Context, columns []arrow.Array, row int32, plain bool) error {

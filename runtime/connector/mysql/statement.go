@@ -38,6 +38,10 @@ var numericMember = regexp.MustCompile(`[(,]'(\s*[-+]?\d+)'`)
 // decimal is a number as SQL writes it.
 var decimal = regexp.MustCompile(`^-?\d+(\.\d+)?$`)
 
+// outdated is the variable in which a statement counts the rows that IF NEWER skips. The number of affected rows cannot
+// tell: an update and a skipped row add up to two new ones.
+const outdated = "@nervix_outdated"
+
 // column is one column of VALUES.
 type column struct {
 	name   string
@@ -48,6 +52,8 @@ type column struct {
 	documents bool
 	// stamps tells of a timestamp NOT NULL. MariaDB stores the present time there for a null, as MySQL may be set to.
 	stamps bool
+	// dates tells of an instant with a year, and bits of the type bit, in which a negative number would wrap around.
+	dates, bits bool
 	// numbers are the members of an enum or a set that look like numbers. The server reads any other number as a position.
 	numbers [][]byte
 	// stored is what a deletion makes of a value.
@@ -85,7 +91,11 @@ func newStatement(plan *revision.MySQLSink, fields []revision.Field) statement {
 	case s.newer >= 0: // an assignment sees those before it, so that of the compared column comes last
 		newer := names[s.newer]
 		for i, name := range append(slices.Delete(slices.Clone(names), s.newer, s.newer+1), newer) {
-			updates[i] = name + " = IF(" + newer + " IS NULL OR " + newer + " <= VALUES(" + newer + "), VALUES(" + name + "), " + name + ")"
+			takes := newer + " IS NULL OR " + newer + " <= VALUES(" + newer + ")"
+			if name == newer {
+				takes = "IF(" + takes + ", TRUE, (" + outdated + " := " + outdated + " + 1) < 0)"
+			}
+			updates[i] = name + " = IF(" + takes + ", VALUES(" + name + "), " + name + ")"
 		}
 		fallthrough
 	case plan.Conflict.Update:
@@ -103,6 +113,7 @@ func (s *statement) define(name, definition string, nullable bool) {
 		if c := &s.columns[i]; strings.EqualFold(c.name, name) {
 			c.family, c.numbers = families[strings.ToLower(base)], nil
 			c.stored = storingOf(strings.ToLower(definition))
+			c.dates, c.bits = c.family == instants && !strings.EqualFold(base, "time"), strings.EqualFold(base, "bit")
 			c.stamps = !nullable && strings.EqualFold(base, "timestamp")
 			for _, found := range numericMember.FindAllSubmatch([]byte(definition), -1) {
 				c.numbers = append(c.numbers, found[1])
@@ -160,6 +171,10 @@ func (s *statement) add(c *column, values arrow.Array, row int) (unfit string) {
 	text, numeric := s.value, c.family == integers || c.family == fractions
 	float := c.kind == datatype.KindF32 || c.kind == datatype.KindF64
 	switch {
+	case c.bits && bytes.HasPrefix(text, []byte("-")) && string(text) != "-0":
+		return "a number is out of the range of its column"
+	case c.dates && !beginsWithYear(text):
+		return "a date does not begin with a year of four digits"
 	case numeric && (c.kind <= datatype.KindI64 || c.kind == datatype.KindBool):
 		s.buffer = append(s.buffer, text...)
 	case c.family == integers && !isInteger(text):
@@ -177,6 +192,14 @@ func (s *statement) add(c *column, values arrow.Array, row int) (unfit string) {
 		s.buffer = appendLiteral(s.buffer, text)
 	}
 	return ""
+}
+
+// beginsWithYear reports whether the server reads the first four digits as a year. Otherwise it takes two, and so makes
+// a wrong date of 01.02.03 and of many a number of seconds since 1970.
+func beginsWithYear(text []byte) bool {
+	text = bytes.TrimSpace(text)
+	digits := len(text) - len(bytes.TrimLeft(text, "0123456789"))
+	return digits == len("2006") || digits == len("20060102") || digits == len("20060102150405")
 }
 
 // isPosition reports whether the server would take a text for the position of a member, and store that member.

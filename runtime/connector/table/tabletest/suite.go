@@ -34,6 +34,7 @@ func Suite(t *testing.T, s *Subject) {
 	t.Run("waits for its table and follows its columns", s.definition)
 	t.Run("a column of another type changes no value", s.retyped)
 	t.Run("rows that ON CONFLICT skips are told", s.skipped)
+	t.Run("rows that IF NEWER skips are counted", s.outdated)
 	t.Run("waits for its login and needs only INSERT", s.login)
 	t.Run("gives up on a silent server", s.silence)
 	t.Run("trusts only its authority", s.authority)
@@ -197,6 +198,16 @@ func (s *Subject) skipped(t *testing.T) {
 	require.Empty(t, updating.Notices.List(), "a row that the table has already is not skipped by DO UPDATE")
 	sink.Store("[1,6]", "[1,6]")
 	require.Equal(t, "4", sink.standing("skipped rows"))
+}
+
+func (s *Subject) outdated(t *testing.T) {
+	name := s.Create(t, "k bigint PRIMARY KEY, v bigint CHECK (v < 9)")
+	sink := s.Open(t, Target{Table: name, Columns: Pair, Conflict: &revision.Conflict{Columns: []string{"k"}, Update: true, Newer: "v"}})
+	sink.Store("[1,2,3,4]", "[5,5,5,5]")
+	sink.Store("[1,2,3,4,5]", "[4,5,6,null,1]")
+	require.Equal(t, "2", sink.standing("skipped rows"))
+	require.NotEmpty(t, sink.Reasons("[1,2]", "[4,9]")[1])
+	require.Equal(t, "3", sink.standing("skipped rows"), "a statement that has failed counts nothing")
 }
 
 // Durability stores a row of Pair under MODE ACK, and returns the warning that a crash would lose it; empty without one.
