@@ -3,6 +3,7 @@ package rabbitmq
 import (
 	"context"
 	"errors"
+	"math"
 	"strings"
 	"testing"
 	"time"
@@ -200,4 +201,9 @@ func TestWhatIsParticularToTheBroker(t *testing.T) {
 		require.NoError(t, <-sent)
 		require.Equal(t, []string{"a", "b"}, q.Payloads())
 	})
+}
+
+func TestAValueWithinAHeaderReadsAsItDoesAlone(t *testing.T) {
+	list := []any{[]byte("ab"), amqp.Decimal{Scale: 1, Value: 15}, time.Unix(0, 0).In(time.FixedZone("", 3600)), math.NaN(), []byte{0xff}, nil, 1.5}
+	require.Equal(t, `{"a":["ab",15e-1,"1970-01-01T00:00:00Z","NaN","/w==",null,1.5]}`, textOf(amqp.Table{"a": list}))
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"sync/atomic"
 	"time"
+	"unicode/utf8"
 
 	amqp "github.com/rabbitmq/amqp091-go"
 
@@ -147,9 +148,40 @@ func textOf(value any) string {
 	case amqp.Decimal:
 		return fmt.Sprintf("%de-%d", value.Value, value.Scale)
 	case amqp.Table, []any:
-		if text, err := json.Marshal(value); err == nil {
+		if text, err := json.Marshal(nested(value)); err == nil {
 			return string(text)
 		}
 	}
 	return fmt.Sprint(value)
+}
+
+// nested prepares a value for JSON, so that it reads there as it does alone. Bytes that are no text become base64.
+func nested(value any) any {
+	switch value := value.(type) {
+	case amqp.Table:
+		members := make(map[string]any, len(value))
+		for name, member := range value {
+			members[name] = nested(member)
+		}
+		return members
+	case []any:
+		elements := make([]any, len(value))
+		for i, element := range value {
+			elements[i] = nested(element)
+		}
+		return elements
+	case amqp.Decimal:
+		return json.Number(textOf(value))
+	case time.Time:
+		return textOf(value)
+	case []byte:
+		if utf8.Valid(value) {
+			return string(value)
+		}
+	case float32, float64:
+		if _, err := json.Marshal(value); err != nil { // JSON has no NaN and no infinity
+			return textOf(value)
+		}
+	}
+	return value
 }
