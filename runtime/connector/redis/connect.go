@@ -106,6 +106,7 @@ func newDialer(client *revision.Client, silence time.Duration, notices *connecto
 // connection is one that has logged in.
 type connection struct {
 	redis.Conn
+	socket net.Conn
 	// cut closes the socket, which ends every call. Any goroutine may call it, also twice.
 	cut func()
 }
@@ -140,7 +141,7 @@ func (d *dialer) dial(ctx context.Context) (*connection, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &connection{Conn: redis.NewConn(&checkedSocket{Conn: socket}, d.silence, d.silence)}
+	c := &connection{Conn: redis.NewConn(&checkedSocket{Conn: socket}, d.silence, d.silence), socket: socket}
 	if secure, is := socket.(*tls.Conn); is {
 		socket = secure.NetConn() // the farewell of TLS could wait
 	}

@@ -1,7 +1,6 @@
 package redis
 
 import (
-	"cmp"
 	"context"
 	"math"
 	"strings"
@@ -22,9 +21,8 @@ const (
 	checkAge = time.Second
 	// slack is the room that the query buffer of the server needs beside a payload.
 	slack = 64 << 10
-	// Every server takes a payload of alwaysFits. One that does not tell its limits takes usuallyFits.
-	alwaysFits  = 1<<20 - slack
-	usuallyFits = 512 << 20
+	// Every server takes a payload of alwaysFits.
+	alwaysFits = 1<<20 - slack
 )
 
 type sink struct {
@@ -43,6 +41,7 @@ type sink struct {
 	atPrimary bool // conn began at no replica
 	secretive bool // the server of conn does not tell its role
 	largest   int  // payload that the server of conn takes; 0 until it was asked
+	untold    bool // it does not tell that, so largest is only what it has taken so far
 }
 
 func openSink(config connector.SinkConfig, silence time.Duration) (connector.Sink, error) {
@@ -71,7 +70,7 @@ func (s *sink) Publish(ctx context.Context, messages []connector.Message, outcom
 	}
 	for len(messages) > 0 && err == nil {
 		count := min(len(messages), s.window)
-		err = s.pipeline(messages[:count], outcomes[:count])
+		err = s.pipeline(ctx, messages[:count], outcomes[:count])
 		messages, outcomes = messages[count:], outcomes[count:]
 	}
 	if err != nil {
@@ -129,12 +128,12 @@ func (s *sink) atReplica(ctx context.Context) bool {
 }
 
 // pipeline sets the outcomes of some messages, and returns the first failure that is not that of a record.
-func (s *sink) pipeline(messages []connector.Message, outcomes []error) (broken error) {
+func (s *sink) pipeline(ctx context.Context, messages []connector.Message, outcomes []error) (broken error) {
 	for i := range messages {
-		if outcomes[i] = nil; !s.fits(len(messages[i].Payload)) {
+		if outcomes[i] = nil; !s.fits(ctx, len(messages[i].Payload)) {
 			outcomes[i] = &connector.RecordError{Cause: &failure.MessageTooLarge{}}
 		} else if s.stream != nil {
-			outcomes[i] = s.unfitFields(messages[i].Headers)
+			outcomes[i] = s.unfitFields(ctx, messages[i].Headers)
 		}
 	}
 	// A failed write closes the connection and stays as its Err.
@@ -159,7 +158,9 @@ func (s *sink) pipeline(messages []connector.Message, outcomes []error) (broken 
 			_, err = s.conn.Receive()
 		}
 		if err != nil {
-			broken = cmp.Or(broken, explain("the publication", err))
+			if broken == nil {
+				broken = s.hintAtSize(explain("the publication", err), messages)
+			}
 			outcomes[i] = s.unavailable(broken)
 		}
 	}
@@ -175,21 +176,6 @@ func (s *sink) command() (name string, arguments []any) {
 		return "XADD", []any{s.stream.Stream, "MAXLEN", "~", min(s.stream.Keep, math.MaxInt64), "*", s.stream.Field}
 	}
 	return "XADD", []any{s.stream.Stream, "*", s.stream.Field}
-}
-
-// fits reports whether the server takes a payload of a size. It answers a larger one by closing the connection,
-// which would blame no record.
-func (s *sink) fits(size int) bool {
-	if size > alwaysFits && s.largest == 0 {
-		s.largest = min(s.setting("proto-max-bulk-len", usuallyFits), s.setting("client-query-buffer-limit", 2*usuallyFits)-slack)
-	}
-	return size <= max(alwaysFits, s.largest)
-}
-
-// setting asks the server for a number of its configuration. Many users may not.
-func (s *sink) setting(name string, usual int) int {
-	values, _ := redis.IntMap(s.conn.Do("CONFIG", "GET", name))
-	return cmp.Or(values[name], usual)
 }
 
 func (s *sink) unavailable(err error) error {

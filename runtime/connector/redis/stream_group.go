@@ -147,6 +147,7 @@ func (c *consumer) countTrimmed() error {
 }
 
 // deficit returns how many entries the group can no longer get, how many it has read, and the id of the last.
+// It tells of deletions between other entries, which no count shows.
 func (c *consumer) deficit() (missed, read int64, last string, _ error) {
 	// The stream comes first: a group that has moved on since only makes the deficit smaller.
 	answer, err := c.conn.Do("XINFO", "STREAM", c.plan.Stream)
@@ -157,7 +158,7 @@ func (c *consumer) deficit() (missed, read int64, last string, _ error) {
 	groups, err := redis.Values(c.conn.Do("XINFO", "GROUPS", c.plan.Stream))
 	for _, each := range groups {
 		facts := factsOf(each)
-		if name, _ := redis.String(facts["name"], nil); name != c.plan.Group || facts["entries-read"] == nil {
+		if name, _ := redis.String(facts["name"], nil); name != c.plan.Group {
 			continue
 		}
 		read, passed := number(facts["entries-read"]), number(stream["entries-added"])
@@ -165,9 +166,32 @@ func (c *consumer) deficit() (missed, read int64, last string, _ error) {
 		if newest, _ := redis.String(stream["last-generated-id"], nil); newest != last {
 			passed -= number(stream["length"])
 		}
-		return passed - read, read, last, nil
+		if facts["entries-read"] != nil {
+			missed = passed - read
+		}
+		if c.deletedUnread(stream, last) && missed <= 0 {
+			c.config.Notices.Gap(0, "XDEL has deleted entries that had not been read")
+		}
+		return missed, read, last, nil
 	}
 	return 0, 0, "", err
+}
+
+// deletedUnread reports whether an entry behind the last one of the group was deleted since the former call. A group that
+// has read nothing may be younger than the deletion.
+func (c *consumer) deletedUnread(stream map[string]any, last string) bool {
+	known := c.deleted
+	c.deleted, _ = redis.String(stream["max-deleted-entry-id"], nil)
+	return c.deleted != known && last != "0-0" && slices.Compare(numbersOf(c.deleted), numbersOf(last)) > 0
+}
+
+// numbersOf returns the time and the sequence number of an id.
+func numbersOf(id string) (numbers []uint64) {
+	for part := range strings.SplitSeq(id, "-") {
+		n, _ := strconv.ParseUint(part, 10, 64)
+		numbers = append(numbers, n)
+	}
+	return numbers
 }
 
 // factsOf reads an answer of names and values.

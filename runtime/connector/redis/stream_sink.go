@@ -56,12 +56,12 @@ func (s *sink) connectForStream(ctx context.Context) (err error) {
 }
 
 // unfitFields returns the outcome of a record whose headers cannot be the further fields of an entry.
-func (s *sink) unfitFields(headers []connector.Header) error {
+func (s *sink) unfitFields(ctx context.Context, headers []connector.Header) error {
 	for _, header := range headers {
 		if header.Name == s.stream.Field {
 			return &connector.RecordError{Cause: &failure.InvalidHeader{Reason: "it has the name of the field of the payload"}}
 		}
-		if !s.fits(len(header.Name) + len(header.Value)) {
+		if !s.fits(ctx, len(header.Name)+len(header.Value)) {
 			return &connector.RecordError{Cause: &failure.MessageTooLarge{}}
 		}
 	}

@@ -38,6 +38,8 @@ type group struct {
 	abandoned time.Duration
 	// reading is shared by reads, and held by who corrects the count of the group.
 	reading sync.RWMutex
+	// deleted is the highest id of XDEL that the first instance has seen.
+	deleted string
 }
 
 // groupKey is what a successor must agree on to take the connections over.

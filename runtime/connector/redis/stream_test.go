@@ -2,6 +2,7 @@ package redis
 
 import (
 	"context"
+	"errors"
 	"strconv"
 	"sync"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
@@ -126,4 +128,41 @@ func TestAStreamIsKeptShortAndAForgetfulServerIsNamed(t *testing.T) {
 	require.InDelta(t, 150, len(entries), 50)
 	require.Equal(t, []string{"f", "999"}, entries[len(entries)-1])
 	require.Contains(t, heard.Warnings()[0].Text, "appendonly off")
+}
+
+func TestAnEntryThatIsDeletedUnreadIsAGap(t *testing.T) {
+	t.Parallel()
+	for deleted, gaps := range map[string]int{"1-0": 0, "3-0": 1} {
+		s, graph := redistest.New(t), &connectortest.Graph{}
+		for _, id := range []string{"1", "2", "3", "4"} {
+			s.Do("XADD", "in", id, "data", id)
+		}
+		s.Do("XGROUP", "CREATE", "in", "g", "0")
+		s.Do("XREADGROUP", "GROUP", "g", "d.i.0", "COUNT", 1, "NOACK", "STREAMS", "in", ">")
+		s.Do("XDEL", "in", deleted)
+		heard, _ := consume(t, s, graph, time.Hour)
+		eventually(t, func() bool { return len(graph.Records()) == 3-gaps })
+		require.Len(t, heard.Gaps(), gaps)
+	}
+}
+
+func TestAnEntryAboveALimitThatIsNotToldFailsAlone(t *testing.T) {
+	t.Parallel()
+	s := redistest.New(t, "--proto-max-bulk-len", "2mb")
+	s.Do("ACL", "SETUSER", "adder", "on", "nopass", "~*", "+xadd")
+	sink, err := OpenStreamSink(t.Context(), connector.SinkConfig{
+		Emitter: "e", Client: client("redis://adder:@" + s.Address), Sink: &revision.RedisStreamSink{Stream: "out", Field: "f"},
+		Delivery: revision.Delivery{Mode: revision.AckModeParallel, Window: 64},
+	})
+	require.NoError(t, err)
+	defer sink.Close(t.Context())
+	large, outcomes := make([]byte, 2<<20+1), make([]error, 3)
+	sink.Publish(t.Context(), []connector.Message{{Payload: large[:1]}, {Payload: large}, {Payload: large[1:]}}, outcomes)
+	require.ErrorIs(t, outcomes[1], failure.CodeMessageTooLarge)
+	require.NoError(t, errors.Join(outcomes[0], outcomes[2]))
+	require.Len(t, s.Entries("out"), 2)
+
+	s.Do("CONFIG", "SET", "client-query-buffer-limit", "1mb")
+	sink.Publish(t.Context(), []connector.Message{{Payload: large[1:]}}, outcomes[:1])
+	require.ErrorContains(t, outcomes[0], "client-query-buffer-limit")
 }
