@@ -33,7 +33,7 @@ type consumers struct {
 	config connector.SourceConfig
 	plan   *revision.PulsarSource
 	// loans are those of each instance. The id of a message is good on any connection.
-	loans []*pushed.Loans[pulsar.MessageID]
+	loans []*pushed.Loans[loan]
 }
 
 // OpenSource opens the source of FROM PULSAR.
@@ -48,7 +48,7 @@ func OpenSource(_ context.Context, config connector.SourceConfig) (connector.Sou
 	}
 	c := &consumers{broker: b, config: config, plan: plan}
 	for range plan.Instances {
-		c.loans = append(c.loans, pushed.NewLoans[pulsar.MessageID](config.Delivery))
+		c.loans = append(c.loans, pushed.NewLoans[loan](config.Delivery))
 	}
 	return pushed.NewSource(config, pushed.Subscription{
 		Instances: len(c.loans), Keeps: true, Retry: connector.DefaultRetry, Startup: 2 * time.Second,
@@ -78,11 +78,13 @@ func (c *consumers) receive(ctx context.Context, instance int, inbox *pushed.Inb
 	}
 	subscribed()
 	acknowledge := func(ids []pulsar.MessageID) error {
-		ids = slices.Clone(ids) // the call may outlast them
 		return l.call(ctx, "an acknowledgement", func() error { return firstOf(consumer.AckIDList(ids)) })
 	}
-	for loans := c.loans[instance]; ; {
-		if err := loans.Collect(acknowledge); err != nil {
+	loans := c.loans[instance]
+	expected := repetitionsOf(loans.Open())
+	confirm := func(done []loan) error { return acknowledge(expected.settle(done)) }
+	for {
+		if err := loans.Collect(confirm); err != nil {
 			return err
 		}
 		var arrivals <-chan pulsar.ConsumerMessage
@@ -91,12 +93,19 @@ func (c *consumers) receive(ctx context.Context, instance int, inbox *pushed.Inb
 		}
 		select {
 		case arrival := <-arrivals:
-			inbox.Put(ctx, loans.Lend(arrival.ID(), c.message(arrival)))
+			lent := loanOf(arrival)
+			if again := expected[lent.mark]; again == nil {
+				inbox.Put(ctx, loans.Lend(lent, c.message(arrival)))
+			} else if !again.settled {
+				again.id = lent.id
+			} else if err := acknowledge([]pulsar.MessageID{lent.id}); err != nil {
+				return err
+			}
 		case <-loans.Settled:
 		case <-l.alive.Done():
 			return context.Cause(l.alive)
 		case <-ctx.Done():
-			_ = loans.Collect(acknowledge) // what is not acknowledged comes again
+			_ = loans.Collect(confirm) // what is not acknowledged comes again
 			return context.Cause(ctx)
 		}
 	}
