@@ -63,7 +63,19 @@ func (f *folder) open() (*os.Root, error) {
 	return allowed.OpenRoot(f.within)
 }
 
-func (f *folder) Put(_ context.Context, at location.Location, content []byte) error {
+// Put leaves the write behind when the context ends, because nothing interrupts a call to a disk that hangs.
+func (f *folder) Put(ctx context.Context, at location.Location, content []byte) error {
+	done := make(chan error, 1)
+	go func() { done <- f.put(ctx, at, content) }()
+	select {
+	case err := <-done:
+		return err
+	case <-ctx.Done():
+		return context.Cause(ctx)
+	}
+}
+
+func (f *folder) put(ctx context.Context, at location.Location, content []byte) error {
 	root, err := f.open()
 	if err != nil {
 		return err
@@ -75,6 +87,9 @@ func (f *folder) Put(_ context.Context, at location.Location, content []byte) er
 	f.sweep(root)
 	draft := path.Join(f.drafts, rand.Text())
 	if err = write(root, draft, content); err == nil {
+		err = context.Cause(ctx) // the rows of a write that was left behind go into another file
+	}
+	if err == nil {
 		err = publish(root, draft, at.Key)
 	}
 	if err != nil {

@@ -1,9 +1,11 @@
 package storage
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/stretchr/testify/require"
@@ -61,4 +63,19 @@ func TestAFolderKeepsOnlyWholeFiles(t *testing.T) {
 	require.NotContains(t, err.Error(), "private")
 	require.Equal(t, map[string][]byte{"out/k=private/a": []byte("a")}, laketest.Folder(t, folder))
 	require.Equal(t, map[string][]byte{"young": {}}, laketest.Folder(t, drafts))
+}
+
+func TestAFolderThatHangsDoesNotHoldUpAStop(t *testing.T) {
+	path := t.TempDir()
+	synctest.Test(t, func(t *testing.T) {
+		store, err := openPath(path, path)
+		require.NoError(t, err)
+		disk := &store.(*folder).mu
+		disk.Lock()
+		defer disk.Unlock()
+		ctx, cancel := context.WithCancel(t.Context())
+		go cancel()
+		require.ErrorIs(t, store.Put(ctx, location.Location{Key: "out/a"}, []byte("a")), context.Canceled)
+	}) // waits for the write that was left behind
+	require.NoFileExists(t, filepath.Join(path, "out", "a"))
 }

@@ -16,7 +16,7 @@ import (
 // Store is the storage of one client. It is safe for concurrent use.
 type Store interface {
 	// Put makes an object appear whole, or not at all. Names are never used twice, so an object that exists stems from
-	// an earlier attempt, and counts as success.
+	// an earlier attempt, and counts as success. After an error the content may still be read.
 	Put(ctx context.Context, at location.Location, content []byte) error
 	Close()
 }
