@@ -160,8 +160,7 @@ func (b *barrier) unsent(t *Task) {
 		b.fences = append(b.fences, n.buffer.Fence())
 	}
 	if e, is := t.work.(*emitter); is {
-		left, settled, committed := e.buffer.Fence(), e.offers.fence(), e.stage.fence()
-		b.fences = append(b.fences, func() bool { return left() && len(e.diversion.aside) == 0 && settled() && committed() })
+		b.fences = append(b.fences, e.fence())
 	}
 }
 

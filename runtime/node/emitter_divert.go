@@ -27,6 +27,7 @@ type diversion struct {
 	rows      int
 	bytes     int64
 	replaying bool
+	replays   uint64
 	// unconfirmed rows were sent before they were set aside; from and to bound their watermarks.
 	unconfirmed int
 	from, to    int64
@@ -123,11 +124,23 @@ func (e *emitter) replay(ctx context.Context) {
 	for d := &e.diversion; d.due(); {
 		e.publishAll(ctx) // buffered rows are younger, and go behind the others
 		e.task.measure()
-		d.replaying = true
+		d.replaying, d.replays = true, d.replays+1
 		d.take(func(input int, b *batch.Batch) { e.task.resume(ctx, input, b) })
 		d.replaying = false
 		if e.publishAll(ctx); len(d.aside) == 0 {
 			d.unconfirmed = 0
 		}
+	}
+}
+
+// fence returns what reports whether all rows have left that the emitter has now.
+func (e *emitter) fence() func() bool {
+	d := &e.diversion
+	left, settled, committed, replays := e.buffer.Fence(), e.offers.fence(), e.stage.fence(), d.replays
+	return func() bool {
+		if replays != d.replays { // rows that were aside have come back behind the fences
+			settled, committed, replays = e.offers.fence(), e.stage.fence(), d.replays
+		}
+		return left() && len(d.aside) == 0 && settled() && committed()
 	}
 }
