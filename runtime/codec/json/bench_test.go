@@ -53,6 +53,26 @@ func BenchmarkDecodeLines(b *testing.B) {
 	}
 }
 
+// BenchmarkVectors decodes records whose times follow each other, as those of a stream do.
+func BenchmarkVectors(b *testing.B) {
+	var body []byte
+	for i := range benchRows {
+		body = fmt.Appendf(body, `{"id":%d,"value":"%0*d","ts":"2024-05-01T12:00:00.%03dZ","amount":%.2f}`+"\n", i*977, 80+i*i%41, i, i%1000, float64(i)*37.11)
+	}
+	for _, vectors := range []bool{false, hasVectors()} {
+		b.Run(fmt.Sprint(vectors), func(b *testing.B) {
+			d := benchDecoder(b, datatype.KindDatetime)
+			d.vectors = vectors
+			d.begin()
+			b.SetBytes(int64(len(body)))
+			for b.Loop() {
+				d.AppendLines(body, func(_ int, err error) { b.Fatal(err) })
+				d.Finish()
+			}
+		})
+	}
+}
+
 func BenchmarkDecodeRecords(b *testing.B) {
 	d, body := benchDecoder(b, datatype.KindString), benchBody()
 	records := bytes.Split(bytes.TrimSpace(body), []byte("\n"))

@@ -25,6 +25,8 @@ type Decoder struct {
 	index   map[string]int // of a field by its name
 	strict  bool
 	columns *codec.Columns
+	// vectors tells that scanUsual goes first.
+	vectors bool
 
 	// start stands for the brace that opens a record, members for the fields, and unknown for the last key that is not kept.
 	start, unknown member
@@ -71,7 +73,9 @@ type member struct {
 	// after came behind this one the last time. Records mostly repeat the order of those before.
 	after *member
 	// below is nil unless a path leads through its key.
-	below *node
+	below  *node
+	usual  usual
+	minute minute
 }
 
 // NewDecoder compiles a decoder. The failure is CodecMismatch when the codec is not of this format
@@ -85,7 +89,7 @@ func NewDecoder(from *revision.Codec, schema *revision.Schema) (*Decoder, error)
 	if err != nil {
 		return nil, err
 	}
-	d := &Decoder{fields: fields, index: memberIndex(fields), strict: wire.Strict, columns: columns}
+	d := &Decoder{fields: fields, index: memberIndex(fields), strict: wire.Strict, columns: columns, vectors: hasVectors()}
 	for i := range fields {
 		if !fields[i].Nested {
 			continue
@@ -105,7 +109,7 @@ func NewDecoder(from *revision.Codec, schema *revision.Schema) (*Decoder, error)
 
 // Another implements codec.Decoder.
 func (d *Decoder) Another() codec.Decoder {
-	made := &Decoder{fields: d.fields, index: d.index, strict: d.strict, columns: d.columns.Another(), paths: d.paths, places: d.places}
+	made := &Decoder{fields: d.fields, index: d.index, strict: d.strict, columns: d.columns.Another(), vectors: d.vectors, paths: d.paths, places: d.places}
 	made.begin()
 	return made
 }
@@ -121,6 +125,7 @@ func (d *Decoder) begin() {
 			d.others, d.strict = m, false
 		} else if !m.field.Nested {
 			m.below = d.through([]byte(m.field.Name))
+			m.usual = d.usualOf(m)
 			last.after, last = m, m
 		}
 	}
@@ -254,6 +259,13 @@ func (d *Decoder) record(at, row int) (int, bool) {
 		return d.complete(at+1, found, row)
 	}
 	for {
+		if last.after != nil && last.after.usual != usualNone {
+			end, reached, fields, closed := scanUsual(d, last, at, row)
+			if found += fields; closed {
+				return d.complete(end, found, row)
+			}
+			at, last = d.skipBlank(end), reached
+		}
 		next, ok, began := last.after, true, at
 		if next != nil && (next.key.opensWords(text[at:]) || startsWith(text[at:], next.key.text)) {
 			at += len(next.key.text)
@@ -281,9 +293,13 @@ func (d *Decoder) record(at, row int) (int, bool) {
 					return end, false
 				}
 			}
+			value := at
 			if at, ok = d.value(at, row, next.field, next.column); !ok {
 				d.failed = next
 				return at, false
+			}
+			if next.usual == usualInstant {
+				next.minute.remember(text[value:at], next.column, row)
 			}
 		}
 		if at = d.skipBlank(at); at == len(text) {
@@ -373,6 +389,7 @@ func (d *Decoder) key(at int) (which *member, next int, ok bool) {
 		d.passed = map[string]*member{}
 	}
 	which = &member{key: keyOf(string(name)), below: below}
+	which.usual = d.usualOf(which)
 	d.passed[string(name)] = which
 	return which, next, true
 }

@@ -9,6 +9,9 @@
 // elsewhere; the tests hold both to one behaviour. Everything else takes the long way, which alone
 // says what is wrong.
 //
+// With AVX2, scanUsual takes runs of usual members in one call. The Go code goes on at the member where it stops,
+// and FuzzVectors holds it to what that code does alone.
+//
 // What is accepted is RFC 8259 as jsontext reads it: valid UTF-8, no control characters in
 // strings, paired surrogates, exact number syntax, nothing behind the value. On top of that an
 // object must stand at the top and no declared field may repeat. Failures name fields, types and
