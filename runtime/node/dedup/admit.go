@@ -26,12 +26,15 @@ func (k *Keys) Admit(r Rows, acks *ack.Set, now, maxTime int64) (fresh []int32, 
 	k.expire(clock.Sub(now, maxTime))
 	for i := range r.Count {
 		row := batch.RowAt(r.Selection, i)
-		k.scratch = k.prefix(k.scratch[:0], r.Branches.Key(int(row)))
-		k.scratch = r.Values.Append(k.scratch, i)
-		id, inserted := k.insert(k.scratch, now)
+		k.scratch = r.Values.Append(append(k.scratch[:0], unbranched), i)
+		key := key{rest: k.scratch}
+		if branch := r.Branches.Key(int(row)); branch != nil {
+			key.branch, key.rest = &branch.Digest, k.scratch[1:]
+		}
+		id, inserted := k.insert(key, now)
 		if !inserted && k.abandoned(id) {
 			k.remove(id)
-			_, inserted = k.insert(k.scratch, now)
+			_, inserted = k.insert(key, now)
 		}
 		switch {
 		case inserted:

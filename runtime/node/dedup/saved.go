@@ -3,7 +3,6 @@ package dedup
 import (
 	"cmp"
 	"math"
-	"math/bits"
 	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -47,10 +46,10 @@ func (k *Keys) settle(r *Reservation, row int32, err error, share ack.Share) (ta
 		k.remove(number)
 		return false, followers, err
 	}
-	if !k.lives(number) || k.entry(number).removed {
+	if !k.lives(number) || k.entry(number).is(removed) {
 		return false, followers, nil
 	}
-	k.entry(number).open = false
+	*k.entry(number) &^= open
 	if !k.saved.checkpointed {
 		return false, followers, k.saved.lost
 	}
@@ -66,7 +65,7 @@ func (k *Keys) settle(r *Reservation, row int32, err error, share ack.Share) (ta
 // does. Otherwise a source whose save failed would be acknowledged for simply trying again.
 func (k *Keys) awaitSave(number uint64, share ack.Share) bool {
 	durable := number < k.saved.next && len(k.saved.confirmed) == 0 && !k.saved.unwritten
-	if durable || !k.saved.checkpointed || k.entry(number).open {
+	if durable || !k.saved.checkpointed || k.entry(number).is(open) {
 		return false
 	}
 	k.saved.waiting = append(k.saved.waiting, share)
@@ -105,17 +104,21 @@ func (k *Keys) Capture(whole bool) nodestate.Changes {
 		keys.seen, keys.offsets = make([]int64, 0, most), make([]int32, 0, most+1)
 	}
 	if whole && from < k.next {
-		keys.text = make([]byte, 0, min(k.text.room, math.MaxInt32))
+		size := 0
+		for _, p := range k.pages {
+			size += p.savedText()
+		}
+		keys.text = make([]byte, 0, min(size, math.MaxInt32))
 	}
 	for _, number := range confirmed {
 		if k.lives(number) {
-			keys.add(k, k.entry(number))
+			keys.add(k.page(number), number)
 		}
 	}
 	for number := from; number < k.next; number++ {
-		keys.add(k, k.entry(number))
+		keys.add(k.page(number), number)
 	}
-	changes := nodestate.Changes{Live: k.live}
+	changes := nodestate.Changes{Live: k.live()}
 	if len(keys.seen) > 0 {
 		changes.Tables = func() (nodestate.Table, nodestate.Table, error) { return keys.table() }
 	}
@@ -141,17 +144,18 @@ type capturedKeys struct {
 	over    bool // more text than one column holds
 }
 
-func (c *capturedKeys) add(from *Keys, entry *recentEntry) {
-	if entry.removed || entry.open {
+func (c *capturedKeys) add(from *page, number uint64) {
+	if from.entry(number).is(removed | open) {
 		return
 	}
-	c.over = c.over || len(c.text)+int(entry.length) > math.MaxInt32
+	key := from.key(number)
+	c.over = c.over || len(c.text)+len(digest{})+len(key.rest) >= math.MaxInt32
 	if c.over {
 		return
 	}
-	c.seen = append(c.seen, entry.seen)
+	c.seen = append(c.seen, from.moment(number).seen)
 	c.offsets = append(c.offsets, int32(len(c.text)))
-	c.text = append(c.text, from.key(entry)...)
+	c.text = key.appendTo(c.text)
 }
 
 func (c *capturedKeys) table() (rows, none nodestate.Table, err error) {
@@ -210,10 +214,10 @@ func (r *Restoring) Keys() *Keys {
 		return cmp.Or(cmp.Compare(a.table, b.table), cmp.Compare(a.row, b.row))
 	})
 	k := NewKeys()
-	k.rehash(max(smallestIndex, 1<<bits.Len(uint(r.count+r.count/3))))
+	k.rehash(r.count)
 	for _, saved := range list {
 		start, end := r.tables[saved.table].Columns[1].(*array.List).ValueOffsets(int(saved.row))
-		key := texts[saved.table][start:end]
+		key := split(texts[saved.table][start:end])
 		if earlier, isNew := k.insert(key, saved.seen); !isNew {
 			k.remove(earlier)
 			k.insert(key, saved.seen)

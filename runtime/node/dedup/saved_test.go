@@ -50,21 +50,22 @@ func openStore(t testing.TB) *nodestate.Store {
 func TestLoadedKeysExpireByTheirLatestTimes(t *testing.T) {
 	store, k := openStore(t), NewKeys()
 	checkpointer := keep(store, k)
-	a, _ := k.insert([]byte("a"), 10)
-	k.entry(a).open = true
-	b, _ := k.insert([]byte("b"), 20)
-	k.insert([]byte("c"), 30)
+	a, _ := k.insert(split([]byte("a")), 10)
+	*k.entry(a) |= open
+	b, _ := k.insert(split([]byte("b")), 20)
+	k.insert(split([]byte("c")), 30)
 	require.NoError(t, checkpointer.Save(t.Context()))
-	k.entry(a).open, k.saved.confirmed = false, []uint64{a}
+	*k.entry(a) &^= open
+	k.saved.confirmed = []uint64{a}
 	k.remove(b)
-	k.insert([]byte("b"), 40)
+	k.insert(split([]byte("b")), 40)
 	require.NoError(t, checkpointer.Stop(t.Context(), nil))
 
 	for before, want := range map[int64]string{5: "abc", 15: "bc", 25: "bc", 35: "b", 45: ""} {
 		loaded, known := load(t, store), ""
 		loaded.expire(before)
 		for _, key := range "abc" {
-			if _, isNew := loaded.insert([]byte{byte(key)}, 50); !isNew {
+			if _, isNew := loaded.insert(split([]byte{byte(key)}), 50); !isNew {
 				known += string(key)
 			}
 		}
@@ -76,7 +77,7 @@ func TestLoadedKeysExpireByTheirLatestTimes(t *testing.T) {
 func BenchmarkLoadAndWrite(b *testing.B) {
 	store, k := openStore(b), NewKeys()
 	for i := range 1_000_000 {
-		k.insert(fmt.Appendf(nil, "\x01sixteen of branch%016d", i), int64(i/100))
+		k.insert(split(fmt.Appendf(nil, "\x01sixteen of branch%016d", i)), int64(i/100))
 	}
 	require.NoError(b, keep(store, k).Stop(b.Context(), nil))
 	for b.Loop() {
