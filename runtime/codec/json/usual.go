@@ -20,6 +20,7 @@ const (
 	usualDouble        // of an F64
 	usualInstant       // in the minute and zone of the one before
 	usualPassed        // such a text or number that no field takes
+	usualKept          // the same, kept as it is spelt
 )
 
 // usualOf judges a member whose key, field and paths are set.
@@ -30,7 +31,9 @@ func (d *Decoder) usualOf(m *member) usual {
 		if d.others == nil {
 			return usualPassed
 		}
-	case f.Kind == datatype.KindString && !f.Verbatim:
+	case f.Kind == datatype.KindString && f.Verbatim:
+		return usualKept
+	case f.Kind == datatype.KindString:
 		return usualText
 	case f.Kind == datatype.KindI64 && !f.Decimal:
 		return usualInteger

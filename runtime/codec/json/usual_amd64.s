@@ -70,6 +70,13 @@ GLOBL lanes<>(SB), RODATA|NOPTR, $32
 	VPMOVMSKB Y1, CX;      \
 	TZCNTL    CX, CX
 
+// ROOM loads the text of the column: DX is its start, BX its length, and R13 the greatest at which a block has room.
+#define ROOM \
+	MOVQ buffers_Text(DI), DX;     \
+	MOVQ buffers_Text+8(DI), BX;   \
+	MOVQ buffers_Text+16(DI), R13; \
+	SUBQ $32, R13
+
 #define QUOTE \
 	CMPB (SI), $0x22; \
 	JNE  leave;       \
@@ -79,7 +86,7 @@ GLOBL lanes<>(SB), RODATA|NOPTR, $32
 //
 // SI moves through the text, which ends at R8. R9 is behind the last member that is done, R10. R11 is the member
 // that is tried, DI its column, and R12 the serial of the record.
-TEXT ·scanUsual(SB), NOSPLIT, $0-57
+TEXT ·scanUsual(SB), NOSPLIT, $8-57
 	MOVQ d+0(FP), AX
 	MOVQ Decoder_serial(AX), R12
 	MOVQ Decoder_text(AX), SI
@@ -121,6 +128,7 @@ member:
 	JEQ     text
 	CMPL    BX, $const_usualInstant
 	JEQ     instant
+	MOVQ    SI, value-8(SP)
 	CMPB    (SI), $0x22
 	JEQ     passText
 
@@ -163,7 +171,7 @@ double:
 
 sign:
 	CMPL  BX, $const_usualPassed
-	JEQ   passed
+	JGE   passed
 	VMOVQ X2, AX
 	SHLQ  $63, R13
 	ORQ   R13, AX
@@ -195,12 +203,8 @@ leave:
 	RET
 
 text:
-	// BX is the length of the column's text, and R13 the greatest at which a block has room.
 	QUOTE
-	MOVQ buffers_Text(DI), DX
-	MOVQ buffers_Text+8(DI), BX
-	MOVQ buffers_Text+16(DI), R13
-	SUBQ $32, R13
+	ROOM
 
 block:
 	CMPQ    BX, R13
@@ -217,6 +221,8 @@ endText:
 	ADDQ CX, BX
 	QUOTE
 	ENDED
+
+copied:
 	CMPQ BX, $const_mostText
 	JGT  leave
 	MOVQ BX, buffers_Text+8(DI)
@@ -227,7 +233,7 @@ endText:
 
 passText:
 	CMPL BX, $const_usualPassed
-	JNE  leave
+	JLT  leave
 	SUBQ $31, SI
 
 passBlock:
@@ -239,7 +245,24 @@ passBlock:
 
 passed:
 	ENDED
-	JMP done
+	CMPL BX, $const_usualPassed
+	JEQ  done
+	NEED(32)
+	ROOM
+	MOVQ value-8(SP), CX
+	SUBQ SI, CX
+
+keepBlock:
+	// CX rises to the end of the value, and then tells how much too far the last block went.
+	CMPQ    BX, R13
+	JGT     leave
+	VMOVDQU (SI)(CX*1), Y0
+	VMOVDQU Y0, (DX)(BX*1)
+	ADDQ    $32, BX
+	ADDQ    $32, CX
+	JLT     keepBlock
+	SUBQ    CX, BX
+	JMP     copied
 
 instant:
 	// R13 adds up the nanoseconds.

@@ -18,6 +18,8 @@ var usualRecords = []string{
 	`{"t":"2016-12-31T23:59:00\u005a","d":0.1}`,
 	`{"t":"2026-01-01 00:00:11.5+01","s":"0123456789"}`,
 	`{"t":"2026-01-01t00:00:11-0130"}`,
+	`{"k":"0123456789abcdef0123456789abcd","i":1}`,
+	`{"k":-10.50}`,
 	`{"t":"1969-12-31T23:59:01-00:00","i":1}`,
 }
 
@@ -27,7 +29,8 @@ func twins(t testing.TB) (vectors, plain *Decoder) {
 		t.Skip("this processor runs only the plain code")
 	}
 	plain = decoder(t, false, declared{"i", datatype.KindI64, true}, declared{"s", datatype.KindString, true},
-		declared{"d", datatype.KindF64, true}, declared{"t", datatype.KindDatetime, true})
+		declared{"d", datatype.KindF64, true}, declared{"t", datatype.KindDatetime, true}, declared{"k", datatype.KindString, true})
+	plain.fields[4].Verbatim = true
 	vectors, plain.vectors = plain.Another().(*Decoder), false
 	plain.begin()
 	return vectors, plain
@@ -37,8 +40,8 @@ func twins(t testing.TB) (vectors, plain *Decoder) {
 func decoded(d *Decoder, body []byte, room int) (outcome []string) {
 	d = d.Another().(*Decoder)
 	d.columns.Begin()
-	memory := make([]byte, room+32)
-	d.columns.Column(1).Text = memory[:0:room]
+	memory, kept := make([]byte, room+32), make([]byte, room+32)
+	d.columns.Column(1).Text, d.columns.Column(4).Text = memory[:0:room], kept[:0:room]
 	d.AppendLines(body, func(record int, err error) { outcome = append(outcome, fmt.Sprint(record, err)) })
 	columns, _ := d.Finish()
 	for _, column := range columns {
@@ -48,7 +51,7 @@ func decoded(d *Decoder, body []byte, room int) (outcome []string) {
 			}
 		}
 	}
-	return append(outcome, fmt.Sprint(d.TakeLong()), string(memory[room:]))
+	return append(outcome, fmt.Sprint(d.TakeLong()), string(memory[room:]), string(kept[room:]))
 }
 
 func FuzzVectors(f *testing.F) {
