@@ -49,6 +49,7 @@ type class struct {
 	Crew        string `yaml:"crew"`
 	Limit       int    `yaml:"limit_kib"`
 	OnDemand    bool   `yaml:"on_demand"`
+	Wide        bool
 }
 
 type quota struct {

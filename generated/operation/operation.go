@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "4642a8eeb450242d810039d2a8cfebb0c2b2b51d087603f8a9dc4752c2dd1a81"
+const Fingerprint = "eaa1934d34fbbcd16770d039637125821f51d180c481d69da2f7273452f81fc0"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"
@@ -32,6 +32,12 @@ const (
 	StreamWindow = 65536
 	// ConnectionWindow is the HTTP/2 receive window of a connection in bytes.
 	ConnectionWindow = 262144
+	// WideStreamWindow is the receive window of a stream at the listener of a wide connection.
+	WideStreamWindow = 1048576
+	// WideConnectionWindow is the receive window of a wide connection at its listener.
+	WideConnectionWindow = 4194304
+	// WideFrame is the largest HTTP/2 frame that the listener of a wide connection takes.
+	WideFrame = 262144
 	// MaxHeaderBytes is the size of the headers of a request or response.
 	MaxHeaderBytes = 16384
 	// MaxNoticeBytes is the size of an encoded hello, welcome, reconnect or refusal.
@@ -132,13 +138,15 @@ var Classes = [...]struct {
 	Crew        Crew
 	// OnDemand connections open at their first use.
 	OnDemand bool
+	// Wide connections have larger windows and frames towards their listener.
+	Wide bool
 }{
 	ClassManagement:  {Name: "management", Connections: 1, Crew: CrewManagement},
 	ClassCommands:    {Name: "commands", Connections: 1, Crew: CrewCommands},
 	ClassReplication: {Name: "replication", Connections: 1, Crew: CrewCommands},
-	ClassRelay:       {Name: "relay", Connections: 2, Crew: CrewRelay},
+	ClassRelay:       {Name: "relay", Connections: 2, Crew: CrewRelay, Wide: true},
 	ClassBulk:        {Name: "bulk", Connections: 1, Crew: CrewBulk, OnDemand: true},
-	ClassState:       {Name: "state", Connections: 1, Crew: CrewState, OnDemand: true},
+	ClassState:       {Name: "state", Connections: 1, Crew: CrewState, OnDemand: true, Wide: true},
 }
 
 // Quota names a reserved part of the streams of a class.

@@ -32,6 +32,8 @@ const (
 	columnItem    = "#item" // missing when no row is an element of a list
 
 	lengthBytes = 8
+	// usualHeaders is room for what a body has beside its columns.
+	usualHeaders = 4 << 10
 )
 
 // Shape is what the rows of a relay look like.
@@ -146,6 +148,7 @@ func (t *table) addPositions(b *batch.Batch, raised bool) (logs []message.Source
 
 // encode writes a body into an empty buffer.
 func (s Shape) encode(to *bytes.Buffer, t *table, b *batch.Batch) error {
+	to.Grow(int(columnar.Bytes(t.columns)) + usualHeaders)
 	to.Write(make([]byte, lengthBytes))
 	if err := writeStream(to, array.NewRecordBatch(arrow.NewSchema(t.fields, nil), t.columns, int64(b.Rows))); err != nil {
 		return err

@@ -12,7 +12,7 @@
 // A channel has one batch on its way, so it keeps the order. The Sender offers the batch. The Receiver reserves
 // memory, takes the body, and admits the batch as soon as its queue has room. Without room it answers WAITING after
 // a moment. The Sender repeats its offer after that, and after a lost connection too. The Receiver remembers the last
-// batch of its channel, so no body travels or is admitted twice.
+// batch of its channel, so no body travels or is admitted twice. The task at the Sender joins the batches that queue meanwhile.
 //
 // A Receiver that has ended takes that memory with it. A batch whose body it may have had is indeterminate: its rows
 // fail, and nothing repeats it but its source. A node that stops in order therefore finishes its receivers first.

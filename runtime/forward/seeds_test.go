@@ -6,11 +6,15 @@ import (
 	"flag"
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
 
+	"github.com/apache/arrow-go/v18/arrow"
+	"github.com/apache/arrow-go/v18/arrow/array"
+	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -30,6 +34,9 @@ const (
 	seedChannels = 3
 	seedBatches  = 40
 )
+
+// padded rows have a text, by which some bodies take several frames.
+var padded = Shape{Schema: arrow.NewSchema(append(rowSchema.Fields(), arrow.Field{Name: "pad", Type: arrow.BinaryTypes.String}), nil)}
 
 // fate is what became of one row.
 type fate struct {
@@ -54,6 +61,8 @@ func TestDeliveriesSurviveFaults(t *testing.T) {
 func deliverSeed(w *world, seed uint64, a, b *process) {
 	// Every fifth seed has only faults that must cost no row.
 	harsh := seed%5 != 0
+	// The connections become wide at once, or in the middle.
+	time.AfterFunc(time.Duration(seed%2)*3*time.Second, func() { w.raised.Store(true) })
 	ctx, end := context.WithCancel(w.Context())
 	var senders, rest sync.WaitGroup
 	var fates [seedChannels][]*fate
@@ -61,8 +70,10 @@ func deliverSeed(w *world, seed uint64, a, b *process) {
 		random := rand.New(rand.NewPCG(seed, uint64(c)))
 		batches := seedBatchesOf(random, &fates[c])
 		name := fmt.Sprint("r", c)
-		e := b.receiver(name, Shape{Schema: rowSchema})
-		senders.Go(func() { produce(w, a.sender(name), batches, random, harsh) })
+		e := b.receiver(name, padded)
+		senders.Go(func() {
+			produce(w, a.NewSender(channel(name, "b"), padded, func() bool { return false }), batches, random, harsh)
+		})
 		rest.Go(func() { consume(ctx, w, b, e, fates[c], rand.New(rand.NewPCG(seed, uint64(c+10))), harsh) })
 	}
 	faults, calm := context.WithCancel(ctx)
@@ -111,7 +122,12 @@ func seedBatchesOf(random *rand.Rand, fates *[]*fate) (batches []*batch.Batch) {
 				shares[row] = ack.Uniform(root, 1).Row(0)
 			}
 		}
-		b := rowsOf(ids...)
+		b, texts, pads := rowsOf(ids...), make([]string, len(ids)), array.NewStringBuilder(memory.DefaultAllocator)
+		if random.IntN(16) == 0 {
+			texts[0] = strings.Repeat("x", random.IntN(600<<10))
+		}
+		pads.AppendValues(texts, nil)
+		b.Schema, b.Columns = padded.Schema, append(b.Columns, pads.NewArray())
 		b.Acks = ack.Shares(shares)
 		batches = append(batches, b)
 	}

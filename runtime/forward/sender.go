@@ -25,7 +25,7 @@ import (
 const retryPause = 50 * time.Millisecond
 
 // keptBuffer bounds the memory that a sender keeps between two batches.
-const keptBuffer = 1 << 20
+const keptBuffer = 2 << 20
 
 // Sender is the sending end of a channel. One goroutine sends; Waiting is safe for concurrent use.
 type Sender struct {

@@ -35,7 +35,8 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 type world struct {
 	*testing.T
 	*simulation.Network
-	ca *simulation.Authority
+	ca     *simulation.Authority
+	raised atomic.Bool
 
 	mu    sync.Mutex
 	nodes map[string]*process
@@ -90,6 +91,7 @@ func (w *world) start(name string) *process {
 	p := &process{incarnation: w.runs}
 	p.hub, err = interconnect.New(interconnect.Config{
 		Credentials: credentials, Listener: listener, Dial: w.Host(name).Dial, Entropy: w.Entropy(fmt.Sprint(name, w.runs)),
+		Raised: w.raised.Load,
 		Ended: func(quota operation.Quota, _ time.Duration) {
 			if quota == operation.QuotaTerminal {
 				p.reports.Add(1)

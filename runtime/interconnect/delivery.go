@@ -27,7 +27,11 @@ func Deliver[Q, A operation.Record](ctx context.Context, h *Hub, node string, op
 		x.deadline.Stop()
 		// The answer can overtake the end of the write. If the write really failed, so does the read.
 		_, _ = x.Write(body)
-		x.deadline.Reset(op.Deadline)
+		wait := op.Deadline
+		if x.link.wide && len(body) > operation.StreamWindow {
+			wait += op.Progress // a wide window takes the body long before a slow network has carried it
+		}
+		x.deadline.Reset(wait)
 		k, length, err = x.next()
 	}
 	if err != nil {
@@ -86,6 +90,7 @@ func HandleDelivery[Q, A operation.Record](h *Hub, op *operation.Delivery[Q, A],
 		if err != nil {
 			return x.outcome(err)
 		}
+		x.flush = withTheEnd
 		return x.send(answer)
 	})
 }

@@ -71,7 +71,7 @@ func (d *Download) Close() error {
 // closes the body. A read of the body that waits must end with the context.
 func HandleFetch[Q operation.Record](h *Hub, op *operation.Download[Q], open func(ctx context.Context, from Peer, request Q) (io.ReadCloser, int64, error)) error {
 	return register(h, &op.Operation, op.Request, func(x *exchange, request Q) error {
-		buffer, err := x.reserve(piece, terms{})
+		buffer, err := x.reserve(narrowPiece, terms{})
 		if err != nil {
 			return err
 		}
@@ -86,7 +86,7 @@ func HandleFetch[Q operation.Record](h *Hub, op *operation.Download[Q], open fun
 			return err
 		}
 		// One byte beyond the length shows the reader that the body is not what was declared.
-		if _, err = io.CopyBuffer(x, io.LimitReader(body, length+1), make([]byte, piece)); err != nil {
+		if _, err = io.CopyBuffer(x, io.LimitReader(body, length+1), make([]byte, narrowPiece)); err != nil {
 			x.cancel(err) // a refusal would be read as bytes of the body
 		}
 		return err

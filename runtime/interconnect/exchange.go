@@ -115,7 +115,7 @@ func (x *exchange) watch() (progressed func() bool) {
 
 // Write returns once flow control has taken p. Each piece restarts the progress bound.
 func (x *exchange) Write(p []byte) (n int, _ error) {
-	for part := range slices.Chunk(p, piece) {
+	for part := range slices.Chunk(p, x.piece()) {
 		if err := x.writePiece(part); err != nil {
 			return n, x.explain(err)
 		}
@@ -124,6 +124,14 @@ func (x *exchange) Write(p []byte) (n int, _ error) {
 		n += len(part)
 	}
 	return n, nil
+}
+
+// piece is the most that goes into one frame of HTTP/2.
+func (x *exchange) piece() int {
+	if x.link != nil && x.link.wide {
+		return operation.WideFrame
+	}
+	return narrowPiece
 }
 
 func (x *exchange) writePiece(p []byte) error {

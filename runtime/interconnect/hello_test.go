@@ -26,6 +26,8 @@ import (
 
 // The tests of this file play the node x by hand, and thereby hold the bytes of the framing.
 
+const preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
+
 const recordFrame, refusalFrame = 1, 2
 
 func (w *world) frame(record operation.Record) []byte {
@@ -206,7 +208,6 @@ func (w *world) announced(conn io.Reader) [3]uint32 {
 
 func TestBothEndsAnnounceWindowsAndHeaderLimit(t *testing.T) {
 	simulate(t, func(w *world) {
-		const preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
 		b, config, want := w.start("b"), w.tlsOf(w.bundle("x")), [3]uint32{64 << 10, 256 << 10, 16 << 10}
 		dialled := w.dialTLS(config)
 		_, err := io.WriteString(dialled, preface)

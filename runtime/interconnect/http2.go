@@ -16,13 +16,20 @@ const (
 
 	// tlsRecord is the most that one TLS record holds.
 	tlsRecord = 16 << 10
-	// piece fills one TLS record together with its HTTP/2 frame header. One byte more takes two
+	// narrowPiece fills one TLS record together with its HTTP/2 frame header. One byte more takes two
 	// records and two system calls.
-	piece = tlsRecord - 9
+	narrowPiece = tlsRecord - 9
 	// net/http adds initialWindow to the connection window of a client, and headerSlack to header limits.
 	initialWindow = 65535
 	headerSlack   = 320
 )
+
+// wideProtocol asks a listener for wide windows and frames. HTTP/2 announces them before the hello names the class,
+// so the dialler lists this among the protocols of its handshake. It is never chosen.
+const wideProtocol = "nervix-wide"
+
+// widens reports whether a new connection of a class is wide.
+func (h *Hub) widens(class operation.Class) bool { return operation.Classes[class].Wide && h.Raised() }
 
 func onlyHTTP2() *http.Protocols {
 	var protocols http.Protocols
@@ -57,7 +64,7 @@ func newTransport(conn *tls.Conn) *http.Transport {
 }
 
 // serveConn serves one authenticated connection until it has ended.
-func serveConn(ctx context.Context, conn *tls.Conn, handler http.Handler, logger *slog.Logger) {
+func serveConn(ctx context.Context, conn *tls.Conn, wide bool, handler http.Handler, logger *slog.Logger) {
 	listener := single{make(chan net.Conn, 1), conn.LocalAddr()}
 	listener.conn <- conn
 	server := &http.Server{
@@ -70,6 +77,10 @@ func serveConn(ctx context.Context, conn *tls.Conn, handler http.Handler, logger
 				close(listener.conn)
 			}
 		},
+	}
+	if wide {
+		server.HTTP2.MaxReadFrameSize = operation.WideFrame
+		server.HTTP2.MaxReceiveBufferPerStream, server.HTTP2.MaxReceiveBufferPerConnection = operation.WideStreamWindow, operation.WideConnectionWindow
 	}
 	_ = server.Serve(listener)
 }

@@ -8,6 +8,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -16,6 +17,7 @@ import (
 	"nervix/generated/message"
 	"nervix/generated/operation"
 	"nervix/runtime/clock"
+	"nervix/runtime/net/direct"
 )
 
 // inbound is one accepted and authenticated connection.
@@ -63,7 +65,12 @@ func (h *Hub) host(socket net.Conn) {
 	defer context.AfterFunc(ctx, func() { _ = socket.Close() })()
 	in := &inbound{hub: h, generation: h.current.Load(), close: cancel, setup: time.AfterFunc(operation.SetupDeadline, cancel)}
 	defer in.setup.Stop()
-	secured := tls.Server(socket, in.generation.tlsConfig("", ""))
+	config, wide := in.generation.tlsConfig("", ""), false
+	config.GetConfigForClient = func(hello *tls.ClientHelloInfo) (*tls.Config, error) {
+		wide = slices.Contains(hello.SupportedProtos, wideProtocol)
+		return config, nil
+	}
+	secured := tls.Server(direct.Conn(socket), config)
 	if err := h.in.handshake(ctx, secured); err != nil {
 		h.config.Logger.Debug("interconnect handshake failed", "address", socket.RemoteAddr(), "error", err)
 		return
@@ -71,7 +78,7 @@ func (h *Hub) host(socket net.Conn) {
 	state := secured.ConnectionState()
 	in.certificate = state.PeerCertificates[0]
 	defer time.AfterFunc(in.generation.remaining(state), cancel).Stop()
-	serveConn(ctx, secured, in, h.config.Logger)
+	serveConn(ctx, secured, wide, in, h.config.Logger)
 }
 
 // ServeHTTP serves one hello, and after it the operations of the class that the hello named.

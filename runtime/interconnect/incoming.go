@@ -44,7 +44,7 @@ func (in *inbound) answer(w http.ResponseWriter, r *http.Request, from Peer, han
 	control := http.NewResponseController(w)
 	x.in, x.out, x.flush, x.draining = r.Body, w, control.Flush, in.generation.replaced
 	if x.op.Progress == 0 {
-		x.flush = func() error { return nil } // a single answer leaves together with the end of its stream
+		x.flush = withTheEnd
 	}
 	// A write deadline in the past resets the stream. It must not be set after this function has returned.
 	var reset sync.Once
@@ -64,6 +64,9 @@ func (in *inbound) answer(w http.ResponseWriter, r *http.Request, from Peer, han
 		}
 	}
 }
+
+// withTheEnd is the flush of a single answer, which leaves together with the end of its stream.
+func withTheEnd() error { return nil }
 
 func (x *exchange) serve(handler handler) error {
 	quota, in := x.op.Quota, &x.hub.in

@@ -16,6 +16,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/message"
 	"nervix/generated/operation"
+	"nervix/runtime/net/direct"
 )
 
 // link is one outbound connection.
@@ -24,6 +25,7 @@ type link struct {
 	client     *http.ClientConn
 	peer       Peer
 	generation *generation
+	wide       bool
 	leased     leases // guarded by the mutex of the pool
 
 	draining chan struct{}
@@ -64,7 +66,11 @@ func (h *Hub) connect(ctx context.Context, node string, to Seed, class operation
 	}
 	l := &link{socket: socket, peer: Peer{Endpoint: to.Endpoint}, generation: h.current.Load(), draining: make(chan struct{}), lost: make(chan struct{})}
 	l.retire = sync.OnceFunc(func() { close(l.draining) })
-	secured := tls.Client(socket, l.generation.tlsConfig(host, node))
+	config := l.generation.tlsConfig(host, node)
+	if l.wide = h.widens(class); l.wide {
+		config.NextProtos = append(config.NextProtos, wideProtocol)
+	}
+	secured := tls.Client(direct.Conn(socket), config)
 	inTime := context.AfterFunc(ctx, l.close)
 	notices, err := h.establish(ctx, l, secured, class)
 	if !inTime() || ctx.Err() != nil {

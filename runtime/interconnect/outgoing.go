@@ -86,7 +86,7 @@ func (x *exchange) start(first opening) error {
 	if !stop() {
 		return context.Cause(x.hub.life)
 	}
-	return x.post(&requestBody{first: append(frame, first.suffix...), sent: sent}, first.continued)
+	return x.post(&requestBody{first: append(frame, first.suffix...), piece: x.piece(), sent: sent}, first.continued)
 }
 
 func (x *exchange) post(body *requestBody, continued bool) error {
@@ -122,6 +122,7 @@ func (x *exchange) post(body *requestBody, continued bool) error {
 // requestBody is the opening of an exchange, and what is written after it.
 type requestBody struct {
 	first []byte
+	piece int
 	sent  func()         // gives back the memory of first
 	rest  *io.PipeReader // nil if nothing follows
 }
@@ -129,7 +130,7 @@ type requestBody struct {
 func (b *requestBody) Read(p []byte) (int, error) {
 	switch {
 	case b.first != nil:
-		n := copy(p[:min(len(p), piece)], b.first)
+		n := copy(p[:min(len(p), b.piece)], b.first)
 		if b.first = b.first[n:]; len(b.first) == 0 {
 			b.first = nil
 			b.sent()

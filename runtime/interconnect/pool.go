@@ -141,7 +141,11 @@ func (p *pool) pick(quota operation.Quota) (*link, <-chan struct{}) {
 	defer p.mu.Unlock()
 	for range p.slots {
 		p.turn = (p.turn + 1) % len(p.slots)
-		if l := p.slots[p.turn]; l != nil && l.grants() && l.leased[quota] < operation.Quotas[quota].Streams {
+		l := p.slots[p.turn]
+		if l != nil && !l.wide && l.leased == (leases{}) && p.target.hub.widens(p.class) {
+			l.retire() // it is older than the raise, and no stream has to move
+		}
+		if l != nil && l.grants() && l.leased[quota] < operation.Quotas[quota].Streams {
 			l.leased[quota]++
 			return l, nil
 		}

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"slices"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -129,6 +130,47 @@ func TestUnreadStreamIsResetAfterOneWindow(t *testing.T) {
 		require.Zero(w, sender.Incoming.Admitted)
 		require.Zero(w, sender.Outgoing.Admitted)
 		require.NoError(w, w.nodes[0].call("b", echo(operation.QuotaReplication), sized(1<<20)))
+	})
+}
+
+func TestRowsGetWideWindowsAfterTheRaise(t *testing.T) {
+	simulate(t, func(w *world) {
+		var raised atomic.Bool
+		a, b := w.start("a", raisedBy(&raised)), w.start("b")
+		a.join("b")
+		rows := *talk
+		rows.Name, rows.Quota = "rows", operation.QuotaRelay
+		unread := func(ctx context.Context, _ text, _ *stream) error {
+			<-ctx.Done()
+			return nil
+		}
+		b.handleTalk(unread)
+		require.NoError(w, interconnect.HandleStream(b.Hub, &rows, unread))
+		filled := func(op *operation.Duplex[text, text, text], window int) *stream {
+			s, err := interconnect.Open(w.Context(), a.Hub, "b", op, "")
+			require.NoError(w, err)
+			w.streams = append(w.streams, s)
+			require.NoError(w, s.Send(sized(window-1<<10)))
+			return s
+		}
+		stalls := func(s *stream) { require.ErrorIs(w, s.Send(sized(1<<10)), failure.CodeExchangeStalled) }
+
+		older := filled(&rows, 64<<10)
+		raised.Store(true)
+		for range 2 {
+			require.NoError(w, a.call("b", echo(operation.QuotaRelay), "hi"))
+		}
+		elapse(2 * operation.DrainDeadline)
+		stalls(older) // and is not cut
+		stalls(filled(talk, 64<<10))
+		stalls(filled(&rows, 1<<20))
+
+		config := w.tlsOf(w.bundle("x"))
+		config.NextProtos = append(config.NextProtos, "nervix-wide")
+		dialled := w.dialTLS(config)
+		_, err := io.WriteString(dialled, preface)
+		require.NoError(w, err)
+		require.Equal(w, [3]uint32{1 << 20, 4 << 20, 16 << 10}, w.announced(dialled))
 	})
 }
 

@@ -13,6 +13,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/columnar"
 	"nervix/runtime/forward"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
@@ -75,7 +76,39 @@ func (o *Outlet) Serve(needs Needs) { o.Task.needs = needs }
 // serves reports whether a node behind the outlet has a need.
 func (o *Outlet) serves(need Needs) bool { return Needs(o.Task.asked.Load())&need != 0 }
 
+// joinedBytes bounds a joined batch. Beyond it, the bytes of a delivery cost far more than its offer and answer.
+const joinedBytes = 1 << 20
+
 func (o *Outlet) consume(ctx context.Context, _ int, b *batch.Batch, _ []arrow.Array) {
+	for _, parts := range o.gather(b) {
+		o.sendJoined(ctx, parts)
+	}
+}
+
+// gather returns the parts of one delivery: a batch and those that have queued behind it. One that is too large for
+// that is a second delivery. It waits for none, so no row comes later for being joined.
+func (o *Outlet) gather(b *batch.Batch) [][]*batch.Batch {
+	inbox, parts, size := o.Task.inputs[0].consumer.Inbox, []*batch.Batch{b}, columnar.Bytes(b.Columns)
+	for queued := inbox.Len(); queued > 0 && size < joinedBytes && !o.Task.forSubscribers; queued-- {
+		next := inbox.Take()
+		if next == nil {
+			break
+		}
+		o.Task.worked++ // a barrier counts the batches before it
+		if size += columnar.Bytes(next.Columns); size > joinedBytes {
+			return [][]*batch.Batch{parts, {next}}
+		}
+		parts = append(parts, next)
+	}
+	return [][]*batch.Batch{parts}
+}
+
+func (o *Outlet) sendJoined(ctx context.Context, parts []*batch.Batch) {
+	b, err := batch.Concat(parts)
+	if err != nil {
+		o.Task.internal(err, 0)
+		return
+	}
 	// The other node would learn too late that a row is abandoned. A copy of a state gets all that its owner has.
 	retained := o.serves(needsPositions)
 	if retained && o.Task.inputs[0].relay.State() == nil {

@@ -13,6 +13,9 @@ bounds:
   - {name: max_overlap, value: 4, doc: "The number of inbound connections for one slot of a peer: the current one, one draining for a rotation at each end, and a bootstrap exchange."}
   - {name: stream_window, value: 65536, doc: The HTTP/2 receive window of a stream in bytes.}
   - {name: connection_window, value: 262144, doc: The HTTP/2 receive window of a connection in bytes.}
+  - {name: wide_stream_window, value: 1048576, doc: The receive window of a stream at the listener of a wide connection.}
+  - {name: wide_connection_window, value: 4194304, doc: The receive window of a wide connection at its listener.}
+  - {name: wide_frame, value: 262144, doc: The largest HTTP/2 frame that the listener of a wide connection takes.}
   - {name: max_header_bytes, value: 16384, doc: The size of the headers of a request or response.}
   - {name: max_notice_bytes, value: 8192, doc: "The size of an encoded hello, welcome, reconnect or refusal."}
 
@@ -48,14 +51,14 @@ budgets:
   - {name: bulk, kib: 32768, reserve_kib: 1024}
   - {name: state, kib: 65536, reserve_kib: 18432}
 
-# Connections count for each peer and direction.
+# Connections count for each peer and direction. Those that carry rows are wide, once the release is raised.
 classes:
   - {name: management, connections: 1, crew: management, limit_kib: 1024}
   - {name: commands, connections: 1, crew: commands, limit_kib: 8192}
   - {name: replication, connections: 1, crew: commands, limit_kib: 8192}
-  - {name: relay, connections: 2, crew: relay, limit_kib: 32768}
+  - {name: relay, connections: 2, crew: relay, limit_kib: 32768, wide: true}
   - {name: bulk, connections: 1, crew: bulk, limit_kib: 8192, on_demand: true}
-  - {name: state, connections: 1, crew: state, limit_kib: 9216, on_demand: true}
+  - {name: state, connections: 1, crew: state, limit_kib: 9216, on_demand: true, wide: true}
 
 # Streams count for each connection. Admitted exchanges count for the whole node, in each direction.
 quotas:
