@@ -17,6 +17,9 @@ const (
 	mostDigits = codec.ShortDigits
 )
 
+// Only the assembly uses them, which linters do not read.
+var _, _, _ = (*buffers)(nil), mostText, mostDigits
+
 // scanUsual scans members from the key at an index on, as long as each is the expected one, has a usual value, and a comma or
 // the closing brace right behind that. It returns the index behind the last of those characters, the last member, and how many were
 // fields. It never fails: of the first other member it leaves no trace.
