@@ -1,0 +1,1 @@
+SELECT bid.*, item, seller, expires FROM bid JOIN auction a ON auction = id WHERE category = 10
