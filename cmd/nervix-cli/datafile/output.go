@@ -66,7 +66,7 @@ func Create(path string, standard io.Writer, format Format) (*Output, error) {
 		}
 		to = out.packer
 	}
-	out.to = bufio.NewWriterSize(to, pieceBytes)
+	out.to = bufio.NewWriterSize(to, pieceBytes/4) // the text of a whole piece then needs no copy
 	return out, nil
 }
 

@@ -155,6 +155,18 @@ func (t *textTable) row(text []byte, ended bool, to []cell) ([]cell, int, error)
 	return cells, size, err
 }
 
+// linesOf is countLines for a row with its cells. Only quotes make several lines of one in CSV.
+func (t *textTable) linesOf(row []byte, cells []cell) int {
+	single := t.known == nil && len(cells) > 0 && len(row) > 0 && row[len(row)-1] == '\n'
+	for i := 0; single && i < len(cells); i++ {
+		single = !cells[i].Quoted
+	}
+	if single {
+		return 1
+	}
+	return countLines(row)
+}
+
 // mayEqual spares most cells the comparison with a name in any capitals, by their first characters.
 func mayEqual(text []byte, name string) bool {
 	return len(text) == 0 || name == "" || text[0] <= ' ' || text[0]|name[0] >= utf8.RuneSelf || text[0]|0x20 == name[0]|0x20
@@ -235,7 +247,7 @@ func (in *Input) cutText(fields []revision.WireField, f *filler) (Cutter, error)
 				}
 				cells, size, err = table.row(in.text, in.ended, cells)
 			}
-			lines := countLines(in.text[:size])
+			lines := table.linesOf(in.text[:size], cells)
 			if lines > 1 || size > 0 && (err != nil || size == len(in.text)) {
 				table.joins.note(in, in.text[:size], cells, err, in.lines)
 			}

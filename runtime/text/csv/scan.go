@@ -73,7 +73,7 @@ func (s *Scanner) Scan(text []byte, ended bool, to []Cell) ([]Cell, int, error) 
 			continue
 		case !ended && (at == len(text) || at == len(text)-1 && text[at] == '\r'):
 			return to[:0], 0, nil
-		case bytes.HasPrefix(text[at:], []byte("\r\n")):
+		case at+1 < len(text) && text[at] == '\r' && text[at+1] == '\n':
 			at++
 		}
 		return to, min(at+1, len(text)), nil
