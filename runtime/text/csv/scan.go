@@ -46,6 +46,12 @@ var ErrQuote = &failure.MalformedPayload{Format: "CSV", Reason: "a quoted cell d
 // Scan appends the cells of the first row of a text, which are valid until the next call, and returns the size of the row.
 // That is 0 if the text has not ended and the row may go on.
 func (s *Scanner) Scan(text []byte, ended bool, to []Cell) ([]Cell, int, error) {
+	if line, size := s.plainLine(text); size > 0 {
+		for end := bytes.IndexByte(line, s.Separator); end >= 0; end = bytes.IndexByte(line, s.Separator) {
+			to, line = append(to, Cell{Text: line[:end]}), line[end+1:]
+		}
+		return append(to, Cell{Text: line}), size, nil
+	}
 	s.unquoted = s.unquoted[:0]
 	at := len(text) - len(charset.TrimMark(text))
 	for {
@@ -78,6 +84,27 @@ func (s *Scanner) Scan(text []byte, ended bool, to []Cell) ([]Cell, int, error) 
 		}
 		return to, min(at+1, len(text)), nil
 	}
+}
+
+// longestPlain bounds the search for a line feed, which a text with other line ends would repeat for each row.
+const longestPlain = 2048
+
+// plainLine returns the first line and its size with its end, if only separators have a meaning in it; else 0.
+func (s *Scanner) plainLine(text []byte) (line []byte, size int) {
+	if s.Padded || s.Most != 0 {
+		return nil, 0
+	}
+	end := bytes.IndexByte(text[:min(len(text), longestPlain)], '\n')
+	if end <= 0 || text[0] == charset.Mark[0] {
+		return nil, 0
+	}
+	if line = text[:end]; line[end-1] == '\r' {
+		line = line[:end-1]
+	}
+	if bytes.IndexByte(line, '"') >= 0 || bytes.IndexByte(line, '\r') >= 0 {
+		return nil, 0
+	}
+	return line, end + 1
 }
 
 // Ends reports whether a byte ends a cell that has no quotes.

@@ -1,0 +1,26 @@
+package csv
+
+import (
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestQuickSearchesFindWhatPlainOnesDo(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	parts := []string{"a", "some words", "é", ",", ",", ";", "\t", "\x01", `"`, "\r", "\n", "\r\n", "\ufeff"}
+	for range 5000 {
+		text := ""
+		for range random.IntN(10) {
+			text += parts[random.IntN(len(parts))]
+		}
+		quick, bounded, ended := Scanner{Separator: ','}, Scanner{Separator: ',', Most: 99}, random.IntN(2) == 0
+		want, size, err := bounded.Scan([]byte(text), ended, nil)
+		got, gotSize, gotErr := quick.Scan([]byte(text), ended, nil)
+		require.Equal(t, []any{want, size, err}, []any{got, gotSize, gotErr}, text)
+		require.Equal(t, strings.IndexAny(text+",", ",\r\n"), quick.cellEnd([]byte(text), 0), text)
+		require.Equal(t, strings.ContainsAny(text, "\",;\t\r\n"), HasMarks(text), text)
+	}
+}
