@@ -36,6 +36,11 @@
 // Each is a whole process, and the first result of each is checked record by record. The command fails when a
 // result is wrong or run takes 150 MB (220 with Parquet). make bench installs the three from conda-forge if it finds micromamba.
 //
+// # Nexmark
+//
+// The rows nexmark/q00 and so on (nexmark.go) give the same files of events to nervix-cli run and to DuckDB. The command
+// fails unless both give the same rows, so -alone leaves them out.
+//
 // # Into Parquet
 //
 // The row parquet (parquet.go) posts the records to a server that writes objects into a folder, and gives DuckDB the same

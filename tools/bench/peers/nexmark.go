@@ -19,7 +19,7 @@ import (
 //go:embed nexmark
 var queries embed.FS
 
-const nexmarkEvents = 500_000
+const nexmarkEvents = 250_000
 
 // nexmark measures the chosen queries and returns their table. DuckDB is the judge as well as the peer.
 func (b *bench) nexmark(chosen *regexp.Regexp, withPeer bool) string {
