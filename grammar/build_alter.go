@@ -26,6 +26,14 @@ func (b alterations) VisitAlterWireSchema(tree nspl.IAlterWireSchemaContext) sta
 	return b.alterWireSchema(tree)
 }
 
+func (b alterations) VisitAlterBranch(alter nspl.IAlterBranchContext) statement.Statement {
+	return altered(b.builder, alter.BranchRef(), []nspl.IBranchOperationContext{alter.BranchOperation()}, b.branchOperation)
+}
+
+func (b *builder) branchOperation(path string, tree nspl.IBranchOperationContext) statement.Operation {
+	return &statement.SetPartitions{Partitions: b.count(join(path, "partitions"), tree.Partitions().Count())}
+}
+
 func (b alterations) VisitAlterRelay(alter nspl.IAlterRelayContext) statement.Statement {
 	return altered(b.builder, alter.RelayRef(), alter.AllRelayOperation(), b.relayOperation)
 }

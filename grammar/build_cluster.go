@@ -4,6 +4,7 @@ import (
 	"nervix/generated/model"
 	"nervix/generated/nspl"
 	"nervix/generated/statement"
+	"nervix/grammar/quantity"
 )
 
 // nodeID reads the id of a node, which keeps its spelling.
@@ -22,8 +23,19 @@ func (b *builder) relocation(tree nspl.IRelocationContext) statement.Relocation 
 	result := statement.Relocation{Node: b.nodeID("relocation.node", tree.NodeRef()), Follow: tree.Preferences(0).FOLLOW() != nil}
 	if tree.FROM() != nil {
 		result.From, result.To = b.members("from", tree.Members(0)), b.members("to", tree.Members(1))
-	} else {
-		result.Members = b.members("members", tree.Members(0))
+	}
+	for _, moved := range tree.AllMovedMember() {
+		if moved.Unsigned() == nil {
+			result.Members = append(result.Members, b.key(list("relocation", "members", len(result.Members)), moved.Member()))
+			continue
+		}
+		at := list("relocation", "partitions", len(result.Partitions))
+		b.mark(at, moved)
+		number, err := quantity.Unsigned(b.source(moved.Unsigned()))
+		if err != nil {
+			b.invalid("number", moved.Unsigned(), err)
+		}
+		result.Partitions = append(result.Partitions, statement.MemberPartition{Member: b.key(join(at, "member"), moved.Member()), Number: number})
 	}
 	for i, member := range tree.AllMember() {
 		at := list("relocation", "exceptions", i)

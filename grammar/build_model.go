@@ -411,6 +411,11 @@ func (b *builder) branch(tree nspl.ICreateBranchContext) model.Model {
 		Name: name, Schema: b.schemaOf(name, "CREATE BRANCH", tree.SchemaRef(), tree.FieldList()),
 		TTL: b.duration("ttl", tree.Duration()),
 	}
+	if written := tree.Partitions(); written != nil {
+		if count := b.count("partitions", written.Count()); count > 1 {
+			result.Partitions = &count
+		}
+	}
 	if limit := tree.BranchLimit(); limit != nil {
 		result.MaxInstances = b.count("max_instances", limit.Count())
 	}

@@ -16,9 +16,12 @@ func (b *builder) emitter(tree nspl.ICreateEmitterContext, detached bool) model.
 	inputs, collect := b.inputs("", tree.Inputs())
 	result := &model.Emitter{
 		Name: b.folded("name", tree.FreshName()), Detached: detached,
-		Collect: collect, States: b.states(tree.AllStateDependency()),
+		Collect: collect, States: b.states(tree.AllStateDependency()), PerPartition: tree.PerPartition() != nil,
 		MessageError: b.messageError("message_error", tree.MessageError()),
 		GeneralError: b.generalError(tree.GeneralError()),
+	}
+	if result.PerPartition {
+		b.mark("per_partition", tree.PerPartition())
 	}
 	for _, input := range inputs {
 		result.Inputs = append(result.Inputs, model.EmitterInput(input))

@@ -214,6 +214,9 @@ func (renderer) VisitSignalingWait(s *model.SignalingWait) string {
 // VisitBranch renders CREATE BRANCH.
 func (renderer) VisitBranch(m *model.Branch) string {
 	text := "CREATE BRANCH " + m.Name + " SCHEMA " + m.Schema + " TTL " + m.TTL.Text
+	if m.Partitions != nil {
+		text += fmt.Sprintf(" PARTITIONS %d", *m.Partitions)
+	}
 	if m.MaxInstances > 0 {
 		text += fmt.Sprintf(" MAX INSTANCES %d EVICT LRU", m.MaxInstances)
 	}

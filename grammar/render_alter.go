@@ -79,6 +79,11 @@ func (renderer) VisitSetWireMode(o *statement.SetWireMode) string { return "MODE
 
 // Operations of relays.
 
+// VisitSetPartitions renders SET PARTITIONS.
+func (renderer) VisitSetPartitions(o *statement.SetPartitions) string {
+	return fmt.Sprintf("SET PARTITIONS %d", o.Partitions)
+}
+
 // VisitSetCapacity renders SET CAPACITY.
 func (renderer) VisitSetCapacity(o *statement.SetCapacity) string {
 	return fmt.Sprintf("SET CAPACITY %d", o.Capacity)

@@ -171,7 +171,7 @@ func (r renderer) VisitEmitter(m *model.Emitter) string {
 	if _, request := m.Sink.(*model.HTTPSink); request && m.Codec == "" {
 		codec = " WITHOUT BODY"
 	}
-	text := r.create(m.Detached, "EMITTER", m.Name) + r.from(inputs, m.Collect, nil) + r.states(m.States) +
+	text := r.create(m.Detached, "EMITTER", m.Name) + r.from(inputs, m.Collect, nil) + when(m.PerPartition, " INSTANCES PER PARTITION") + r.states(m.States) +
 		" TO " + model.VisitSink(m.Sink, r) + codec + r.construction(m.Construction)
 	if m.Batch != nil {
 		text += fmt.Sprintf(" BATCH MAX MESSAGES %d MAX SIZE %s", m.Batch.MaxMessages, m.Batch.MaxSize.Text)

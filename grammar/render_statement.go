@@ -264,7 +264,14 @@ func (renderer) VisitRelocate(s *statement.Relocate) string {
 
 func relocation(r statement.Relocation) string {
 	text := members(r.Members)
-	if len(r.Members) == 0 {
+	for _, p := range r.Partitions {
+		unit := "PARTITION"
+		if p.Member.Kind == model.KindIngestor {
+			unit = "INSTANCE"
+		}
+		text += fmt.Sprintf("%s%s %s %d", when(text != "", ", "), named(p.Member), unit, p.Number)
+	}
+	if text == "" {
 		text = "FROM " + members(r.From) + " TO " + members(r.To)
 	}
 	return text + " ONTO NODE " + renderHost(r.Node) + preferences(r.Follow) +

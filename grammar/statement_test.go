@@ -309,7 +309,10 @@ func expressRelocation(t *rapid.T, r *statement.Relocation) {
 			r.Members = []model.Key{{Kind: model.KindJunction, Name: "j"}}
 		}
 	} else {
-		r.Members = nil
+		r.Members, r.Partitions = nil, nil
+	}
+	for i := range r.Partitions {
+		expressKey(t, &r.Partitions[i].Member, movable)
 	}
 	r.Node = drawNode(t)
 	for i := range r.Exceptions {

@@ -1,6 +1,7 @@
 package agent
 
 import (
+	"cmp"
 	"context"
 	"strings"
 	"time"
@@ -62,11 +63,16 @@ func (l *Copies) Copies(place nodestate.Place) replica.Copies {
 		return replica.Copies{Index: view.Position.Index}
 	}
 	d, _ := view.Domain(place.Domain)
-	entry := scheduler.Find(d.Schedule, key)
-	return replica.Copies{
+	entry := cmp.Or(scheduler.Find(d.Schedule, key), &record.ScheduledNode{}) // a state that was split has none
+	found := replica.Copies{
 		Index: view.Position.Index, Exists: true, Born: c.Born, Owned: c.Owned, Reign: c.Reign, Changed: c.Changed, Holders: c.Holders,
 		Primary: entry.Primary, Replicas: entry.Replicas, Former: entry.Former, DomainBorn: d.Record.Born, DomainRevision: d.Record.Revision,
 	}
+	for _, ancestor := range view.AncestorsOf(c) {
+		found.Ancestors = append(found.Ancestors, replica.Source{Name: ancestor.Key.Name, Holders: ancestor.Holders})
+		found.Changed = max(found.Changed, ancestor.Changed)
+	}
+	return found
 }
 
 // Watch implements replica.Log.

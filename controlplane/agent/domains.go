@@ -265,6 +265,14 @@ func plan(d *applied, committed *state.Domain, view *state.View) (*revision.Exec
 	})
 	delta := planner.Delta(d.revision, desired, quiesce.Classify(base, candidate, running, moved...))
 	if view.Raised() {
+		if _, rebuilds := delta.Change.(*revision.Rebuild); rebuilds {
+			// No heir may begin before the last write of the partition that it is split from.
+			for _, entry := range committed.Schedule.Nodes {
+				if scheduler.Parent(d.schedule, entry.Key) != nil {
+					moved = append(moved, entry.Key)
+				}
+			}
+		}
 		for _, key := range moved {
 			delta.HandedOver = append(delta.HandedOver, planner.Identity(key))
 		}

@@ -16,6 +16,7 @@ import (
 
 	"nervix/generated/canonical"
 	"nervix/generated/failure"
+	"nervix/runtime/partition"
 )
 
 const (
@@ -277,7 +278,8 @@ func (d *Domain) faulty() bool {
 	}
 	places := map[[2]string]bool{}
 	for _, p := range d.Places {
-		faulty = faulty || places[[2]string{p.Kind, p.Name}] || !isName(p.Name) || !isName(strings.ReplaceAll(p.Kind, " ", "_"))
+		declared, _ := partition.Parse(p.Name)
+		faulty = faulty || places[[2]string{p.Kind, p.Name}] || !isName(declared) || !isName(strings.ReplaceAll(p.Kind, " ", "_"))
 		places[[2]string{p.Kind, p.Name}] = true
 	}
 	return faulty

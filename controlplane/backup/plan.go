@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 
 	"nervix/controlplane/archive"
@@ -183,7 +184,9 @@ func (p *Plan) addStates(ctx context.Context, d *domainPlan) error {
 	keys := map[nodestate.Place]model.Key{}
 	for _, m := range d.graph.Models() {
 		if scheduler.Saves(m) {
-			keys[placeOf(d.record.Name, m.ModelKey())] = m.ModelKey()
+			for _, key := range scheduler.Keys(d.graph, m.ModelKey()) {
+				keys[placeOf(d.record.Name, key)] = key
+			}
 		}
 	}
 	for number, archived := range d.from.Places {
@@ -217,10 +220,7 @@ func (p *Plan) advise(d *domainPlan) {
 	if p.statement.Resume && !d.resumes {
 		p.warn("domain '%s' was stopped at its cut, and stays so", name)
 	}
-	if !d.resumes && slices.ContainsFunc(models, func(m model.Model) bool {
-		_, restored := d.states[m.ModelKey()]
-		return restored && m.ModelKind() == model.KindRelay
-	}) {
+	if !d.resumes && slices.ContainsFunc(slices.Collect(maps.Keys(d.states)), func(key model.Key) bool { return key.Kind == model.KindRelay }) {
 		p.warn("START of domain '%s' empties its materialized relays; only RESUME keeps their rows", name)
 	}
 	if len(d.states) > 0 {

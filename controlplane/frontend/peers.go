@@ -164,18 +164,22 @@ func (i immediate) atOwner(key model.Key, read statement.Statement) answer {
 	if err != nil {
 		return answer{err: err}
 	}
-	owner := s.Peers.Self
-	if d, err := view.Domain(i.domain); err == nil && key.Kind != model.KindHashMap { // every node has the table
-		if entry := scheduler.Find(d.Schedule, key); entry != nil && !entry.EveryNode {
-			owner = entry.Primary
+	var owners []string
+	if d, err := view.Domain(i.domain); err == nil {
+		owners = scheduler.Owners(d.Schedule, key)
+	}
+	if owners == nil { // every node has a hash map, and runs an endpoint
+		owners = []string{s.Peers.Self}
+	}
+	lines, err := i.askOwner(owners[0], key, read)
+	if _, showsRows := read.(*statement.ShowState); showsRows && err == nil {
+		for _, owner := range owners[1:] {
+			more, err := i.askOwner(owner, key, read)
+			if err != nil {
+				return answer{err: err}
+			}
+			lines = inspect.JoinStates(lines, more)
 		}
-	}
-	lines, answered, err := s.describeOn(i.ctx, owner, i.domain, read)
-	for deadline := time.Now().Add(ownerTimeout); !answered && !s.Peers.lost(owner) && time.Now().Before(deadline) && clock.Sleep(i.ctx, ownerPoll); {
-		lines, answered, err = s.describeOn(i.ctx, owner, i.domain, read)
-	}
-	if !answered {
-		return answer{err: (&failure.OwnerUnreachable{Node: owner, Subject: key.Kind.Text() + " '" + key.Name + "'"}).WithCause(err)}
 	}
 	// A branch exists once a row of it has reached any node.
 	if err == nil && inspect.Missing(read, lines) {
@@ -186,6 +190,19 @@ func (i immediate) atOwner(key model.Key, read statement.Statement) answer {
 		}
 	}
 	return linesOf(lines, err)
+}
+
+// askOwner is describeOn with patience. It fails with failure.OwnerUnreachable when the node does not answer.
+func (i immediate) askOwner(owner string, key model.Key, read statement.Statement) ([]string, error) {
+	s := i.server
+	lines, answered, err := s.describeOn(i.ctx, owner, i.domain, read)
+	for deadline := time.Now().Add(ownerTimeout); !answered && !s.Peers.lost(owner) && time.Now().Before(deadline) && clock.Sleep(i.ctx, ownerPoll); {
+		lines, answered, err = s.describeOn(i.ctx, owner, i.domain, read)
+	}
+	if !answered {
+		return nil, (&failure.OwnerUnreachable{Node: owner, Subject: key.Kind.Text() + " '" + key.Name + "'"}).WithCause(err)
+	}
+	return lines, err
 }
 
 // describeOn is describe on a cluster node.

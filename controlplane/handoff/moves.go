@@ -11,6 +11,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/statement"
+	"nervix/runtime/partition"
 )
 
 // Move is one of a drain or a rebalancing.
@@ -21,7 +22,15 @@ type Move struct {
 
 // Statement returns the relocation that makes the move.
 func (m Move) Statement() *statement.Relocate {
-	return &statement.Relocate{Relocation: statement.Relocation{Members: m.Keys, Node: m.To}}
+	r := statement.Relocation{Node: m.To}
+	for _, key := range m.Keys {
+		if part := scheduler.PartOf(key); part == partition.Whole {
+			r.Members = append(r.Members, key)
+		} else {
+			r.Partitions = append(r.Partitions, statement.MemberPartition{Member: scheduler.Declared(key), Number: uint64(part.Number)})
+		}
+	}
+	return &statement.Relocate{Relocation: r}
 }
 
 // Due returns the domain of a move if its steps are still where they were planned from; otherwise nil.

@@ -3,6 +3,7 @@ package handoff
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -51,6 +52,7 @@ func (c Cluster) Relocate(domain string, m *statement.Relocation) (*Relocation, 
 	if err := c.Accepts(m.Node); err != nil {
 		return nil, err
 	}
+	selection.Taken = withPartitions(graph, rules, selection.Taken, m)
 	var keys []model.Key
 	for _, taken := range selection.Taken {
 		if entry := scheduler.Find(d.Schedule, taken.Key); entry != nil && !slices.Contains(c.Members.Live, entry.Primary) {
@@ -81,6 +83,33 @@ func selected(graph *registry.Graph, rules *registry.Rules, m *statement.Relocat
 		return nil, err
 	}
 	return target.Select(graph, rules, m)
+}
+
+// withPartitions turns the models that move into entries of the schedule. It adds the named partitions, and all that must
+// stay with any partition that moves.
+func withPartitions(graph *registry.Graph, rules *registry.Rules, models []target.Taken, m *statement.Relocation) []target.Taken {
+	entries, groups := map[model.Key]target.Taken{}, 0
+	for _, taken := range models {
+		for _, taken.Key = range scheduler.Keys(graph, taken.Key) {
+			entries[taken.Key], groups = taken, max(groups, taken.Group)
+		}
+	}
+	for _, p := range m.Partitions {
+		key := scheduler.Keys(graph, p.Member)[p.Number]
+		groups++
+		entries[key] = target.Taken{Key: key, Group: groups, Follow: m.Follow, Reason: target.Selected}
+	}
+	for _, group := range scheduler.Groups(graph, rules) {
+		at := slices.IndexFunc(group.Keys, func(key model.Key) bool { return entries[key].Reason != "" })
+		if at < 0 {
+			continue
+		}
+		first := entries[group.Keys[at]]
+		for _, key := range group.Keys {
+			entries[key] = target.Taken{Key: key, Group: first.Group, Follow: first.Follow, Reason: cmp.Or(entries[key].Reason, target.Required)}
+		}
+	}
+	return slices.SortedFunc(maps.Values(entries), func(a, b target.Taken) int { return registry.CompareKeys(a.Key, b.Key) })
 }
 
 // Accepts returns why a node is no destination.
@@ -135,6 +164,9 @@ func unitLines(unit []target.Taken, present, next *record.DomainSchedule) []stri
 func unsatisfied(rules *registry.Rules, s *record.DomainSchedule, unit []model.Key) (pairs int) {
 	counted := map[model.Key]bool{}
 	for _, key := range unit {
+		if key != scheduler.Declared(key) {
+			continue // preferences do not place partitions
+		}
 		counted[key] = true
 		for other, policy := range rules.Policies(key) {
 			one, partner := scheduler.Find(s, key), scheduler.Find(s, other)
@@ -171,7 +203,7 @@ func keepsNothing(source model.Source) bool {
 }
 
 func named(key model.Key) string {
-	return "kind=" + strings.ReplaceAll(strings.ToLower(key.Kind.Text()), " ", "_") + " name=" + key.Name
+	return "kind=" + strings.ReplaceAll(strings.ToLower(key.Kind.Text()), " ", "_") + " name=" + scheduler.Shown(key)
 }
 
 func replicas(before, after *record.ScheduledNode) string {

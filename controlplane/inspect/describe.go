@@ -3,16 +3,17 @@ package inspect
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	"nervix/controlplane/planner"
 	"nervix/controlplane/registry"
+	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/generated/message"
 	"nervix/generated/model"
-	"nervix/generated/record"
 	"nervix/generated/revision"
 	"nervix/generated/statement"
 	"nervix/grammar"
@@ -42,7 +43,7 @@ type Subject struct {
 
 // Spread reports whether the description of a Model needs Elsewhere. The former owners of a step keep what they have counted.
 func (s *Subject) Spread(key model.Key) bool {
-	return key.Kind == model.KindHashMap || scheduled(s.Domain.Schedule, key) != nil
+	return key.Kind == model.KindHashMap || scheduler.Entries(s.Domain.Schedule, key) != nil
 }
 
 // Inspect returns the state of a node here, with what it has done elsewhere; false when it is not installed here.
@@ -98,24 +99,37 @@ func (d *description) head(name string) {
 }
 
 func (d *description) placement() {
-	owner, replicas := "-", "-"
-	if node := scheduled(d.subject.Domain.Schedule, d.key); node != nil {
-		owner, replicas = orDash(node.Primary), orDash(strings.Join(node.Replicas, ","))
+	entries := scheduler.Entries(d.subject.Domain.Schedule, d.key)
+	var replicas, holders []string
+	for _, entry := range entries {
+		if len(entry.Replicas) > 0 {
+			replicas, holders = append(replicas, entry.Replicas...), append(holders, d.subject.Holders(entry.Key)...)
+		}
 	}
-	d.line("owner", owner)
-	d.line("replicas", replicas)
-	if replicas != "-" {
-		d.line("holders", orDash(strings.Join(d.subject.Holders(d.key), ",")))
+	d.line("owner", d.subject.owners(d.key))
+	d.line("replicas", nodeList(replicas))
+	if replicas != nil {
+		d.line("holders", nodeList(holders))
+	}
+	if len(entries) > 1 {
+		d.line("partitions", len(entries))
 	}
 }
 
-func scheduled(schedule *record.DomainSchedule, key model.Key) *record.ScheduledNode {
-	for i := range schedule.Nodes {
-		if schedule.Nodes[i].Key == key {
-			return &schedule.Nodes[i]
+// owners names the cluster nodes that own a partition of a step.
+func (s *Subject) owners(key model.Key) string {
+	return nodeList(scheduler.Owners(s.Domain.Schedule, key))
+}
+
+// nodeList names each of some cluster nodes once.
+func nodeList(nodes []string) string {
+	var distinct []string
+	for _, node := range nodes {
+		if !slices.Contains(distinct, node) {
+			distinct = append(distinct, node)
 		}
 	}
-	return nil
+	return orDash(strings.Join(distinct, ","))
 }
 
 func orDash(text string) string {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"nervix/controlplane/scheduler"
 	"nervix/controlplane/state"
 	"nervix/generated/machine"
 	"nervix/generated/model"
@@ -52,7 +53,7 @@ func ScheduleLines(v *state.View, domains []*state.Domain) []string {
 		}
 		for _, n := range d.Record.Nodes {
 			line := fmt.Sprintf("- domain=%s kind=%s name=%s owner=%s replicas=%s",
-				d.Record.Name, kindName(n.Key.Kind), n.Key.Name, orDash(n.Primary), orDash(strings.Join(n.Replicas, ",")))
+				d.Record.Name, kindName(n.Key.Kind), scheduler.Shown(n.Key), orDash(n.Primary), orDash(strings.Join(n.Replicas, ",")))
 			if len(n.Listeners) > 0 {
 				line += " listeners=" + strings.Join(n.Listeners, ",")
 			}

@@ -18,11 +18,7 @@ func (d *description) ingestor(m *model.Ingestor) {
 	d.line("source", sourceLabel(use, m.Source))
 	d.line("streams", join(m.Routes, func(r model.EntryRoute) string { return r.Relay }))
 	d.line("codec", codecName(m.Codec))
-	owner := "-"
-	if node := scheduled(d.subject.Domain.Schedule, d.key); node != nil {
-		owner = orDash(node.Primary)
-	}
-	d.line("owner", owner)
+	d.line("owner", d.subject.owners(d.key))
 	d.line("timestamp", timestamp(m.Timestamp))
 	local, installed := d.local()
 	running := installed && local.Running && !local.Pressed

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"nervix/controlplane/planner"
+	"nervix/controlplane/scheduler"
 	"nervix/generated/message"
 	"nervix/generated/model"
 )
@@ -13,10 +14,11 @@ import (
 // steps writes one line for each step of the domain, with its rows on all nodes.
 func (s *Subject) steps() (lines []string) {
 	for _, n := range s.Domain.Record.Nodes {
-		if n.Key.Kind == model.KindRelay {
+		if n.Key.Kind == model.KindRelay || scheduler.PartOf(n.Key).Number > 0 {
 			continue
 		}
-		all, _ := s.Inspect(planner.Identity(n.Key))
+		key := scheduler.Declared(n.Key)
+		all, _ := s.Inspect(planner.Identity(key))
 		var in, out uint64
 		for _, edge := range all.Traffic {
 			if edge.Sent {
@@ -26,7 +28,7 @@ func (s *Subject) steps() (lines []string) {
 			}
 		}
 		lines = append(lines, fmt.Sprintf("  - %s kind=%s owner=%s in=%d out=%d failed=%d waiting=%d retained=%d",
-			n.Key.Name, kindName(n.Key.Kind), orDash(n.Primary), in, out, all.MessageErrors+all.GeneralErrors, all.Waiting, all.Retained))
+			key.Name, kindName(key.Kind), s.owners(key), in, out, all.MessageErrors+all.GeneralErrors, all.Waiting, all.Retained))
 	}
 	if lines == nil {
 		return nil

@@ -7,6 +7,7 @@ import (
 
 	"nervix/controlplane/registry"
 	"nervix/controlplane/registry/contract"
+	"nervix/controlplane/scheduler"
 	"nervix/generated/model"
 )
 
@@ -226,8 +227,10 @@ func (s *Subject) groups(list []registry.Group, indent string) []string {
 	for i, group := range list {
 		var hosts []string
 		for _, key := range group.Members {
-			if node := scheduled(s.Domain.Schedule, key); node != nil && node.Primary != "" && !slices.Contains(hosts, node.Primary) {
-				hosts = append(hosts, node.Primary)
+			for _, node := range scheduler.Owners(s.Domain.Schedule, key) {
+				if !slices.Contains(hosts, node) {
+					hosts = append(hosts, node)
+				}
 			}
 		}
 		bond := "default policy"

@@ -1,7 +1,10 @@
 package inspect
 
 import (
+	"slices"
+
 	"nervix/controlplane/planner"
+	"nervix/controlplane/scheduler"
 	"nervix/generated/model"
 	"nervix/grammar"
 )
@@ -60,9 +63,9 @@ func timeout(action model.TimeoutAction) string {
 
 // retained writes the rows that the state of a node holds, if there are any. Those that are stranded elsewhere do not count.
 func (d *description) retained() {
-	if here := d.subject.Snapshot; here != nil {
-		if rows := here.Retained(planner.Identity(d.key)); rows > 0 {
-			d.line("retained_rows", rows)
-		}
+	owning, owners := *d.subject, scheduler.Owners(d.subject.Domain.Schedule, d.key)
+	owning.Elsewhere = slices.DeleteFunc(slices.Clone(owning.Elsewhere), func(r Reading) bool { return !slices.Contains(owners, r.Node) })
+	if all, _ := owning.Inspect(planner.Identity(d.key)); all.Retained > 0 {
+		d.line("retained_rows", all.Retained)
 	}
 }

@@ -1,6 +1,9 @@
 package inspect
 
 import (
+	"slices"
+	"strings"
+
 	"nervix/controlplane/rowtext"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -26,24 +29,49 @@ func (s *Subject) State(what *statement.ShowState) ([]string, error) {
 	if s.Snapshot == nil {
 		return append(d.lines, empty(relay)), nil
 	}
-	record, keys, err := s.Snapshot.State(relay.Name)
-	if err != nil {
-		return nil, err
-	}
-	if len(keys) == 0 {
-		return append(d.lines, empty(relay)), nil
-	}
-	renderer := rowtext.NewRenderer(record.Schema())
-	for row, key := range keys {
-		if key == nil {
-			d.lines = append(d.lines, string(renderer.Append(nil, record, row)))
+	var rows []string
+	parts := s.Snapshot.OwnedParts(relay.Name)
+	for _, part := range parts {
+		values, keys, err := s.Snapshot.State(part)
+		if err != nil {
+			return nil, err
+		}
+		if len(keys) == 0 {
 			continue
 		}
-		d.lines = append(d.lines, string(renderer.AppendBranched(nil, key.Shown(), record, row)))
+		renderer := rowtext.NewRenderer(values.Schema())
+		for row, key := range keys {
+			if key == nil {
+				rows = append(rows, string(renderer.Append(nil, values, row)))
+			} else {
+				rows = append(rows, string(renderer.AppendBranched(nil, key.Shown(), values, row)))
+			}
+		}
 	}
-	return d.lines, nil
+	if rows == nil {
+		return append(d.lines, empty(relay)), nil
+	}
+	if len(parts) > 1 {
+		slices.Sort(rows)
+	}
+	return append(d.lines, rows...), nil
 }
 
 func empty(relay *model.Relay) string {
 	return "relay '" + relay.Name + "' materialized state is empty"
+}
+
+// JoinStates returns the answer of State for a partitioned relay, given those of two of its owners.
+func JoinStates(one, other []string) []string {
+	isRow := func(line string) bool { return strings.HasPrefix(line, "key=") }
+	own, others := slices.IndexFunc(one, isRow), slices.IndexFunc(other, isRow)
+	switch {
+	case others < 0:
+		return one
+	case own < 0:
+		return other
+	}
+	joined := slices.Concat(one, other[others:])
+	slices.Sort(joined[own:])
+	return joined
 }

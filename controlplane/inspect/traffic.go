@@ -53,8 +53,7 @@ func (s *Subject) traffic() []string {
 	for i := range 2 {
 		outer[i], all[i] = flows{}, flows{}
 	}
-	for i := range s.Snapshot.Revision.Nodes {
-		identity := s.Snapshot.Revision.Nodes[i].Identity
+	for _, identity := range s.Snapshot.Steps() {
 		local, _ := s.Inspect(identity)
 		for way, sent := range [2]bool{false, true} {
 			all[way].add(local.Traffic, sent)

@@ -8,6 +8,7 @@ import (
 	"nervix/controlplane/registry"
 	"nervix/generated/model"
 	"nervix/generated/revision"
+	"nervix/runtime/partition"
 )
 
 // Delta returns the instructions that lead from an applied revision to the desired one.
@@ -60,7 +61,7 @@ func narrow(previous, desired *revision.ExecutionRevision, change *quiesce.Resul
 		switch {
 		case old == nil:
 			swap.Added = append(swap.Added, node.Identity)
-		case old.Placement.Primary != node.Placement.Primary, old.Placement.EveryNode != node.Placement.EveryNode, slices.Contains(structural, node.Identity):
+		case old.Placement.Primary != node.Placement.Primary, old.Placement.EveryNode != node.Placement.EveryNode, slices.Contains(structural, partition.Step(node.Identity)):
 			swap.Changed = append(swap.Changed, node.Identity)
 		case !old.Placement.Equal(&node.Placement), !bytes.Equal(old.PlanIdentity, node.PlanIdentity):
 			dynamic.Nodes = append(dynamic.Nodes, revision.DynamicNode{Node: node.Identity})
@@ -80,7 +81,7 @@ func narrow(previous, desired *revision.ExecutionRevision, change *quiesce.Resul
 	swap.GateRelays = slices.Clone(change.Scope.Relays)
 	for _, key := range change.Purged {
 		if key.Kind != model.KindIngestor { // a source judges its saved offsets itself
-			swap.Purges = append(swap.Purges, Identity(key))
+			swap.Purges = append(swap.Purges, partitionsOf(previous, Identity(key))...)
 		}
 	}
 	return swap

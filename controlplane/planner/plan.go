@@ -11,6 +11,7 @@ import (
 	"nervix/controlplane/registry/bounds"
 	"nervix/controlplane/registry/contract"
 	"nervix/controlplane/registry/violation"
+	"nervix/controlplane/scheduler"
 	"nervix/generated/failure"
 	"nervix/generated/model"
 	"nervix/generated/record"
@@ -24,6 +25,15 @@ import (
 // missing or contradictory; a schedule whose models the registry accepted and that needs no missing
 // engine always plans. A number beyond its bound is planned as the bound.
 func Plan(schedule *record.DomainSchedule, clusterRevision uint64, predecessor []byte) (*revision.ExecutionRevision, error) {
+	planned, err := PlanUndivided(schedule, clusterRevision, predecessor)
+	if err == nil {
+		divide(planned, schedule)
+	}
+	return planned, err
+}
+
+// PlanUndivided is Plan with one node for all partitions of a step. It is for a graph that runs on one goroutine.
+func PlanUndivided(schedule *record.DomainSchedule, clusterRevision uint64, predecessor []byte) (*revision.ExecutionRevision, error) {
 	stored, err := registry.NewGraph(schedule.Domain, schedule.Models)
 	if err != nil {
 		return nil, failed(schedule.Domain, "R8", "its models", err)
@@ -179,7 +189,7 @@ func (p *plan) nodes() ([]revision.Node, error) {
 	placements := map[model.Key]*record.ScheduledNode{}
 	for i := range p.schedule.Nodes {
 		entry := &p.schedule.Nodes[i]
-		if !registry.IsNode(entry.Key.Kind) || p.contracts[entry.Key] == nil || placements[entry.Key] != nil {
+		if !registry.IsNode(entry.Key.Kind) || p.contracts[scheduler.Declared(entry.Key)] == nil || placements[entry.Key] != nil {
 			return nil, p.unplaced(entry.Key)
 		}
 		placements[entry.Key] = entry
@@ -189,9 +199,11 @@ func (p *plan) nodes() ([]revision.Node, error) {
 		if !registry.IsNode(key.Kind) {
 			continue
 		}
-		entry, placed := placements[key]
-		if !placed || (entry.Primary == "") != entry.EveryNode {
-			return nil, p.unplaced(key)
+		var entry *record.ScheduledNode
+		for _, part := range scheduler.Keys(p.stored, key) {
+			if entry = placements[part]; entry == nil || (entry.Primary == "") != entry.EveryNode {
+				return nil, p.unplaced(part)
+			}
 		}
 		if len(lacks(p.graph, key)) > 0 {
 			continue
@@ -202,13 +214,17 @@ func (p *plan) nodes() ([]revision.Node, error) {
 		}
 		p.nameAsWritten(key, &node)
 		addResets(&node, entry.Resets)
-		node.Placement = revision.Placement{
-			Primary: entry.Primary, Replicas: entry.Replicas, EveryNode: entry.EveryNode, Listeners: entry.Listeners, Former: entry.Former,
-			Failovers: entry.Failovers, Recoveries: entry.Recoveries,
-		}
+		node.Placement = placement(entry)
 		nodes = append(nodes, node)
 	}
 	return nodes, nil
+}
+
+func placement(entry *record.ScheduledNode) revision.Placement {
+	return revision.Placement{
+		Primary: entry.Primary, Replicas: entry.Replicas, EveryNode: entry.EveryNode, Listeners: entry.Listeners, Former: entry.Former,
+		Failovers: entry.Failovers, Recoveries: entry.Recoveries,
+	}
 }
 
 func (p *plan) unplaced(key model.Key) error {

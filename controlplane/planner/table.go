@@ -76,6 +76,9 @@ func (t *tables) branch(name string) uint32 {
 			Name: m.Name, Schema: t.schema(m.Schema), TTL: m.TTL.Nanoseconds, MaxInstances: m.MaxInstances,
 			State: t.branchState(m),
 		})
+		if m.Partitions != nil {
+			t.branches[len(t.branches)-1].Partitions = uint32(*m.Partitions)
+		}
 		return uint32(len(t.branches) - 1)
 	})
 }

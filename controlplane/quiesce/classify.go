@@ -5,6 +5,7 @@ import (
 
 	"nervix/controlplane/registry"
 	"nervix/generated/model"
+	"nervix/runtime/partition"
 )
 
 // Aspect is one changed aspect of one model.
@@ -64,6 +65,11 @@ func (r *Result) Unchanged() bool {
 // them the hard placement groups that they belong to.
 func Classify(base, candidate *registry.Graph, running bool, moved ...model.Key) *Result {
 	r := &Result{}
+	// Every batch may have rows of all partitions, so all pause when one moves.
+	moved = slices.Clone(moved)
+	for i := range moved {
+		moved[i].Name = partition.Declared(moved[i].Name)
+	}
 	for _, key := range candidate.Keys() {
 		after, _ := candidate.Find(key)
 		before, existed := base.Find(key)

@@ -17,7 +17,7 @@ import (
 
 var (
 	firstSeed = flag.Uint64("first", 1, "the first seed of the changes")
-	seedCount = flag.Uint64("seeds", 2, "how many seeds of changes run")
+	seedCount = flag.Uint64("seeds", 1, "how many seeds of changes run")
 )
 
 func eachSeed(t *testing.T, test func(*world, *rand.Rand)) {

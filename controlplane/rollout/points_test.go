@@ -166,7 +166,7 @@ func (w *world) recover() {
 	w.Helper()
 	for range 30 {
 		time.Sleep(2 * time.Second)
-		lacking := slices.ContainsFunc([]string{"once", "sums", "negated"}, func(name string) bool {
+		lacking := slices.ContainsFunc(w.stateful(), func(name string) bool {
 			step := w.scheduled(name)
 			wanted := slices.Sorted(slices.Values(append([]string{step.Primary}, step.Replicas...)))
 			return !slices.Equal(wanted, w.holdersOf(name)) || w.nodes[step.Primary].app.Domain("d") == nil || len(w.troubles(step.Primary)) > 0

@@ -17,6 +17,24 @@ import (
 // A record is one digit to the base 4 of the sum of its block, so a lost one and a doubled one cannot cancel out.
 const block = 30
 
+// digit returns the key and the value of the nth record. Several blocks fill side by side, so that several partitions have state.
+func digit(n int64) (key string, value int) {
+	const open = 8
+	return fmt.Sprint(n/open/block*open + n%open), 1 << (2 * (n / open % block))
+}
+
+// stateful lists the partitions of the deduplicators and windows.
+func (w *world) stateful() (steps []string) {
+	d, err := w.machine.View().Domain("d")
+	require.NoError(w, err)
+	for _, entry := range d.Record.Nodes {
+		if entry.Key.Kind.IsStateful() {
+			steps = append(steps, entry.Key.Name)
+		}
+	}
+	return steps
+}
+
 // TestStateSurvivesFaults posts through a deduplicator and two windows while one node after the other is killed, wiped
 // or cut off. Every record must be in exactly one result of each window.
 func TestStateSurvivesFaults(t *testing.T) {
@@ -37,7 +55,7 @@ func TestStateSurvivesFaults(t *testing.T) {
 
 // startJudged starts that graph, and senders that rest between two records. The judge ends them, and returns all results.
 func startJudged(w *world, rest time.Duration) (judge func() (results []string)) {
-	w.must(strings.Replace(declarations, "TTL 1m", "TTL 1h", 1) + relays("r1", "r2", "r3") + ingestor("in", acknowledged, "json", "r1", immediate) + once + emitter("r3") +
+	w.must(strings.Replace(declarations, "TTL 1m", fmt.Sprint("TTL 1h PARTITIONS ", w.partitions), 1) + relays("r1", "r2", "r3") + ingestor("in", acknowledged, "json", "r1", immediate) + once + emitter("r3") +
 		sums("r2", "WIDTH 7s DURATION STEP 7s DURATION", "r3") +
 		"CREATE WINDOW PROCESSOR negated FROM r2 WIDTH 20s DURATION STEP 20s DURATION BRANCHED BY by_k TO r3 SET k = branch.k, v = 0 - SUM(input.v) ON MESSAGE ERROR LOG; START;")
 	var posted atomic.Int64
@@ -47,7 +65,7 @@ func startJudged(w *world, rest time.Duration) (judge func() (results []string))
 		senders.Go(func() {
 			for !over.Load() {
 				n := posted.Add(1) - 1
-				for at := sender; !w.confirmed(names[at%len(names)], "in", row(fmt.Sprint(n/block), 1<<(2*(n%block)))); at++ {
+				for at := sender; !w.confirmed(names[at%len(names)], "in", row(digit(n))); at++ {
 					time.Sleep(100 * time.Millisecond)
 				}
 				time.Sleep(rest)
@@ -59,12 +77,13 @@ func startJudged(w *world, rest time.Duration) (judge func() (results []string))
 		senders.Wait()
 		elapse(2 * time.Minute)
 
-		for _, step := range []string{"once", "sums", "negated"} {
+		for _, step := range w.stateful() {
 			w.requireCopies(step)
 		}
 		wanted, totals := map[string]int64{}, map[bool]map[string]int64{false: {}, true: {}}
 		for n := range posted.Load() {
-			wanted[fmt.Sprint(n/block)] += 1 << (2 * (n % block))
+			key, value := digit(n)
+			wanted[key] += int64(value)
 		}
 		results = w.take()
 		for _, text := range slices.Compact(slices.Sorted(slices.Values(results))) { // a result may come twice

@@ -74,6 +74,8 @@ type world struct {
 
 	// replicas is the replica count of every leader.
 	replicas uint32
+	// partitions is what startJudged gives its branch.
+	partitions int
 
 	leader *node
 	resign func()
@@ -158,7 +160,7 @@ func simulateFrom(t *testing.T, seed uint64, replicas uint32, upgrading bool, te
 		w := &world{
 			T: t, Network: simulation.NewNetwork(seed, simulation.Conditions{Latency: time.Millisecond, Jitter: 2 * time.Millisecond}),
 			log: make(chan struct{}, 1), nodes: map[string]*node{}, silent: map[string]time.Time{}, resign: func() {},
-			disks: map[string]*vfs.MemFS{}, replicas: replicas,
+			disks: map[string]*vfs.MemFS{}, replicas: replicas, partitions: 1,
 		}
 		w.upgrading.Store(upgrading)
 		w.ca = simulation.NewAuthority(t, w.Entropy("ca"))

@@ -4,7 +4,8 @@
 // moves nothing. Its rules, the strongest first:
 //
 //  1. An endpoint runs on every live node.
-//  2. A group of REQUIRE COLOCATION has one owner: where most of its state is, or else most of its members.
+//  2. A group of REQUIRE COLOCATION has one owner: where most of its state is, or else most of its members. So has each
+//     partition of a branch. Of the further rules, only 3 and the replica of 4 hold for partitions (partitions.go).
 //  3. An owner stays where it is while it lives.
 //  4. A new owner is eligible. A replica of the state comes first; then it follows PREFER COLOCATION and SUGGEST SEPARATION by rank.
 //  5. A materialized relay and its readers stay together.

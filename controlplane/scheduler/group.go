@@ -12,15 +12,10 @@ import (
 
 // gather puts a group that REQUIRE COLOCATION forms on one cluster node.
 func (p *placement) gather(keys []model.Key) error {
-	var entries []*record.ScheduledNode
-	for _, key := range keys {
-		if entry := Find(p.next, key); entry != nil { // every cluster node has a hash map
-			entries = append(entries, entry)
-		}
-	}
+	entries := p.entries(keys)
 	host, err := p.hostOf(entries)
 	if p.repairing {
-		entries, err = slices.DeleteFunc(entries, func(n *record.ScheduledNode) bool { return n.Primary != "" }), nil
+		entries, err = slices.DeleteFunc(entries, hasOwner), nil
 	}
 	switch {
 	case err != nil || len(entries) == 0:

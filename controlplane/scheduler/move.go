@@ -9,7 +9,7 @@ import (
 	"nervix/generated/record"
 )
 
-// Move takes a group of REQUIRE COLOCATION, or a single node, from its living owner to another.
+// Move takes a group of REQUIRE COLOCATION, a partition or a single node, from its living owner to another.
 type Move struct {
 	Keys []model.Key
 	// To is empty when no cluster node is eligible.
@@ -78,7 +78,7 @@ func Even(s *record.DomainSchedule, graph *registry.Graph, policy model.Placemen
 	}
 	for _, unit := range units {
 		beside := func(r registry.Relation) bool { return moved[r.From] || moved[r.To] }
-		if relay := unit[0]; plain(p.model(relay.Key)) && slices.ContainsFunc(graph.Met(relay.Key), beside) {
+		if relay := unit[0]; p.plain(relay.Key) && slices.ContainsFunc(graph.Met(relay.Key), beside) {
 			if to := slices.MinFunc(append([]string{relay.Primary}, p.ranked()...), p.near(relay.Key).compare); to != relay.Primary {
 				moves = append(moves, p.move(unit, to))
 			}
@@ -126,8 +126,8 @@ func replanning(s *record.DomainSchedule, graph *registry.Graph, policy model.Pl
 // units lists the groups and the single nodes that have an owner, by their first keys. Relays without state come last.
 func (p *placement) units() [][]*record.ScheduledNode {
 	groups := map[model.Key]int{}
-	for i, group := range p.rules.Groups() {
-		for _, key := range group.Members {
+	for i, group := range Groups(p.graph, p.rules) {
+		for _, key := range group.Keys {
 			groups[key] = i
 		}
 	}
@@ -138,7 +138,7 @@ func (p *placement) units() [][]*record.ScheduledNode {
 		group, grouped := groups[entry.Key]
 		switch at, begun := places[group]; {
 		case entry.EveryNode:
-		case plain(p.model(entry.Key)):
+		case p.plain(entry.Key):
 			relays = append(relays, []*record.ScheduledNode{entry})
 		case grouped && begun:
 			units[at] = append(units[at], entry)

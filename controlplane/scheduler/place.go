@@ -80,7 +80,7 @@ func Outdated(s *record.DomainSchedule, members Members) bool {
 		}
 		return !members.holds(n.Primary, s.Status)
 	}) || slices.ContainsFunc(s.Models, func(m model.Model) bool {
-		return Saves(m) && members.lacksReplicas(Find(s, m.ModelKey()))
+		return Saves(m) && slices.ContainsFunc(Entries(s, m.ModelKey()), members.lacksReplicas)
 	})
 }
 
@@ -117,14 +117,18 @@ func newPlacement(previous *record.DomainSchedule, graph *registry.Graph, lifecy
 		if !registry.IsNode(m.ModelKind()) {
 			continue
 		}
-		entry := record.ScheduledNode{Key: m.ModelKey(), EveryNode: everywhere(m)}
-		switch old := Find(previous, entry.Key); {
-		case entry.EveryNode:
-			entry.Listeners = members.listeners()
-		case old != nil && !(starts && plain(m) && len(members.Eligible) > 0):
-			p.keep(&entry, old)
+		for _, key := range Keys(graph, m.ModelKey()) {
+			entry := record.ScheduledNode{Key: key, EveryNode: everywhere(m)}
+			switch old, parent := Find(previous, key), Parent(previous, key); {
+			case entry.EveryNode:
+				entry.Listeners = members.listeners()
+			case parent != nil: // the state that it inherits goes by these
+				entry.Failovers, entry.Recoveries, entry.Resets = parent.Failovers, parent.Recoveries, parent.Resets
+			case old != nil && !(starts && p.plain(key) && len(members.Eligible) > 0):
+				p.keep(&entry, old)
+			}
+			p.next.Nodes = append(p.next.Nodes, entry)
 		}
-		p.next.Nodes = append(p.next.Nodes, entry)
 	}
 	Load(p.next, p.owned)
 	return p
@@ -139,25 +143,28 @@ func everywhere(m model.Model) bool {
 	return !connector.UseSource(ingestor.Source).Placed
 }
 
-// plain reports whether a node is a relay without state. It holds nothing while its domain is stopped, so each START
+// plain reports whether a node is a relay without state or partitions. It holds nothing while its domain is stopped, so each START
 // places it anew: it is declared before the nodes that it should be near.
-func plain(m model.Model) bool {
-	relay, is := m.(*model.Relay)
-	return is && !relay.Materialized
+func (p *placement) plain(key model.Key) bool {
+	relay, is := p.model(key).(*model.Relay)
+	return is && !relay.Materialized && key == Declared(key)
 }
 
-// Find returns the entry of a node in a schedule, which may be nil; nil for none.
+// Find returns the entry of a node in a schedule, which may be nil; nil for none. A partitioned model has Entries instead.
 func Find(schedule *record.DomainSchedule, key model.Key) *record.ScheduledNode {
 	if schedule == nil {
 		return nil
 	}
-	at, found := slices.BinarySearchFunc(schedule.Nodes, key, func(n record.ScheduledNode, k model.Key) int {
-		return registry.CompareKeys(n.Key, k)
-	})
-	if found {
+	if at, found := search(schedule, key); found {
 		return &schedule.Nodes[at]
 	}
 	return nil
+}
+
+func search(schedule *record.DomainSchedule, key model.Key) (at int, found bool) {
+	return slices.BinarySearchFunc(schedule.Nodes, key, func(n record.ScheduledNode, k model.Key) int {
+		return registry.CompareKeys(n.Key, k)
+	})
 }
 
 // keep takes over the replicas, and the owner unless that is gone. With replicas the state goes on under the next owner;
@@ -180,19 +187,25 @@ func (p *placement) keep(entry, old *record.ScheduledNode) {
 func (p *placement) complete() (*record.DomainSchedule, error) {
 	if len(p.members.Live)+len(p.members.Away) > 1 {
 		p.rules = registry.NewRules(p.graph, p.policy)
-		for _, group := range p.rules.Groups() {
-			for _, key := range group.Members {
-				p.groups[key] = group.Members
+		var partitions []Group
+		for _, group := range Groups(p.graph, p.rules) {
+			for _, key := range group.Keys {
+				p.groups[key] = group.Keys
 			}
-			if err := p.gather(group.Members); err != nil {
+			if group.branch != "" {
+				partitions = append(partitions, group)
+			} else if err := p.gather(group.Keys); err != nil {
 				return nil, err
 			}
+		}
+		if err := p.spread(partitions); err != nil {
+			return nil, err
 		}
 	}
 	for _, last := range []bool{false, true} {
 		for i := range p.next.Nodes {
 			entry := &p.next.Nodes[i]
-			if entry.EveryNode || entry.Primary != "" || plain(p.model(entry.Key)) != last {
+			if entry.EveryNode || entry.Primary != "" || p.plain(entry.Key) != last {
 				continue
 			}
 			if err := p.choose(entry); err != nil {
@@ -205,7 +218,7 @@ func (p *placement) complete() (*record.DomainSchedule, error) {
 }
 
 func (p *placement) model(key model.Key) model.Model {
-	m, _ := p.graph.Find(key)
+	m, _ := p.graph.Find(Declared(key))
 	return m
 }
 
@@ -270,9 +283,10 @@ func FailedOver(previous, next *record.DomainSchedule, key model.Key) bool {
 
 // Moves reports whether Place gives the node of a model another owner than it had, as far as no REQUIRE COLOCATION holds.
 func Moves(previous *record.DomainSchedule, m model.Model, members Members) bool {
-	old := Find(previous, m.ModelKey())
-	if old == nil || everywhere(m) {
-		return old != nil && old.Primary != ""
-	}
-	return !members.holds(old.Primary, previous.Status)
+	return slices.ContainsFunc(Entries(previous, m.ModelKey()), func(old *record.ScheduledNode) bool {
+		if everywhere(m) {
+			return hasOwner(old)
+		}
+		return !members.holds(old.Primary, previous.Status)
+	})
 }

@@ -23,7 +23,7 @@ func (w wishes) compare(a, b string) int {
 
 // wishes returns those of nodes that get one owner: the placements by rank, the neighbours, and the default of the domain.
 func (p *placement) wishes(entries []*record.ScheduledNode) wishes {
-	if plain(p.model(entries[0].Key)) {
+	if p.plain(entries[0].Key) {
 		return p.near(entries[0].Key)
 	}
 	ranks := make(wishes, p.rules.Ranks())
@@ -32,10 +32,13 @@ func (p *placement) wishes(entries []*record.ScheduledNode) wishes {
 	}
 	copies, fallback := map[string]int{}, map[string]int{}
 	for _, entry := range entries {
+		if entry.Key != Declared(entry.Key) {
+			continue // a preference would draw all partitions to one cluster node
+		}
 		ruled := map[string]int{}
 		for other, rule := range p.rules.Decided(entry.Key) {
 			partner := Find(p.next, other)
-			if partner == nil { // a hash map
+			if partner == nil { // a hash map, or partitions
 				continue
 			}
 			if ranks[rule.Rank][partner.Primary] += pull(rule.Policy); works(partner) {
@@ -47,8 +50,8 @@ func (p *placement) wishes(entries []*record.ScheduledNode) wishes {
 		}
 		for _, relation := range slices.Concat(p.graph.Relations(entry.Key), p.graph.Met(entry.Key)) {
 			if relation.Kind == record.EdgeKindState {
-				copies[Find(p.next, relation.From).Primary]++
-				copies[Find(p.next, relation.To).Primary]++
+				p.countOwners(copies, relation.From)
+				p.countOwners(copies, relation.To)
 			}
 		}
 	}
@@ -85,6 +88,13 @@ func (p *placement) served(entries []*record.ScheduledNode) map[string]int {
 	return scores
 }
 
+// countOwners adds one for each cluster node that runs a model.
+func (p *placement) countOwners(scores map[string]int, declared model.Key) {
+	for _, node := range Owners(p.next, declared) {
+		scores[node]++
+	}
+}
+
 // pull tells whether a policy draws two nodes together or apart.
 func pull(policy model.PlacementPolicy) int {
 	switch policy {
@@ -105,9 +115,9 @@ func (p *placement) near(relay model.Key) wishes {
 		switch {
 		case !relation.Carries():
 		case relation.From == relay:
-			consumers[Find(p.next, relation.To).Primary]++
+			p.countOwners(consumers, relation.To)
 		default:
-			producers[Find(p.next, relation.From).Primary]++
+			p.countOwners(producers, relation.From)
 		}
 	}
 	both := map[string]int{}

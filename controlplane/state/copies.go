@@ -56,8 +56,8 @@ func (w *work) removeCopies(domain string, k model.Key) {
 // stateful lists the entries of the nodes of a domain that save state.
 func (d *Domain) stateful() (entries []*record.ScheduledNode) {
 	for _, m := range d.Schedule.Models {
-		if entry := scheduler.Find(d.Schedule, m.ModelKey()); entry != nil && scheduler.Saves(m) {
-			entries = append(entries, entry)
+		if scheduler.Saves(m) {
+			entries = append(entries, scheduler.Entries(d.Schedule, m.ModelKey())...)
 		}
 	}
 	return entries
@@ -87,11 +87,19 @@ func (w *work) followSchedule(before, after *Domain) (err error) {
 	for _, entry := range after.stateful() {
 		stays[entry.Key] = true
 		known, exists := w.Copies(name, entry.Key)
-		if !exists {
-			err = errors.Join(err, w.putCopies(record.Copies{Domain: name, Key: entry.Key, Born: w.entry.Index, Owned: w.entry.Index, Reign: w.entry.Index}))
+		old := scheduler.Find(before.Schedule, entry.Key)
+		if !exists || old == nil {
+			ancestors := w.ancestors(before, after, entry.Key)
+			err = errors.Join(err, w.putCopies(record.Copies{
+				Domain: name, Key: entry.Key, Born: w.entry.Index, Owned: w.entry.Index, Reign: w.entry.Index, Ancestors: ancestors,
+			}))
+			if ancestors != nil {
+				stays[model.Key{Kind: entry.Key.Kind, Name: ancestors[0]}] = true
+				err = errors.Join(err, w.disown(name, model.Key{Kind: entry.Key.Kind, Name: ancestors[0]}))
+			}
 			continue
 		}
-		c, old := *known, scheduler.Find(before.Schedule, entry.Key)
+		c := *known
 		if old.Primary == entry.Primary && slices.Equal(old.Replicas, entry.Replicas) {
 			continue
 		}
@@ -105,7 +113,7 @@ func (w *work) followSchedule(before, after *Domain) (err error) {
 	}
 	for _, entry := range before.Record.Nodes {
 		if !stays[entry.Key] {
-			w.removeCopies(name, entry.Key)
+			w.removeLineage(name, entry.Key, stays)
 		}
 	}
 	return err
@@ -147,7 +155,8 @@ func (w *work) copiesOf(domain string, k model.Key, primary string) (record.Copi
 		return record.Copies{}, false
 	}
 	d, _ := w.Domain(domain)
-	return *c, scheduler.Find(d.Schedule, k).Primary == primary
+	entry := scheduler.Find(d.Schedule, k)
+	return *c, entry != nil && entry.Primary == primary
 }
 
 func (w *work) beginReign(command *record.BeginReign) (Answer, error) {
@@ -156,7 +165,7 @@ func (w *work) beginReign(command *record.BeginReign) (Answer, error) {
 		return Answer{Stale: true}, nil
 	}
 	c.Reign = w.entry.Index
-	return Answer{}, w.putCopies(c)
+	return Answer{}, errors.Join(w.putCopies(c), w.fenceAncestors(&c))
 }
 
 // setHolders is stale after any change since its base. A late command would name a node that has purged its copy, or
@@ -166,6 +175,7 @@ func (w *work) setHolders(command *record.SetHolders) (Answer, error) {
 	if !owns || c.Reign != command.Reign || c.Changed > command.Base {
 		return Answer{Stale: true}, nil
 	}
-	c.Holders = command.Holders
-	return Answer{}, w.putCopies(c)
+	ancestors := w.AncestorsOf(&c)
+	c.Holders, c.Ancestors = command.Holders, nil
+	return Answer{}, errors.Join(w.putCopies(c), w.releaseAncestors(ancestors))
 }

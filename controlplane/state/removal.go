@@ -30,7 +30,9 @@ func (e *effects) VisitDomainRemoval(c *record.DomainRemoval) error {
 	}
 	for _, m := range d.Schedule.Models {
 		e.remove(modelKey(c.Domain, m.ModelKey()))
-		e.removeCopies(c.Domain, m.ModelKey())
+	}
+	for _, entry := range d.Record.Nodes {
+		e.removeLineage(c.Domain, entry.Key, nil)
 	}
 	for name := range e.Resources(c.Domain) {
 		e.removeResource(c.Domain, name)

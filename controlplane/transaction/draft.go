@@ -169,5 +169,8 @@ func (r *openRun) answer(o registry.Outcome) (outcome record.Outcome, certain bo
 	AddLevel(&outcome, record.StepKindModels, level, moved)
 	members := r.base.in.Members
 	mayGather := len(members.Live)+len(members.Away) > 1 && (len(r.colocating) > 0 || r.base.domain.Placement == model.PlacementPolicyRequireColocation)
+	for key := range r.moving { // each of its partitions may count
+		mayGather = mayGather || len(scheduler.Entries(r.base.schedule, key)) > 1
+	}
 	return outcome, r.models.Valid() && len(r.unexecutable) == 0 && len(members.Eligible) > 0 && !mayGather
 }

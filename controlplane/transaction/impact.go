@@ -2,6 +2,7 @@ package transaction
 
 import (
 	"slices"
+	"strings"
 
 	"nervix/controlplane/quiesce"
 	"nervix/controlplane/registry"
@@ -125,9 +126,7 @@ func gate(graph *registry.Graph, schedule *record.DomainSchedule, name string) r
 	if found, exists := graph.Find(key); exists {
 		g.Branch = found.(*model.Relay).Branching.Branch
 	}
-	if node := scheduler.Find(schedule, key); node != nil {
-		g.Owner = node.Primary
-	}
+	g.Owner = strings.Join(scheduler.Owners(schedule, key), ",")
 	return g
 }
 
@@ -158,7 +157,7 @@ func contribution(impact *record.Impact, key model.Key) record.Impact {
 		return *impact
 	}
 	own := func(list []model.Key) []model.Key {
-		return slices.DeleteFunc(slices.Clone(list), func(k model.Key) bool { return k != key })
+		return slices.DeleteFunc(slices.Clone(list), func(k model.Key) bool { return scheduler.Declared(k) != key })
 	}
 	return record.Impact{
 		Kind: impact.Kind, Created: own(impact.Created), Dropped: own(impact.Dropped), Moved: own(impact.Moved), Purged: own(impact.Purged),

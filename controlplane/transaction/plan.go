@@ -263,7 +263,7 @@ func (s *simulation) models(first int, run []statement.Statement, final bool) er
 	running := s.domain.Status == record.DomainStatusRunning
 	step := Step{First: first, Last: first + len(run) - 1, Change: quiesce.Classify(s.graph, candidate.Graph, running, moved...), Moved: moved}
 	step.Level = step.Change.Level
-	if err := s.force(step.Change, run); err != nil {
+	if err := cmp.Or(s.force(step.Change, run), s.splittable(step.Change, candidate.Graph)); err != nil {
 		if !final || !s.in.Provisional {
 			return err
 		}

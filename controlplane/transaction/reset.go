@@ -54,7 +54,8 @@ func (s effectStep) VisitResetState(m *statement.ResetState) error {
 		reset.StartVersion, when = reset.StartVersion+1, "; it takes effect at START"
 	}
 	next := s.domain.Clone()
-	entry := scheduler.Find(&record.DomainSchedule{Nodes: next.Nodes}, key)
+	entries := scheduler.Entries(&record.DomainSchedule{Nodes: next.Nodes}, key)
+	entry := entries[0]
 	entry.Resets = slices.DeleteFunc(entry.Resets, func(earlier record.Reset) bool { return named == nil || bytes.Equal(earlier.Branch, reset.Branch) })
 	if len(entry.Resets) == keptResets {
 		if entry.Resets[0].StartVersion > s.domain.StartVersion {
@@ -63,6 +64,9 @@ func (s effectStep) VisitResetState(m *statement.ResetState) error {
 		entry.Resets = entry.Resets[1:]
 	}
 	entry.Resets = append(entry.Resets, reset)
+	for _, other := range entries[1:] { // all partitions have one list
+		other.Resets = entry.Resets
+	}
 	step := Step{
 		First: s.at, Last: s.at, Kind: record.StepKindReset, Subject: scope + " of " + m.Processor, Change: &quiesce.Result{Purged: []model.Key{key}},
 		Effect: &record.Relocation{Domain: s.domain.Name, Base: s.plan.Base, Nodes: next.Nodes},

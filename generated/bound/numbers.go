@@ -25,6 +25,10 @@ var Count = Bound{"a count", "9223372036854775807", 9223372036854775807}
 // subscription or connections.
 var Instances = Bound{"INSTANCES", "1024", 1024}
 
+// Partitions bounds PARTITIONS. Each partition of a step has its own goroutine and its own saved
+// state.
+var Partitions = Bound{"PARTITIONS", "1024", 1024}
+
 // Elements bounds the number of elements. An ARRAY with all its dimensions multiplied, or an axis
 // of a tensor. A null ARRAY takes as much memory as any other.
 var Elements = Bound{"the number of elements", "2097152", 2097152}
@@ -128,6 +132,8 @@ func statementOperation(v statement.Operation, path string, visit func(Number)) 
 		statementSetFlush(v, path, visit)
 	case *statement.SetCommit:
 		statementSetCommit(v, path, visit)
+	case *statement.SetPartitions:
+		statementSetPartitions(v, path, visit)
 	}
 }
 
@@ -173,6 +179,11 @@ func statementAddField(v *statement.AddField, path string, visit func(Number)) {
 // statementSetFieldType visits the numbers in field order; their paths begin with path.
 func statementSetFieldType(v *statement.SetFieldType, path string, visit func(Number)) {
 	datatypeType(&v.Type, path+"type.", visit)
+}
+
+// statementSetPartitions visits the numbers in field order; their paths begin with path.
+func statementSetPartitions(v *statement.SetPartitions, path string, visit func(Number)) {
+	visit(number(Partitions, path+"partitions", v, &v.Partitions))
 }
 
 // statementSetCapacity visits the numbers in field order; their paths begin with path.
@@ -1096,6 +1107,9 @@ func modelSignalingProtocol(v *model.SignalingProtocol, path string, visit func(
 // modelBranch visits the numbers in field order; their paths begin with path.
 func modelBranch(v *model.Branch, path string, visit func(Number)) {
 	modelDuration(&v.TTL, path+"ttl.", visit)
+	if v.Partitions != nil {
+		visit(number(Partitions, path+"partitions", v, v.Partitions))
+	}
 }
 
 // modelRelay visits the numbers in field order; their paths begin with path.

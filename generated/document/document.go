@@ -205,6 +205,8 @@ type Branch struct {
 	TTL string `json:"ttl"`
 	// MaxInstances: its bound.
 	MaxInstances uint64 `json:"max_instances,omitempty"`
+	// Partitions: absent for one.
+	Partitions uint64 `json:"partitions,omitempty"`
 }
 
 // Traffic: what the parts of a domain have done. Rates are differences between two of these; a

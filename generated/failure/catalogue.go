@@ -19,12 +19,14 @@ const (
 	CodeSecretUnavailable Code = "secret_unavailable"
 
 	// Area alteration.
-	CodeForeignOperation Code = "foreign_operation"
-	CodePartExists       Code = "part_exists"
-	CodePartMissing      Code = "part_missing"
-	CodeAmbiguousRoute   Code = "ambiguous_route"
-	CodeLastPart         Code = "last_part"
-	CodeUnfitSink        Code = "unfit_sink"
+	CodeForeignOperation      Code = "foreign_operation"
+	CodePartExists            Code = "part_exists"
+	CodePartMissing           Code = "part_missing"
+	CodeAmbiguousRoute        Code = "ambiguous_route"
+	CodeLastPart              Code = "last_part"
+	CodeUnfitSink             Code = "unfit_sink"
+	CodePartitionsNotMultiple Code = "partitions_not_multiple"
+	CodeSplitWithVhost        Code = "split_with_vhost"
 
 	// Area apply.
 	CodeNotApplicable  Code = "not_applicable"
@@ -722,6 +724,30 @@ func All() []Description {
 			Name:    "UnfitSink",
 			New: func() Failure {
 				return &UnfitSink{}
+			},
+		},
+		{
+			Area:    "alteration",
+			Class:   ClassValidation,
+			Code:    CodePartitionsNotMultiple,
+			Hint:    "choose a multiple of {Present}, or drop the steps with state first",
+			Meaning: "Partitions with state can be split, and not merged.",
+			Message: "the state of {Owner} lies in {Present} partitions, which cannot become {Wanted}",
+			Name:    "PartitionsNotMultiple",
+			New: func() Failure {
+				return &PartitionsNotMultiple{}
+			},
+		},
+		{
+			Area:    "alteration",
+			Class:   ClassValidation,
+			Code:    CodeSplitWithVhost,
+			Hint:    "make two changes",
+			Meaning: "A change of a virtual host is taken back if a listener refuses it, and a split cannot be.",
+			Message: "the state of {Owner} cannot be split while vhost '{Vhost}' changes",
+			Name:    "SplitWithVhost",
+			New: func() Failure {
+				return &SplitWithVhost{}
 			},
 		},
 		{

@@ -1173,6 +1173,9 @@ func (v *NodeReading) WireSize() canonical.Size {
 	if v.Activity != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 3))
 	}
+	if v.Late != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(6, 0))
+	}
 	return size
 }
 

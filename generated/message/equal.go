@@ -621,7 +621,8 @@ func (a *NodeReading) Equal(b *NodeReading) bool {
 			return x.Equal(&y)
 		}) &&
 		a.Waiting == b.Waiting &&
-		a.Activity.Equal(b.Activity)
+		a.Activity.Equal(b.Activity) &&
+		a.Late == b.Late
 }
 
 // Equal compares all fields deeply.

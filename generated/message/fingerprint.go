@@ -4,4 +4,4 @@ package message
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "79f7508f23708ce75f456108fc205b1a4b874736fd5c30a6c6722c7e67f7eb6c"
+const Fingerprint = "94092f50e44cf6a4c08efc4459f1a9eccfe994c866531d6fc1993b3599adf55d"

@@ -596,6 +596,8 @@ type NodeReading struct {
 	Waiting uint64
 	// Activity: For the topic TRAFFIC, of a step that runs on the node, and of a relay.
 	Activity *Activity
+	// Late: The late rows of the partitions of a window. 0 for a window without partitions.
+	Late uint64
 }
 
 // Wait: A batch that waits for its admission on another node, or for room on this one.

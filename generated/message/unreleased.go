@@ -156,6 +156,9 @@ func (v *NodeReading) Unreleased() string {
 	if v.Activity != nil {
 		return "NodeReading.Activity"
 	}
+	if v.Late != 0 {
+		return "NodeReading.Late"
+	}
 	return ""
 }
 

@@ -836,6 +836,9 @@ func (v *NodeReading) ToWire(w messagewire.NodeReading, e *canonical.Encoder) {
 	if v.Activity != nil {
 		canonical.PutStruct(e, "activity", w.NewActivity, v.Activity.ToWire)
 	}
+	if v.Late != 0 {
+		w.SetLate(v.Late)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -852,6 +855,7 @@ func (v *NodeReading) FromWire(w messagewire.NodeReading, d *canonical.Decoder) 
 		v.Activity = new(Activity)
 		canonical.Struct(d, "activity", w.Activity, v.Activity.FromWire)
 	}
+	v.Late = w.Late()
 }
 
 // ToWire fills the wire form of the record.

@@ -377,6 +377,10 @@ func (v *Branch) Clone() *Branch {
 	}
 	c := *v
 	c.TTL = *v.TTL.Clone()
+	if v.Partitions != nil {
+		copied := *v.Partitions
+		c.Partitions = &copied
+	}
 	return &c
 }
 

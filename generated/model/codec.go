@@ -651,9 +651,19 @@ func (v *SignalingWait) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Branch) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 3)
+	if v.Partitions != nil {
+		size = canonical.Reach(size, canonical.SizeOf(3, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Branch) Encode() ([]byte, error) {
-	return canonical.Encode("Branch", modelwire.NewRootBranch, v.ToWire)
+	return canonical.Encode("Branch", canonical.Root[modelwire.Branch](v.WireSize()), v.ToWire)
 }
 
 // DecodeBranch reads canonical bytes and refuses any others with a *canonical.Error.
@@ -2665,9 +2675,19 @@ func (v *ClientBatch) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Emitter) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 10)
+	if v.PerPartition {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
+	return size
+}
+
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Emitter) Encode() ([]byte, error) {
-	return canonical.Encode("Emitter", modelwire.NewRootEmitter, v.ToWire)
+	return canonical.Encode("Emitter", canonical.Root[modelwire.Emitter](v.WireSize()), v.ToWire)
 }
 
 // DecodeEmitter reads canonical bytes and refuses any others with a *canonical.Error.

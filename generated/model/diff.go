@@ -437,6 +437,13 @@ func (a *Branch) diff(b *Branch, path string, changes []Change) []Change {
 			Path:   path + "max_instances",
 		})
 	}
+	if !((a.Partitions == nil) == (b.Partitions == nil) && (a.Partitions == nil || *a.Partitions == *b.Partitions)) {
+		changes = append(changes, Change{
+			Aspect: "partitions",
+			Level:  LevelDomainPause,
+			Path:   path + "partitions",
+		})
+	}
 	return changes
 }
 
@@ -1479,6 +1486,13 @@ func (a *Emitter) diff(b *Emitter, path string, changes []Change) []Change {
 			Aspect: "error policy",
 			Level:  LevelEntityPause,
 			Path:   path + "general_error",
+		})
+	}
+	if a.PerPartition != b.PerPartition {
+		changes = append(changes, Change{
+			Aspect: "instances",
+			Level:  LevelDomainPause,
+			Path:   path + "per_partition",
 		})
 	}
 	return changes

@@ -352,7 +352,8 @@ func (a *Branch) Equal(b *Branch) bool {
 	return a.Name == b.Name &&
 		a.Schema == b.Schema &&
 		a.TTL.Equal(&b.TTL) &&
-		a.MaxInstances == b.MaxInstances
+		a.MaxInstances == b.MaxInstances &&
+		(a.Partitions == nil) == (b.Partitions == nil) && (a.Partitions == nil || *a.Partitions == *b.Partitions)
 }
 
 // Equal compares all fields deeply.
@@ -1509,7 +1510,8 @@ func (a *Emitter) Equal(b *Emitter) bool {
 		a.Batch.Equal(b.Batch) &&
 		EqualFlush(a.Flush, b.Flush) &&
 		EqualMessageError(a.MessageError, b.MessageError) &&
-		a.GeneralError == b.GeneralError
+		a.GeneralError == b.GeneralError &&
+		a.PerPartition == b.PerPartition
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package model
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "f494c25def07ca0af85016cb672677abe28a7ba0a558c20b862603f37f8e84e3"
+const Fingerprint = "5629c99c0d16063926e65d0ee4a86c6ef589216724ed0072829aafe0df1fe257"

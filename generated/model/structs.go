@@ -500,6 +500,8 @@ type Branch struct {
 	TTL Duration
 	// MaxInstances: Bound with LRU eviction; 0 means none.
 	MaxInstances uint64
+	// Partitions: Over how many partitions its keys are spread; absent for one.
+	Partitions *uint64
 }
 
 // ModelKind gives the kind of this Model.
@@ -1797,6 +1799,8 @@ type Emitter struct {
 	MessageError MessageError
 	// GeneralError: Policy for sink failures.
 	GeneralError ErrorAction
+	// PerPartition: It runs once in each partition of its inputs.
+	PerPartition bool
 }
 
 // ModelKind gives the kind of this Model.

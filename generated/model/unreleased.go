@@ -121,6 +121,15 @@ func (v *Endpoint) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *Branch) Unreleased() string {
+	if v.Partitions != nil {
+		return "Branch.Partitions"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *UDF) Unreleased() string {
 	for i := range v.Arguments {
 		if name := v.Arguments[i].Unreleased(); name != "" {
@@ -811,6 +820,9 @@ func (v *Emitter) Unreleased() string {
 	if name := UnreleasedMessageError(v.MessageError); name != "" {
 		return name
 	}
+	if v.PerPartition {
+		return "Emitter.PerPartition"
+	}
 	return ""
 }
 
@@ -1015,6 +1027,8 @@ func UnreleasedModel(v Model) string {
 	case *Client:
 		return v.Unreleased()
 	case *Endpoint:
+		return v.Unreleased()
+	case *Branch:
 		return v.Unreleased()
 	case *UDF:
 		return v.Unreleased()

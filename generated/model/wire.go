@@ -526,6 +526,10 @@ func (v *Branch) ToWire(w modelwire.Branch, e *canonical.Encoder) {
 	e.Text("schema", v.Schema, w.SetSchema)
 	canonical.PutStruct(e, "ttl", w.NewTtl, v.TTL.ToWire)
 	w.SetMaxInstances(v.MaxInstances)
+	if v.Partitions != nil {
+		w.SetPartitionsPresent(true)
+		w.SetPartitions(*v.Partitions)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -534,6 +538,10 @@ func (v *Branch) FromWire(w modelwire.Branch, d *canonical.Decoder) {
 	v.Schema = d.Text("schema", w.Schema)
 	canonical.Struct(d, "ttl", w.Ttl, v.TTL.FromWire)
 	v.MaxInstances = w.MaxInstances()
+	if w.PartitionsPresent() {
+		value := w.Partitions()
+		v.Partitions = &value
+	}
 }
 
 // ToWire fills the wire form of the record.
@@ -2163,6 +2171,9 @@ func (v *Emitter) ToWire(w modelwire.Emitter, e *canonical.Encoder) {
 	canonical.PutUnion(e, "flush", v.Flush, w.NewFlush, FlushToWire)
 	canonical.PutUnion(e, "message_error", v.MessageError, w.NewMessageError, MessageErrorToWire)
 	canonical.PutEnum(e, "general_error", v.GeneralError, w.SetGeneralError)
+	if v.PerPartition {
+		w.SetPerPartition(v.PerPartition)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -2185,6 +2196,7 @@ func (v *Emitter) FromWire(w modelwire.Emitter, d *canonical.Decoder) {
 	v.Flush = canonical.Union(d, "flush", w.Flush, FlushFromWire)
 	v.MessageError = canonical.Union(d, "message_error", w.MessageError, MessageErrorFromWire)
 	v.GeneralError = canonical.Enum[ErrorAction](d, "general_error", w.GeneralError())
+	v.PerPartition = w.PerPartition()
 }
 
 // ToWire fills the wire form of the record.
@@ -3113,7 +3125,7 @@ func ModelToWire(value Model, w modelwire.Model, e *canonical.Encoder) {
 	case *SignalingProtocol:
 		canonical.PutVariant(e, w.NewSignalingProtocol, v.ToWire)
 	case *Branch:
-		canonical.PutVariant(e, w.NewBranch, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetBranch), v.ToWire)
 	case *Relay:
 		canonical.PutVariant(e, w.NewRelay, v.ToWire)
 	case *HashMap:
@@ -3141,7 +3153,7 @@ func ModelToWire(value Model, w modelwire.Model, e *canonical.Encoder) {
 	case *WASMProcessor:
 		canonical.PutVariant(e, w.NewWasmProcessor, v.ToWire)
 	case *Emitter:
-		canonical.PutVariant(e, w.NewEmitter, v.ToWire)
+		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetEmitter), v.ToWire)
 	case *Placement:
 		canonical.PutVariant(e, w.NewPlacement, v.ToWire)
 	default:

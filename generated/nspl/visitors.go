@@ -248,6 +248,7 @@ type AlterStatementVisitor[R any] interface {
 	VisitAlterDomain(IAlterDomainContext) R
 	VisitAlterSchema(IAlterSchemaContext) R
 	VisitAlterWireSchema(IAlterWireSchemaContext) R
+	VisitAlterBranch(IAlterBranchContext) R
 	VisitAlterRelay(IAlterRelayContext) R
 	VisitAlterIngestor(IAlterIngestorContext) R
 	VisitAlterReingestor(IAlterReingestorContext) R
@@ -270,6 +271,8 @@ func VisitAlterStatement[R any](tree IAlterStatementContext, visitor AlterStatem
 		return visitor.VisitAlterSchema(tree.AlterSchema())
 	case hasRule(tree, NsplParserRULE_alterWireSchema):
 		return visitor.VisitAlterWireSchema(tree.AlterWireSchema())
+	case hasRule(tree, NsplParserRULE_alterBranch):
+		return visitor.VisitAlterBranch(tree.AlterBranch())
 	case hasRule(tree, NsplParserRULE_alterRelay):
 		return visitor.VisitAlterRelay(tree.AlterRelay())
 	case hasRule(tree, NsplParserRULE_alterIngestor):

@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "eaa1934d34fbbcd16770d039637125821f51d180c481d69da2f7273452f81fc0"
+const Fingerprint = "e69215670a3962fab40a754c1c80f46a5e6281e2494d327976cd72677b358d0f"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"

@@ -797,6 +797,7 @@ func (v *Copies) Clone() *Copies {
 	c := *v
 	c.Key = *v.Key.Clone()
 	c.Holders = slices.Clone(v.Holders)
+	c.Ancestors = slices.Clone(v.Ancestors)
 	return &c
 }
 

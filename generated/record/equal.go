@@ -810,7 +810,8 @@ func (a *Copies) Equal(b *Copies) bool {
 		a.Owned == b.Owned &&
 		a.Reign == b.Reign &&
 		slices.Equal(a.Holders, b.Holders) &&
-		a.Changed == b.Changed
+		a.Changed == b.Changed &&
+		slices.Equal(a.Ancestors, b.Ancestors)
 }
 
 // Equal compares all fields deeply.

@@ -6,7 +6,7 @@ import "slices"
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "606e15d3608beca6a19c1b99d544122ce4d3f40e71ed8f72e1db05e6a066b977"
+const Fingerprint = "3451c421ecd817d9a22cc3d45570888150a43c5dd6274cf78a908e297e0d1b78"
 
 // Released is the Fingerprint of the last release.
 const Released = "1e67b57132d4b2cab3128373537b3e65bf90cbe974e550a0b8b90c091057c7c6"

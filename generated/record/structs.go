@@ -876,6 +876,9 @@ type Copies struct {
 	Holders []string
 	// Changed: The last entry that changed primary, replicas, reign or holders.
 	Changed uint64
+	// Ancestors: The names of the states that a new partition was split from, the nearest first.
+	// Empty once it has had holders.
+	Ancestors []string
 }
 
 // BeginReign: Begins a reign of the primary. From then on no node stores a write of an earlier

@@ -1259,6 +1259,7 @@ func (v *Copies) ToWire(w recordwire.Copies, e *canonical.Encoder) {
 	w.SetReign(v.Reign)
 	canonical.PutTexts(e, "holders", v.Holders, w.NewHolders)
 	w.SetChanged(v.Changed)
+	canonical.PutTexts(e, "ancestors", v.Ancestors, w.NewAncestors)
 }
 
 // FromWire reads the wire form of the record.
@@ -1270,6 +1271,7 @@ func (v *Copies) FromWire(w recordwire.Copies, d *canonical.Decoder) {
 	v.Reign = w.Reign()
 	v.Holders = canonical.Texts(d, "holders", w.Holders)
 	v.Changed = w.Changed()
+	v.Ancestors = canonical.Texts(d, "ancestors", w.Ancestors)
 }
 
 // ToWire fills the wire form of the record.

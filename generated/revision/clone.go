@@ -829,6 +829,7 @@ func (v *Relay) Clone() *Relay {
 	c := *v
 	c.Branch = *v.Branch.Clone()
 	c.State = v.State.Clone()
+	c.Partitions = slices.Clone(v.Partitions)
 	return &c
 }
 

@@ -911,6 +911,9 @@ func (v *Branch) WireSize() canonical.Size {
 	if v.State != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 2))
 	}
+	if v.Partitions != 0 {
+		size = canonical.Reach(size, canonical.SizeOf(1, 0))
+	}
 	return size
 }
 
@@ -1537,6 +1540,9 @@ func (v *Relay) WireSize() canonical.Size {
 	size := canonical.SizeOf(2, 2)
 	if v.State != nil {
 		size = canonical.Reach(size, canonical.SizeOf(0, 3))
+	}
+	if len(v.Partitions) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 4))
 	}
 	return size
 }

@@ -474,7 +474,8 @@ func (a *Branch) Equal(b *Branch) bool {
 		a.Schema == b.Schema &&
 		a.TTL == b.TTL &&
 		a.MaxInstances == b.MaxInstances &&
-		a.State.Equal(b.State)
+		a.State.Equal(b.State) &&
+		a.Partitions == b.Partitions
 }
 
 // Equal compares all fields deeply.
@@ -781,7 +782,8 @@ func (a *Relay) Equal(b *Relay) bool {
 		a.Branch.Equal(&b.Branch) &&
 		a.Capacity == b.Capacity &&
 		a.Materialized == b.Materialized &&
-		a.State.Equal(b.State)
+		a.State.Equal(b.State) &&
+		slices.Equal(a.Partitions, b.Partitions)
 }
 
 // Equal compares all fields deeply.

@@ -4,4 +4,4 @@ package revision
 
 // Fingerprint identifies the wire form of this package and of those it imports. Peers with
 // another one are refused.
-const Fingerprint = "1d8da061d12503fb502ee35db34ca5f1147afead30a3a08ae64f163bba483e0f"
+const Fingerprint = "63ec6f0e7144c7cff9c8a621cf61eab73186511239d6851eb6e57a434ce757f7"

@@ -423,6 +423,8 @@ type Branch struct {
 	MaxInstances uint64
 	// State: Of the branches that are alive.
 	State *StateMeaning
+	// Partitions: MaxInstances bounds each of so many; 0 for one.
+	Partitions uint32
 }
 
 // WireField: One external field, in the order of the schema.
@@ -742,6 +744,9 @@ type Relay struct {
 	Materialized bool
 	// State: Of its materialized rows.
 	State *StateMeaning
+	// Partitions: Its partitions in Relays, which have the rows and the owners; empty if it is not
+	// divided.
+	Partitions []uint32
 }
 
 // Collect: COLLECT FOR: batches of one relay and concrete branch are joined before they are

@@ -604,6 +604,9 @@ func (v *Branch) ToWire(w revisionwire.Branch, e *canonical.Encoder) {
 	if v.State != nil {
 		canonical.PutStruct(e, "state", canonical.Sized(w.Segment(), v.State.WireSize(), w.SetState), v.State.ToWire)
 	}
+	if v.Partitions != 0 {
+		w.SetPartitions(v.Partitions)
+	}
 }
 
 // FromWire reads the wire form of the record.
@@ -616,6 +619,7 @@ func (v *Branch) FromWire(w revisionwire.Branch, d *canonical.Decoder) {
 		v.State = new(StateMeaning)
 		canonical.Struct(d, "state", w.State, v.State.FromWire)
 	}
+	v.Partitions = w.Partitions()
 }
 
 // ToWire fills the wire form of the record.
@@ -1122,6 +1126,7 @@ func (v *Relay) ToWire(w revisionwire.Relay, e *canonical.Encoder) {
 	if v.State != nil {
 		canonical.PutStruct(e, "state", canonical.Sized(w.Segment(), v.State.WireSize(), w.SetState), v.State.ToWire)
 	}
+	canonical.PutScalars(e, "partitions", v.Partitions, w.NewPartitions)
 }
 
 // FromWire reads the wire form of the record.
@@ -1135,6 +1140,7 @@ func (v *Relay) FromWire(w revisionwire.Relay, d *canonical.Decoder) {
 		v.State = new(StateMeaning)
 		canonical.Struct(d, "state", w.State, v.State.FromWire)
 	}
+	v.Partitions = canonical.Scalars[uint32](d, "partitions", w.Partitions)
 }
 
 // ToWire fills the wire form of the record.

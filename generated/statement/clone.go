@@ -124,6 +124,15 @@ func (v *SetWireMode) Clone() *SetWireMode {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *SetPartitions) Clone() *SetPartitions {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *SetCapacity) Clone() *SetCapacity {
 	if v == nil {
 		return nil
@@ -949,6 +958,16 @@ func (v *RelocationException) Clone() *RelocationException {
 }
 
 // Clone copies the record deeply; nil gives nil.
+func (v *MemberPartition) Clone() *MemberPartition {
+	if v == nil {
+		return nil
+	}
+	c := *v
+	c.Member = *v.Member.Clone()
+	return &c
+}
+
+// Clone copies the record deeply; nil gives nil.
 func (v *Relocation) Clone() *Relocation {
 	if v == nil {
 		return nil
@@ -969,6 +988,10 @@ func (v *Relocation) Clone() *Relocation {
 	c.Exceptions = slices.Clone(v.Exceptions)
 	for i := range c.Exceptions {
 		c.Exceptions[i] = *v.Exceptions[i].Clone()
+	}
+	c.Partitions = slices.Clone(v.Partitions)
+	for i := range c.Partitions {
+		c.Partitions[i] = *v.Partitions[i].Clone()
 	}
 	return &c
 }
@@ -1385,6 +1408,8 @@ func CloneOperation(value Operation) Operation {
 	case *SetMembers:
 		return v.Clone()
 	case *RenameModel:
+		return v.Clone()
+	case *SetPartitions:
 		return v.Clone()
 	}
 	return nil

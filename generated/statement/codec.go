@@ -236,6 +236,25 @@ func (v *SetWireMode) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *SetPartitions) Encode() ([]byte, error) {
+	return canonical.Encode("SetPartitions", statementwire.NewRootSetPartitions, v.ToWire)
+}
+
+// DecodeSetPartitions reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeSetPartitions(data []byte) (*SetPartitions, error) {
+	v := new(SetPartitions)
+	if err := canonical.Decode("SetPartitions", data, statementwire.ReadRootSetPartitions, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *SetPartitions) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *SetCapacity) Encode() ([]byte, error) {
 	return canonical.Encode("SetCapacity", statementwire.NewRootSetCapacity, v.ToWire)
 }
@@ -1876,8 +1895,37 @@ func (v *RelocationException) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
+func (v *MemberPartition) Encode() ([]byte, error) {
+	return canonical.Encode("MemberPartition", statementwire.NewRootMemberPartition, v.ToWire)
+}
+
+// DecodeMemberPartition reads canonical bytes and refuses any others with a *canonical.Error.
+func DecodeMemberPartition(data []byte) (*MemberPartition, error) {
+	v := new(MemberPartition)
+	if err := canonical.Decode("MemberPartition", data, statementwire.ReadRootMemberPartition, v.FromWire, v.Encode); err != nil {
+		return nil, err
+	}
+	return v, nil
+}
+
+// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
+func (v *MemberPartition) Digest() ([32]byte, error) {
+	return canonical.Digest(v.Encode())
+}
+
+// WireSize is that of the first release of the record, and larger only where a later field has a
+// value.
+func (v *Relocation) WireSize() canonical.Size {
+	size := canonical.SizeOf(1, 5)
+	if len(v.Partitions) > 0 {
+		size = canonical.Reach(size, canonical.SizeOf(0, 6))
+	}
+	return size
+}
+
+// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Relocation) Encode() ([]byte, error) {
-	return canonical.Encode("Relocation", statementwire.NewRootRelocation, v.ToWire)
+	return canonical.Encode("Relocation", canonical.Root[statementwire.Relocation](v.WireSize()), v.ToWire)
 }
 
 // DecodeRelocation reads canonical bytes and refuses any others with a *canonical.Error.

@@ -118,6 +118,15 @@ func TestRoundTrip(t *testing.T) {
 			Equal:  (*statement.SetWireMode).Equal,
 		})
 	})
+	t.Run("SetPartitions", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetPartitions]{
+			Clone:  (*statement.SetPartitions).Clone,
+			Decode: statement.DecodeSetPartitions,
+			Draw:   statementtest.SetPartitions(),
+			Encode: (*statement.SetPartitions).Encode,
+			Equal:  (*statement.SetPartitions).Equal,
+		})
+	})
 	t.Run("SetCapacity", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetCapacity]{
 			Clone:  (*statement.SetCapacity).Clone,
@@ -863,6 +872,15 @@ func TestRoundTrip(t *testing.T) {
 			Draw:   statementtest.RelocationException(),
 			Encode: (*statement.RelocationException).Encode,
 			Equal:  (*statement.RelocationException).Equal,
+		})
+	})
+	t.Run("MemberPartition", func(t *testing.T) {
+		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.MemberPartition]{
+			Clone:  (*statement.MemberPartition).Clone,
+			Decode: statement.DecodeMemberPartition,
+			Draw:   statementtest.MemberPartition(),
+			Encode: (*statement.MemberPartition).Encode,
+			Equal:  (*statement.MemberPartition).Equal,
 		})
 	})
 	t.Run("Relocation", func(t *testing.T) {

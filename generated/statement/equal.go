@@ -112,6 +112,14 @@ func (a *SetWireMode) Equal(b *SetWireMode) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *SetPartitions) Equal(b *SetPartitions) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Partitions == b.Partitions
+}
+
+// Equal compares all fields deeply.
 func (a *SetCapacity) Equal(b *SetCapacity) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -840,6 +848,15 @@ func (a *RelocationException) Equal(b *RelocationException) bool {
 }
 
 // Equal compares all fields deeply.
+func (a *MemberPartition) Equal(b *MemberPartition) bool {
+	if a == nil || b == nil {
+		return a == b
+	}
+	return a.Member.Equal(&b.Member) &&
+		a.Number == b.Number
+}
+
+// Equal compares all fields deeply.
 func (a *Relocation) Equal(b *Relocation) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -856,6 +873,9 @@ func (a *Relocation) Equal(b *Relocation) bool {
 		a.Node == b.Node &&
 		a.Follow == b.Follow &&
 		slices.EqualFunc(a.Exceptions, b.Exceptions, func(x, y RelocationException) bool {
+			return x.Equal(&y)
+		}) &&
+		slices.EqualFunc(a.Partitions, b.Partitions, func(x, y MemberPartition) bool {
 			return x.Equal(&y)
 		})
 }
@@ -1316,6 +1336,9 @@ func EqualOperation(a, b Operation) bool {
 		return same && x.Equal(y)
 	case *RenameModel:
 		y, same := b.(*RenameModel)
+		return same && x.Equal(y)
+	case *SetPartitions:
+		y, same := b.(*SetPartitions)
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil

@@ -93,6 +93,12 @@ type SetWireMode struct {
 	Mode model.WireMode
 }
 
+// SetPartitions: SET PARTITIONS of a branch.
+type SetPartitions struct {
+	// Partitions: The new count.
+	Partitions uint64
+}
+
 // SetCapacity: SET CAPACITY of a relay.
 type SetCapacity struct {
 	// Capacity: The new capacity.
@@ -1677,6 +1683,14 @@ type RelocationException struct {
 	Follow bool
 }
 
+// MemberPartition: One partition of a member.
+type MemberPartition struct {
+	// Member: The member.
+	Member model.Key
+	// Number: From 0.
+	Number uint64
+}
+
 // Relocation: A move of nodes to another server.
 type Relocation struct {
 	// Members: Named members; empty for a corridor.
@@ -1691,6 +1705,8 @@ type Relocation struct {
 	Follow bool
 	// Exceptions: Members with a strategy of their own.
 	Exceptions []RelocationException
+	// Partitions: Members that are named with PARTITION.
+	Partitions []MemberPartition
 }
 
 // Relocate: Moves nodes to another server.

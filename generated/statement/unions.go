@@ -101,6 +101,7 @@ func (*SetPlacementPolicy) isOperation() {}
 func (*SetRank) isOperation()            {}
 func (*SetMembers) isOperation()         {}
 func (*RenameModel) isOperation()        {}
+func (*SetPartitions) isOperation()      {}
 
 // OperationVisitor has one method per variant, so that a new variant fails to compile until every
 // visitor deals with it.
@@ -157,6 +158,7 @@ type OperationVisitor[R any] interface {
 	VisitSetRank(*SetRank) R
 	VisitSetMembers(*SetMembers) R
 	VisitRenameModel(*RenameModel) R
+	VisitSetPartitions(*SetPartitions) R
 }
 
 // VisitOperation calls the method of the value's variant; value must not be nil.
@@ -266,6 +268,8 @@ func VisitOperation[R any](value Operation, visitor OperationVisitor[R]) R {
 		return visitor.VisitSetMembers(v)
 	case *RenameModel:
 		return visitor.VisitRenameModel(v)
+	case *SetPartitions:
+		return visitor.VisitSetPartitions(v)
 	}
 	panic("statement: nil Operation")
 }

@@ -282,6 +282,15 @@ func (v *DescribeModel) Unreleased() string {
 
 // Unreleased names the first thing in v that the last release cannot decode; it is empty if there
 // is none.
+func (v *DescribeRelocation) Unreleased() string {
+	if name := v.Relocation.Unreleased(); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
 func (v *Lookup) Unreleased() string {
 	if name := model.UnreleasedExpression(v.Key); name != "" {
 		return name
@@ -293,6 +302,24 @@ func (v *Lookup) Unreleased() string {
 // is none.
 func (v *BranchBinding) Unreleased() string {
 	if name := model.UnreleasedExpression(v.Value); name != "" {
+		return name
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Relocation) Unreleased() string {
+	if len(v.Partitions) > 0 {
+		return "Relocation.Partitions"
+	}
+	return ""
+}
+
+// Unreleased names the first thing in v that the last release cannot decode; it is empty if there
+// is none.
+func (v *Relocate) Unreleased() string {
+	if name := v.Relocation.Unreleased(); name != "" {
 		return name
 	}
 	return ""
@@ -349,6 +376,8 @@ func UnreleasedOperation(v Operation) string {
 		return v.Unreleased()
 	case *SetSink:
 		return v.Unreleased()
+	case *SetPartitions:
+		return "SetPartitions"
 	}
 	return ""
 }
@@ -381,7 +410,11 @@ func UnreleasedStatement(v Statement) string {
 		return v.Unreleased()
 	case *DescribeModel:
 		return v.Unreleased()
+	case *DescribeRelocation:
+		return v.Unreleased()
 	case *Lookup:
+		return v.Unreleased()
+	case *Relocate:
 		return v.Unreleased()
 	case *CreateSubscription:
 		return v.Unreleased()

@@ -149,6 +149,16 @@ func (v *SetWireMode) FromWire(w statementwire.SetWireMode, d *canonical.Decoder
 }
 
 // ToWire fills the wire form of the record.
+func (v *SetPartitions) ToWire(w statementwire.SetPartitions, e *canonical.Encoder) {
+	w.SetPartitions(v.Partitions)
+}
+
+// FromWire reads the wire form of the record.
+func (v *SetPartitions) FromWire(w statementwire.SetPartitions, d *canonical.Decoder) {
+	v.Partitions = w.Partitions()
+}
+
+// ToWire fills the wire form of the record.
 func (v *SetCapacity) ToWire(w statementwire.SetCapacity, e *canonical.Encoder) {
 	w.SetCapacity(v.Capacity)
 }
@@ -1010,7 +1020,7 @@ func (v *DescribeTransaction) FromWire(w statementwire.DescribeTransaction, d *c
 
 // ToWire fills the wire form of the record.
 func (v *DescribeRelocation) ToWire(w statementwire.DescribeRelocation, e *canonical.Encoder) {
-	canonical.PutStruct(e, "relocation", w.NewRelocation, v.Relocation.ToWire)
+	canonical.PutStruct(e, "relocation", canonical.Sized(w.Segment(), v.Relocation.WireSize(), w.SetRelocation), v.Relocation.ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -1099,6 +1109,18 @@ func (v *RelocationException) FromWire(w statementwire.RelocationException, d *c
 }
 
 // ToWire fills the wire form of the record.
+func (v *MemberPartition) ToWire(w statementwire.MemberPartition, e *canonical.Encoder) {
+	canonical.PutStruct(e, "member", w.NewMember, v.Member.ToWire)
+	w.SetNumber(v.Number)
+}
+
+// FromWire reads the wire form of the record.
+func (v *MemberPartition) FromWire(w statementwire.MemberPartition, d *canonical.Decoder) {
+	canonical.Struct(d, "member", w.Member, v.Member.FromWire)
+	v.Number = w.Number()
+}
+
+// ToWire fills the wire form of the record.
 func (v *Relocation) ToWire(w statementwire.Relocation, e *canonical.Encoder) {
 	canonical.PutStructs(e, "members", v.Members, w.NewMembers, (*model.Key).ToWire)
 	canonical.PutStructs(e, "from", v.From, w.NewFrom, (*model.Key).ToWire)
@@ -1106,6 +1128,7 @@ func (v *Relocation) ToWire(w statementwire.Relocation, e *canonical.Encoder) {
 	e.Text("node", v.Node, w.SetNode)
 	w.SetFollow(v.Follow)
 	canonical.PutStructs(e, "exceptions", v.Exceptions, w.NewExceptions, (*RelocationException).ToWire)
+	canonical.PutStructs(e, "partitions", v.Partitions, w.NewPartitions, (*MemberPartition).ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -1116,11 +1139,12 @@ func (v *Relocation) FromWire(w statementwire.Relocation, d *canonical.Decoder) 
 	v.Node = d.Text("node", w.Node)
 	v.Follow = w.Follow()
 	v.Exceptions = canonical.Structs(d, "exceptions", w.Exceptions, (*RelocationException).FromWire)
+	v.Partitions = canonical.Structs(d, "partitions", w.Partitions, (*MemberPartition).FromWire)
 }
 
 // ToWire fills the wire form of the record.
 func (v *Relocate) ToWire(w statementwire.Relocate, e *canonical.Encoder) {
-	canonical.PutStruct(e, "relocation", w.NewRelocation, v.Relocation.ToWire)
+	canonical.PutStruct(e, "relocation", canonical.Sized(w.Segment(), v.Relocation.WireSize(), w.SetRelocation), v.Relocation.ToWire)
 }
 
 // FromWire reads the wire form of the record.
@@ -1624,6 +1648,8 @@ func OperationToWire(value Operation, w statementwire.Operation, e *canonical.En
 		canonical.PutVariant(e, w.NewSetMembers, v.ToWire)
 	case *RenameModel:
 		canonical.PutVariant(e, w.NewRenameModel, v.ToWire)
+	case *SetPartitions:
+		canonical.PutVariant(e, w.NewSetPartitions, v.ToWire)
 	default:
 		e.Missing()
 	}
@@ -1839,6 +1865,10 @@ func OperationFromWire(w statementwire.Operation, d *canonical.Decoder) Operatio
 	case statementwire.Operation_Which_renameModel:
 		v := new(RenameModel)
 		canonical.Variant(d, w.RenameModel, v.FromWire)
+		return v
+	case statementwire.Operation_Which_setPartitions:
+		v := new(SetPartitions)
+		canonical.Variant(d, w.SetPartitions, v.FromWire)
 		return v
 	}
 	d.Missing()

@@ -6,6 +6,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
 
+	"nervix/runtime/partition"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -25,6 +26,7 @@ func Cite(changes *nodestate.Changes, keys []*Key) {
 type Cited struct {
 	registry *Registry
 	now      int64
+	part     partition.Part
 	tables   [][]arrow.Array
 	cited    map[uint64]citation
 }
@@ -38,7 +40,13 @@ type citation struct {
 // NewCited collects keys for a registry, which is nil for unbranched rows. A branch that is new to it counts as ingested
 // at the domain time now, so it may expire late, and never early.
 func NewCited(into *Registry, now int64) *Cited {
-	return &Cited{registry: into, now: now, cited: map[uint64]citation{}}
+	return &Cited{registry: into, now: now, part: partition.Whole, cited: map[uint64]citation{}}
+}
+
+// Only leaves out the keys of other partitions, which a chain has after a split.
+func (c *Cited) Only(part partition.Part) *Cited {
+	c.part = part
+	return c
 }
 
 func (c *Cited) owns(table string) bool {
@@ -78,6 +86,10 @@ func (c *Cited) Key(incarnation uint64) (_ *Key, known bool) {
 	}
 	found, known := c.cited[incarnation]
 	if known && found.key == nil {
+		if c.part != partition.Whole && !c.part.Has(c.registry.read(c.tables[found.table], int(found.row)).Digest[:]) {
+			delete(c.cited, incarnation)
+			return nil, false
+		}
 		found.key = c.registry.revive(c.tables[found.table], int(found.row), c.now)
 		c.cited[incarnation] = found
 	}

@@ -5,6 +5,8 @@ import (
 	"sync/atomic"
 
 	"github.com/apache/arrow-go/v18/arrow"
+
+	"nervix/runtime/partition"
 )
 
 // Key is one concrete branch while it lives. Keys are interned: within one incarnation equal key
@@ -45,6 +47,14 @@ func (k *Key) String() string {
 
 // Shown returns what people see as key={…}: the canonical text with sensitive values masked.
 func (k *Key) Shown() string { return cmp.Or(k.masked, k.Text) }
+
+// Partition returns the number of its partition among so many. Unbranched rows lie in the first.
+func (k *Key) Partition(count int) int {
+	if k == nil {
+		return 0
+	}
+	return partition.Of(k.Digest[:], count)
+}
 
 // Life returns the incarnation; 0 when unbranched.
 func (k *Key) Life() uint64 {

@@ -49,25 +49,27 @@ type Registry struct {
 	last    uint64 // incarnation of the youngest key
 	entries map[string]*entry
 	recent  list.List // of *entry, least recently ingested first
-	batch   uint64    // number of the current Assign, to find keys already in its table
-	keys    columnar.RowKeys
-	scratch []byte
-	saved   saved
+	// partitions has the order of recent for each one; it is nil unless there are several and a limit.
+	partitions []list.List
+	batch      uint64 // number of the current Assign, to find keys already in its table
+	keys       columnar.RowKeys
+	scratch    []byte
+	saved      saved
 }
 
 // entry is a live key with its place in the LRU order.
 type entry struct {
-	key     *Key
-	encoded string
-	element *list.Element
-	batch   uint64
-	ordinal uint32
+	key                  *Key
+	encoded              string
+	element, inPartition *list.Element
+	batch                uint64
+	ordinal              uint32
 }
 
 // NewRegistry makes an empty registry from the declaration and its key schema.
 func NewRegistry(plan *revision.Branch, schema *revision.Schema) *Registry {
 	r := &Registry{
-		name: plan.Name, ttl: plan.TTL, limit: plan.MaxInstances, entries: map[string]*entry{},
+		name: plan.Name, entries: map[string]*entry{},
 		shape: savedShape(schema), last: uint64(time.Now().UnixNano()),
 	}
 	for i, field := range schema.Fields {
@@ -76,6 +78,7 @@ func NewRegistry(plan *revision.Branch, schema *revision.Schema) *Registry {
 		}
 		r.names, r.kinds = append(r.names, field.Name), append(r.kinds, field.Type.Kind)
 	}
+	r.SetBounds(plan)
 	return r
 }
 
@@ -83,8 +86,26 @@ func NewRegistry(plan *revision.Branch, schema *revision.Schema) *Registry {
 func (r *Registry) SetBounds(plan *revision.Branch) []Eviction {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.ttl, r.limit = plan.TTL, plan.MaxInstances
+	r.ttl, r.limit, r.partitions = plan.TTL, plan.MaxInstances, nil
+	if r.limit > 0 && plan.Partitions > 1 {
+		r.partitions = make([]list.List, plan.Partitions)
+		for at := r.recent.Front(); at != nil; at = at.Next() {
+			found := at.Value.(*entry)
+			found.inPartition = r.partitionOf(found).PushBack(found)
+		}
+	}
 	return r.shrink()
+}
+
+func (r *Registry) partitionOf(e *entry) *list.List {
+	return &r.partitions[e.key.Partition(len(r.partitions))]
+}
+
+// touch makes a key the most recently ingested one.
+func (r *Registry) touch(e *entry) {
+	if r.recent.MoveToBack(e.element); r.partitions != nil {
+		r.partitionOf(e).MoveToBack(e.inPartition)
+	}
 }
 
 // End evicts every branch: the declaration has another key or is gone.
@@ -157,7 +178,7 @@ func (r *Registry) Assign(columns []arrow.Array, rows int, now int64) ([]*Key, [
 		if found.batch != r.batch {
 			found.batch, found.ordinal = r.batch, uint32(len(table))
 			found.key.last.Store(now)
-			r.recent.MoveToBack(found.element)
+			r.touch(found)
 			table = append(table, found.key)
 		}
 		index[row] = found.ordinal
@@ -168,19 +189,23 @@ func (r *Registry) Assign(columns []arrow.Array, rows int, now int64) ([]*Key, [
 	return table, index, r.shrink()
 }
 
-func (r *Registry) create(columns []arrow.Array, row int) *entry {
+// read returns the key of a row, which is not interned.
+func (r *Registry) read(columns []arrow.Array, row int) *Key {
 	values := make([]any, len(columns))
 	for i, column := range columns {
 		values[i] = valueOf(column, row)
 	}
 	text := CanonicalText(r.names, r.kinds, values)
+	return &Key{Branch: r.name, Values: values, Text: text, Digest: xxh3.HashString128(r.name + text).Bytes(), shape: r.shape}
+}
+
+func (r *Registry) create(columns []arrow.Array, row int) *entry {
+	made := &entry{key: r.read(columns, row), encoded: string(r.scratch)}
 	r.last++
-	made := &entry{
-		key:     &Key{Branch: r.name, Values: values, Text: text, Digest: xxh3.HashString128(r.name + text).Bytes(), Incarnation: r.last, shape: r.shape},
-		encoded: string(r.scratch),
+	made.key.Incarnation, made.key.masked = r.last, r.mask(made.key.Values)
+	if made.element = r.recent.PushBack(made); r.partitions != nil {
+		made.inPartition = r.partitionOf(made).PushBack(made)
 	}
-	made.key.masked = r.mask(values)
-	made.element = r.recent.PushBack(made)
 	r.entries[made.encoded] = made
 	r.Account.Add(made.bytes())
 	return made
@@ -208,17 +233,27 @@ func (e *entry) bytes() int64 {
 	return entryBytes + int64(len(e.encoded)+len(e.key.Text)+len(e.key.masked))
 }
 
-// shrink evicts the least recently ingested keys beyond the limit.
-func (r *Registry) shrink() []Eviction {
-	var evictions []Eviction
-	for r.limit > 0 && uint64(len(r.entries)) > r.limit {
-		evictions = append(evictions, r.evict(r.recent.Front().Value.(*entry), LRU))
+// shrink evicts the least recently ingested keys beyond the limit. That holds for each partition, so a node evicts nothing
+// for taking over another.
+func (r *Registry) shrink() (evictions []Eviction) {
+	bound := func(order *list.List) {
+		for r.limit > 0 && uint64(order.Len()) > r.limit {
+			evictions = append(evictions, r.evict(order.Front().Value.(*entry), LRU))
+		}
+	}
+	if r.partitions == nil {
+		bound(&r.recent)
+	}
+	for i := range r.partitions {
+		bound(&r.partitions[i])
 	}
 	return evictions
 }
 
 func (r *Registry) evict(victim *entry, reason Reason) Eviction {
-	r.recent.Remove(victim.element)
+	if r.recent.Remove(victim.element); r.partitions != nil {
+		r.partitionOf(victim).Remove(victim.inPartition)
+	}
 	if delete(r.entries, victim.encoded); len(r.entries) == 0 {
 		r.entries = map[string]*entry{} // a map keeps the room of everything that it ever held
 	}

@@ -1,6 +1,7 @@
 package branch
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -79,4 +80,31 @@ func TestExpireByIdleTime(t *testing.T) {
 	_, next = r.Expire(int64(time.Hour))
 	require.Equal(t, time.Second, next, "a branch that begins now lives for a whole TTL")
 	require.Zero(t, r.Len())
+}
+
+// Saved state lies in the partition of its key, so no release may choose another.
+func TestThePartitionOfAKeyNeverChanges(t *testing.T) {
+	table, _, _ := registry(time.Minute, 0).Assign(keys([]string{"a", "b", "ü"}, []int64{1, 1, -7}), 3, 0)
+	var got [][2]int
+	for _, key := range table {
+		got = append(got, [2]int{key.Partition(7), key.Partition(1024)})
+	}
+	require.Equal(t, [][2]int{}, got)
+}
+
+func TestMaxInstancesBoundsEachPartition(t *testing.T) {
+	r := registry(time.Minute, 0)
+	var live [3][]*Key
+	for shard := range int64(200) {
+		if shard == 2 {
+			require.Empty(t, r.SetBounds(&revision.Branch{TTL: int64(time.Minute), MaxInstances: 2, Partitions: 3}))
+		}
+		table, _, evicted := r.Assign(keys([]string{"a"}, []int64{shard * shard % 23}), 1, shard)
+		own := &live[table[0].Partition(3)]
+		*own = append(slices.DeleteFunc(*own, func(k *Key) bool { return k == table[0] }), table[0])
+		surplus := max(0, len(*own)-2)
+		require.Equal(t, (*own)[:surplus], KeysOf(evicted))
+		*own = (*own)[surplus:]
+	}
+	require.Equal(t, len(slices.Concat(live[:]...)), r.Len())
 }

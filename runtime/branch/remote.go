@@ -69,7 +69,7 @@ func (r *Registry) raise(found *entry, last int64) {
 	if last > found.key.last.Load() {
 		found.key.last.Store(last)
 		found.batch = r.batch
-		r.recent.MoveToBack(found.element)
+		r.touch(found)
 	}
 }
 

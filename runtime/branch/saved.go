@@ -134,7 +134,7 @@ func (r *Registry) Restore(s nodestate.Section) error {
 		found.key.Incarnation = incarnations.Value(row)
 		found.key.last.Store(last.Value(row))
 		r.last = max(r.last, found.key.Incarnation)
-		r.recent.MoveToBack(found.element)
+		r.touch(found)
 	}
 	return nil
 }

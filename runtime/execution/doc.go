@@ -26,6 +26,9 @@
 // adds tasks to the hosts that live, so it pauses nothing. The rows that waited for the lost node go to the new owners (failover.go).
 // A planned move is a swap in which the former owner ends the step before any host builds (handoff.go).
 //
+// Each partition of a step or relay is a node of the revision. Pauses, subscriptions and inspections name what was declared,
+// and mean all its partitions.
+//
 // The package plans nothing and reads no Model: a revision states every decision. Main types:
 // Host, Domain, Snapshot.
 package execution

@@ -19,6 +19,7 @@ import (
 	"nervix/runtime/forward"
 	"nervix/runtime/guest"
 	"nervix/runtime/node"
+	"nervix/runtime/partition"
 	"nervix/runtime/pause"
 	"nervix/runtime/relay"
 	"nervix/runtime/replica"
@@ -108,6 +109,9 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 		subscriptions: viewers, failures: report.NewTally(config.Reporter),
 	}
 	d.remoteSubscriptions.port, d.remoteSubscriptions.outlets, d.remoteSubscriptions.remotes = config.Peers.port, map[forward.Channel]*node.Outlet{}, map[*relay.Relay]*remote{}
+	if err := held.FollowSplits(desired); err != nil {
+		return nil, err
+	}
 	env, err := d.environment(desired, &Snapshot{})
 	if err != nil {
 		return nil, err
@@ -160,11 +164,21 @@ func (d *Domain) environment(desired *revision.ExecutionRevision, previous *Snap
 		}
 		existing := previous.Relays[plan.Name]
 		if existing == nil {
-			existing = relay.New(plan.Name, columnar.ArrowSchema(&desired.Schemas[plan.Schema]), int(plan.Capacity))
-			existing.Meter = newMeter(d.config, desired.Domain, plan.Name, summaries.Depth(plan.Name), summaries.Branches(plan.Name))
+			name := partition.Declared(plan.Name)
+			existing = relay.New(name, columnar.ArrowSchema(&desired.Schemas[plan.Schema]), int(plan.Capacity))
+			existing.Meter = newMeter(d.config, desired.Domain, name, summaries.Depth(name), summaries.Branches(name))
 		}
-		existing.Materialize(d.held.Relay(env, plan, d.layout.keepsState(plan.Name), d.layout.owns(plan.Name)))
+		existing.Materialize(d.held.Relay(env, plan, plan.Materialized && d.layout.keepsState(plan.Name), d.layout.owns(plan.Name)))
 		env.Relays = append(env.Relays, existing)
+	}
+	for i, plan := range desired.Relays {
+		if len(plan.Partitions) > 0 && previous.Relays[plan.Name] == nil {
+			parts := make([]*relay.Relay, len(plan.Partitions))
+			for number, at := range plan.Partitions {
+				parts[number] = env.Relays[at]
+			}
+			env.Relays[i].Divide(parts)
+		}
 	}
 	for i := range desired.HashMaps {
 		made, err := d.lookup(env, &desired.HashMaps[i], previous)

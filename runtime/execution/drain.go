@@ -14,6 +14,7 @@ import (
 	"nervix/runtime/forward"
 	"nervix/runtime/interconnect"
 	"nervix/runtime/node"
+	"nervix/runtime/partition"
 	"nervix/runtime/pause"
 )
 
@@ -154,7 +155,7 @@ func (d *Domain) depart(ctx context.Context) {
 	_ = flush(ctx, s.tasks(func(f flow) bool { return len(f.from) == 0 }))
 	for _, name := range s.inFlowOrder(slices.Collect(maps.Keys(s.Relays))) {
 		for _, role := range []message.Role{message.RoleProduced, message.RoleRouted} {
-			of := func(c forward.Channel) bool { return c.Relay == name && c.Role == role }
+			of := func(c forward.Channel) bool { return partition.Declared(c.Relay) == name && c.Role == role }
 			for c, inlet := range s.channels.inlets {
 				if of(c) {
 					inlet.Receiver.Finish(ctx)
@@ -162,6 +163,6 @@ func (d *Domain) depart(ctx context.Context) {
 			}
 			_ = flush(ctx, s.channels.tasks(of))
 		}
-		_ = flush(ctx, s.consumersOf(name))
+		_ = flush(ctx, s.consumersOf(s.layout.relayParts(name)...))
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/node"
+	"nervix/runtime/partition"
 )
 
 // flow is what a step takes from and gives to.
@@ -34,7 +35,7 @@ func (flowOf) VisitRelayNode(*revision.RelayNode) *flow { return nil }
 func (s flowOf) VisitIngestor(plan *revision.Ingestor) *flow {
 	f := &flow{to: s.targets(plan.Routes)}
 	if plan.GeneralRoute != nil {
-		f.to = append(f.to, s.Relays[plan.GeneralRoute.Relay].Name)
+		f.to = append(f.to, s.names(plan.GeneralRoute.Relay)...)
 	}
 	return f
 }
@@ -42,7 +43,7 @@ func (s flowOf) VisitIngestor(plan *revision.Ingestor) *flow {
 func (s flowOf) VisitProcessor(plan *revision.Processor) *flow {
 	f := &flow{from: s.consumed(plan.Inputs), to: s.targets(plan.Routes), states: s.read(plan.States)}
 	for _, side := range node.SideRelays(plan.Operation) {
-		f.to = append(f.to, s.Relays[side].Name)
+		f.to = append(f.to, s.names(side)...)
 	}
 	return f
 }
@@ -50,21 +51,32 @@ func (s flowOf) VisitProcessor(plan *revision.Processor) *flow {
 func (s flowOf) VisitEmitter(plan *revision.Emitter) *flow {
 	f := &flow{from: s.consumed(plan.Inputs), states: s.read(plan.States)}
 	if plan.OnError.Action == revision.ErrorActionSend {
-		f.to = []string{s.Relays[plan.OnError.Relay].Name}
+		f.to = s.names(plan.OnError.Relay)
 	}
 	return f
 }
 
+// names returns that of a relay, or those of its partitions.
+func (s flowOf) names(relay uint32) (names []string) {
+	for _, part := range s.Relays[relay].Partitions {
+		names = append(names, s.Relays[part].Name)
+	}
+	if names == nil {
+		return []string{s.Relays[relay].Name}
+	}
+	return names
+}
+
 func (s flowOf) consumed(inputs []revision.Input) (names []string) {
 	for _, in := range inputs {
-		names = append(names, s.Relays[in.Relay].Name)
+		names = append(names, s.names(in.Relay)...)
 	}
 	return names
 }
 
 func (s flowOf) read(states []revision.StateDependency) (names []string) {
 	for _, state := range states {
-		names = append(names, s.Relays[state.Relay].Name)
+		names = append(names, s.names(state.Relay)...)
 	}
 	return names
 }
@@ -73,9 +85,9 @@ func (s flowOf) read(states []revision.StateDependency) (names []string) {
 func (s flowOf) targets(routes []revision.Route) []string {
 	var names []string
 	for _, route := range routes {
-		names = append(names, s.Relays[route.Relay].Name)
+		names = append(names, s.names(route.Relay)...)
 		if route.OnError.Action == revision.ErrorActionSend {
-			names = append(names, s.Relays[route.OnError.Relay].Name)
+			names = append(names, s.names(route.OnError.Relay)...)
 		}
 	}
 	return names
@@ -121,7 +133,7 @@ func (s *Snapshot) consumersOf(relays ...string) []*node.Task {
 	return s.tasks(func(f flow) bool { return overlap(f.from, relays) })
 }
 
-// inFlowOrder sorts relays so that each comes after those it is fed from. Relays of a cycle keep
+// inFlowOrder sorts declared relays so that each comes after those it is fed from. Relays of a cycle keep
 // the order of their names in the revision.
 func (s *Snapshot) inFlowOrder(relays []string) []string {
 	var order []string
@@ -132,9 +144,9 @@ func (s *Snapshot) inFlowOrder(relays []string) []string {
 			return
 		}
 		visited[name] = true
-		for _, f := range s.layout.producers[name] {
+		for _, f := range s.layout.producers[s.layout.relayParts(name)[0]] { // the same steps feed all partitions
 			for _, source := range f.from {
-				visit(source)
+				visit(partition.Declared(source))
 			}
 		}
 		if slices.Contains(relays, name) && s.Relays[name] != nil {
@@ -142,7 +154,7 @@ func (s *Snapshot) inFlowOrder(relays []string) []string {
 		}
 	}
 	for _, plan := range s.Revision.Relays {
-		visit(plan.Name)
+		visit(partition.Declared(plan.Name))
 	}
 	return order
 }

@@ -7,6 +7,7 @@ import (
 
 	"nervix/generated/revision"
 	"nervix/runtime/node"
+	"nervix/runtime/partition"
 	"nervix/runtime/pause"
 )
 
@@ -20,7 +21,7 @@ type forced struct {
 }
 
 func (f forced) has(identity revision.Identity) bool {
-	return identity.Kind == revision.NodeKindEmitter && slices.Contains(f.emitters, identity.Name)
+	return identity.Kind == revision.NodeKindEmitter && slices.Contains(f.emitters, partition.Declared(identity.Name))
 }
 
 // closeSink closes the sink of an emitter that has stopped.
@@ -36,8 +37,8 @@ func (f forced) closeSink(ctx context.Context, emitter *node.Emitter) {
 // divert makes the named emitters set their rows aside, or publish them again.
 func (s *Snapshot) divert(names []string, on bool) {
 	for _, name := range names {
-		if emitter := s.byID[revision.Identity{Kind: revision.NodeKindEmitter, Name: name}].emitter; emitter != nil {
-			emitter.Divert(on)
+		for _, found := range s.running(revision.Identity{Kind: revision.NodeKindEmitter, Name: name}) {
+			found.emitter.Divert(on)
 		}
 	}
 }

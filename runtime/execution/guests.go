@@ -18,9 +18,9 @@ func (h *Host) compileGuests(desired *revision.ExecutionRevision) {
 }
 
 // InspectGuest returns what a WASM processor shows; nil unless it runs here.
-func (s *Snapshot) InspectGuest(identity revision.Identity) *node.GuestInspection {
-	if found, runs := s.byID[identity]; runs {
-		return found.task.InspectGuest()
+func (s *Snapshot) InspectGuest(identity revision.Identity) (all *node.GuestInspection) {
+	for _, found := range s.running(identity) {
+		all = all.With(found.task.InspectGuest())
 	}
-	return nil
+	return all
 }

@@ -10,6 +10,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/forward"
 	"nervix/runtime/node"
+	"nervix/runtime/partition"
 	"nervix/runtime/pause"
 )
 
@@ -25,7 +26,7 @@ func (d *Domain) handOver(ctx context.Context, barrier pause.Barrier, moved []re
 		return func() {}, nil
 	}
 	s := d.snapshot.Load()
-	behindGates := func(c forward.Channel) bool { return slices.Contains(gated, c.Relay) }
+	behindGates := func(c forward.Channel) bool { return slices.Contains(gated, partition.Declared(c.Relay)) }
 	// A source that has not heard of a success delivers the record again, and a deduplicator forgets its key.
 	rounds(ctx, func() (uint64, bool) { return flushRound(ctx, s.channels.tasks(behindGates)) },
 		func(busy bool) bool { return barrier.Wait(ctx, machine.DrainStateReporting, busy) })

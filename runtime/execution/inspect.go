@@ -1,6 +1,8 @@
 package execution
 
 import (
+	"slices"
+
 	"github.com/apache/arrow-go/v18/arrow"
 
 	"nervix/generated/revision"
@@ -9,6 +11,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/execution/holdings"
 	"nervix/runtime/node"
+	"nervix/runtime/partition"
 )
 
 // Inspection is the local state of one step.
@@ -41,31 +44,72 @@ type Inspection struct {
 	Watermark *int64
 }
 
-// Inspect returns the local state of a step; false when the step is not installed here.
+// Steps lists the declared steps and relays.
+func (s *Snapshot) Steps() (list []revision.Identity) {
+	for i := range s.Revision.Nodes {
+		list = append(list, partition.Step(s.Revision.Nodes[i].Identity))
+	}
+	return slices.Compact(list)
+}
+
+// running lists the partitions of a declared step that run here.
+func (s *Snapshot) running(declared revision.Identity) (list []step) {
+	for _, identity := range s.layout.partsOf(declared) {
+		if found, runs := s.byID[identity]; runs {
+			list = append(list, found)
+		}
+	}
+	return list
+}
+
+// Inspect returns the local state of a declared step; false when no partition of it is installed here.
 func (s *Snapshot) Inspect(identity revision.Identity) (Inspection, bool) {
-	inspection := Inspection{Traffic: s.summaries.Traffic(identity, s.Host), Retained: s.Retained(identity)}
-	found, exists := s.byID[identity]
-	if !exists {
-		return inspection, false
+	i, parts := Inspection{Traffic: s.summaries.Traffic(identity, s.Host), Retained: s.Retained(identity)}, s.running(identity)
+	for _, found := range parts {
+		task := found.task
+		i.Running = s.Revision.Mode == revision.BuildModeRunning
+		i.Queued, i.Pending, i.Waiting, i.Late = i.Queued+task.Queued(), i.Pending+task.Pending(), i.Waiting+task.Waiting(), i.Late+task.Late()
+		i.States = addWaits(i.States, task.StateWaits())
+		if mark := task.Watermark(); mark != nil && (i.Watermark == nil || *mark < *i.Watermark) {
+			i.Watermark = mark
+		}
+		if i.Readiness == nil || i.Readiness.Err == nil { // a connection that fails is the one to show
+			i.Readiness, i.Notices = found.readiness(), task.Notices()
+		}
+		failed, general := task.Errors()
+		i.MessageErrors, i.GeneralErrors = i.MessageErrors+failed, i.GeneralErrors+general
+		if found.ingestor != nil {
+			i.Pressed, i.Assignment = found.ingestor.Pressed(), found.ingestor.Assignment()
+		}
 	}
-	inspection.Running = s.Revision.Mode == revision.BuildModeRunning
-	inspection.Queued, inspection.Pending = found.task.Queued(), found.task.Pending()
-	inspection.Waiting, inspection.States = found.task.Waiting(), found.task.StateWaits()
-	inspection.Late, inspection.Watermark = found.task.Late(), found.task.Watermark()
-	inspection.Readiness, inspection.Notices = found.readiness(), found.task.Notices()
-	inspection.MessageErrors, inspection.GeneralErrors = found.task.Errors()
-	if found.ingestor != nil {
-		inspection.Pressed, inspection.Assignment = found.ingestor.Pressed(), found.ingestor.Assignment()
+	return i, len(parts) > 0
+}
+
+// addWaits adds the rows of one more partition, which has the same relays in the same order.
+func addWaits(sums, more []node.StateWait) []node.StateWait {
+	for i, sum := range sums {
+		rows := more[i].Rows
+		more[i].Rows = func() int { return sum.Rows() + rows() }
 	}
-	return inspection, true
+	return more
 }
 
 // Retained returns the number of rows in the state of a step, or that it has left on the disk here.
-func (s *Snapshot) Retained(identity revision.Identity) int {
-	if found, running := s.byID[identity]; running {
-		return found.task.Retains()
+func (s *Snapshot) Retained(declared revision.Identity) (rows int) {
+	for _, identity := range s.layout.partsOf(declared) {
+		if found, running := s.byID[identity]; running {
+			rows += found.task.Retains()
+		} else {
+			rows += s.inMemory[holdings.PlaceOf(s.Revision.Domain, identity)] + s.leftOnDisk[identity]
+		}
 	}
-	return s.inMemory[holdings.PlaceOf(s.Revision.Domain, identity)] + s.leftOnDisk[identity]
+	return rows
+}
+
+// OwnedParts returns the names under which State has the rows of a declared relay: its own, or those of the partitions that
+// this node owns.
+func (s *Snapshot) OwnedParts(relay string) []string {
+	return slices.DeleteFunc(s.layout.relayParts(relay), func(part string) bool { return part != relay && !s.layout.owns(part) })
 }
 
 // State returns the materialized rows of a relay, in the order of their branches, with sensitive columns

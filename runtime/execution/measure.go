@@ -10,6 +10,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/branch"
+	"nervix/runtime/node"
 	"nervix/runtime/relay"
 	"nervix/runtime/summary"
 )
@@ -65,20 +66,8 @@ func (d *Domain) watch(previous, s *Snapshot) {
 		d.watches = append(d.watches, d.config.Metrics.BranchInstances.Watch(
 			metric.BranchLabels{Domain: domain, Branch: name, PhysicalNodeID: d.config.Node}, number(registry.Len)))
 	}
-	for _, task := range s.Tasks {
-		for _, queue := range task.Queues() {
-			labels := metric.QueueLabels{Queue: queue.Kind, Domain: domain, Owner: queue.Owner}
-			d.watches = append(d.watches, d.config.Metrics.QueueLength.Watch(labels, number(queue.Length)),
-				d.config.Metrics.QueueCapacity.Watch(labels, number(queue.Capacity)))
-		}
-		for o := message.Occupation(0); o.Valid(); o++ {
-			labels := metric.TimeLabels{Domain: domain, TargetKind: task.Identity().Kind.String(), Target: task.Identity().Name, State: strings.ToLower(o.String())}
-			d.watches = append(d.watches, d.config.Metrics.TaskSecondsTotal.Watch(labels, func() float64 { return task.Seconds(o) }))
-		}
-		for _, wait := range task.StateWaits() {
-			labels := metric.StateLabels{Domain: domain, TargetKind: task.Identity().Kind.String(), Target: task.Identity().Name, Relay: wait.Relay}
-			d.watches = append(d.watches, d.config.Metrics.RowsWaitingForState.Watch(labels, number(wait.Rows)))
-		}
+	for _, declared := range s.Steps() {
+		d.watchStep(declared, s.running(declared))
 	}
 	// A watch that was replaced above stays.
 	for _, stop := range before {
@@ -98,6 +87,40 @@ func (d *Domain) watch(previous, s *Snapshot) {
 		if s.Branches[name] == nil {
 			d.config.Metrics.Forget(prometheus.Labels{"domain": domain, "branch": name})
 		}
+	}
+}
+
+// watchStep exposes the queues and times of a step. Of its partitions the fullest queue counts, and all else adds up.
+func (d *Domain) watchStep(declared revision.Identity, parts []step) {
+	domain, metrics := d.layout.domain, d.config.Metrics
+	queues, waits := map[metric.QueueLabels][]node.Queue{}, []node.StateWait(nil)
+	for _, part := range parts {
+		for _, queue := range part.task.Queues() {
+			labels := metric.QueueLabels{Queue: queue.Kind, Domain: domain, Owner: queue.Owner}
+			queues[labels] = append(queues[labels], queue)
+		}
+		waits = addWaits(waits, part.task.StateWaits())
+	}
+	for labels, list := range queues {
+		d.watches = append(d.watches, metrics.QueueCapacity.Watch(labels, number(list[0].Capacity)), metrics.QueueLength.Watch(labels, func() (most float64) {
+			for _, queue := range list {
+				most = max(most, float64(queue.Length()))
+			}
+			return most
+		}))
+	}
+	for o := message.Occupation(0); o.Valid() && len(parts) > 0; o++ {
+		labels := metric.TimeLabels{Domain: domain, TargetKind: declared.Kind.String(), Target: declared.Name, State: strings.ToLower(o.String())}
+		d.watches = append(d.watches, metrics.TaskSecondsTotal.Watch(labels, func() (sum float64) {
+			for _, part := range parts {
+				sum += part.task.Seconds(o)
+			}
+			return sum
+		}))
+	}
+	for _, wait := range waits {
+		labels := metric.StateLabels{Domain: domain, TargetKind: declared.Kind.String(), Target: declared.Name, Relay: wait.Relay}
+		d.watches = append(d.watches, metrics.RowsWaitingForState.Watch(labels, number(wait.Rows)))
 	}
 }
 

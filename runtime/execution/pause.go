@@ -12,6 +12,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/forward"
 	"nervix/runtime/node"
+	"nervix/runtime/partition"
 	"nervix/runtime/pause"
 )
 
@@ -59,22 +60,22 @@ func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, scope pause.S
 		defer d.beginDrain(barrier)()
 	}
 	current := d.snapshot.Load()
-	feeding := current.feeding(relays)
-	hold, retaining := metric.HoldEntityPause, current.consumersOf(relays...)
+	feeding, parts := current.feeding(relays), current.layout.relayParts(relays...)
+	hold, retaining := metric.HoldEntityPause, current.consumersOf(parts...)
 	var publishing []*node.Task
 	if scope.Purpose == pause.Handoff {
 		hold, publishing = metric.HoldHandoff, retaining
 	}
 	release := holdAll(feeding, hold)
 	current.divert(forced, true)
-	defer during(current.consumersOf(current.reached(relays)...), node.Unblocking)()
+	defer during(current.consumersOf(current.reached(parts)...), node.Unblocking)()
 	// What steps retain stays with them: it would meet a gate.
 	proceed := during(retaining, node.Retaining)
 	for _, task := range publishing {
 		task.SetMode(node.Retaining, false) // no successor on another node could take it over
 	}
-	thaw := during(current.tasks(func(f flow) bool { return overlap(f.from, relays) && overlap(f.to, relays) }), node.Frozen)
-	generators := current.tasks(func(f flow) bool { return f.identity.Kind == revision.NodeKindGenerator && f.begins(relays) })
+	thaw := during(current.tasks(func(f flow) bool { return overlap(f.from, parts) && overlap(f.to, parts) }), node.Frozen)
+	generators := current.tasks(func(f flow) bool { return f.identity.Kind == revision.NodeKindGenerator && f.begins(parts) })
 	generate := during(generators, node.Suspended)
 	p := &entityPause{relays: relays}
 	p.end = sync.OnceFunc(func() {
@@ -83,7 +84,7 @@ func (d *Domain) pause(ctx context.Context, barrier pause.Barrier, scope pause.S
 		proceed()
 		thaw()
 		generate()
-		for _, name := range current.inFlowOrder(relays) {
+		for _, name := range current.layout.relayParts(current.inFlowOrder(relays)...) {
 			current.open(name)
 		}
 		release()
@@ -112,8 +113,9 @@ func closeGates(ctx context.Context, barrier pause.Barrier, current *Snapshot, f
 	crossing := current.layout.crossing()
 	retains := map[*node.Task]bool{}
 	for _, name := range current.inFlowOrder(relays) {
-		for _, f := range current.layout.producers[name] {
-			if task := current.byID[f.identity].task; !retains[task] && slices.Contains(publishing, task) {
+		parts := current.layout.relayParts(name)
+		for _, task := range current.tasks(func(f flow) bool { return overlap(f.to, parts) }) {
+			if !retains[task] && slices.Contains(publishing, task) {
 				retains[task] = true
 				task.SetMode(node.Retaining, true)
 				if err := task.Flush(ctx); err != nil {
@@ -121,8 +123,10 @@ func closeGates(ctx context.Context, barrier pause.Barrier, current *Snapshot, f
 				}
 			}
 		}
-		if err := current.Relays[name].Gate().Close(ctx); err != nil {
-			return err
+		for _, part := range parts {
+			if err := current.Relays[part].Gate().Close(ctx); err != nil {
+				return err
+			}
 		}
 		if crossing[name] {
 			if err := closeAcross(ctx, barrier, current, name); err != nil {
@@ -130,7 +134,7 @@ func closeGates(ctx context.Context, barrier pause.Barrier, current *Snapshot, f
 			}
 		}
 		// Nothing comes through the gate any more; inputs that stay open are not waited for.
-		if err := flush(ctx, current.consumersOf(name)); err != nil {
+		if err := flush(ctx, current.consumersOf(parts...)); err != nil {
 			return err
 		}
 	}
@@ -168,7 +172,7 @@ func holdAll(ingestors []*node.Ingestor, hold string) (release func()) {
 // of all nodes finish first, and then the owner.
 func closeAcross(ctx context.Context, barrier pause.Barrier, s *Snapshot, name string) error {
 	of := func(role message.Role) func(forward.Channel) bool {
-		return func(c forward.Channel) bool { return c.Relay == name && c.Role == role }
+		return func(c forward.Channel) bool { return partition.Declared(c.Relay) == name && c.Role == role }
 	}
 	outlets, inlets := channelTasks{outlets: s.channels.outlets}, channelTasks{inlets: s.channels.inlets}
 	phases := []machine.DrainState{machine.DrainStateFlushingProducers, machine.DrainStateFlushingOwner}

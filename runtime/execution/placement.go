@@ -8,6 +8,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/forward"
 	"nervix/runtime/node"
+	"nervix/runtime/partition"
 )
 
 // layout is where the parts of a revision run, as one node sees it. Every node derives the same channels from
@@ -24,6 +25,8 @@ type layout struct {
 	needs  map[revision.Identity]node.Needs
 	// producers and consumers are the flows at each relay. Readers of its state are not listed.
 	producers, consumers map[string][]*flow
+	// parts has the partitions of each declared step and relay. One that is not divided is its own.
+	parts map[revision.Identity][]revision.Identity
 }
 
 func newLayout(peers *Peers, desired *revision.ExecutionRevision) *layout {
@@ -31,7 +34,7 @@ func newLayout(peers *Peers, desired *revision.ExecutionRevision) *layout {
 		self: peers.port.Self(), domain: desired.Domain, flows: flowsOf(desired), owners: map[string]string{},
 		hosts: map[revision.Identity][]string{}, needs: map[revision.Identity]node.Needs{},
 		placed: peers.placed(desired), shared: map[revision.Identity]bool{},
-		producers: map[string][]*flow{}, consumers: map[string][]*flow{},
+		producers: map[string][]*flow{}, consumers: map[string][]*flow{}, parts: map[revision.Identity][]revision.Identity{},
 	}
 	for i := range desired.Relays {
 		name := desired.Relays[i].Name
@@ -40,6 +43,8 @@ func newLayout(peers *Peers, desired *revision.ExecutionRevision) *layout {
 	for i := range desired.Nodes {
 		planned := &desired.Nodes[i]
 		l.hosts[planned.Identity], l.needs[planned.Identity] = []string{l.self}, node.NeedsOf(planned.Plan)
+		declared := partition.Step(planned.Identity)
+		l.parts[declared] = append(l.parts[declared], planned.Identity)
 	}
 	for i := range l.placed {
 		planned := &l.placed[i]
@@ -64,6 +69,24 @@ func newLayout(peers *Peers, desired *revision.ExecutionRevision) *layout {
 		}
 	}
 	return l
+}
+
+// partsOf returns the partitions of a declared step.
+func (l *layout) partsOf(declared revision.Identity) []revision.Identity {
+	if parts := l.parts[declared]; parts != nil {
+		return parts
+	}
+	return []revision.Identity{declared}
+}
+
+// relayParts returns the names of the partitions of some declared relays.
+func (l *layout) relayParts(declared ...string) (names []string) {
+	for _, name := range declared {
+		for _, part := range l.partsOf(revision.Identity{Kind: revision.NodeKindRelay, Name: name}) {
+			names = append(names, part.Name)
+		}
+	}
+	return names
 }
 
 // runs reports whether a step runs here.
@@ -133,11 +156,11 @@ func (l *layout) channels() (out, in map[forward.Channel]bool) {
 	return out, in
 }
 
-// crossing returns the relays whose batches go from one node to another.
+// crossing returns the declared relays whose batches go from one node to another.
 func (l *layout) crossing() map[string]bool {
 	relays := map[string]bool{}
 	for e := range l.edges() {
-		relays[e.relay] = true
+		relays[partition.Declared(e.relay)] = true
 	}
 	return relays
 }

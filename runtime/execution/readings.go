@@ -9,6 +9,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/execution/holdings"
+	"nervix/runtime/partition"
 	"nervix/runtime/report"
 	"nervix/runtime/summary"
 )
@@ -16,8 +17,8 @@ import (
 // Readings returns what the steps and hash maps of the graph have done here, for another node to add up.
 func (s *Snapshot) Readings() (list []message.NodeReading, _ error) {
 	identities := map[revision.Identity]bool{}
-	for i := range s.Revision.Nodes {
-		identities[s.Revision.Nodes[i].Identity] = true
+	for _, identity := range s.Steps() {
+		identities[identity] = true
 	}
 	for name := range s.Lookups {
 		identities[revision.Identity{Kind: revision.NodeKindLookup, Name: name}] = true
@@ -28,6 +29,9 @@ func (s *Snapshot) Readings() (list []message.NodeReading, _ error) {
 			Kind: uint8(identity.Kind), Name: identity.Name, MessageErrors: local.MessageErrors, GeneralErrors: local.GeneralErrors,
 			Retained: uint64(local.Retained), Pressed: local.Pressed, Waiting: uint64(local.Waiting),
 		}
+		if len(s.layout.partsOf(identity)) > 1 { // a node of release 2 would refuse it
+			reading.Late = uint64(local.Late)
+		}
 		for _, t := range local.Traffic {
 			flow, err := t.Flow.Save().Encode()
 			if err != nil {
@@ -35,7 +39,7 @@ func (s *Snapshot) Readings() (list []message.NodeReading, _ error) {
 			}
 			reading.Edges = append(reading.Edges, message.EdgeReading{Relay: t.Relay, Sent: t.Sent, Flow: flow})
 		}
-		if reading.Edges != nil || reading.Pressed || reading.MessageErrors+reading.GeneralErrors+reading.Retained+reading.Waiting > 0 {
+		if reading.Edges != nil || reading.Pressed || reading.MessageErrors+reading.GeneralErrors+reading.Retained+reading.Waiting+reading.Late > 0 {
 			list = append(list, reading)
 		}
 	}
@@ -50,6 +54,7 @@ func (i *Inspection) Add(identity revision.Identity, host string, readings []mes
 		}
 		i.MessageErrors, i.GeneralErrors = i.MessageErrors+r.MessageErrors, i.GeneralErrors+r.GeneralErrors
 		i.Retained, i.Waiting, i.Pressed = i.Retained+int(r.Retained), i.Waiting+int(r.Waiting), i.Pressed || r.Pressed
+		i.Late += int64(r.Late)
 		for _, edge := range r.Edges {
 			saved, err := checkpoint.DecodeFlow(edge.Flow)
 			if err != nil {
@@ -77,6 +82,9 @@ func (s *Snapshot) Waits() (list []message.Wait) {
 		if full := s.Relays[c.Relay].Full(); full != nil {
 			list = append(list, message.Wait{Channel: c.Message(), From: c.Peer, To: s.Host, Branch: full.Shown()})
 		}
+	}
+	for i := range list {
+		list[i].Channel.Relay = partition.Declared(list[i].Channel.Relay)
 	}
 	return list
 }

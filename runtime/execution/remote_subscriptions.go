@@ -31,6 +31,7 @@ type remoteSubscriptions struct {
 
 // remote is what the subscriptions to a relay of another node attach to.
 type remote struct {
+	name  string // of the relay or its partition
 	relay *relay.Relay
 	shape forward.Shape
 	inlet *node.Inlet // nil while the domain does not run
@@ -42,7 +43,7 @@ func (v *remoteSubscriptions) follow(s *Snapshot) {
 	defer v.mu.Unlock()
 	v.s = s
 	for local, r := range v.remotes {
-		if s.Relays[local.Name] != local || s.layout.owns(local.Name) {
+		if s.Relays[r.name] != local || s.layout.owns(r.name) {
 			r.disconnect()
 			delete(v.remotes, local)
 			continue
@@ -63,7 +64,14 @@ func (v *remoteSubscriptions) review() {
 }
 
 func (v *remoteSubscriptions) serve() {
-	wanted := slices.DeleteFunc(v.port.Watchers(v.s.Revision.Domain), func(c forward.Channel) bool { return !v.s.layout.owns(c.Relay) })
+	var wanted []forward.Channel
+	for _, c := range v.port.Watchers(v.s.Revision.Domain) {
+		for _, c.Relay = range v.s.layout.relayParts(c.Relay) {
+			if v.s.layout.owns(c.Relay) {
+				wanted = append(wanted, c)
+			}
+		}
+	}
 	for c, outlet := range v.outlets {
 		if !slices.Contains(wanted, c) {
 			outlet.Task.Stop(ack.ErrStopped)
@@ -82,15 +90,27 @@ func (v *remoteSubscriptions) serve() {
 // of returns what a subscription to a relay attaches to; nil when there is no such relay.
 func (v *remoteSubscriptions) of(s *Snapshot, name string) *relay.Relay {
 	local := s.Relays[name]
-	if local == nil || s.layout.owns(name) || s.Revision.Mode != revision.BuildModeRunning {
+	if local == nil || s.Revision.Mode != revision.BuildModeRunning {
 		return local
 	}
+	if !s.layout.owns(name) {
+		return v.bring(s, name, relay.New(name, local.Schema, local.Capacity()))
+	}
+	// Subscriptions stay at a divided relay while its partitions move.
+	for _, part := range slices.DeleteFunc(s.layout.relayParts(name), s.layout.owns) {
+		v.bring(s, part, local)
+	}
+	return local
+}
+
+// bring has the rows of another node's relay come into one here. It returns the one that gets them, which may be an earlier one.
+func (v *remoteSubscriptions) bring(s *Snapshot, name string, into *relay.Relay) *relay.Relay {
 	v.mu.Lock()
 	defer v.mu.Unlock()
-	r := v.remotes[local]
+	r := v.remotes[s.Relays[name]]
 	if r == nil {
-		r = &remote{relay: relay.New(name, local.Schema, local.Capacity()), shape: subscribedShape(s, name)}
-		v.remotes[local] = r
+		r = &remote{name: name, relay: into, shape: subscribedShape(s, name)}
+		v.remotes[s.Relays[name]] = r
 	}
 	// An installation that changes nothing makes another snapshot of the same environment.
 	if v.s != nil && v.s.env == s.env {
@@ -105,7 +125,7 @@ func subscribedShape(s *Snapshot, name string) forward.Shape {
 	plan := s.Revision.Relays[slices.IndexFunc(s.Revision.Relays, func(r revision.Relay) bool { return r.Name == name })]
 	if plan.Branch.Branched {
 		declared := s.Revision.Branches[plan.Branch.Branch]
-		declared.MaxInstances = subscribedBranches
+		declared.MaxInstances, declared.Partitions = subscribedBranches, 0
 		shape.Branches = branch.NewRegistry(&declared, &s.Revision.Schemas[declared.Schema])
 	}
 	return shape
@@ -113,7 +133,7 @@ func subscribedShape(s *Snapshot, name string) forward.Shape {
 
 // connect gives a remote an inlet from the present owner.
 func (v *remoteSubscriptions) connect(r *remote) {
-	c := forward.Channel{Domain: v.s.Revision.Domain, Relay: r.relay.Name, Role: message.RoleWatched, Peer: v.s.layout.owners[r.relay.Name]}
+	c := forward.Channel{Domain: v.s.Revision.Domain, Relay: r.name, Role: message.RoleWatched, Peer: v.s.layout.owners[r.name]}
 	if r.inlet != nil && r.inlet.Receiver.Channel() == c {
 		return
 	}

@@ -10,6 +10,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
 	"nervix/runtime/node"
+	"nervix/runtime/partition"
 	"nervix/runtime/watermark"
 )
 
@@ -29,9 +30,9 @@ func (s *Snapshot) followSources(present remoteWatermarks, read func()) remoteWa
 		for _, ingestor := range s.layout.ingestorsBefore(f) {
 			for _, host := range s.layout.hosts[ingestor] {
 				if local, runs := s.byID[ingestor]; host != s.layout.self {
-					sources = append(sources, node.Source{Name: ingestor.Name, Progress: next.take(present, host, ingestor.Name, read)})
+					sources = append(sources, node.Source{Name: partition.Declared(ingestor.Name), Progress: next.take(present, host, ingestor.Name, read)})
 				} else if runs {
-					sources = append(sources, node.Source{Name: ingestor.Name, Progress: local.task.Progress()})
+					sources = append(sources, node.Source{Name: partition.Declared(ingestor.Name), Progress: local.task.Progress()})
 				}
 			}
 		}

@@ -12,6 +12,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/execution/holdings"
 	"nervix/runtime/node"
+	"nervix/runtime/partition"
 	"nervix/runtime/pause"
 )
 
@@ -145,11 +146,15 @@ func (d *Domain) swap(ctx context.Context, barrier pause.Barrier, desired *revis
 	if err != nil {
 		return err
 	}
-	leaving := append(slices.Clone(change.Changed), change.Removed...)
+	leaving, forgotten := append(slices.Clone(change.Changed), change.Removed...), map[revision.Identity]bool{}
 	for _, identity := range leaving {
-		if identity.Kind != revision.NodeKindRelay { // a relay that stays keeps its meter
-			d.forgetNode(identity) // before a successor counts
+		// A relay that stays keeps its meter, and so does a step of which another partition goes on here.
+		declared := partition.Step(identity)
+		stays := func(s step) bool { return !slices.Contains(leaving, s.task.Identity()) }
+		if identity.Kind != revision.NodeKindRelay && !forgotten[declared] && !slices.ContainsFunc(d.snapshot.Load().running(declared), stays) {
+			d.forgetNode(declared) // before a successor counts
 		}
+		forgotten[declared] = true
 	}
 	added := append(slices.Clone(change.Changed), change.Added...)
 	made, err := d.prepare(ctx, env, func(identity revision.Identity) bool {

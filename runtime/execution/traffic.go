@@ -11,14 +11,21 @@ import (
 // Traffic returns what the steps and relays of the graph have done here and are doing, for the topic TRAFFIC.
 func (s *Snapshot) Traffic() (nodes []message.NodeReading, branches []message.BranchReading) {
 	edges := s.summaries.Totals()
-	for i := range s.Revision.Nodes {
-		identity := s.Revision.Nodes[i].Identity
+	for _, identity := range s.Steps() {
 		reading := message.NodeReading{Kind: uint8(identity.Kind), Name: identity.Name, Edges: edges[identity], Retained: uint64(s.kept(identity))}
-		if found, runs := s.byID[identity]; runs {
-			reading.MessageErrors, reading.GeneralErrors = found.task.Errors()
-			reading.Waiting, reading.Activity = uint64(found.task.Waiting()), s.activity(found)
-		} else if relay := s.Relays[identity.Name]; identity.Kind == revision.NodeKindRelay && relay != nil {
+		for _, found := range s.running(identity) {
+			failed, general := found.task.Errors()
+			reading.MessageErrors, reading.GeneralErrors = reading.MessageErrors+failed, reading.GeneralErrors+general
+			reading.Waiting += uint64(found.task.Waiting())
+			if a := s.activity(found); reading.Activity == nil || ease(a) < ease(reading.Activity) {
+				reading.Activity = a
+			}
+		}
+		if relay := s.Relays[identity.Name]; identity.Kind == revision.NodeKindRelay && relay != nil {
 			reading.Activity = &message.Activity{Subscribed: uint64(relay.Subscribed())}
+			for _, part := range relay.Partitions() {
+				reading.Activity.Subscribed = max(reading.Activity.Subscribed, uint64(part.Subscribed()))
+			}
 		}
 		if reading.Edges != nil || reading.Activity != nil || reading.Retained > 0 {
 			nodes = append(nodes, reading)
@@ -31,14 +38,27 @@ func (s *Snapshot) Traffic() (nodes []message.NodeReading, branches []message.Br
 }
 
 // kept is the size of the state of a step: its rows, or the keys of a deduplicator that runs.
-func (s *Snapshot) kept(identity revision.Identity) int {
+func (s *Snapshot) kept(identity revision.Identity) (keys int) {
 	if identity.Kind != revision.NodeKindDeduplicator {
 		return s.Retained(identity)
 	}
-	if found, runs := s.byID[identity]; runs {
-		return found.task.Remembers()
+	for _, found := range s.running(identity) {
+		keys += found.task.Remembers()
 	}
-	return 0
+	return keys
+}
+
+// ease is least for the partition that holds its step up: one that cannot go on, or else the one that was idle least.
+func ease(a *message.Activity) (idle int64) {
+	if a.Stalled != "" || len(a.Lacks) > 0 || a.Connection != nil && a.Connection.Fault != nil {
+		return -1
+	}
+	for _, t := range a.Times {
+		if t.Occupation == message.OccupationIdle {
+			idle += t.Recent
+		}
+	}
+	return idle
 }
 
 func (s *Snapshot) activity(of step) *message.Activity {

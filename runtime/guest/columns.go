@@ -11,6 +11,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
 	"nervix/runtime/guest/wire"
+	"nervix/runtime/partition"
 )
 
 var kinds = [...]wire.Kind{
@@ -29,7 +30,7 @@ func typeOf(t *datatype.Type) wire.Type {
 }
 
 func schemaOf(in *revision.ExecutionRevision, relay uint32) wire.Schema {
-	schema := wire.Schema{Relay: in.Relays[relay].Name}
+	schema := wire.Schema{Relay: partition.Declared(in.Relays[relay].Name)}
 	for _, field := range in.Schemas[in.Relays[relay].Schema].Fields {
 		schema.Fields = append(schema.Fields, wire.Field{Name: field.Name, Type: typeOf(&field.Type), Optional: field.Nullable})
 	}

@@ -166,7 +166,7 @@ func (b *barrier) unsent(t *Task) {
 
 func (b *barrier) routed(t *Task) {
 	for out := range t.buffered() {
-		if out.buffer != nil && slices.Contains(b.hops[0].relays, out.target) {
+		if out.buffer != nil && slices.ContainsFunc(b.hops[0].relays, out.target.Has) {
 			b.fences = append(b.fences, out.buffer.Fence())
 		}
 	}

@@ -73,21 +73,23 @@ func (b *builder) keyIf(needed bool) *revision.Schema {
 
 func (b *builder) fault(err error) {
 	if b.err == nil && err != nil {
-		b.err = buildFailure(stepProgram, b.planned.Identity, err)
+		b.err = buildFailure(stepProgram, b.task.identity, err)
 	}
 }
 
 // inputs adds the consumed relays, whose collection runs on a clock.
 func (b *builder) inputs(plans []revision.Input, detached bool, collects clock.Clock) {
 	for i := range plans {
-		source := b.env.Relays[plans[i].Relay]
-		b.task.inputs = append(b.task.inputs, &input{
-			relay:    source,
-			consumer: &relay.Consumer{Inbox: relay.NewInbox(source.Capacity, b.task.notify), Attached: !detached},
-			where:    b.filter(plans[i].Where, program.OperationSourceWhere),
-			received: newEdge(b.env, b.planned.Identity, source.Name, false),
-			collect:  newCollector(plans[i].Collect, collects),
-		})
+		where := b.filter(plans[i].Where, program.OperationSourceWhere)
+		for _, source := range b.env.Relays[plans[i].Relay].Partitions() {
+			b.task.inputs = append(b.task.inputs, &input{
+				relay:    source,
+				consumer: &relay.Consumer{Inbox: relay.NewInbox(source.Capacity, b.task.notify), Attached: !detached},
+				where:    where,
+				received: newEdge(b.env, b.task.identity, source.Name, false),
+				collect:  newCollector(plans[i].Collect, collects),
+			})
+		}
 	}
 }
 
@@ -116,13 +118,13 @@ func (b *builder) construction(plan *revision.Construction, schemas program.Sche
 
 // name tells in failures which program of which node is meant.
 func (b *builder) name(part string) string {
-	return part + " of " + b.planned.Identity.Kind.String() + " '" + b.planned.Identity.Name + "'"
+	return part + " of " + b.task.identity.Kind.String() + " '" + b.task.identity.Name + "'"
 }
 
 // route returns the way into a relay, and the schema of its rows. Without a policy they are published at once.
 func (b *builder) route(to uint32, policy *revision.Flush, on clock.Clock) (*output, *revision.Schema) {
 	target := b.env.Relays[to]
-	out := &output{task: b.task, target: target, timedBuffer: timedBuffer{clock: on}, sent: newEdge(b.env, b.planned.Identity, target.Name, true)}
+	out := &output{task: b.task, target: target, timedBuffer: timedBuffer{clock: on}, sent: newEdge(b.env, b.task.identity, target.Name, true)}
 	if policy != nil {
 		out.buffer = flush.New(*policy)
 	}
@@ -147,7 +149,7 @@ func (b *builder) output(plan *revision.Route, schemas program.Schemas, flushes 
 // errorRoute binds a message error policy. Its records are flushed on the domain clock; those of
 // routes without a flush are sent at once.
 func (b *builder) errorRoute(policy *revision.ErrorPolicy, target string, schemas program.Schemas, partial *revision.Schema, policyFlush *revision.Flush) *errorRoute {
-	route := &errorRoute{task: b.task, policy: policy, target: target, count: newErrorCounter(b.env, b.planned.Identity, policy.Action)}
+	route := &errorRoute{task: b.task, policy: policy, target: target, count: newErrorCounter(b.env, b.task.identity, policy.Action)}
 	if policy.Action != revision.ErrorActionSend {
 		return route
 	}

@@ -64,8 +64,10 @@ type binding struct {
 // start watches the states.
 func (d *dependencies) start() {
 	for i := range d.list {
-		if state := d.list[i].relay.State(); state != nil && d.list[i].absent == revision.StateAbsenceWait {
-			d.watches = append(d.watches, state.Watch(d.task.notify))
+		for _, part := range d.list[i].relay.Partitions() {
+			if state := part.State(); state != nil && d.list[i].absent == revision.StateAbsenceWait {
+				d.watches = append(d.watches, state.Watch(d.task.notify))
+			}
 		}
 	}
 }
@@ -78,7 +80,7 @@ func (d *dependencies) stop(err error) {
 	d.reject(err)
 }
 
-// read takes a snapshot for the branches of a batch.
+// read takes a snapshot for the branches of a batch. They come from one input, and so lie in one partition.
 func (d *dependencies) read(keys batch.Keys) (*binding, error) {
 	bound := &binding{columns: make([][]arrow.Array, len(d.list)), rows: make([][]int32, len(d.list))}
 	for i := range d.list {
@@ -87,7 +89,7 @@ func (d *dependencies) read(keys batch.Keys) (*binding, error) {
 		for n := range rows {
 			rows[n] = -1
 		}
-		if state := dependency.relay.State(); state != nil {
+		if state := dependency.relay.Of(keyAt(keys, 0)).State(); state != nil {
 			var err error
 			if bound.columns[i], rows, err = state.Read(keys); err != nil {
 				return nil, err
@@ -192,7 +194,7 @@ func nullRow(schema *arrow.Schema) []arrow.Array {
 // resolve binds a batch: rows with their states go on, others are dropped or wait.
 func (d *dependencies) resolve(ctx context.Context, input int, b *batch.Batch) {
 	for i := range d.list {
-		if state := d.list[i].relay.State(); state != nil && state.Await(ctx) != nil {
+		if state := d.list[i].relay.Of(keyAt(b.Keys, 0)).State(); state != nil && state.Await(ctx) != nil {
 			d.task.giveUp(b, ack.ErrStopped)
 			return
 		}

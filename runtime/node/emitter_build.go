@@ -34,8 +34,8 @@ func NewEmitter(ctx context.Context, env *Environment, planned *revision.Node, p
 	builder := &builder{env: env, task: task, planned: planned, input: env.Schema(plan.Schema)}
 	work := &emitter{
 		task: task, plan: plan, width: len(output.Fields), buffer: flush.New(plan.Flush),
-		sent: newEdge(env, planned.Identity, soleRelay(env, plan.Inputs), true), schema: columnar.ArrowSchema(output),
-		link: newConnection(env, planned.Identity),
+		sent: newEdge(env, task.identity, soleRelay(env, plan.Inputs), true), schema: columnar.ArrowSchema(output),
+		link: newConnection(env, task.identity),
 	}
 	task.work, task.timed, task.clock = work, work, env.Wall
 	builder.dependencies(plan.States)

@@ -77,7 +77,7 @@ func (b *processorBuilder) VisitGuest(plan *revision.Guest) transform {
 	})
 	var err error
 	if g.program, err = b.env.Guests.Load(b.env.Content, b.env.Revision, b.plan); err != nil && b.err == nil {
-		b.err = buildFailure(stepResource, b.planned.Identity, err)
+		b.err = buildFailure(stepResource, b.task.identity, err)
 	}
 	if b.err != nil {
 		return g
@@ -90,7 +90,7 @@ func (b *processorBuilder) VisitGuest(plan *revision.Guest) transform {
 		g.rules.Routes = append(g.rules.Routes, wasm.Route{Relay: out.target.Name, Fields: fields, Schema: out.target.Schema, ReadsInput: out.failed.readsInput()})
 	}
 	m, families := &g.measures, b.env.Metrics
-	labels := metric.TargetLabels{Domain: b.env.Revision.Domain, TargetKind: b.planned.Identity.Kind.String(), Target: b.planned.Identity.Name}
+	labels := metric.TargetLabels{Domain: b.env.Revision.Domain, TargetKind: b.task.identity.Kind.String(), Target: b.task.identity.Name}
 	m.callbacks, m.seconds = families.GuestCallbacksTotal.With(labels), families.GuestSecondsTotal.With(labels)
 	m.fuel, m.starts = families.GuestFuelTotal.With(labels), families.GuestStartsTotal.With(labels)
 	m.instancesShown, m.savesShown = families.GuestInstances.With(labels), families.GuestSavesBytes.With(labels)

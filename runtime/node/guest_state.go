@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -138,4 +139,15 @@ func (t *Task) InspectGuest() *GuestInspection {
 		Description: m.set.Load().Describe(shownBranches), Identifier: string(g.program.Identifier()), Reusable: g.program.Reusable,
 		Instances: m.instances.Load(), MostFuel: m.mostFuel.Load(), Stale: m.stale.Load(),
 	}
+}
+
+// With adds what another partition shows. Either may be nil.
+func (g *GuestInspection) With(other *GuestInspection) *GuestInspection {
+	if g == nil || other == nil {
+		return cmp.Or(g, other)
+	}
+	g.Add(other.Description, shownBranches)
+	g.Identifier, g.MostFuel = cmp.Or(g.Identifier, other.Identifier), max(g.MostFuel, other.MostFuel)
+	g.Instances, g.Stale = g.Instances+other.Instances, g.Stale+other.Stale
+	return g
 }

@@ -55,7 +55,7 @@ func (b *processorBuilder) VisitInference(plan *revision.Inference) transform {
 	if n.model, err = onnx.Load(content.Files{Library: b.env.Content, Domain: b.env.Revision.Domain}, plan); err == nil {
 		n.session = n.model.NewSession(&b.task.machine.Work)
 	} else if b.err == nil {
-		b.err = buildFailure(stepResource, b.planned.Identity, err)
+		b.err = buildFailure(stepResource, b.task.identity, err)
 	}
 	return n
 }

@@ -28,10 +28,10 @@ func NewIngestor(ctx context.Context, env *Environment, planned *revision.Node, 
 	paced, _ := env.Clock.(*clock.Paced)
 	work := &ingestor{
 		task: task, plan: plan, paced: paced, codec: external,
-		received: newEdge(env, planned.Identity, metric.None, false), failures: newIngestFailures(env, planned.Identity),
+		received: newEdge(env, task.identity, metric.None, false), failures: newIngestFailures(env, task.identity),
 	}
 	if driver.UseSource(plan.Source).Client != nil {
-		work.link = newConnection(env, planned.Identity)
+		work.link = newConnection(env, task.identity)
 	}
 	task.listens = env.Shared[planned.Identity]
 	task.work, task.source, task.progress = work, work, watermark.New(env.Clock, plan.TimestampColumn != nil)

@@ -62,7 +62,7 @@ func makeSource(ctx context.Context, env *Environment, task *Task, plan *revisio
 		Sessions: env.Sessions, Notices: task.notices, Client: client,
 	}
 	if env.Ownership != nil {
-		config.Ownership = env.Ownership(config.Domain, config.Ingestor)
+		config.Ownership = env.Ownership(config.Domain, task.unit.Name)
 	}
 	use := driver.UseSource(plan.Source)
 	var err error

@@ -203,8 +203,21 @@ func (o *output) publish(ctx context.Context, b *batch.Batch) {
 	o.sent.count(b)
 	o.task.moves.Add(1)
 	o.task.watch.Toward(o.target.Name)
+	parts := o.target.Partitions()
+	if len(parts) == 1 {
+		o.publishTo(ctx, o.target, b)
+		return
+	}
+	for number, piece := range b.Partitions(len(parts)) {
+		if piece != nil {
+			o.publishTo(ctx, parts[number], piece)
+		}
+	}
+}
+
+func (o *output) publishTo(ctx context.Context, target *relay.Relay, b *batch.Batch) {
 	rows, acks := b.Rows, b.Acks // the relay takes the batch over
-	if err := o.target.Publish(ctx, b); err != nil {
+	if err := target.Publish(ctx, b); err != nil {
 		o.task.loseUndelivered(ctx, acks.Unawaited(rows), err)
 	}
 }

@@ -45,6 +45,9 @@ func (t *Task) release(ctx context.Context) {
 		if !found {
 			return
 		}
+		if next.Result != nil {
+			next.Rows = t.ownResults(next.Rows)
+		}
 		if next.Rows != nil {
 			next.Route.(*output).add(ctx, next.Rows)
 		}

@@ -9,6 +9,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/node/dedup"
 	"nervix/runtime/node/outbox"
+	"nervix/runtime/partition"
 	"nervix/runtime/store/nodestate"
 	"nervix/runtime/store/statename"
 )
@@ -81,9 +82,15 @@ func (s *State) PassTo(t *Task) (purged Size) {
 	return s.Purge()
 }
 
+// Continues reports whether the state means the same to a node.
+func (s *State) Continues(planned *revision.Node) bool {
+	_, continues := statename.Continues(s.name, meaningOf(planned))
+	return continues
+}
+
 // Follow purges the retained rows of a node that does not run if its plan means something else now, and returns them.
 func (s *State) Follow(planned *revision.Node) (purged Size) {
-	if _, continues := statename.Continues(s.name, meaningOf(planned)); continues || s.transform.size().Rows == 0 {
+	if s.Continues(planned) || s.transform.size().Rows == 0 {
 		return Size{}
 	}
 	return s.Purge()
@@ -125,6 +132,9 @@ type Restoring struct {
 	results    *outbox.Restoring
 	cited      *branch.Cited
 	name       string
+	// part is the partition that is restored, and savedAmong the count under which the chain was written.
+	part       partition.Part
+	savedAmong int
 	// convert gives tables that were saved under another name their present columns; nil for the same name.
 	convert func(table string, saved nodestate.Table) nodestate.Table
 }
@@ -155,15 +165,18 @@ func NewRestoring(env *Environment, planned *revision.Node) *Restoring {
 	if transform == nil {
 		return nil
 	}
-	return newRestoring(transform, meaningOf(planned).Text, branch.NewCited(env.Registry(planned.Branch), env.Clock.Now()))
+	return newRestoring(planned, transform, meaningOf(planned).Text, branch.NewCited(env.Registry(planned.Branch), env.Clock.Now()))
 }
 
 // NewSalvaging begins a restore of the finished results and positions alone, which outlive a change of meaning.
-func NewSalvaging() *Restoring { return newRestoring(noState{}, "", branch.NewCited(nil, 0)) }
+func NewSalvaging(planned *revision.Node) *Restoring {
+	return newRestoring(planned, noState{}, "", branch.NewCited(nil, 0))
+}
 
-func newRestoring(transform restoredTransform, name string, cited *branch.Cited) *Restoring {
+func newRestoring(planned *revision.Node, transform restoredTransform, name string, cited *branch.Cited) *Restoring {
 	c := newWriteAhead()
-	return &Restoring{transform: transform, writeAhead: c, results: c.outbox.Restore(), cited: cited, name: name}
+	_, part := partition.Parse(planned.Identity.Name)
+	return &Restoring{transform: transform, writeAhead: c, results: c.outbox.Restore(), cited: cited.Only(part), name: name, part: part, savedAmong: 1}
 }
 
 // restorers is the visitor of NewRestoring.
@@ -187,6 +200,9 @@ func (r *Restoring) Shape() nodestate.Shape {
 	shape, tables := r.transform.Shape()
 	shape.Convert = r.convert
 	shape.Named = func(name string, found *arrow.Schema) *arrow.Schema {
+		if name == partitionsTable {
+			return savedPartitions
+		}
 		return cmp.Or(tables[name], dedup.PositionsShape(name), outbox.Shape(name, found), r.cited.Shape(name, found))
 	}
 	return shape
@@ -194,11 +210,17 @@ func (r *Restoring) Shape() nodestate.Shape {
 
 // Add applies one section. It never fails.
 func (r *Restoring) Add(from nodestate.Section) error {
+	if _, hasKeys := r.transform.(*restoredKeys); hasKeys {
+		from.Rows = ownKeys(from.Rows, r.part)
+	}
 	r.transform.Add(from)
 	r.cited.Add(from)
 	for _, table := range from.Named {
 		if dedup.PositionsShape(table.Name) != nil {
 			r.writeAhead.seen.Restore(table)
+		}
+		if table.Name == partitionsTable && table.Rows() > 0 {
+			r.savedAmong = int(table.Integers(0)[0])
 		}
 		r.results.Add(table)
 	}
@@ -206,10 +228,14 @@ func (r *Restoring) Add(from nodestate.Section) error {
 }
 
 // State returns what was restored. A state that may have gone back behind a confirmed write numbers its results in a
-// new log: state downstream would otherwise take new ones for repetitions.
+// new log: state downstream would otherwise take new ones for repetitions. So does each heir of a split.
 func (r *Restoring) State(wentBack bool) *State {
-	r.results.Finish(wentBack)
-	return &State{r.transform.finish(r.cited), r.writeAhead, r.name}
+	r.results.Finish(wentBack || r.savedAmong != r.part.Count)
+	transform := r.transform.finish(r.cited)
+	if w, is := transform.(stoppedWindows); is && r.part.Number >= r.savedAmong {
+		w.windows.Late = 0 // the first heir goes on with the count
+	}
+	return &State{transform, r.writeAhead, r.name}
 }
 
 // meaningOf returns the name that the control plane gives to the state of a node. A plan without one is named by itself.

@@ -16,6 +16,7 @@ import (
 	"nervix/runtime/budget"
 	"nervix/runtime/clock"
 	"nervix/runtime/connector"
+	"nervix/runtime/partition"
 	"nervix/runtime/program"
 	"nervix/runtime/relay"
 	"nervix/runtime/report"
@@ -26,10 +27,12 @@ import (
 // Task is the goroutine of one node: it takes batches from the inboxes, runs the operation, wakes
 // for deadlines and serves requests between batches.
 type Task struct {
-	env      *Environment
-	identity revision.Identity
-	work     operation
-	notices  *connector.Notices // nil without a source or sink
+	env *Environment
+	// identity is that of the declared step. unit also names the partition, which is part.
+	identity, unit revision.Identity
+	part           partition.Part
+	work           operation
+	notices        *connector.Notices // nil without a source or sink
 	// source, timed and stateful are the other roles of the operation; nil where it has none.
 	source   source
 	timed    timed
@@ -124,15 +127,17 @@ type request struct {
 // requestQueue bounds the requests that wait for a busy node.
 const requestQueue = 16
 
-func newTask(env *Environment, identity revision.Identity) *Task {
-	t := &Task{env: env, identity: identity, clock: env.Clock, watch: stopwatch.New(), unrouted: newErrorCounter(env, identity, revision.ErrorActionLog)}
+func newTask(env *Environment, unit revision.Identity) *Task {
+	t := &Task{env: env, identity: unit, unit: unit, clock: env.Clock, watch: stopwatch.New()}
+	t.identity.Name, t.part = partition.Parse(unit.Name)
+	t.unrouted = newErrorCounter(env, t.identity, revision.ErrorActionLog)
 	t.notify, t.requests, t.ended = make(chan struct{}, 1), make(chan request, requestQueue), make(chan struct{})
 	t.upstream.Store(&upstream{hops: []hop{{task: t}}})
 	return t
 }
 
-// Identity returns the kind and name of the node.
-func (t *Task) Identity() revision.Identity { return t.identity }
+// Identity returns the kind and name of the node in its revision.
+func (t *Task) Identity() revision.Identity { return t.unit }
 
 // Attach makes the task a consumer of its inputs: what is published from now on is kept for it. All tasks
 // of a graph are attached before the first one runs, because a relay without consumers acknowledges rows at once.

@@ -71,8 +71,10 @@ func publishersOf(tasks []*Task) map[*relay.Relay][]*Task {
 			publishers[i.into] = append(publishers[i.into], t)
 		}
 		for out := range t.buffered() {
-			target := cmp.Or(routed[out.target], out.target)
-			publishers[target] = append(publishers[target], t)
+			for _, part := range out.target.Partitions() {
+				target := cmp.Or(routed[part], part)
+				publishers[target] = append(publishers[target], t)
+			}
 		}
 	}
 	return publishers

@@ -25,7 +25,7 @@ func (b *processorBuilder) VisitWindowProcessor(plan *revision.WindowProcessor) 
 	b.task.needs = needsOf{}.VisitWindowProcessor(plan)
 	if plan.Width.Duration > 0 {
 		w.lateRows = b.env.Metrics.LateRowsTotal.With(metric.TargetLabels{
-			Domain: b.env.Revision.Domain, TargetKind: b.planned.Identity.Kind.String(), Target: b.planned.Identity.Name,
+			Domain: b.env.Revision.Domain, TargetKind: b.task.identity.Kind.String(), Target: b.task.identity.Name,
 		})
 	}
 	w.keySchema = b.derivedRoutes(program.Schemas{Input: b.input, Branch: b.key, Aggregate: aggregateSchema(plan), State: b.state})

@@ -242,5 +242,8 @@ func (p savedPart) Capture(_ context.Context, whole bool) (nodestate.Changes, er
 	defer p.writeAhead.mu.Unlock()
 	changes := p.transform.Capture(whole)
 	p.writeAhead.capture(&changes, whole)
+	if whole {
+		p.writeAhead.task.Load().capturePartitions(&changes)
+	}
 	return changes, nil
 }

@@ -25,7 +25,7 @@ type Publisher interface {
 // Relay fans batches out to its consumers. Every cluster node has a Relay of its own for each name. All but that
 // of the owner are routed: what is published goes to the owner, and consumers get what the owner sends back.
 type Relay struct {
-	// Name is unique in the domain.
+	// Name is the declared one, which all partitions of a relay share.
 	Name string
 	// Schema is the shape of every batch.
 	Schema *arrow.Schema
@@ -38,6 +38,8 @@ type Relay struct {
 	owner     atomic.Pointer[Publisher] // nil on the owner
 	change    sync.Mutex                // serialises changes of consumers
 	gate      Gate
+	parts     []*Relay
+	whole     *Relay // nil unless it is a partition
 }
 
 // Meter measures a relay: what is published, and the batches in a consumer's queue whenever one was
@@ -69,6 +71,7 @@ type Consumer struct {
 // New makes a relay without consumers. Capacity is at least 1.
 func New(name string, schema *arrow.Schema, capacity int) *Relay {
 	relay := &Relay{Name: name, Schema: schema}
+	relay.parts = []*Relay{relay}
 	relay.consumers.Store(new([]*Consumer))
 	relay.SetCapacity(capacity)
 	return relay
@@ -188,10 +191,13 @@ func (r *Relay) fanOut(ctx context.Context, b *batch.Batch, owns bool) error {
 	if b.Size == 0 {
 		b.Size = columnar.Bytes(b.Columns)
 	}
-	if owns {
+	if owns && len(r.parts) == 1 { // a divided relay gets only what another node has counted
 		r.count(b)
 	}
 	consumers := *r.consumers.Load()
+	if owns && r.whole != nil {
+		consumers = append(slices.Clip(consumers), *r.whole.consumers.Load()...)
+	}
 	shares, waits := 0, false
 	for _, consumer := range consumers {
 		if consumer.Attached {

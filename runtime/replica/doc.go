@@ -16,6 +16,8 @@
 //  3. Choose the newest copy, and fetch it unless it is here.
 //  4. Confirm it under the new reign. Only then is it loaded, so no task ever starts from state that may be lost again.
 //
+// A partition that a split has made takes the copy of its ancestor in the same way, until it has holders of its own.
+//
 // # A write
 //
 // The owner commits a write while one goroutine brings it to the replicas (confirm.go). A replica that lacks the write

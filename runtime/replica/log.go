@@ -30,6 +30,19 @@ type Copies struct {
 	Replicas, Holders, Former   []string
 	// DomainBorn and DomainRevision are what nodestate.Store.Claim takes.
 	DomainBorn, DomainRevision uint64
+	// Ancestors are what a new partition was split from, the nearest first. Changed counts their changes too.
+	Ancestors []Source
+}
+
+// Source is a place of the same step that a reign may take its state from.
+type Source struct {
+	Name    string
+	Holders []string
+}
+
+func (s Source) beside(place nodestate.Place) nodestate.Place {
+	place.Name = s.Name
+	return place
 }
 
 // wanted lists the primary and the replicas, in order.

@@ -26,12 +26,14 @@ type succession struct {
 	// held tells that the place has had holders.
 	held bool
 	// damaged are the holders whose copies could not be read.
-	damaged []string
+	damaged map[nodestate.Place][]string
+	// source is the place that is asked for: that of the reign, or an ancestor.
+	source nodestate.Place
 }
 
 // succeed returns when this disk has the newest copy as the first write of the reign, or the reign has ended.
 func (r *Reign) succeed() {
-	s := &succession{Reign: r}
+	s := &succession{Reign: r, damaged: map[nodestate.Place][]string{}}
 	for begun := false; r.life.Err() == nil && !r.Standing().Deposed; {
 		c, primary, ctx, done := r.attempt()
 		var err error
@@ -53,21 +55,35 @@ func (r *Reign) succeed() {
 	}
 }
 
-// choose fences the holders and takes the newest of their copies. Without holders this disk alone counts.
-func (s *succession) choose(ctx context.Context, c Copies) error {
-	self, holders := s.node.config.Self, c.Holders
-	if len(holders) == 0 {
-		holders = []string{self}
+// find fences the holders, and returns the one with the newest copy; none if no disk has one. Without holders this disk alone
+// counts, and then the nearest ancestor.
+func (s *succession) find(ctx context.Context, c Copies) (from string, answers map[string]*message.StateAnswer, err error) {
+	self := s.node.config.Self
+	for _, source := range append([]Source{{s.place.Name, c.Holders}}, c.Ancestors...) {
+		holders := source.Holders
+		if s.source, s.held = source.beside(s.place), s.held || len(holders) > 0; len(holders) == 0 {
+			holders = []string{self}
+		}
+		if answers, err = s.fence(ctx, c, holders); err != nil {
+			return "", nil, err
+		}
+		for _, node := range append([]string{self}, holders...) { // of equal copies, the one that is here
+			if answer := answers[node]; answer != nil && answer.At != nil && (from == "" || nodestate.Compare(*answer.At, *answers[from].At) > 0) {
+				from = node
+			}
+		}
+		if from != "" || len(source.Holders) > 0 {
+			break
+		}
 	}
-	answers, err := s.fence(ctx, c, holders)
+	return from, answers, nil
+}
+
+// choose takes the newest copy.
+func (s *succession) choose(ctx context.Context, c Copies) error {
+	from, answers, err := s.find(ctx, c)
 	if err != nil {
 		return err
-	}
-	var from string
-	for _, node := range append([]string{self}, holders...) { // of equal copies, the one that is here
-		if answer := answers[node]; answer != nil && answer.At != nil && (from == "" || nodestate.Compare(*answer.At, *answers[from].At) > 0) {
-			from = node
-		}
 	}
 	s.update(func() { maps.DeleteFunc(s.waiting, func(node string, _ wait) bool { return node != from }) })
 	if from == "" {
@@ -77,12 +93,12 @@ func (s *succession) choose(ctx context.Context, c Copies) error {
 		s.explain(ctx, from, err)
 	}
 	if errors.Is(err, failure.CodeRemoteUnavailable) || isDamage(err) {
-		s.damaged = append(s.damaged, from)
+		s.damaged[s.source] = append(s.damaged[s.source], from)
 	}
 	if err == nil {
 		s.update(func() {
 			s.standing.Emptied, s.standing.WentBack = from == "" && s.held, from != "" && !sound(answers)
-			delete(s.behind, self)
+			delete(s.behind, s.node.config.Self)
 		})
 	}
 	return err
@@ -132,7 +148,7 @@ func (s *succession) fence(ctx context.Context, c Copies, holders []string) (map
 		})
 		select {
 		case a := <-arrivals:
-			if answers[a.node] = a.answer; slices.Contains(s.damaged, a.node) {
+			if answers[a.node] = a.answer; slices.Contains(s.damaged[s.source], a.node) {
 				a.answer.At = nil
 			}
 		case <-ticker.C:
@@ -146,7 +162,7 @@ func (s *succession) fence(ctx context.Context, c Copies, holders []string) (map
 // ask repeats the question until a holder answers for this reign; nil when the context ends first. Whatever has deposed
 // the reign ends the context too, once it is applied here.
 func (s *succession) ask(ctx context.Context, c Copies, node string) *message.StateAnswer {
-	question := &message.StateQuestion{Place: message.StatePlace(s.place), Reign: c.Reign}
+	question := &message.StateQuestion{Place: message.StatePlace(s.source), Reign: c.Reign}
 	for {
 		var answer *message.StateAnswer
 		var err error
@@ -168,9 +184,14 @@ func (s *succession) ask(ctx context.Context, c Copies, node string) *message.St
 // take makes the copy of a holder the first write of the reign. A replica at its position needs only the new number.
 func (s *succession) take(ctx context.Context, c Copies, from string, at nodestate.Position) error {
 	n := s.node
-	if from == n.config.Self {
+	read := func(offset uint64) (*nodestate.Piece, error) {
+		if from == n.config.Self {
+			return n.config.Store.Read(s.source, offset)
+		}
+		return interconnect.Call(ctx, n.config.Hub, from, operation.StateFetch, &message.StateQuestion{Place: message.StatePlace(s.source), Offset: offset})
+	}
+	if from == n.config.Self && s.source == s.place {
 		// A damaged copy would otherwise replace the sound ones.
-		read := func(offset uint64) (*nodestate.Piece, error) { return n.config.Store.Read(s.place, offset) }
 		if err := pieces(at, read, func(*nodestate.Piece) error { return ctx.Err() }); err != nil {
 			if isDamage(err) {
 				n.config.Logger.Error("a copy of state cannot be read, and counts as none", "error", err)
@@ -185,9 +206,7 @@ func (s *succession) take(ctx context.Context, c Copies, from string, at nodesta
 		first = nodestate.Position{Reign: c.Reign, Write: s.last.Write + 1}
 		s.last, s.behind[n.config.Self] = first, true
 	})
-	err := pieces(at, func(offset uint64) (*nodestate.Piece, error) {
-		return interconnect.Call(ctx, n.config.Hub, from, operation.StateFetch, &message.StateQuestion{Place: message.StatePlace(s.place), Offset: offset})
-	}, func(piece *nodestate.Piece) error {
+	err := pieces(at, read, func(piece *nodestate.Piece) error {
 		if err := nodestate.Verify(s.place, piece); err != nil {
 			return err
 		}
@@ -199,4 +218,28 @@ func (s *succession) take(ctx context.Context, c Copies, from string, at nodesta
 		s.update(func() { s.stored, s.change = first, &nodestate.Piece{At: first, After: &at} })
 	}
 	return err
+}
+
+// Inherit gives a new partition of a node that runs alone the copy of its nearest ancestor, unless it has one. In a cluster the
+// succession does that. It fails like the store.
+func (n *Node) Inherit(place nodestate.Place) error {
+	c, store := n.config.Log.Copies(place), n.config.Store
+	if n.shares(c) || len(c.Ancestors) == 0 {
+		return nil
+	}
+	for _, source := range append([]Source{{Name: place.Name}}, c.Ancestors...) {
+		from := source.beside(place)
+		switch found, err := store.Copy(from); {
+		case from == place && (found != nil || err != nil): // the load reports a failure
+			return nil
+		case err != nil:
+			return err
+		case found != nil:
+			return pieces(found.At, func(offset uint64) (*nodestate.Piece, error) { return store.Read(from, offset) }, func(piece *nodestate.Piece) error {
+				piece.At = nodestate.Position{Reign: c.Reign, Write: 1}
+				return store.Put(place, piece)
+			})
+		}
+	}
+	return nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/revision"
+	"nervix/runtime/partition"
 )
 
 // Severity of an event.
@@ -83,6 +84,13 @@ func (e Event) Text() string {
 
 // Name is how people read a node: its kind and its quoted name.
 func Name(node revision.Identity) string {
+	if _, part := partition.Parse(node.Name); part != partition.Whole {
+		unit := "partition"
+		if node.Kind == revision.NodeKindIngestor {
+			unit = "instance"
+		}
+		return fmt.Sprintf("%s %d of %s", unit, part.Number, Name(partition.Step(node)))
+	}
 	return fmt.Sprintf("%s '%s'", strings.ToLower(strings.ReplaceAll(node.Kind.String(), "_", " ")), node.Name)
 }
 

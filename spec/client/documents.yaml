@@ -118,6 +118,7 @@ objects:
       - {name: fields, type: "[]string", doc: Those of its key.}
       - {name: ttl, type: string, doc: As it was written.}
       - {name: max_instances, type: u64, omit: true, doc: Its bound.}
+      - {name: partitions, type: u64, omit: true, doc: Absent for one.}
 
   - name: Traffic
     doc: What the parts of a domain have done. Rates are differences between two of these; a counter that falls has begun anew.

@@ -5,7 +5,7 @@ groups:
   - title: The steps of a graph
     pages: [ingestor, relay, junction, deduplicator, reorderer, reingestor, window, correlator, generator, wasm, inferencer, emitter]
   - title: What steps use
-    pages: [expressions, functions, udfs, branches, codecs, hash-maps]
+    pages: [expressions, functions, udfs, branches, partitions, codecs, hash-maps]
   - title: What a graph promises
     pages: [delivery, event-time, limits]
   - title: Sources and sinks

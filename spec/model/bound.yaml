@@ -7,6 +7,7 @@ bounds:
   - {name: Size, subject: a size, most: 8070450532247928832, text: 7EiB, doc: "Every size of a batch or buffer. Nothing is allocated in advance; the memory budget bounds what is held."}
   - {name: Count, subject: a count, most: 9223372036854775807, doc: "CAPACITY, PARALLEL MAX, MAX BATCH, and the MESSAGES and LIMIT of a window. Nothing is allocated in advance."}
   - {name: Instances, subject: INSTANCES, most: 1024, doc: Each instance of a source has its own goroutine and its own subscription or connections.}
+  - {name: Partitions, subject: PARTITIONS, most: 1024, doc: Each partition of a step has its own goroutine and its own saved state.}
   - {name: Elements, subject: the number of elements, most: 2097152, doc: "An ARRAY with all its dimensions multiplied, or an axis of a tensor. A null ARRAY takes as much memory as any other."}
   - {name: Buckets, subject: the buckets of a histogram, most: 65536, doc: Every window of every branch holds them.}
   - {name: Overlap, subject: the ALIGNED windows that cover one row, most: 100000, doc: "WIDTH divided by STEP. A single row is emitted in so many windows."}

@@ -204,6 +204,7 @@ structs:
       - {name: Schema, type: string, ref: SCHEMA, role: key schema, quiesce: DOMAIN_PAUSE, aspect: key schema, doc: Key fields.}
       - {name: TTL, type: Duration, quiesce: DOMAIN_PAUSE, aspect: TTL, doc: Idle time after which a concrete branch is evicted.}
       - {name: MaxInstances, type: u64, bound: Compared, quiesce: DOMAIN_PAUSE, aspect: eviction, doc: Bound with LRU eviction; 0 means none.}
+      - {name: Partitions, type: "?u64", bound: Partitions, min: 2, quiesce: DOMAIN_PAUSE, aspect: partitions, doc: Over how many partitions its keys are spread; absent for one.}
   - name: Branching
     doc: BRANCHED BY a branch, or UNBRANCHED when the name is empty.
     fields: [{name: Branch, type: string, ref: BRANCH, role: branch, pattern: "(name)?", doc: Empty for UNBRANCHED.}]

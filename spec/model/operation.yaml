@@ -14,6 +14,7 @@ structs:
   - {name: SetFieldExternal, doc: ALTER FIELD … SET or DROP NAMED of a wire schema., fields: [{name: Field, type: string, pattern: name, doc: The field.}, {name: External, type: "?string", pattern: external, doc: "Key in the payload; absent for DROP."}]}
   - {name: SetWireMode, doc: MODE of a wire schema., fields: [{name: Mode, type: model.WireMode, doc: The new mode.}]}
 
+  - {name: SetPartitions, doc: SET PARTITIONS of a branch., fields: [{name: Partitions, type: u64, bound: Partitions, min: 1, doc: The new count.}]}
   - {name: SetCapacity, doc: SET CAPACITY of a relay., fields: [{name: Capacity, type: u64, bound: Count, min: 1, doc: The new capacity.}]}
   - {name: SetSchema, doc: SET SCHEMA of a relay., fields: [{name: Schema, type: string, pattern: name, doc: The new schema.}]}
   - {name: SetBranching, doc: SET BRANCHED BY or UNBRANCHED., fields: [{name: Branching, type: model.Branching, doc: The new branch.}]}
@@ -67,4 +68,4 @@ unions:
   - {name: WrittenMode, doc: A publishing mode as SET MODE writes it., variants: [ModeBroker, ModeMQTT, ModeJetStream, ModeSQS, ModeRequest]}
   - name: Operation
     doc: One operation of an ALTER.
-    variants: [AddField, AddWireField, AddAVROField, DropField, RenameField, SetFieldType, SetWireFieldType, SetAVROFieldType, SetFieldOptional, SetFieldSensitive, SetFieldExternal, SetWireMode, SetCapacity, SetSchema, SetBranching, SetMaterialized, SetSource, SetDecoding, SetTimestamp, SetQuiesce, SetGeneralError, AddInput, DropInput, SetInputWhere, SetCollect, SetFilter, SetAttachment, AddState, DropState, SetStatePolicy, AddRoute, ReplaceRoute, AddEntryRoute, ReplaceEntryRoute, AddSetRoute, ReplaceSetRoute, DropRoute, SetKeys, SetOrder, SetMaxTime, SetGeneratorState, SetInterval, SetSink, SetSinkMode, SetClient, SetEncoding, SetFlush, SetCommit, SetPlacementPolicy, SetRank, SetMembers, RenameModel]
+    variants: [AddField, AddWireField, AddAVROField, DropField, RenameField, SetFieldType, SetWireFieldType, SetAVROFieldType, SetFieldOptional, SetFieldSensitive, SetFieldExternal, SetWireMode, SetCapacity, SetSchema, SetBranching, SetMaterialized, SetSource, SetDecoding, SetTimestamp, SetQuiesce, SetGeneralError, AddInput, DropInput, SetInputWhere, SetCollect, SetFilter, SetAttachment, AddState, DropState, SetStatePolicy, AddRoute, ReplaceRoute, AddEntryRoute, ReplaceEntryRoute, AddSetRoute, ReplaceSetRoute, DropRoute, SetKeys, SetOrder, SetMaxTime, SetGeneratorState, SetInterval, SetSink, SetSinkMode, SetClient, SetEncoding, SetFlush, SetCommit, SetPlacementPolicy, SetRank, SetMembers, RenameModel, SetPartitions]

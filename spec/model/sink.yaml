@@ -150,6 +150,7 @@ structs:
       - {name: Flush, type: Flush, quiesce: DYNAMIC, aspect: flush, doc: When buffered rows are published.}
       - {name: MessageError, type: MessageError, quiesce: ENTITY_PAUSE, aspect: error policy, doc: Policy for failed rows.}
       - {name: GeneralError, type: ErrorAction, quiesce: ENTITY_PAUSE, aspect: error policy, doc: Policy for sink failures.}
+      - {name: PerPartition, type: bool, quiesce: DOMAIN_PAUSE, aspect: instances, doc: It runs once in each partition of its inputs.}
   - name: EmitterInput
     doc: One relay in the FROM list of an emitter.
     fields:

@@ -118,8 +118,9 @@ ingestorOperation
     ;
 
 createEmitter
-    : EMITTER freshName FROM inputs stateDependency* TO emitTarget flush? messageError? generalError?
+    : EMITTER freshName FROM inputs perPartition? stateDependency* TO emitTarget flush? messageError? generalError?
     ;
+perPartition : INSTANCES PER PARTITION ;
 emitTarget
     : codecSink emitEncoding construction
     | rowSink ( MODE requestMode )? whereClause?

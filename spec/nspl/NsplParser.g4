@@ -86,6 +86,7 @@ alterStatement
       ( alterDomain
       | alterSchema
       | alterWireSchema
+      | alterBranch
       | alterRelay
       | alterIngestor
       | alterReingestor
@@ -265,8 +266,11 @@ programs : QUOTED ( ',' QUOTED )* ;
 
 // Branches and relays (3.7)
 
-createBranch : BRANCH freshName ( SCHEMA schemaRef | fieldList ) TTL duration branchLimit? ;
+createBranch : BRANCH freshName ( SCHEMA schemaRef | fieldList ) TTL duration partitions? branchLimit? ;
+partitions : PARTITIONS count ;
 branchLimit : MAX INSTANCES count EVICT LRU ;
+alterBranch : BRANCH branchRef branchOperation ;
+branchOperation : SET partitions ;
 createRelay
     : RELAY freshRelay ( SCHEMA schemaRef | fieldList ) branching? ( CAPACITY count )? materializedState?
     ;
@@ -454,9 +458,10 @@ dropNode : NODE ifExists? nodeRef ;
 rebalance : REBALANCE ( DOMAIN domainRef )? ;
 relocate : RELOCATE relocation ;
 relocation
-    : ( members | FROM members TO members )
+    : ( movedMember ( ',' movedMember )* | FROM members TO members )
       ONTO NODE nodeRef preferences ( ','? FOR member preferences )*
     ;
+movedMember : member ( ( PARTITION | INSTANCE ) unsigned )? ;
 members : member ( ',' member )* ;
 preferences : ( FOLLOW | IGNORE ) PREFERENCES ;
 member

@@ -104,6 +104,7 @@ structs:
       - {name: TTL, type: i64, doc: Idle nanoseconds before eviction.}
       - {name: MaxInstances, type: u64, doc: LRU bound; 0 for none.}
       - {name: State, type: "?StateMeaning", doc: Of the branches that are alive.}
+      - {name: Partitions, type: u32, doc: MaxInstances bounds each of so many; 0 for one.}
   - name: WireField
     doc: One external field, in the order of the schema.
     fields:
@@ -241,7 +242,7 @@ structs:
     fields: [{name: Action, type: ErrorAction, doc: The action.}, {name: Relay, type: u32, doc: Destination relay for SEND.}, {name: Construction, type: "?Construction", doc: Error record for SEND; reads INPUT ERROR PARTIAL_OUTPUT OUTPUT.}]
   - name: Relay
     doc: A bounded fan-out.
-    fields: [{name: Name, type: string, doc: Relay name.}, {name: Schema, type: u32, doc: Index in Schemas.}, {name: Branch, type: BranchContract, doc: Branch of its rows.}, {name: Capacity, type: u64, doc: Queued batches per consumer and concrete branch.}, {name: Materialized, type: bool, doc: The latest row of each concrete branch is kept.}, {name: State, type: "?StateMeaning", doc: Of its materialized rows.}]
+    fields: [{name: Name, type: string, doc: Relay name.}, {name: Schema, type: u32, doc: Index in Schemas.}, {name: Branch, type: BranchContract, doc: Branch of its rows.}, {name: Capacity, type: u64, doc: Queued batches per consumer and concrete branch.}, {name: Materialized, type: bool, doc: The latest row of each concrete branch is kept.}, {name: State, type: "?StateMeaning", doc: Of its materialized rows.}, {name: Partitions, type: "[]u32", doc: "Its partitions in Relays, which have the rows and the owners; empty if it is not divided."}]
   - name: Collect
     doc: "COLLECT FOR: batches of one relay and concrete branch are joined before they are processed."
     fields: [{name: For, type: i64, doc: Nanoseconds from the first arrival.}, {name: MaxBytes, type: u64, doc: Collected bytes that end it earlier; 0 for none.}]

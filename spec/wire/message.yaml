@@ -424,6 +424,7 @@ structs:
       - {name: Edges, type: "[]EdgeReading", doc: Its traffic.}
       - {name: Waiting, type: u64, doc: "The rows that it has not passed on yet, those in its state aside. 0 from and for a node of release 2."}
       - {name: Activity, type: "?Activity", doc: "For the topic TRAFFIC, of a step that runs on the node, and of a relay."}
+      - {name: Late, type: u64, doc: The late rows of the partitions of a window. 0 for a window without partitions.}
   - name: Wait
     doc: A batch that waits for its admission on another node, or for room on this one.
     fields:

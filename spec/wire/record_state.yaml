@@ -512,6 +512,7 @@ structs:
       - {name: Reign, type: u64, doc: The entry that began the present reign.}
       - {name: Holders, type: "[]string", doc: "The cluster nodes that have every confirmed write, in order."}
       - {name: Changed, type: u64, doc: "The last entry that changed primary, replicas, reign or holders."}
+      - {name: Ancestors, type: "[]string", doc: "The names of the states that a new partition was split from, the nearest first. Empty once it has had holders."}
   - name: BeginReign
     doc: Begins a reign of the primary. From then on no node stores a write of an earlier one.
     fields:

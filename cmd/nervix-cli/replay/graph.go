@@ -146,7 +146,7 @@ func (g *Graph) revise(models *registry.Graph) (*revision.ExecutionRevision, err
 	if err != nil {
 		return nil, err
 	}
-	planned, err := planner.Plan(schedule, 1, nil)
+	planned, err := planner.PlanUndivided(schedule, 1, nil)
 	if err == nil && g.amend != nil {
 		g.amend(planned)
 	}

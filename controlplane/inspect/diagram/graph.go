@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"nervix/controlplane/registry"
+	"nervix/controlplane/scheduler"
 	"nervix/generated/connector"
 	"nervix/generated/document"
 	"nervix/generated/model"
@@ -21,10 +22,7 @@ func Relay(name string) document.Key { return Key(model.Key{Kind: model.KindRela
 // Of describes a graph. One without a schedule has no owners. Alone is the only live node, which a schedule does not name
 // as a listener. The caller adds revision and status.
 func Of(graph *registry.Graph, schedule []record.ScheduledNode, alone ...string) *document.Graph {
-	placed := make(map[model.Key]*record.ScheduledNode, len(schedule))
-	for i := range schedule {
-		placed[schedule[i].Key] = &schedule[i]
-	}
+	placed := &record.DomainSchedule{Nodes: schedule}
 	g := &document.Graph{Domain: graph.Domain()}
 	for _, m := range graph.Models() {
 		if branch, is := m.(*model.Branch); is {
@@ -32,11 +30,14 @@ func Of(graph *registry.Graph, schedule []record.ScheduledNode, alone ...string)
 		}
 		if key := m.ModelKey(); key.Kind.IsNode() {
 			part := partOf(graph, m)
-			if at := placed[key]; at != nil {
-				part.Owners, part.Replicas = at.Listeners, at.Replicas
-				if at.Primary != "" {
-					part.Owners = []string{at.Primary}
-				} else if at.EveryNode && len(at.Listeners) == 0 {
+			part.Owners = scheduler.Owners(placed, key)
+			for _, at := range scheduler.Entries(placed, key) {
+				for _, node := range at.Replicas {
+					if !slices.Contains(part.Replicas, node) {
+						part.Replicas = append(part.Replicas, node)
+					}
+				}
+				if part.Owners = append(part.Owners, at.Listeners...); at.EveryNode && len(at.Listeners) == 0 {
 					part.Owners = alone
 				}
 			}
@@ -48,6 +49,9 @@ func Of(graph *registry.Graph, schedule []record.ScheduledNode, alone ...string)
 
 func branchOf(graph *registry.Graph, m *model.Branch) document.Branch {
 	branch := document.Branch{Name: m.Name, TTL: m.TTL.Text, MaxInstances: m.MaxInstances}
+	if m.Partitions != nil {
+		branch.Partitions = *m.Partitions
+	}
 	if schema, exists := graph.Find(model.Key{Kind: model.KindSchema, Name: m.Schema}); exists {
 		for _, field := range schema.(*model.Schema).Fields {
 			branch.Fields = append(branch.Fields, field.Name)

@@ -13,6 +13,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/model"
 	"nervix/generated/revision"
+	"nervix/runtime/partition"
 	"nervix/runtime/summary"
 )
 
@@ -87,7 +88,7 @@ func keyOf(kind uint8, name string) document.Key {
 	if !is {
 		of = model.KindHashMap // the one kind that revisions name otherwise
 	}
-	return diagram.Key(model.Key{Kind: of, Name: name})
+	return diagram.Key(model.Key{Kind: of, Name: partition.Declared(name)})
 }
 
 func partsOf(graph *document.Graph) parts {

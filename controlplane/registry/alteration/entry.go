@@ -6,6 +6,18 @@ import (
 	"nervix/generated/statement"
 )
 
+// VisitSetPartitions changes the partitions of a branch.
+func (c *candidate) VisitSetPartitions(o *statement.SetPartitions) failure.Placed {
+	m, ok := c.model.(*model.Branch)
+	if !ok {
+		return c.foreign("SET PARTITIONS")
+	}
+	if m.Partitions = nil; o.Partitions > 1 {
+		m.Partitions = new(o.Partitions)
+	}
+	return nil
+}
+
 // VisitSetCapacity changes the capacity of a relay.
 func (c *candidate) VisitSetCapacity(o *statement.SetCapacity) failure.Placed {
 	m, ok := c.model.(*model.Relay)

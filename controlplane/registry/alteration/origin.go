@@ -67,6 +67,8 @@ func traces(c *candidate, operation statement.Operation) []trace {
 // plainTraces lists what an operation wrote to a fixed place.
 func plainTraces(operation statement.Operation) []trace {
 	switch operation.(type) {
+	case *statement.SetPartitions:
+		return []trace{{"partitions", "partitions"}}
 	case *statement.SetCapacity:
 		return []trace{{"capacity", "capacity"}}
 	case *statement.SetSchema:

@@ -27,6 +27,7 @@ func (r *resolver) VisitEmitter(m *model.Emitter) Contract {
 			branches = append(branches, relay.Model.Branching.Branch)
 		}
 	}
+	r.perPartition(m, branches)
 	states, known := r.states(m.States, branches)
 	codec, payload, complete := r.outgoing(m, use)
 	if use == nil || input == nil || !known || !complete {
@@ -54,6 +55,21 @@ func (r *resolver) VisitEmitter(m *model.Emitter) Contract {
 		frame: frame{input: input, states: around.states}, output: payload, branches: branches,
 	})
 	return resolved
+}
+
+// perPartition checks INSTANCES PER PARTITION. Some sinks have a name or a port that only one instance can have.
+func (r *resolver) perPartition(m *model.Emitter, branches []string) {
+	var requirement string
+	switch m.Sink.(type) {
+	case *model.ClientSink, *model.MQTTSink, *model.ZeroMQSink:
+		requirement = "requires another sink than CLIENT, MQTT or ZEROMQ"
+	}
+	if len(branches) > 1 || slices.Contains(branches, "") {
+		requirement = "requires inputs of one branch"
+	}
+	if m.PerPartition && requirement != "" {
+		r.report.Add("per_partition", &failure.MisplacedClause{Clause: "INSTANCES PER PARTITION", Requirement: requirement})
+	}
 }
 
 // sameSchema checks that all inputs name the same schema and returns its shape; nil when unknown.

@@ -63,7 +63,7 @@ func Select(graph *registry.Graph, rules *registry.Rules, m *statement.Relocatio
 	for _, c := range selection.Coverage {
 		named = append(named, c.Covered...)
 	}
-	if len(named) == 0 {
+	if len(named)+len(m.Partitions) == 0 {
 		return nil, wrongMember(Members(m)[0], "no records flow from a member of FROM to one of TO")
 	}
 	for _, key := range named {

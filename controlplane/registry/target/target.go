@@ -56,6 +56,9 @@ func Members(m *statement.Relocation) []Member {
 	add("members", m.Members)
 	add("from", m.From)
 	add("to", m.To)
+	for i := range m.Partitions {
+		all = append(all, memberPartition(m, i))
+	}
 	for i := range m.Exceptions {
 		all = append(all, exception(m, i))
 	}
@@ -72,6 +75,16 @@ func Relocation(graph *registry.Graph, m *statement.Relocation) error {
 			return wrongMember(member, "it runs on every node")
 		}
 	}
+	for i, p := range m.Partitions {
+		_, exists := graph.Find(p.Member)
+		switch _, count := graph.Partitions(p.Member); {
+		case !exists:
+		case count == 1:
+			return wrongMember(memberPartition(m, i), "it is placed as a whole")
+		case p.Number >= uint64(count):
+			return wrongMember(memberPartition(m, i), fmt.Sprintf("its numbers go from 0 to %d", count-1))
+		}
+	}
 	for i := range m.Exceptions {
 		key := m.Exceptions[i].Member
 		at := exception(m, i)
@@ -83,6 +96,10 @@ func Relocation(graph *registry.Graph, m *statement.Relocation) error {
 		}
 	}
 	return nil
+}
+
+func memberPartition(m *statement.Relocation, i int) Member {
+	return Member{m.Partitions[i].Member, fmt.Sprintf("relocation.partitions[%d].member", i)}
 }
 
 func wrongMember(m Member, reason string) error {

@@ -985,6 +985,7 @@ func DrawNodeReading(t *rapid.T, depth int) *message.NodeReading {
 		Activity: canonicaltest.Maybe(t, "Activity", depth > 0, func() *message.Activity {
 			return DrawActivity(t, depth-1)
 		}),
+		Late: rapid.Uint64().Draw(t, "Late"),
 	}
 }
 

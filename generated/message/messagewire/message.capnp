@@ -715,6 +715,8 @@ struct NodeReading {
   # release 2.
   activity @8 :Activity;
   # For the topic TRAFFIC, of a step that runs on the node, and of a relay.
+  late @9 :UInt64;
+  # The late rows of the partitions of a window. 0 for a window without partitions.
 }
 
 struct Wait {

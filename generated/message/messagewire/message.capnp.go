@@ -5706,12 +5706,12 @@ type NodeReading capnp.Struct
 const NodeReading_TypeID = 0xbf6f453623c33575
 
 func NewNodeReading(s *capnp.Segment) (NodeReading, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 40, PointerCount: 3})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 48, PointerCount: 3})
 	return NodeReading(st), err
 }
 
 func NewRootNodeReading(s *capnp.Segment) (NodeReading, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 40, PointerCount: 3})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 48, PointerCount: 3})
 	return NodeReading(st), err
 }
 
@@ -5855,12 +5855,20 @@ func (s NodeReading) NewActivity() (Activity, error) {
 	return ss, err
 }
 
+func (s NodeReading) Late() uint64 {
+	return capnp.Struct(s).Uint64(40)
+}
+
+func (s NodeReading) SetLate(v uint64) {
+	capnp.Struct(s).SetUint64(40, v)
+}
+
 // NodeReading_List is a list of NodeReading.
 type NodeReading_List = capnp.StructList[NodeReading]
 
 // NewNodeReading creates a new list of NodeReading.
 func NewNodeReading_List(s *capnp.Segment, sz int32) (NodeReading_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 40, PointerCount: 3}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 48, PointerCount: 3}, sz)
 	return capnp.StructList[NodeReading](l), err
 }
 

@@ -610,6 +610,9 @@ func DrawBranch(t *rapid.T, depth int) *model.Branch {
 		Schema:       rapid.StringMatching("(?:[a-z]{1,6}_[0-9]{1,2}|schema|type|on|where|to|message)").Draw(t, "Schema"),
 		TTL:          *DrawDuration(t, depth-1),
 		MaxInstances: rapid.Uint64().Draw(t, "MaxInstances"),
+		Partitions: canonicaltest.Pointer(t, "Partitions", true, func() uint64 {
+			return rapid.Uint64Min(2).Draw(t, "Partitions")
+		}),
 	}
 }
 
@@ -2484,6 +2487,7 @@ func DrawEmitter(t *rapid.T, depth int) *model.Emitter {
 		Flush:        DrawFlush(t, depth-1),
 		MessageError: DrawMessageError(t, depth-1),
 		GeneralError: model.ErrorAction(rapid.Uint8Range(0, 1).Draw(t, "GeneralError")),
+		PerPartition: rapid.Bool().Draw(t, "PerPartition"),
 	}
 }
 

@@ -769,6 +769,10 @@ struct Branch {
   # Idle time after which a concrete branch is evicted.
   maxInstances @3 :UInt64;
   # Bound with LRU eviction; 0 means none.
+  partitionsPresent @4 :Bool;
+  # Whether partitions has a value.
+  partitions @5 :UInt64;
+  # Over how many partitions its keys are spread; absent for one.
 }
 
 struct Branching {
@@ -1861,6 +1865,8 @@ struct Emitter {
   # Policy for failed rows.
   generalError @11 :ErrorAction;
   # Policy for sink failures.
+  perPartition @12 :Bool;
+  # It runs once in each partition of its inputs.
 }
 
 struct EmitterInput {

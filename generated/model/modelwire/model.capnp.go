@@ -4958,12 +4958,12 @@ type Branch capnp.Struct
 const Branch_TypeID = 0xa6e2c83f0ae96090
 
 func NewBranch(s *capnp.Segment) (Branch, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3})
 	return Branch(st), err
 }
 
 func NewRootBranch(s *capnp.Segment) (Branch, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3})
 	return Branch(st), err
 }
 
@@ -5062,12 +5062,28 @@ func (s Branch) SetMaxInstances(v uint64) {
 	capnp.Struct(s).SetUint64(0, v)
 }
 
+func (s Branch) PartitionsPresent() bool {
+	return capnp.Struct(s).Bit(64)
+}
+
+func (s Branch) SetPartitionsPresent(v bool) {
+	capnp.Struct(s).SetBit(64, v)
+}
+
+func (s Branch) Partitions() uint64 {
+	return capnp.Struct(s).Uint64(16)
+}
+
+func (s Branch) SetPartitions(v uint64) {
+	capnp.Struct(s).SetUint64(16, v)
+}
+
 // Branch_List is a list of Branch.
 type Branch_List = capnp.StructList[Branch]
 
 // NewBranch creates a new list of Branch.
 func NewBranch_List(s *capnp.Segment, sz int32) (Branch_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 3}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 24, PointerCount: 3}, sz)
 	return capnp.StructList[Branch](l), err
 }
 
@@ -16828,6 +16844,14 @@ func (s Emitter) GeneralError() ErrorAction {
 
 func (s Emitter) SetGeneralError(v ErrorAction) {
 	capnp.Struct(s).SetUint16(2, uint16(v))
+}
+
+func (s Emitter) PerPartition() bool {
+	return capnp.Struct(s).Bit(1)
+}
+
+func (s Emitter) SetPerPartition(v bool) {
+	capnp.Struct(s).SetBit(1, v)
 }
 
 // Emitter_List is a list of Emitter.

@@ -1264,6 +1264,9 @@ func DrawCopies(t *rapid.T, depth int) *record.Copies {
 			return canonicaltest.Text().Draw(t, "Holders")
 		}),
 		Changed: rapid.Uint64().Draw(t, "Changed"),
+		Ancestors: canonicaltest.List(t, "Ancestors", 0, 3, func() string {
+			return canonicaltest.Text().Draw(t, "Ancestors")
+		}),
 	}
 }
 

@@ -923,6 +923,9 @@ struct Copies {
   # The cluster nodes that have every confirmed write, in order.
   changed @6 :UInt64;
   # The last entry that changed primary, replicas, reign or holders.
+  ancestors @7 :List(Text);
+  # The names of the states that a new partition was split from, the nearest first. Empty once it
+  # has had holders.
 }
 
 struct BeginReign {

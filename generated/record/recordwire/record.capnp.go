@@ -8137,12 +8137,12 @@ type Copies capnp.Struct
 const Copies_TypeID = 0xbbeef461001b1ece
 
 func NewCopies(s *capnp.Segment) (Copies, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 3})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 4})
 	return Copies(st), err
 }
 
 func NewRootCopies(s *capnp.Segment) (Copies, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 3})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 32, PointerCount: 4})
 	return Copies(st), err
 }
 
@@ -8270,12 +8270,36 @@ func (s Copies) SetChanged(v uint64) {
 	capnp.Struct(s).SetUint64(24, v)
 }
 
+func (s Copies) Ancestors() (capnp.TextList, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return capnp.TextList(p.List()), err
+}
+
+func (s Copies) HasAncestors() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Copies) SetAncestors(v capnp.TextList) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewAncestors sets the ancestors field to a newly
+// allocated capnp.TextList, preferring placement in s's segment.
+func (s Copies) NewAncestors(n int32) (capnp.TextList, error) {
+	l, err := capnp.NewTextList(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.TextList{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
+
 // Copies_List is a list of Copies.
 type Copies_List = capnp.StructList[Copies]
 
 // NewCopies creates a new list of Copies.
 func NewCopies_List(s *capnp.Segment, sz int32) (Copies_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 3}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 32, PointerCount: 4}, sz)
 	return capnp.StructList[Copies](l), err
 }
 

@@ -763,6 +763,7 @@ func DrawBranch(t *rapid.T, depth int) *revision.Branch {
 		State: canonicaltest.Maybe(t, "State", depth > 0, func() *revision.StateMeaning {
 			return DrawStateMeaning(t, depth-1)
 		}),
+		Partitions: rapid.Uint32().Draw(t, "Partitions"),
 	}
 }
 
@@ -1283,6 +1284,9 @@ func DrawRelay(t *rapid.T, depth int) *revision.Relay {
 		Materialized: rapid.Bool().Draw(t, "Materialized"),
 		State: canonicaltest.Maybe(t, "State", depth > 0, func() *revision.StateMeaning {
 			return DrawStateMeaning(t, depth-1)
+		}),
+		Partitions: canonicaltest.List(t, "Partitions", 0, 3, func() uint32 {
+			return rapid.Uint32().Draw(t, "Partitions")
 		}),
 	}
 }

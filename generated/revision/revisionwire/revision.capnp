@@ -792,6 +792,8 @@ struct Branch {
   # LRU bound; 0 for none.
   state @4 :StateMeaning;
   # Of the branches that are alive.
+  partitions @5 :UInt32;
+  # MaxInstances bounds each of so many; 0 for one.
 }
 
 struct WireField {
@@ -1124,6 +1126,8 @@ struct Relay {
   # The latest row of each concrete branch is kept.
   state @5 :StateMeaning;
   # Of its materialized rows.
+  partitions @6 :List(UInt32);
+  # Its partitions in Relays, which have the rows and the owners; empty if it is not divided.
 }
 
 struct Collect {

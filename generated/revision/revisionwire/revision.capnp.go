@@ -5482,6 +5482,14 @@ func (s Branch) NewState() (StateMeaning, error) {
 	return ss, err
 }
 
+func (s Branch) Partitions() uint32 {
+	return capnp.Struct(s).Uint32(4)
+}
+
+func (s Branch) SetPartitions(v uint32) {
+	capnp.Struct(s).SetUint32(4, v)
+}
+
 // Branch_List is a list of Branch.
 type Branch_List = capnp.StructList[Branch]
 
@@ -8404,12 +8412,12 @@ type Relay capnp.Struct
 const Relay_TypeID = 0xd70d65cc5d0530f7
 
 func NewRelay(s *capnp.Segment) (Relay, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4})
 	return Relay(st), err
 }
 
 func NewRootRelay(s *capnp.Segment) (Relay, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4})
 	return Relay(st), err
 }
 
@@ -8530,12 +8538,36 @@ func (s Relay) NewState() (StateMeaning, error) {
 	return ss, err
 }
 
+func (s Relay) Partitions() (capnp.UInt32List, error) {
+	p, err := capnp.Struct(s).Ptr(3)
+	return capnp.UInt32List(p.List()), err
+}
+
+func (s Relay) HasPartitions() bool {
+	return capnp.Struct(s).HasPtr(3)
+}
+
+func (s Relay) SetPartitions(v capnp.UInt32List) error {
+	return capnp.Struct(s).SetPtr(3, v.ToPtr())
+}
+
+// NewPartitions sets the partitions field to a newly
+// allocated capnp.UInt32List, preferring placement in s's segment.
+func (s Relay) NewPartitions(n int32) (capnp.UInt32List, error) {
+	l, err := capnp.NewUInt32List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return capnp.UInt32List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(3, l.ToPtr())
+	return l, err
+}
+
 // Relay_List is a list of Relay.
 type Relay_List = capnp.StructList[Relay]
 
 // NewRelay creates a new list of Relay.
 func NewRelay_List(s *capnp.Segment, sz int32) (Relay_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 3}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 16, PointerCount: 4}, sz)
 	return capnp.StructList[Relay](l), err
 }
 

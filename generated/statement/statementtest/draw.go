@@ -188,6 +188,20 @@ func DrawSetWireMode(t *rapid.T, _ int) *statement.SetWireMode {
 	}
 }
 
+// SetPartitions draws values of any shape.
+func SetPartitions() *rapid.Generator[*statement.SetPartitions] {
+	return rapid.Custom(func(t *rapid.T) *statement.SetPartitions {
+		return DrawSetPartitions(t, canonicaltest.Depth)
+	})
+}
+
+// DrawSetPartitions draws a value that nests freely for depth levels.
+func DrawSetPartitions(t *rapid.T, _ int) *statement.SetPartitions {
+	return &statement.SetPartitions{
+		Partitions: rapid.Uint64Min(1).Draw(t, "Partitions"),
+	}
+}
+
 // SetCapacity draws values of any shape.
 func SetCapacity() *rapid.Generator[*statement.SetCapacity] {
 	return rapid.Custom(func(t *rapid.T) *statement.SetCapacity {
@@ -1408,6 +1422,21 @@ func DrawRelocationException(t *rapid.T, depth int) *statement.RelocationExcepti
 	}
 }
 
+// MemberPartition draws values of any shape.
+func MemberPartition() *rapid.Generator[*statement.MemberPartition] {
+	return rapid.Custom(func(t *rapid.T) *statement.MemberPartition {
+		return DrawMemberPartition(t, canonicaltest.Depth)
+	})
+}
+
+// DrawMemberPartition draws a value that nests freely for depth levels.
+func DrawMemberPartition(t *rapid.T, depth int) *statement.MemberPartition {
+	return &statement.MemberPartition{
+		Member: *modeltest.DrawKey(t, depth-1),
+		Number: rapid.Uint64().Draw(t, "Number"),
+	}
+}
+
 // Relocation draws values of any shape.
 func Relocation() *rapid.Generator[*statement.Relocation] {
 	return rapid.Custom(func(t *rapid.T) *statement.Relocation {
@@ -1431,6 +1460,9 @@ func DrawRelocation(t *rapid.T, depth int) *statement.Relocation {
 		Follow: rapid.Bool().Draw(t, "Follow"),
 		Exceptions: canonicaltest.List(t, "Exceptions", 0, max(0, min(3, depth)), func() statement.RelocationException {
 			return *DrawRelocationException(t, depth-1)
+		}),
+		Partitions: canonicaltest.List(t, "Partitions", 0, max(0, min(3, depth)), func() statement.MemberPartition {
+			return *DrawMemberPartition(t, depth-1)
 		}),
 	}
 }
@@ -1911,9 +1943,9 @@ func Operation() *rapid.Generator[statement.Operation] {
 
 // DrawOperation draws a value that nests freely for depth levels.
 func DrawOperation(t *rapid.T, depth int) statement.Operation {
-	variants := 52
+	variants := 53
 	if depth <= 0 {
-		variants = 28
+		variants = 29
 	}
 	switch rapid.IntRange(0, variants-1).Draw(t, "Operation") {
 	case 0:
@@ -1973,50 +2005,52 @@ func DrawOperation(t *rapid.T, depth int) statement.Operation {
 	case 27:
 		return DrawRenameModel(t, depth-1)
 	case 28:
-		return DrawAddWireField(t, depth-1)
+		return DrawSetPartitions(t, depth-1)
 	case 29:
-		return DrawAddAVROField(t, depth-1)
+		return DrawAddWireField(t, depth-1)
 	case 30:
-		return DrawSetFieldType(t, depth-1)
+		return DrawAddAVROField(t, depth-1)
 	case 31:
-		return DrawSetBranching(t, depth-1)
+		return DrawSetFieldType(t, depth-1)
 	case 32:
-		return DrawSetSource(t, depth-1)
+		return DrawSetBranching(t, depth-1)
 	case 33:
-		return DrawSetQuiesce(t, depth-1)
+		return DrawSetSource(t, depth-1)
 	case 34:
-		return DrawAddInput(t, depth-1)
+		return DrawSetQuiesce(t, depth-1)
 	case 35:
-		return DrawSetStatePolicy(t, depth-1)
+		return DrawAddInput(t, depth-1)
 	case 36:
-		return DrawSetKeys(t, depth-1)
+		return DrawSetStatePolicy(t, depth-1)
 	case 37:
-		return DrawSetOrder(t, depth-1)
+		return DrawSetKeys(t, depth-1)
 	case 38:
-		return DrawSetMaxTime(t, depth-1)
+		return DrawSetOrder(t, depth-1)
 	case 39:
-		return DrawSetInterval(t, depth-1)
+		return DrawSetMaxTime(t, depth-1)
 	case 40:
-		return DrawSetFlush(t, depth-1)
+		return DrawSetInterval(t, depth-1)
 	case 41:
-		return DrawAddField(t, depth-1)
+		return DrawSetFlush(t, depth-1)
 	case 42:
-		return DrawAddState(t, depth-1)
+		return DrawAddField(t, depth-1)
 	case 43:
-		return DrawAddRoute(t, depth-1)
+		return DrawAddState(t, depth-1)
 	case 44:
-		return DrawReplaceRoute(t, depth-1)
+		return DrawAddRoute(t, depth-1)
 	case 45:
-		return DrawAddEntryRoute(t, depth-1)
+		return DrawReplaceRoute(t, depth-1)
 	case 46:
-		return DrawReplaceEntryRoute(t, depth-1)
+		return DrawAddEntryRoute(t, depth-1)
 	case 47:
-		return DrawSetCommit(t, depth-1)
+		return DrawReplaceEntryRoute(t, depth-1)
 	case 48:
-		return DrawAddSetRoute(t, depth-1)
+		return DrawSetCommit(t, depth-1)
 	case 49:
-		return DrawReplaceSetRoute(t, depth-1)
+		return DrawAddSetRoute(t, depth-1)
 	case 50:
+		return DrawReplaceSetRoute(t, depth-1)
+	case 51:
 		return DrawSetSink(t, depth-1)
 	default:
 		return DrawSetSinkMode(t, depth-1)

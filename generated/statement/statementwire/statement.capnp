@@ -217,6 +217,12 @@ struct SetWireMode {
   # The new mode.
 }
 
+struct SetPartitions {
+  # SET PARTITIONS of a branch.
+  partitions @0 :UInt64;
+  # The new count.
+}
+
 struct SetCapacity {
   # SET CAPACITY of a relay.
   capacity @0 :UInt64;
@@ -799,6 +805,14 @@ struct RelocationException {
   # FOLLOW instead of IGNORE PREFERENCES.
 }
 
+struct MemberPartition {
+  # One partition of a member.
+  member @0 :Model.Key;
+  # The member.
+  number @1 :UInt64;
+  # From 0.
+}
+
 struct Relocation {
   # A move of nodes to another server.
   members @0 :List(Model.Key);
@@ -813,6 +827,8 @@ struct Relocation {
   # FOLLOW instead of IGNORE PREFERENCES.
   exceptions @5 :List(RelocationException);
   # Members with a strategy of their own.
+  partitions @6 :List(MemberPartition);
+  # Members that are named with PARTITION.
 }
 
 struct Relocate {
@@ -1115,6 +1131,7 @@ struct Operation {
     setRank @50 :SetRank;
     setMembers @51 :SetMembers;
     renameModel @52 :RenameModel;
+    setPartitions @53 :SetPartitions;
   }
 }
 

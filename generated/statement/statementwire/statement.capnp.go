@@ -1433,6 +1433,65 @@ func NewSetWireMode_List(s *capnp.Segment, sz int32) (SetWireMode_List, error) {
 	return capnp.StructList[SetWireMode](l), err
 }
 
+type SetPartitions capnp.Struct
+
+// SetPartitions_TypeID is the unique identifier for the type SetPartitions.
+const SetPartitions_TypeID = 0xf80ae7fd4de85f79
+
+func NewSetPartitions(s *capnp.Segment) (SetPartitions, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return SetPartitions(st), err
+}
+
+func NewRootSetPartitions(s *capnp.Segment) (SetPartitions, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0})
+	return SetPartitions(st), err
+}
+
+func ReadRootSetPartitions(msg *capnp.Message) (SetPartitions, error) {
+	root, err := msg.Root()
+	return SetPartitions(root.Struct()), err
+}
+
+func (s SetPartitions) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (SetPartitions) DecodeFromPtr(p capnp.Ptr) SetPartitions {
+	return SetPartitions(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s SetPartitions) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s SetPartitions) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s SetPartitions) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s SetPartitions) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s SetPartitions) Partitions() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s SetPartitions) SetPartitions(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// SetPartitions_List is a list of SetPartitions.
+type SetPartitions_List = capnp.StructList[SetPartitions]
+
+// NewSetPartitions creates a new list of SetPartitions.
+func NewSetPartitions_List(s *capnp.Segment, sz int32) (SetPartitions_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 0}, sz)
+	return capnp.StructList[SetPartitions](l), err
+}
+
 type SetCapacity capnp.Struct
 
 // SetCapacity_TypeID is the unique identifier for the type SetCapacity.
@@ -7854,18 +7913,101 @@ func NewRelocationException_List(s *capnp.Segment, sz int32) (RelocationExceptio
 	return capnp.StructList[RelocationException](l), err
 }
 
+type MemberPartition capnp.Struct
+
+// MemberPartition_TypeID is the unique identifier for the type MemberPartition.
+const MemberPartition_TypeID = 0xe21fc4aba9364a5a
+
+func NewMemberPartition(s *capnp.Segment) (MemberPartition, error) {
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return MemberPartition(st), err
+}
+
+func NewRootMemberPartition(s *capnp.Segment) (MemberPartition, error) {
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1})
+	return MemberPartition(st), err
+}
+
+func ReadRootMemberPartition(msg *capnp.Message) (MemberPartition, error) {
+	root, err := msg.Root()
+	return MemberPartition(root.Struct()), err
+}
+
+func (s MemberPartition) EncodeAsPtr(seg *capnp.Segment) capnp.Ptr {
+	return capnp.Struct(s).EncodeAsPtr(seg)
+}
+
+func (MemberPartition) DecodeFromPtr(p capnp.Ptr) MemberPartition {
+	return MemberPartition(capnp.Struct{}.DecodeFromPtr(p))
+}
+
+func (s MemberPartition) ToPtr() capnp.Ptr {
+	return capnp.Struct(s).ToPtr()
+}
+func (s MemberPartition) IsValid() bool {
+	return capnp.Struct(s).IsValid()
+}
+
+func (s MemberPartition) Message() *capnp.Message {
+	return capnp.Struct(s).Message()
+}
+
+func (s MemberPartition) Segment() *capnp.Segment {
+	return capnp.Struct(s).Segment()
+}
+func (s MemberPartition) Member() (modelwire.Key, error) {
+	p, err := capnp.Struct(s).Ptr(0)
+	return modelwire.Key(p.Struct()), err
+}
+
+func (s MemberPartition) HasMember() bool {
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s MemberPartition) SetMember(v modelwire.Key) error {
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewMember sets the member field to a newly
+// allocated modelwire.Key struct, preferring placement in s's segment.
+func (s MemberPartition) NewMember() (modelwire.Key, error) {
+	ss, err := modelwire.NewKey(capnp.Struct(s).Segment())
+	if err != nil {
+		return modelwire.Key{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s MemberPartition) Number() uint64 {
+	return capnp.Struct(s).Uint64(0)
+}
+
+func (s MemberPartition) SetNumber(v uint64) {
+	capnp.Struct(s).SetUint64(0, v)
+}
+
+// MemberPartition_List is a list of MemberPartition.
+type MemberPartition_List = capnp.StructList[MemberPartition]
+
+// NewMemberPartition creates a new list of MemberPartition.
+func NewMemberPartition_List(s *capnp.Segment, sz int32) (MemberPartition_List, error) {
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 1}, sz)
+	return capnp.StructList[MemberPartition](l), err
+}
+
 type Relocation capnp.Struct
 
 // Relocation_TypeID is the unique identifier for the type Relocation.
 const Relocation_TypeID = 0xccd059013d044898
 
 func NewRelocation(s *capnp.Segment) (Relocation, error) {
-	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	st, err := capnp.NewStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 6})
 	return Relocation(st), err
 }
 
 func NewRootRelocation(s *capnp.Segment) (Relocation, error) {
-	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5})
+	st, err := capnp.NewRootStruct(s, capnp.ObjectSize{DataSize: 8, PointerCount: 6})
 	return Relocation(st), err
 }
 
@@ -8014,13 +8156,36 @@ func (s Relocation) NewExceptions(n int32) (RelocationException_List, error) {
 	err = capnp.Struct(s).SetPtr(4, l.ToPtr())
 	return l, err
 }
+func (s Relocation) Partitions() (MemberPartition_List, error) {
+	p, err := capnp.Struct(s).Ptr(5)
+	return MemberPartition_List(p.List()), err
+}
+
+func (s Relocation) HasPartitions() bool {
+	return capnp.Struct(s).HasPtr(5)
+}
+
+func (s Relocation) SetPartitions(v MemberPartition_List) error {
+	return capnp.Struct(s).SetPtr(5, v.ToPtr())
+}
+
+// NewPartitions sets the partitions field to a newly
+// allocated MemberPartition_List, preferring placement in s's segment.
+func (s Relocation) NewPartitions(n int32) (MemberPartition_List, error) {
+	l, err := NewMemberPartition_List(capnp.Struct(s).Segment(), n)
+	if err != nil {
+		return MemberPartition_List{}, err
+	}
+	err = capnp.Struct(s).SetPtr(5, l.ToPtr())
+	return l, err
+}
 
 // Relocation_List is a list of Relocation.
 type Relocation_List = capnp.StructList[Relocation]
 
 // NewRelocation creates a new list of Relocation.
 func NewRelocation_List(s *capnp.Segment, sz int32) (Relocation_List, error) {
-	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 5}, sz)
+	l, err := capnp.NewCompositeList(s, capnp.ObjectSize{DataSize: 8, PointerCount: 6}, sz)
 	return capnp.StructList[Relocation](l), err
 }
 
@@ -10709,10 +10874,11 @@ const (
 	Operation_Which_setRank            Operation_Which = 50
 	Operation_Which_setMembers         Operation_Which = 51
 	Operation_Which_renameModel        Operation_Which = 52
+	Operation_Which_setPartitions      Operation_Which = 53
 )
 
 func (w Operation_Which) String() string {
-	const s = "noneaddFieldaddWireFieldaddAvroFielddropFieldrenameFieldsetFieldTypesetWireFieldTypesetAvroFieldTypesetFieldOptionalsetFieldSensitivesetFieldExternalsetWireModesetCapacitysetSchemasetBranchingsetMaterializedsetSourcesetDecodingsetTimestampsetQuiescesetGeneralErroraddInputdropInputsetInputWheresetCollectsetFiltersetAttachmentaddStatedropStatesetStatePolicyaddRoutereplaceRouteaddEntryRoutereplaceEntryRouteaddSetRoutereplaceSetRoutedropRoutesetKeyssetOrdersetMaxTimesetGeneratorStatesetIntervalsetSinksetSinkModesetClientsetEncodingsetFlushsetCommitsetPlacementPolicysetRanksetMembersrenameModel"
+	const s = "noneaddFieldaddWireFieldaddAvroFielddropFieldrenameFieldsetFieldTypesetWireFieldTypesetAvroFieldTypesetFieldOptionalsetFieldSensitivesetFieldExternalsetWireModesetCapacitysetSchemasetBranchingsetMaterializedsetSourcesetDecodingsetTimestampsetQuiescesetGeneralErroraddInputdropInputsetInputWheresetCollectsetFiltersetAttachmentaddStatedropStatesetStatePolicyaddRoutereplaceRouteaddEntryRoutereplaceEntryRouteaddSetRoutereplaceSetRoutedropRoutesetKeyssetOrdersetMaxTimesetGeneratorStatesetIntervalsetSinksetSinkModesetClientsetEncodingsetFlushsetCommitsetPlacementPolicysetRanksetMembersrenameModelsetPartitions"
 	switch w {
 	case Operation_Which_none:
 		return s[0:4]
@@ -10820,6 +10986,8 @@ func (w Operation_Which) String() string {
 		return s[575:585]
 	case Operation_Which_renameModel:
 		return s[585:596]
+	case Operation_Which_setPartitions:
+		return s[596:609]
 
 	}
 	return "Operation_Which(" + strconv.FormatUint(uint64(w), 10) + ")"
@@ -12533,6 +12701,38 @@ func (s Operation) NewRenameModel() (RenameModel, error) {
 	ss, err := NewRenameModel(capnp.Struct(s).Segment())
 	if err != nil {
 		return RenameModel{}, err
+	}
+	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
+	return ss, err
+}
+
+func (s Operation) SetPartitions() (SetPartitions, error) {
+	if capnp.Struct(s).Uint16(0) != 53 {
+		panic("Which() != setPartitions")
+	}
+	p, err := capnp.Struct(s).Ptr(0)
+	return SetPartitions(p.Struct()), err
+}
+
+func (s Operation) HasSetPartitions() bool {
+	if capnp.Struct(s).Uint16(0) != 53 {
+		return false
+	}
+	return capnp.Struct(s).HasPtr(0)
+}
+
+func (s Operation) SetSetPartitions(v SetPartitions) error {
+	capnp.Struct(s).SetUint16(0, 53)
+	return capnp.Struct(s).SetPtr(0, capnp.Struct(v).ToPtr())
+}
+
+// NewSetPartitions sets the setPartitions field to a newly
+// allocated SetPartitions struct, preferring placement in s's segment.
+func (s Operation) NewSetPartitions() (SetPartitions, error) {
+	capnp.Struct(s).SetUint16(0, 53)
+	ss, err := NewSetPartitions(capnp.Struct(s).Segment())
+	if err != nil {
+		return SetPartitions{}, err
 	}
 	err = capnp.Struct(s).SetPtr(0, capnp.Struct(ss).ToPtr())
 	return ss, err

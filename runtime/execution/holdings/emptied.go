@@ -7,6 +7,7 @@ import (
 
 	"nervix/generated/metric"
 	"nervix/generated/revision"
+	"nervix/runtime/partition"
 )
 
 // Emptied are the steps that began without their state because no disk had it.
@@ -77,7 +78,7 @@ func (h *Holdings) reviewStore(desired *revision.ExecutionRevision) (blank bool)
 	for _, place := range places {
 		for _, kind := range []revision.NodeKind{revision.NodeKindWindowProcessor, revision.NodeKindCorrelator, revision.NodeKindReorderer} {
 			step := revision.Identity{Kind: kind, Name: place.Name}
-			if PlaceOf(h.config.Domain, step) == place && !slices.ContainsFunc(desired.Nodes, func(n revision.Node) bool { return n.Identity == step }) {
+			if PlaceOf(h.config.Domain, step) == place && !slices.ContainsFunc(desired.Nodes, func(n revision.Node) bool { return partition.Step(n.Identity) == partition.Step(step) }) {
 				h.warn(step, 0, fmt.Sprintf("it was dropped while node '%s' was away; any rows that it retained there are discarded, and not counted", h.config.Node))
 			}
 		}

@@ -10,6 +10,7 @@ import (
 	"nervix/runtime/budget"
 	"nervix/runtime/clock"
 	"nervix/runtime/node"
+	"nervix/runtime/partition"
 	"nervix/runtime/replica"
 	"nervix/runtime/report"
 	"nervix/runtime/store/nodestate"
@@ -92,7 +93,7 @@ func PlaceOf(domain string, step revision.Identity) nodestate.Place {
 
 // count opens the account of an entry.
 func (h *Holdings) count(kind, name string, bytes int64) inMemory {
-	account := h.config.Budget.Open(metric.HoldingState, h.config.Domain, kind+" "+name)
+	account := h.config.Budget.Open(metric.HoldingState, h.config.Domain, kind+" "+partition.Declared(name))
 	account.Set(bytes)
 	return inMemory{account}
 }

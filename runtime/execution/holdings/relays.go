@@ -5,6 +5,7 @@ import (
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node"
+	"nervix/runtime/partition"
 	"nervix/runtime/relay"
 	"nervix/runtime/store/nodestate"
 	"nervix/runtime/store/statename"
@@ -152,7 +153,8 @@ func (h *Holdings) rows(env *node.Environment, plan *revision.Relay) (_ *materia
 
 // loadRows adds the rows on this disk to those of an entry.
 func (h *Holdings) loadRows(env *node.Environment, plan *revision.Relay, held *materialized) {
-	place, restoring := h.place(kindRelay, plan.Name), held.saved.Restore(branch.NewCited(held.registry, env.Clock.Now()))
+	_, part := partition.Parse(plan.Name)
+	place, restoring := h.place(kindRelay, plan.Name), held.saved.Restore(branch.NewCited(held.registry, env.Clock.Now()).Only(part))
 	fingerprint, _, _ := h.savedAs(place, relayFingerprint(env.Revision, plan), plan.State)
 	if h.load(place, fingerprint, restoring.Shape(), restoring.Add) {
 		restoring.Finish()

@@ -25,6 +25,7 @@ func (e running) size() node.Size      { return node.Size{Rows: e.task.Retains()
 // stopped is the state of a processor between two tasks.
 type stopped struct {
 	inMemory
+	step  revision.Identity
 	state *node.State
 	lost  func(node.Size)
 }
@@ -41,7 +42,7 @@ func (h *Holdings) hold(step revision.Identity, state *node.State) {
 	if state != nil {
 		place := PlaceOf(h.config.Domain, step)
 		h.take(place)
-		h.entries[place] = stopped{h.count(step.Kind.String(), step.Name, state.Size().Bytes), state, func(size node.Size) { h.lost(step, size) }}
+		h.entries[place] = stopped{h.count(step.Kind.String(), step.Name, state.Size().Bytes), step, state, func(size node.Size) { h.lost(step, size) }}
 	}
 }
 
@@ -79,7 +80,7 @@ func (h *Holdings) stateOf(env *node.Environment, step *revision.Node) *node.Sta
 	found, err := h.config.Store.Load(place, fingerprint, restoring.Shape(), restoring.Add)
 	if errors.Is(err, failure.CodeForeignState) {
 		// The place stays as it is until the step runs and replaces it.
-		rest := node.NewSalvaging()
+		rest := node.NewSalvaging(step)
 		if found, _ := h.config.Store.Salvage(place, rest.Shape(), rest.Add); found {
 			if state := rest.State(h.wentBack(place)); state.Size().Rows > 0 {
 				h.report(err)

@@ -16,6 +16,7 @@ import (
 	"nervix/generated/message"
 	"nervix/generated/metric"
 	"nervix/generated/revision"
+	"nervix/runtime/partition"
 	"nervix/runtime/relay"
 	"nervix/runtime/store/nodestate"
 	"nervix/runtime/summary"
@@ -126,7 +127,7 @@ func (s *Summaries) Totals() map[revision.Identity][]message.EdgeReading {
 func (s *Summaries) prune(desired *revision.ExecutionRevision) {
 	nodes, relays := map[revision.Identity]bool{}, map[string]bool{metric.None: true}
 	for i := range desired.Nodes {
-		nodes[desired.Nodes[i].Identity] = true
+		nodes[partition.Step(desired.Nodes[i].Identity)] = true
 	}
 	for i := range desired.HashMaps {
 		nodes[revision.Identity{Kind: revision.NodeKindLookup, Name: desired.HashMaps[i].Name}] = true

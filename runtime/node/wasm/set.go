@@ -308,9 +308,21 @@ func (s *Set) Describe(most int) Description {
 		d.Largest = append(d.Largest, shown)
 	}
 	s.shown.Unlock()
+	d.keepLargest(most)
+	return d
+}
+
+// Add adds the branches of another set.
+func (d *Description) Add(other Description, most int) {
+	if d.Branches, d.Largest = d.Branches+other.Branches, append(d.Largest, other.Largest...); other.LastReset.At > d.LastReset.At {
+		d.LastReset = other.LastReset
+	}
+	d.keepLargest(most)
+}
+
+func (d *Description) keepLargest(most int) {
 	slices.SortFunc(d.Largest, func(a, b BranchDescription) int {
 		return cmp.Or(cmp.Compare(b.Bytes, a.Bytes), bytes.Compare(a.Digest[:], b.Digest[:]))
 	})
 	d.Largest = d.Largest[:min(len(d.Largest), most)]
-	return d
 }

@@ -13,6 +13,9 @@
 // The figure is the CPU time of all servers together, user and system, from the first post to the last result. One node
 // and three take turns, and each figure is the median of the runs. It needs the /proc of Linux.
 //
+// The rows partitions-… send records of 60 bytes through a window for each of 1,000 tenants, and check every result. They
+// compare the records a second of one server with 1 and 4 partitions, and the CPU time of three nodes that all take posts.
+//
 // With -profiles each row runs once more on servers that are built with profiler.go.txt. The command then prints where
 // three nodes spend more time than one. This needs Go, and a working directory in the repository.
 package main

@@ -58,8 +58,12 @@ func (o options) report(ctx context.Context) error {
 		return err
 	}
 	chosen := slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !only.MatchString(r.name) })
-	if len(chosen) == 0 || o.records < 1 || o.runs < 1 {
+	windows := slices.DeleteFunc(slices.Clone(keyedWindows), func(w keyedWindow) bool { return !only.MatchString(w.name) })
+	if len(chosen)+len(windows) == 0 || o.records < 1 || o.runs < 1 {
 		return fmt.Errorf("nothing to do: %d rows, %d records, %d runs", len(chosen), o.records, o.runs)
+	}
+	if err := o.comparePartitions(ctx, windows); err != nil || len(chosen) == 0 {
+		return err
 	}
 	input := newRecords(o.records)
 	fmt.Println("| row | records a post | acknowledged | branches | CPU s per million: one process | three | times | more for each crossing |")

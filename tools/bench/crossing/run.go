@@ -82,42 +82,51 @@ type run struct {
 	around func(c *localcluster.Cluster, work func() error) error
 }
 
-// measure returns the CPU time of the servers.
-func (r run) measure(ctx context.Context) (spent time.Duration, err error) {
+// judged lends work a cluster that has not started, and a sink that must get exactly some results.
+func judged(ctx context.Context, binaries string, nodes int, results [][]byte, work func(context.Context, *localcluster.Cluster, *judge, string) error) (err error) {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	directory, err := os.MkdirTemp("", "nervix-crossing-")
 	if err != nil {
-		return 0, err
+		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(directory)) }()
-	j := newJudge(r.input.out)
+	j := newJudge(results)
 	sink := httptest.NewServer(j)
 	defer sink.Close()
-	c, err := localcluster.New(ctx, directory, localcluster.Config{Binaries: r.binaries, Nodes: r.nodes, Settings: map[string]string{"node-unavailability-interval": "10m"}})
+	c, err := localcluster.New(ctx, directory, localcluster.Config{Binaries: binaries, Nodes: nodes, Settings: map[string]string{"node-unavailability-interval": "10m"}})
 	if err != nil {
-		return 0, err
+		return err
 	}
 	defer func() { err = errors.Join(err, c.Close()) }()
-	if err := r.install(ctx, c, sink.URL); err != nil {
-		return 0, err
-	}
-	work := func() error {
-		before, err := processorTime(c)
-		if err == nil {
-			err = r.send(ctx, c.Nodes[0], j)
-		}
-		after, unread := processorTime(c)
-		spent = after - before
-		return errors.Join(err, unread)
-	}
-	if r.around != nil {
-		err = r.around(c, work)
-	} else {
-		err = work()
+	if err := work(ctx, c, j, sink.URL); err != nil {
+		return errors.Join(err, j.verdict())
 	}
 	// What the drain brings must not be more.
-	return spent, errors.Join(err, execute(ctx, c, "STOP;"), j.verdict())
+	return errors.Join(execute(ctx, c, "STOP;"), j.verdict())
+}
+
+// measure returns the CPU time of the servers.
+func (r run) measure(ctx context.Context) (spent time.Duration, err error) {
+	err = judged(ctx, r.binaries, r.nodes, r.input.out, func(ctx context.Context, c *localcluster.Cluster, j *judge, sink string) error {
+		if err := r.install(ctx, c, sink); err != nil {
+			return err
+		}
+		work := func() error {
+			before, err := processorTimes(c)
+			if err == nil {
+				err = r.send(ctx, c.Nodes[0], j)
+			}
+			after, unread := processorTimes(c)
+			spent = total(after) - total(before)
+			return errors.Join(err, unread)
+		}
+		if r.around != nil {
+			return r.around(c, work)
+		}
+		return work()
+	})
+	return spent, err
 }
 
 var twoHolders = regexp.MustCompile(`name=sums .* holders=\S+,\S+`)
@@ -187,6 +196,11 @@ func (r run) send(ctx context.Context, to *localcluster.Node, j *judge) error {
 	if err := group.Wait(); err != nil {
 		return err
 	}
+	return j.await(ctx)
+}
+
+// await returns when all results have arrived, or a wrong one.
+func (j *judge) await(ctx context.Context) error {
 	select {
 	case <-j.done:
 	case <-ctx.Done():
@@ -212,20 +226,28 @@ func post(ctx context.Context, web *http.Client, to *localcluster.Node, body []b
 	return err
 }
 
-// processorTime adds up the user and system time of the servers.
-func processorTime(c *localcluster.Cluster) (sum time.Duration, _ error) {
-	for _, n := range c.Nodes {
+// processorTimes returns the user and system time of each server.
+func processorTimes(c *localcluster.Cluster) ([]time.Duration, error) {
+	times := make([]time.Duration, len(c.Nodes))
+	for i, n := range c.Nodes {
 		text, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", n.PID()))
 		if err != nil {
-			return 0, err
+			return nil, err
 		}
 		for _, field := range strings.Fields(string(text[bytes.LastIndexByte(text, ')')+2:]))[11:13] {
 			ticks, err := strconv.ParseInt(field, 10, 64)
 			if err != nil {
-				return 0, err
+				return nil, err
 			}
-			sum += time.Duration(ticks) * tick
+			times[i] += time.Duration(ticks) * tick
 		}
 	}
-	return sum, nil
+	return times, nil
+}
+
+func total(times []time.Duration) (sum time.Duration) {
+	for _, each := range times {
+		sum += each
+	}
+	return sum
 }

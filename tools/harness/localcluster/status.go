@@ -39,7 +39,7 @@ type Status struct {
 
 var (
 	memberLine = regexp.MustCompile(`^- (\S+) \[(voter|learner)\] (\S+)`)
-	ownerLine  = regexp.MustCompile(`^- domain=(\S+) kind=(\S+) name=(\S+) owner=(\S+)`)
+	ownerLine  = regexp.MustCompile(`^- domain=(\S+) kind=(\S+) name=((\S+)(?: unit=\S+)?) owner=(\S+)`)
 )
 
 func parseStatus(lines []string) Status {
@@ -75,8 +75,9 @@ func parseStatus(lines []string) Status {
 func (s Status) Owners(domain string) map[string]string {
 	owners := map[string]string{}
 	for _, line := range s.Sections["schedule"] {
-		if found := ownerLine.FindStringSubmatch(line); found != nil && found[1] == domain && found[4] != "-" {
-			owners[found[2]+" "+found[3]] = found[4]
+		if found := ownerLine.FindStringSubmatch(line); found != nil && found[1] == domain && found[5] != "-" {
+			// The bare name of a partitioned step stands for its last partition.
+			owners[found[2]+" "+found[3]], owners[found[2]+" "+found[4]] = found[5], found[5]
 		}
 	}
 	return owners

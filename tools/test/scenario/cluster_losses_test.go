@@ -41,6 +41,7 @@ var hardLosses = []loss{
 // TestNoRecordIsLostWithItsNode sends orders by Kafka and by posts through a deduplicator, a correlator, a reorderer and
 // two windows, while one node after the other is killed, frozen, wiped or cut off. Between the losses, and under the same
 // load, nodes are drained and stopped and steps are altered. Each order is in one result of each window.
+// With -partitions the branch has so many, and is split after the first drain.
 func TestNoRecordIsLostWithItsNode(t *testing.T) {
 	c := startCluster(t, localcluster.Config{Namespaces: *namespaces}).in(t, "counted")
 	c.allow(patience + *lossesFor + time.Duration(*losses)*time.Minute)
@@ -52,7 +53,7 @@ func TestNoRecordIsLostWithItsNode(t *testing.T) {
 	graph := strings.Replace(countingGraph, "COMMIT;", `CREATE VHOST site localhost, 127.0.0.1, 10.77.0.1, 10.77.0.2, 10.77.0.3; CREATE ENDPOINT posted ON site PATH '/orders' TYPE HTTP;
 		CREATE INGESTOR posted FROM ENDPOINT posted MODE ACK PARALLEL MAX 100 ACK TIMEOUT 10s ON QUIESCE REJECT RETRY AFTER 1s
 		DECODE USING json TIMESTAMP AT at TO orders $KEYED; COMMIT;`, 1)
-	c.run("CREATE DOMAIN counted;", strings.NewReplacer("$LOG", b.log.ListenAddrs()[0], "$FAILING", b.failing.ListenAddrs()[0],
+	c.run("CREATE DOMAIN counted;", strings.NewReplacer("TTL 1h", fmt.Sprint("TTL 1h PARTITIONS ", *partitions), "$LOG", b.log.ListenAddrs()[0], "$FAILING", b.failing.ListenAddrs()[0],
 		"$ORDERS", "DOMAIN", "$PAYMENTS", "CONSUMER GROUP payments").Replace(countingClauses.Replace(graph)), "START;")
 	rounds := 0
 	// disturbed runs a round of orders. disturb may post one of them to nodes that stay.
@@ -123,6 +124,9 @@ func (c *running) changeAsPlanned(n *localcluster.Node, turn int) {
 	switch turn % 4 {
 	case 0:
 		c.run("DRAIN NODE "+n.Name+";", "UNCORDON NODE "+n.Name+";")
+		if *partitions > 1 {
+			c.run(fmt.Sprintf("ALTER BRANCH by_tenant SET PARTITIONS %d;", 2**partitions))
+		}
 	case 1:
 		c.run("ALTER EMITTER copied_orders SET DETACHED;", "ALTER EMITTER copied_orders SET ATTACHED;", "REBALANCE;")
 	case 2:

@@ -83,4 +83,9 @@
 //	[cluster] stop 'REASON'      leave the rest out
 //	[cluster] stay 'REASON'      send all further posts to the first node
 //	[!cluster] COMMAND           leave a line out, below a comment "# One process: REASON"
+//
+// # With partitions
+//
+// With -partitions 7 only the scripts with a branch run, and each branch without MAX INSTANCES gets so many. outputs must
+// stay the same. [!partitions] marks a line about the order between different keys, or about what each partition has for itself.
 package scenario

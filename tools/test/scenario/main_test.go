@@ -101,12 +101,15 @@ func scenarios(t *testing.T, directory string, further map[string]action) {
 	})
 }
 
-// condition knows [cluster], which holds when servers are clusters.
+// condition knows [cluster], which holds when servers are clusters, and [partitions].
 func condition(name string) (bool, error) {
-	if name != "cluster" {
-		return false, fmt.Errorf("the condition %s is unknown", name)
+	switch name {
+	case "cluster":
+		return *clusterSize > 1, nil
+	case "partitions":
+		return *partitions > 1, nil
 	}
-	return *clusterSize > 1, nil
+	return false, fmt.Errorf("the condition %s is unknown", name)
 }
 
 // setUp gives every script its own stage and ends what the script leaves behind.

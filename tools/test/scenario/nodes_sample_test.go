@@ -65,6 +65,9 @@ func scripts(t *testing.T, directory string) []string {
 		all = sample(all, touched("."), *drawSeed)
 		t.Log("the sample is", all)
 	}
+	if *partitions > 1 {
+		return withPartitions(t, all)
+	}
 	return all
 }
 

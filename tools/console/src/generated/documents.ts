@@ -171,6 +171,8 @@ export interface Branch {
   ttl: string;
   /** Its bound. */
   max_instances?: number;
+  /** Absent for one. */
+  partitions?: number;
 }
 
 /** What the parts of a domain have done. Rates are differences between two of these; a counter that falls has begun anew. */
