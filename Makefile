@@ -53,12 +53,14 @@ install: ## Install the programs, completions, manual pages and the systemd unit
 	umask 022 && $(PACK) -destdir '$(DESTDIR)' -prefix '$(patsubst ~/%,$(HOME)/%,$(or $(PREFIX),/))'
 
 # Tests start the programs of `make build`, which are the shipped ones. Their own code checks its invariants.
-test scenarios-on-three mysql mongodb clickhouse rabbitmq duckdb compat crowd: export TEST_BINARIES := $(abspath $(BIN))
+test scenarios-on-three partitions mysql mongodb clickhouse rabbitmq duckdb compat crowd: export TEST_BINARIES := $(abspath $(BIN))
 SUITE := go run ./tools/gate/suite
 TEST := $(SUITE) -vet=off -tags=invariants,$(TAGS) -timeout=40m
-# The packages that mostly wait start first, and have places beside those that compute.
+# The packages that mostly wait start first, and have places beside those that compute. So does the longest of those, which
+# uses one core and would otherwise end alone.
 WAITING := ./tools/test/scenario
-PACKAGES ?= $(WAITING) ./... $(addprefix ./tools/bench/,. crossing engine peers) ./tools/pack ./tools/gate/vulnerability/gate
+LONGEST := ./controlplane/rollout
+PACKAGES ?= $(WAITING) $(LONGEST) ./... $(addprefix ./tools/bench/,. crossing engine peers) ./tools/pack ./tools/gate/vulnerability/gate
 JOBS ?= $(shell expr $$(getconf _NPROCESSORS_ONLN) + 2)
 
 test: build ## Run the whole test suite, or PACKAGES; THOROUGH=1 repeats random cases as often as CI does
@@ -70,7 +72,7 @@ quick: ## Run the checks and tests that the uncommitted change can affect
 	  ./tools/gate/check/run text tidy $$(git diff --quiet HEAD -- go.mod || echo vulnerabilities) code $$packages && \
 	  $(MAKE) test PACKAGES="$$(echo $$packages)"; fi
 
-simulation: ## Run seeded clusters, deliveries and replicas with cuts, stalls, resets and restarts, on two cores
+simulation: ## Run seeded clusters, deliveries and replicas with cuts, stalls, resets and restarts, on two cores; SAMPLE=3 runs a third of the seeds
 	./tools/gate/check/worlds ./tools/test/simulation TestCommandsSurviveFaults 1 300
 	./tools/gate/check/worlds ./runtime/forward TestDeliveriesSurviveFaults 1 500
 	SHARE=6 ./tools/gate/check/worlds ./runtime/replica TestCopiesSurviveFaults 1 18
@@ -78,6 +80,16 @@ simulation: ## Run seeded clusters, deliveries and replicas with cuts, stalls, r
 	SHARE=4 ./tools/gate/check/worlds ./controlplane/rollout TestHandoffsSurviveFaults 1 12
 	SHARE=4 ./tools/gate/check/worlds ./controlplane/rollout TestShutdownsSurviveFaults 1 4
 	SHARE=5 ./tools/gate/check/worlds ./controlplane/rollout TestUpgradesSurviveFaults 1 10
+	SHARE=2 ./tools/gate/check/worlds ./controlplane/rollout TestPartitionsSurviveFaults 1 6
+	SHARE=2 ./tools/gate/check/worlds ./controlplane/rollout TestSplitsSurviveFaults 1 12
+
+.PHONY: simulation-large partitions
+simulation-large: ## Run the faults of `make simulation` on 16 nodes with 64 partitions
+	SHARE=1 ./tools/gate/check/worlds ./controlplane/rollout TestPartitionsSurviveFaults 1 2 -nodes 16 -partitions 64
+
+partitions: build ## Run the scenarios with a branch with 7 partitions, on one node and three, and through losses, a drain and a split
+	$(TEST) -count=1 '-run=^Test(DataFlow|Jobs|NoRecordIsLostWithItsNode)$$' ./tools/test/scenario -partitions=7
+	$(TEST) -count=1 '-run=^Test(DataFlow|Jobs)$$' ./tools/test/scenario -partitions=7 -nodes=3
 
 mutants: ## Take the invariants of replicas out one by one, and see their simulation fail
 	./tools/gate/check/mutants ./runtime/replica TestCopiesSurviveFaults
@@ -171,7 +183,7 @@ lake-emulators: ## Test the stores of Azure and GCS against Azurite and fake-gcs
 
 CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd/*.go' 'controlplane/*.go' 'runtime/*.go' ':!*_test.go')))
 race: ## Run the packages with goroutines of their own under the race detector
-	CGO_ENABLED=1 $(TEST) -race $(addprefix ./,$(CONCURRENT))
+	CGO_ENABLED=1 $(TEST) -race $(LONGEST) $(addprefix ./,$(CONCURRENT))
 
 generate: ## Write generated/ and the frames of the libraries from spec/, and build the web console
 	go generate ./...

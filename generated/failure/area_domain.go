@@ -879,3 +879,124 @@ func (f *DomainNotStopped) WithCause(cause error) *DomainNotStopped {
 	f.cause = cause
 	return f
 }
+
+// PartitionsNotMultiple reports: partitions with state can be split, and not merged.
+//
+// Code partitions_not_multiple, class State.
+type PartitionsNotMultiple struct {
+	// Owner: kind and name of the model.
+	Owner   string
+	Present int
+	Wanted  int
+	cause   error
+}
+
+// Message gives the text of the failure itself.
+func (f *PartitionsNotMultiple) Message() string {
+	return "the state of " + f.Owner + " lies in " + strconv.Itoa(f.Present) + " partitions, which cannot become " + strconv.Itoa(f.Wanted)
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *PartitionsNotMultiple) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives partitions_not_multiple.
+func (f *PartitionsNotMultiple) Code() Code {
+	return CodePartitionsNotMultiple
+}
+
+// Class gives State.
+func (f *PartitionsNotMultiple) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *PartitionsNotMultiple) Hint() string {
+	return "choose a multiple of " + strconv.Itoa(f.Present) + ", or drop the steps with state first"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *PartitionsNotMultiple) Fields() []Field {
+	return []Field{
+		{"Owner", f.Owner},
+		{"Present", strconv.Itoa(f.Present)},
+		{"Wanted", strconv.Itoa(f.Wanted)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *PartitionsNotMultiple) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *PartitionsNotMultiple) Is(target error) bool {
+	return target == CodePartitionsNotMultiple || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *PartitionsNotMultiple) WithCause(cause error) *PartitionsNotMultiple {
+	f.cause = cause
+	return f
+}
+
+// SplitWithVhost reports: a change of a virtual host is taken back if a listener refuses it, and
+// a split cannot be.
+//
+// Code split_with_vhost, class State.
+type SplitWithVhost struct {
+	// Owner: kind and name of the model.
+	Owner string
+	Vhost string
+	cause error
+}
+
+// Message gives the text of the failure itself.
+func (f *SplitWithVhost) Message() string {
+	return "the state of " + f.Owner + " cannot be split while vhost '" + f.Vhost + "' changes"
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *SplitWithVhost) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives split_with_vhost.
+func (f *SplitWithVhost) Code() Code {
+	return CodeSplitWithVhost
+}
+
+// Class gives State.
+func (f *SplitWithVhost) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *SplitWithVhost) Hint() string {
+	return "make two changes"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *SplitWithVhost) Fields() []Field {
+	return []Field{
+		{"Owner", f.Owner},
+		{"Vhost", f.Vhost},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *SplitWithVhost) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *SplitWithVhost) Is(target error) bool {
+	return target == CodeSplitWithVhost || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *SplitWithVhost) WithCause(cause error) *SplitWithVhost {
+	f.cause = cause
+	return f
+}

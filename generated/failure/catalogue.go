@@ -19,14 +19,12 @@ const (
 	CodeSecretUnavailable Code = "secret_unavailable"
 
 	// Area alteration.
-	CodeForeignOperation      Code = "foreign_operation"
-	CodePartExists            Code = "part_exists"
-	CodePartMissing           Code = "part_missing"
-	CodeAmbiguousRoute        Code = "ambiguous_route"
-	CodeLastPart              Code = "last_part"
-	CodeUnfitSink             Code = "unfit_sink"
-	CodePartitionsNotMultiple Code = "partitions_not_multiple"
-	CodeSplitWithVhost        Code = "split_with_vhost"
+	CodeForeignOperation Code = "foreign_operation"
+	CodePartExists       Code = "part_exists"
+	CodePartMissing      Code = "part_missing"
+	CodeAmbiguousRoute   Code = "ambiguous_route"
+	CodeLastPart         Code = "last_part"
+	CodeUnfitSink        Code = "unfit_sink"
 
 	// Area apply.
 	CodeNotApplicable  Code = "not_applicable"
@@ -190,21 +188,23 @@ const (
 	CodeResourceWithoutVersion Code = "resource_without_version"
 
 	// Area domain.
-	CodeDomainRunning        Code = "domain_running"
-	CodeDomainStopped        Code = "domain_stopped"
-	CodeDomainPaused         Code = "domain_paused"
-	CodeAlterationInProgress Code = "alteration_in_progress"
-	CodeDrainTimeout         Code = "drain_timeout"
-	CodeEntityDrainTimeout   Code = "entity_drain_timeout"
-	CodeForceWithDomainPause Code = "force_with_domain_pause"
-	CodePauseScopeMismatch   Code = "pause_scope_mismatch"
-	CodePauseEnded           Code = "pause_ended"
-	CodePauseBusy            Code = "pause_busy"
-	CodeActivationFailed     Code = "activation_failed"
-	CodeDomainComingUp       Code = "domain_coming_up"
-	CodeDomainDown           Code = "domain_down"
-	CodeDomainNotUp          Code = "domain_not_up"
-	CodeDomainNotStopped     Code = "domain_not_stopped"
+	CodeDomainRunning         Code = "domain_running"
+	CodeDomainStopped         Code = "domain_stopped"
+	CodeDomainPaused          Code = "domain_paused"
+	CodeAlterationInProgress  Code = "alteration_in_progress"
+	CodeDrainTimeout          Code = "drain_timeout"
+	CodeEntityDrainTimeout    Code = "entity_drain_timeout"
+	CodeForceWithDomainPause  Code = "force_with_domain_pause"
+	CodePauseScopeMismatch    Code = "pause_scope_mismatch"
+	CodePauseEnded            Code = "pause_ended"
+	CodePauseBusy             Code = "pause_busy"
+	CodeActivationFailed      Code = "activation_failed"
+	CodeDomainComingUp        Code = "domain_coming_up"
+	CodeDomainDown            Code = "domain_down"
+	CodeDomainNotUp           Code = "domain_not_up"
+	CodeDomainNotStopped      Code = "domain_not_stopped"
+	CodePartitionsNotMultiple Code = "partitions_not_multiple"
+	CodeSplitWithVhost        Code = "split_with_vhost"
 
 	// Area function.
 	CodeFaultyScript      Code = "faulty_script"
@@ -724,30 +724,6 @@ func All() []Description {
 			Name:    "UnfitSink",
 			New: func() Failure {
 				return &UnfitSink{}
-			},
-		},
-		{
-			Area:    "alteration",
-			Class:   ClassValidation,
-			Code:    CodePartitionsNotMultiple,
-			Hint:    "choose a multiple of {Present}, or drop the steps with state first",
-			Meaning: "Partitions with state can be split, and not merged.",
-			Message: "the state of {Owner} lies in {Present} partitions, which cannot become {Wanted}",
-			Name:    "PartitionsNotMultiple",
-			New: func() Failure {
-				return &PartitionsNotMultiple{}
-			},
-		},
-		{
-			Area:    "alteration",
-			Class:   ClassValidation,
-			Code:    CodeSplitWithVhost,
-			Hint:    "make two changes",
-			Meaning: "A change of a virtual host is taken back if a listener refuses it, and a split cannot be.",
-			Message: "the state of {Owner} cannot be split while vhost '{Vhost}' changes",
-			Name:    "SplitWithVhost",
-			New: func() Failure {
-				return &SplitWithVhost{}
 			},
 		},
 		{
@@ -2567,6 +2543,30 @@ func All() []Description {
 			Name:    "DomainNotStopped",
 			New: func() Failure {
 				return &DomainNotStopped{}
+			},
+		},
+		{
+			Area:    "domain",
+			Class:   ClassState,
+			Code:    CodePartitionsNotMultiple,
+			Hint:    "choose a multiple of {Present}, or drop the steps with state first",
+			Meaning: "Partitions with state can be split, and not merged.",
+			Message: "the state of {Owner} lies in {Present} partitions, which cannot become {Wanted}",
+			Name:    "PartitionsNotMultiple",
+			New: func() Failure {
+				return &PartitionsNotMultiple{}
+			},
+		},
+		{
+			Area:    "domain",
+			Class:   ClassState,
+			Code:    CodeSplitWithVhost,
+			Hint:    "make two changes",
+			Meaning: "A change of a virtual host is taken back if a listener refuses it, and a split cannot be.",
+			Message: "the state of {Owner} cannot be split while vhost '{Vhost}' changes",
+			Name:    "SplitWithVhost",
+			New: func() Failure {
+				return &SplitWithVhost{}
 			},
 		},
 		{

@@ -89,7 +89,7 @@ func TestThePartitionOfAKeyNeverChanges(t *testing.T) {
 	for _, key := range table {
 		got = append(got, [2]int{key.Partition(7), key.Partition(1024)})
 	}
-	require.Equal(t, [][2]int{}, got)
+	require.Equal(t, [][2]int{{6, 744}, {4, 224}, {5, 372}}, got)
 }
 
 func TestMaxInstancesBoundsEachPartition(t *testing.T) {

@@ -24,8 +24,8 @@ var keyedWindows = []keyedWindow{{"partitions-tumbling", 100, 100}, {"partitions
 
 const keyedGraph = `BEGIN;
 	CREATE BRANCH by_tenant (tenant STRING) TTL 1h PARTITIONS %d;
-	CREATE INGESTOR items FROM ENDPOINT '/items' MODE NO_ACK SEQUENTIAL DECODE JSON (id I64, tenant STRING, visitor I64, cents I64)
-		INTO received BRANCHED BY by_tenant;
+	CREATE INGESTOR items FROM ENDPOINT '/items' MODE NO_ACK SEQUENTIAL ON QUIESCE REJECT RETRY AFTER 1s
+		DECODE JSON (id I64, tenant STRING, visitor I64, cents I64) INTO received BRANCHED BY by_tenant;
 	CREATE WINDOW PROCESSOR sums FROM received WIDTH %d MESSAGES STEP %d MESSAGES
 		INTO totals SET id = min(id), cents = sum(cents), visitors = count_distinct(visitor);
 	CREATE CLIENT judge TYPE HTTP CONFIG {'endpoint' = '%s', 'timeout_ms' = 600000};
