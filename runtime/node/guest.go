@@ -46,10 +46,10 @@ type guestProcessor struct {
 
 // guestMeasures are safe for concurrent use.
 type guestMeasures struct {
-	callbacks, seconds, fuel, starts prometheus.Counter
-	instancesShown, savesShown       prometheus.Gauge
-	instances, mostFuel, stale       atomic.Int64
-	set                              atomic.Pointer[wasm.Set]
+	callbacks, seconds, fuel, starts  prometheus.Counter
+	instancesShown, savesShown        prometheus.Gauge
+	instances, saves, mostFuel, stale atomic.Int64
+	set                               atomic.Pointer[wasm.Set]
 }
 
 const (
@@ -116,7 +116,12 @@ func (g *guestProcessor) adopt(next transform) {
 
 func (g *guestProcessor) start() {
 	g.measures.set.Store(g.set)
-	g.measures.savesShown.Set(float64(g.set.SaveBytes()))
+	g.showSaves(g.set.SaveBytes())
+}
+
+// showSaves changes the gauge by a difference, because all partitions of the step share it.
+func (g *guestProcessor) showSaves(bytes int64) {
+	g.measures.savesShown.Add(float64(bytes - g.measures.saves.Swap(bytes)))
 }
 
 func (g *guestProcessor) process(ctx context.Context, r *rows) {
@@ -265,7 +270,8 @@ func (g *guestProcessor) borrow(ctx context.Context, b *wasm.Branch) (err error)
 		g.makeRoom(0)
 		if b.Instance, err = g.program.Start(&g.turn, b.Key.String()); err == nil {
 			g.measures.starts.Inc()
-			g.measures.instancesShown.Set(float64(g.measures.instances.Add(1)))
+			g.measures.instances.Add(1)
+			g.measures.instancesShown.Inc()
 		}
 	}
 	if err != nil || len(b.Save) == 0 {
@@ -292,7 +298,8 @@ func (g *guestProcessor) makeRoom(kept int) {
 func (g *guestProcessor) close(b *wasm.Branch) {
 	if b.Instance != nil {
 		b.Instance.Close()
-		g.measures.instancesShown.Set(float64(g.measures.instances.Add(-1)))
+		g.measures.instances.Add(-1)
+		g.measures.instancesShown.Dec()
 	}
 	if b.Instance = nil; !g.program.Reusable {
 		b.Timers = nil
@@ -401,11 +408,12 @@ func (g *guestProcessor) drop(keys []*branch.Key) {
 			g.set.Remove(b)
 		}
 	}
-	g.measures.savesShown.Set(float64(g.set.SaveBytes()))
+	g.showSaves(g.set.SaveBytes())
 }
 
 func (g *guestProcessor) stop(err error) {
 	for _, b := range g.set.All() {
 		g.end(b, err)
 	}
+	g.showSaves(0)
 }

@@ -223,7 +223,7 @@ func (g *guestProcessor) finish(ctx context.Context) {
 	g.runRoutes(ctx)
 	g.rules.Forget()
 	g.makeRoom(1) // an intake that has paused for memory brings no row that would ask for an instance
-	g.measures.savesShown.Set(float64(g.set.SaveBytes()))
+	g.showSaves(g.set.SaveBytes())
 }
 
 // runRoutes runs each route over what waits for it. The columns of the input follow those of the guest, where its error

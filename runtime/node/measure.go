@@ -1,6 +1,8 @@
 package node
 
 import (
+	"sync"
+
 	"github.com/prometheus/client_golang/prometheus"
 
 	"nervix/generated/metric"
@@ -57,7 +59,14 @@ func newIngestFailures(env *Environment, identity revision.Identity) ingestFailu
 type connection struct {
 	ready    prometheus.Gauge
 	failures prometheus.Counter
+	// Neither is set before the first report.
+	works, fails bool
+	// siblings are those of all partitions of the step on this cluster node, which share the gauge.
+	siblings []*connection
 }
+
+// connections guards the reports and siblings of all. They change seldom.
+var connections sync.Mutex
 
 func newConnection(env *Environment, identity revision.Identity) *connection {
 	labels := metric.TargetLabels{Domain: env.Revision.Domain, TargetKind: identity.Kind.String(), Target: identity.Name}
@@ -66,13 +75,47 @@ func newConnection(env *Environment, identity revision.Identity) *connection {
 
 // report shows a readiness report; a nil connection has no external system.
 func (c *connection) report(err error) {
-	switch {
-	case c == nil:
-	case err == nil:
-		c.ready.Set(1)
-	default:
-		c.ready.Set(0)
+	if c == nil {
+		return
+	}
+	connections.Lock()
+	defer connections.Unlock()
+	if c.works, c.fails = err == nil, err != nil; c.fails {
 		c.failures.Inc()
+	}
+	c.show()
+}
+
+// show lets no partition hide the failure of another. The caller holds the lock.
+func (c *connection) show() {
+	works, fails := c.works, c.fails
+	for _, other := range c.siblings {
+		works, fails = works || other.works, fails || other.fails
+	}
+	if works && !fails {
+		c.ready.Set(1)
+	} else {
+		c.ready.Set(0)
+	}
+}
+
+// linkConnections tells those of some tasks their siblings.
+func linkConnections(tasks []*Task) {
+	steps := map[revision.Identity][]*connection{}
+	for _, t := range tasks {
+		if e, is := t.work.(*emitter); is && e.link != nil {
+			steps[t.identity] = append(steps[t.identity], e.link)
+		} else if n, is := t.work.(*ingestor); is && n.link != nil {
+			steps[t.identity] = append(steps[t.identity], n.link)
+		}
+	}
+	connections.Lock()
+	defer connections.Unlock()
+	for _, siblings := range steps {
+		for _, c := range siblings {
+			c.siblings = siblings
+		}
+		siblings[0].show()
 	}
 }
 

@@ -32,6 +32,7 @@ func (t *Task) Progress() *watermark.Source { return t.progress }
 
 // Link tells the tasks of a graph what lies upstream and downstream of them. It may be called while they run.
 func Link(tasks []*Task) {
+	linkConnections(tasks)
 	publishers := publishersOf(tasks)
 	asked, counted := map[*Task]Needs{}, map[*Task]bool{}
 	for _, t := range tasks {
