@@ -102,12 +102,24 @@ func (r *stepRun) handovers(ctx context.Context, widened bool) (lines []string) 
 	return lines
 }
 
-// handover returns the line of one forced emitter. One that was not replaced sends again what the pause interrupted.
+// handover returns the line of one forced emitter with all its partitions. One that was not replaced sends again what the pause interrupted.
 func handover(all []pause.Handover, emitter string) string {
+	var sum pause.Handover
 	for _, h := range all {
-		if h.Emitter == emitter {
-			return h.String()
+		if h.Emitter != emitter {
+			continue
 		}
+		if h.Unconfirmed > 0 && (sum.Unconfirmed == 0 || h.From.Before(sum.From)) {
+			sum.From = h.From
+		}
+		if h.Unconfirmed > 0 && h.To.After(sum.To) {
+			sum.To = h.To
+		}
+		sum.Emitter, sum.Rows, sum.Unconfirmed = emitter, sum.Rows+h.Rows, sum.Unconfirmed+h.Unconfirmed
+		sum.Dropped, sum.Undelivered = sum.Dropped+h.Dropped, sum.Undelivered+h.Undelivered
+	}
+	if sum.Emitter != "" {
+		return sum.String()
 	}
 	return fmt.Sprintf("emitter '%s' handed nothing over; its unconfirmed records may arrive twice", emitter)
 }

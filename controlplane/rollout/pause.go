@@ -79,7 +79,7 @@ func undrained(all answers) error {
 	return cmp.Or(slices.Concat(late, faults)...)
 }
 
-// Handovers returns what the forced emitters of a pause have left to their successors, on all nodes.
+// Handovers returns what the forced emitters of a pause have left to their successors, on all nodes. Each partition has an entry.
 func (r *Rollout) Handovers(ctx context.Context, id pause.Identity) (handovers []pause.Handover, _ error) {
 	all, err := r.send(ctx, agent.Request{Duty: message.DutyStatus, Pause: message.Pause{Number: id.Number}})
 	for _, a := range all {

@@ -150,8 +150,8 @@ func require(groups []requiredGroup, members []model.Key, branches map[model.Key
 	return append(groups, added)
 }
 
-// spread gives owners to the partitions. A new step joins its partition. A partition without an owner goes to a replica,
-// or else to the cluster node with the fewest of its branch.
+// spread gives owners to the partitions. A step that is new to a branch joins its partition. A partition without an owner
+// goes to a replica, or else to the cluster node with the fewest of its branch.
 func (p *placement) spread(groups []Group) error {
 	counts, homeless := map[string]map[string]int{}, []Group{}
 	for _, group := range groups {
@@ -159,13 +159,15 @@ func (p *placement) spread(groups []Group) error {
 			counts[group.branch] = map[string]int{}
 		}
 		entries := p.entries(group.Keys)
-		if at := slices.IndexFunc(entries, hasOwner); at >= 0 {
-			host := entries[at].Primary
-			counts[group.branch][host]--
-			p.give(host, slices.DeleteFunc(entries, hasOwner)...)
-		} else {
+		host := commonestOwner(entries)
+		if host == "" {
 			homeless = append(homeless, group)
+			continue
 		}
+		if counts[group.branch][host]--; p.repairing {
+			entries = slices.DeleteFunc(entries, hasOwner)
+		}
+		p.give(host, slices.DeleteFunc(entries, func(entry *record.ScheduledNode) bool { return entry.Primary == host })...)
 	}
 	for _, group := range homeless {
 		entries, candidates := p.entries(group.Keys), p.ranked()
@@ -177,6 +179,19 @@ func (p *placement) spread(groups []Group) error {
 		p.give(host, entries...)
 	}
 	return nil
+}
+
+// commonestOwner is empty if no entry has one.
+func commonestOwner(entries []*record.ScheduledNode) (owner string) {
+	counts := map[string]int{}
+	for _, entry := range entries {
+		if hasOwner(entry) {
+			if counts[entry.Primary]++; counts[entry.Primary] > counts[owner] {
+				owner = entry.Primary
+			}
+		}
+	}
+	return owner
 }
 
 func hasOwner(entry *record.ScheduledNode) bool { return entry.Primary != "" }

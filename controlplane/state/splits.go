@@ -54,7 +54,7 @@ func (w *work) disown(domain string, k model.Key) error {
 	return w.putCopies(c)
 }
 
-// fenceAncestors ends the last reign of each, once: a later number would refuse the questions of the other heirs.
+// fenceAncestors ends the last reign of each, once: every change interrupts the heirs that are copying.
 func (w *work) fenceAncestors(heir *record.Copies) (err error) {
 	for _, c := range w.AncestorsOf(heir) {
 		if c.Reign < c.Owned {

@@ -172,5 +172,8 @@ func (r *openRun) answer(o registry.Outcome) (outcome record.Outcome, certain bo
 	for key := range r.moving { // each of its partitions may count
 		mayGather = mayGather || len(scheduler.Entries(r.base.schedule, key)) > 1
 	}
+	for key := range r.differing { // it may follow the partitions of another branch
+		mayGather = mayGather || len(members.Live)+len(members.Away) > 1 && len(scheduler.Entries(r.base.schedule, key)) > 1
+	}
 	return outcome, r.models.Valid() && len(r.unexecutable) == 0 && len(members.Eligible) > 0 && !mayGather
 }

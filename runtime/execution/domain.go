@@ -129,7 +129,7 @@ func build(ctx context.Context, config *Config, desired *revision.ExecutionRevis
 	} else {
 		held.Load(env, d.layout.runs)
 	}
-	held.PassRows(func(step revision.Identity) *node.Task { return d.steps[step].task })
+	held.PassRows(d.steps.byDeclared())
 	d.publishSnapshot(env)
 	return d, nil
 }

@@ -208,16 +208,15 @@ func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, succes
 		return err
 	}
 	node.Halt(tasks)
+	heirs := successors.byDeclared()
 	for _, task := range tasks {
 		identity := task.Identity()
 		emitter := d.steps[identity].emitter
 		var handed pause.Handover
 		if force.has(identity) {
-			handed = emitter.HandOver(successors[identity].emitter)
+			handed = emitter.HandOver(heirs[partition.Step(identity)])
 		}
-		if next, exists := successors[identity]; exists {
-			next.task.Inherit(task)
-		}
+		task.Bequeath(heirs[partition.Step(identity)])
 		task.Stop(ack.ErrStopped)
 		// State that sources wait for keeps its checkpointer: rows may succeed downstream before the successor runs.
 		if !task.SavesAfterStop() {
@@ -234,6 +233,15 @@ func (d *Domain) retire(ctx context.Context, leaving []revision.Identity, succes
 		delete(d.steps, identity)
 	}
 	return nil
+}
+
+// byDeclared lists the tasks of each declared step. A successor may be another partition than its predecessor.
+func (s steps) byDeclared() map[revision.Identity][]*node.Task {
+	tasks := map[revision.Identity][]*node.Task{}
+	for identity, each := range s {
+		tasks[partition.Step(identity)] = append(tasks[partition.Step(identity)], each.task)
+	}
+	return tasks
 }
 
 // errNotDynamic tells that a hot change needs a wider one.

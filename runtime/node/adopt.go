@@ -51,23 +51,32 @@ func (t *Task) adoptOffered(ctx context.Context) {
 	}
 }
 
-// Inherit takes over the rows that wait for state at a predecessor that was halted; they are the first ones
-// that the task processes when it starts, in their order. Those of relays that it does not consume fail: they
-// have another shape, or no place any more.
-func (t *Task) Inherit(from *Task) {
-	if from.states == nil {
+// Bequeath gives the rows that wait for state at a halted task to the new partitions of its step. They are the first
+// ones that those process when they start, in their order. Rows of relays that none consumes fail: they have another
+// shape, or no place here any more.
+func (t *Task) Bequeath(successors []*Task) {
+	if t.states == nil || len(successors) == 0 {
 		return
 	}
-	for _, p := range from.states.release() {
-		source := from.inputs[p.Tag.input].relay
-		input := slices.IndexFunc(t.inputs, func(in *input) bool { return in.relay == source })
-		if input < 0 {
-			from.giveUp(p.Batch, ack.ErrStopped)
+	for _, p := range t.states.release() {
+		next, input := t.inputs[p.Tag.input].among(successors)
+		if next == nil {
+			t.giveUp(p.Batch, ack.ErrStopped)
 			continue
 		}
-		t.inherited = append(t.inherited, inherited{input, p.Batch})
-		t.pending.Add(int64(p.Batch.Rows))
+		next.inherited = append(next.inherited, inherited{input, p.Batch})
+		next.pending.Add(int64(p.Batch.Rows))
 	}
+}
+
+// among returns the task that reads the same relay, and the number of that input; nil for none.
+func (in *input) among(tasks []*Task) (*Task, int) {
+	for _, t := range tasks {
+		if at := slices.IndexFunc(t.inputs, func(other *input) bool { return other.relay == in.relay }); at >= 0 {
+			return t, at
+		}
+	}
+	return nil, 0
 }
 
 // inherited is a batch that waited at a predecessor.

@@ -45,26 +45,23 @@ func (e *Emitter) Divert(on bool) {
 	e.wakeUp()
 }
 
-// HandOver moves the rows of a diverted and halted emitter to a successor that has not started, with their
-// acknowledgements. Rows of relays that the successor does not read fail. Without a successor all do.
-func (e *Emitter) HandOver(next *Emitter) pause.Handover {
+// HandOver moves the rows of a diverted and halted emitter to successors that have not started, with their
+// acknowledgements. Rows of relays that none of them reads fail.
+func (e *Emitter) HandOver(successors []*Task) pause.Handover {
 	d := &e.work.diversion
 	h := pause.Handover{Emitter: e.identity.Name}
 	if d.unconfirmed > 0 {
 		h.Unconfirmed, h.From, h.To = min(d.unconfirmed, d.rows), time.Unix(0, d.from), time.Unix(0, d.to)
 	}
 	d.take(func(from int, b *batch.Batch) {
-		to := -1
-		if next != nil {
-			to = slices.IndexFunc(next.inputs, func(in *input) bool { return in.relay == e.inputs[from].relay })
-		}
-		if to < 0 {
+		next, to := e.inputs[from].among(successors)
+		if next == nil {
 			h.Dropped += b.Rows
 			e.giveUp(b, ack.ErrStopped)
 			return
 		}
 		h.Rows += b.Rows
-		next.work.diversion.add(inherited{to, b})
+		next.work.(*emitter).diversion.add(inherited{to, b})
 		next.pending.Add(int64(b.Rows))
 	})
 	return h

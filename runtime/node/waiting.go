@@ -8,6 +8,7 @@ import (
 	"nervix/runtime/batch"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
+	"nervix/runtime/partition"
 )
 
 // Waiting are the rows that waited in a step for state or a sink when its domain was rebuilt, and that no
@@ -63,29 +64,41 @@ func (t *Task) withoutAwaited(b *batch.Batch) *batch.Batch {
 // Bytes is what the rows hold.
 func (r *Waiting) Bytes() int64 { return r.bytes }
 
-// PassTo gives a task that has not started the rows that mean the same to it. The others are counted and reported
-// as lost, which are all when the task is nil.
-func (r *Waiting) PassTo(t *Task) {
-	if t != nil && t.env.Revision.StartVersion == r.from.env.Revision.StartVersion {
-		r.rows -= passBatches(r.parked, r.from, t, func(each inherited) { t.inherited = append(t.inherited, each) })
-		r.rows -= passBatches(r.aside, r.from, t, func(each inherited) { t.work.(*emitter).diversion.add(each) })
+// PassTo gives the partitions of its step that are about to start here the rows that mean the same to them. The others
+// are counted and reported as lost.
+func (r *Waiting) PassTo(successors []*Task) {
+	var inputs []inputShape
+	for _, t := range successors {
+		if t.env.Revision.StartVersion == r.from.env.Revision.StartVersion && (t.part.Within(r.from.part) || r.from.part.Within(t.part)) {
+			inputs = append(inputs, t.inputShapes()...)
+		}
 	}
+	r.pass(r.parked, inputs, func(t *Task, each inherited) { t.inherited = append(t.inherited, each) })
+	r.pass(r.aside, inputs, func(t *Task, each inherited) { t.work.(*emitter).diversion.add(each) })
 	r.from.lost = 0 // Stop has reported these
 	r.from.lose(r.rows, ack.ErrStopped)
 	r.from.reportLoss(ack.ErrStopped)
 }
 
-// passBatches adds the batches of the inputs that a successor has too, and returns the number of their rows.
-func passBatches(list []inherited, from, t *Task, add func(inherited)) (rows int) {
-	before, after := from.inputShapes(), t.inputShapes()
+// pass divides batches among the inputs that read the partitions of their relays now.
+func (r *Waiting) pass(list []inherited, inputs []inputShape, add func(*Task, inherited)) {
+	before := r.from.inputShapes()
 	for _, p := range list {
-		if input := slices.IndexFunc(after, before[p.input].equal); input >= 0 {
-			add(inherited{input, p.batch})
-			rows += p.batch.Rows
+		var pieces []*batch.Batch
+		for _, in := range inputs {
+			if !in.equal(before[p.input]) {
+				continue
+			}
+			if pieces == nil {
+				pieces = p.batch.Partitions(in.part.Count)
+			}
+			if piece := pieces[in.part.Number]; piece != nil {
+				add(in.task, inherited{in.number, piece})
+				in.task.pending.Add(int64(piece.Rows))
+				r.rows, pieces[in.part.Number] = r.rows-piece.Rows, nil
+			}
 		}
 	}
-	t.pending.Add(int64(rows))
-	return rows
 }
 
 // inputShape is what the rows of an input mean, in any execution of a domain.
@@ -93,6 +106,10 @@ type inputShape struct {
 	relay    string
 	schema   *revision.Schema
 	branches *branch.Registry // nil when unbranched
+	// The rest tells whose input it is, and which partition of the relay it reads.
+	task   *Task
+	number int
+	part   partition.Part
 }
 
 func (s inputShape) equal(other inputShape) bool {
@@ -103,7 +120,8 @@ func (t *Task) inputShapes() []inputShape {
 	shapes := make([]inputShape, len(t.inputs))
 	for i, in := range t.inputs {
 		plan := &t.env.Revision.Relays[slices.Index(t.env.Relays, in.relay)]
-		shapes[i] = inputShape{relay: plan.Name, schema: t.env.Schema(plan.Schema), branches: t.env.Registry(plan.Branch)}
+		name, part := partition.Parse(plan.Name)
+		shapes[i] = inputShape{relay: name, schema: t.env.Schema(plan.Schema), branches: t.env.Registry(plan.Branch), task: t, number: i, part: part}
 	}
 	return shapes
 }

@@ -80,7 +80,8 @@ func (n *Node) position(ctx context.Context, _ interconnect.Peer, q *message.Sta
 	place := nodestate.Place(q.Place)
 	defer n.lock(place)()
 	c := n.config.Log.Copies(place)
-	if !c.Exists || c.Reign > q.Reign {
+	// A state that was split has no primary. Its heirs ask under reigns of their own, which may be older than its last one.
+	if !c.Exists || c.Reign > q.Reign && c.Primary != "" {
 		return &message.StateAnswer{Verdict: message.StateVerdictDeposed}, nil
 	}
 	return n.describe(place, c)

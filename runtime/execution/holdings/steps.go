@@ -9,6 +9,7 @@ import (
 	"nervix/generated/metric"
 	"nervix/generated/revision"
 	"nervix/runtime/node"
+	"nervix/runtime/partition"
 	"nervix/runtime/report"
 	"nervix/runtime/store/nodestate"
 )
@@ -160,8 +161,8 @@ type waiting struct {
 
 func (e waiting) discard() { e.passTo(nil) }
 
-func (e waiting) passTo(successor *node.Task) {
-	e.rows.PassTo(successor)
+func (e waiting) passTo(successors []*node.Task) {
+	e.rows.PassTo(successors)
 	e.account.Close()
 }
 
@@ -175,11 +176,11 @@ func (h *Holdings) KeepRows(tasks []*node.Task) {
 	}
 }
 
-// PassRows gives those rows to the successors of their steps. Those without one are lost.
-func (h *Holdings) PassRows(successor func(revision.Identity) *node.Task) {
+// PassRows gives those rows to the successors of their declared steps. Those without one are lost.
+func (h *Holdings) PassRows(successors map[revision.Identity][]*node.Task) {
 	for place, e := range h.entries {
 		if held, is := e.(waiting); is {
-			held.passTo(successor(held.step))
+			held.passTo(successors[partition.Step(held.step)])
 			delete(h.entries, place)
 		}
 	}
