@@ -116,11 +116,14 @@ func (s *Service) vacate(t *tenure, d *departure, node string, end time.Time) (m
 }
 
 // copying reports whether a node that stops is about to be replaced as a replica, or has been and is still a holder.
+// A new partition may also have yet to fetch its state from there.
 func (s *Service) copying(node string) bool {
 	view, members := s.View(), s.config.members()
 	for _, d := range view.Domains() {
 		for _, entry := range d.Record.Nodes {
 			switch {
+			case entry.Primary != node && view.Inherits(d.Record.Name, entry.Key, node):
+				return true
 			case entry.Primary == node || !slices.Contains(members.Live, entry.Primary):
 			case slices.Contains(entry.Replicas, node):
 				if members.Replaces(&entry, node) {

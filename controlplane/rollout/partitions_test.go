@@ -117,6 +117,26 @@ func TestASplitKeepsTheStateOfEveryKey(t *testing.T) {
 	}
 }
 
+func TestANodeThatStopsWaitsForTheHeirsOfItsState(t *testing.T) {
+	simulateWith(t, 1, 0, func(w *world) {
+		w.must("CORDON NODE b;")
+		w.startTriples(1)
+		w.must("UNCORDON NODE b;" + relocate("WINDOW PROCESSOR sums", "b") + "CORDON NODE b;")
+		w.post("a", "in", slices.Concat(manyKeys(1), manyKeys(10))...)
+		var answer func() ([]string, error)
+		_, release := w.catch(met, only("c"), func() { answer = w.meanwhile("ALTER BRANCH by_k SET PARTITIONS 2;") })
+		time.AfterFunc(2*time.Second, release)
+		w.mark("b", terminating)
+		require.False(w, w.depart("b", drainTimeout).Failed)
+		w.kill("b")
+		_, _ = answer()
+		elapse(failover)
+		w.post("a", "in", manyKeys(100)...)
+		elapse(time.Second)
+		require.ElementsMatch(w, manyKeys(111), w.take())
+	})
+}
+
 // The faults and the judge are those of TestStateSurvivesFaults.
 func TestPartitionsSurviveFaults(t *testing.T) {
 	defer func(three []string) { names = three }(names)

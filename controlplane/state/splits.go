@@ -46,6 +46,12 @@ func (v *View) AncestorsOf(heir *record.Copies) (list []record.Copies) {
 	return list
 }
 
+// Inherits reports whether a new partition may need a copy that a cluster node holds.
+func (v *View) Inherits(domain string, k model.Key, holder string) bool {
+	heir, exists := v.Copies(domain, k)
+	return exists && slices.ContainsFunc(v.AncestorsOf(heir), func(c record.Copies) bool { return slices.Contains(c.Holders, holder) })
+}
+
 // disown takes a state that is split from its primary.
 func (w *work) disown(domain string, k model.Key) error {
 	known, _ := w.Copies(domain, k)

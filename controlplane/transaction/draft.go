@@ -143,8 +143,10 @@ func (r *openRun) assess(key model.Key) {
 	level, differs := quiesce.LevelOf(r.base.graph, graph, key)
 	r.differing.put(key, differs)
 	rule, _ := m.(*model.Placement)
-	r.colocating.put(key, rule != nil && rule.Policy == model.PlacementPolicyRequireColocation)
 	r.moving.put(key, exists && scheduler.Moves(r.base.schedule, m, r.base.in.Members))
+	// The partitions of a step move one by one, and follow those of another branch.
+	divided := (differs || r.moving[key]) && len(scheduler.Entries(r.base.schedule, key)) > 1
+	r.colocating.put(key, divided || rule != nil && rule.Policy == model.PlacementPolicyRequireColocation)
 	running := r.base.domain.Status == record.DomainStatusRunning
 	if running {
 		r.pausingDomain.put(key, level == model.LevelDomainPause)
@@ -169,11 +171,5 @@ func (r *openRun) answer(o registry.Outcome) (outcome record.Outcome, certain bo
 	AddLevel(&outcome, record.StepKindModels, level, moved)
 	members := r.base.in.Members
 	mayGather := len(members.Live)+len(members.Away) > 1 && (len(r.colocating) > 0 || r.base.domain.Placement == model.PlacementPolicyRequireColocation)
-	for key := range r.moving { // each of its partitions may count
-		mayGather = mayGather || len(scheduler.Entries(r.base.schedule, key)) > 1
-	}
-	for key := range r.differing { // it may follow the partitions of another branch
-		mayGather = mayGather || len(members.Live)+len(members.Away) > 1 && len(scheduler.Entries(r.base.schedule, key)) > 1
-	}
 	return outcome, r.models.Valid() && len(r.unexecutable) == 0 && len(members.Eligible) > 0 && !mayGather
 }
