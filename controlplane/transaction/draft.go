@@ -101,7 +101,7 @@ type openRun struct {
 	models registry.Run
 
 	differing, moving, unexecutable, pausingEntities, pausingDomain keySet
-	// colocating are the placements that may move nodes to others.
+	// colocating are the placements that may move nodes to others, and the partitioned steps that may move.
 	colocating keySet
 }
 

@@ -16,6 +16,8 @@
 // The rows partitions-… send records of 60 bytes through a window for each of 1,000 tenants, and check every result. They
 // compare the records a second of one server with 1 and 4 partitions, and the CPU time of three nodes that all take posts.
 //
+// The row latency finds the highest rate of small posts, and then times every record at half of it.
+//
 // With -profiles each row runs once more on servers that are built with profiler.go.txt. The command then prints where
 // three nodes spend more time than one. This needs Go, and a working directory in the repository.
 package main

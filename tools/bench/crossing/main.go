@@ -59,13 +59,20 @@ func (o options) report(ctx context.Context) error {
 	}
 	chosen := slices.DeleteFunc(slices.Clone(rows), func(r row) bool { return !only.MatchString(r.name) })
 	windows := slices.DeleteFunc(slices.Clone(keyedWindows), func(w keyedWindow) bool { return !only.MatchString(w.name) })
-	if len(chosen)+len(windows) == 0 || o.records < 1 || o.runs < 1 {
+	latency := only.MatchString(latencyRow.name)
+	if len(chosen)+len(windows) == 0 && !latency || o.records < 1 || o.runs < 1 {
 		return fmt.Errorf("nothing to do: %d rows, %d records, %d runs", len(chosen), o.records, o.runs)
 	}
-	if err := o.comparePartitions(ctx, windows); err != nil || len(chosen) == 0 {
+	if err := o.comparePartitions(ctx, windows); err != nil {
 		return err
 	}
 	input := newRecords(o.records)
+	if latency {
+		err = o.reportLatency(ctx, input)
+	}
+	if err != nil || len(chosen) == 0 {
+		return err
+	}
 	fmt.Println("| row | records a post | acknowledged | branches | CPU s per million: one process | three | times | more for each crossing |")
 	fmt.Println("| --- | --: | --- | --: | --: | --: | --: | --: |")
 	for _, r := range chosen {
@@ -91,8 +98,7 @@ func (o options) compare(ctx context.Context, r row, input *records) error {
 			seconds[nodes] = append(seconds[nodes], spent.Seconds()*1e6/float64(o.records))
 		}
 	}
-	median := func(nodes int) float64 { return slices.Sorted(slices.Values(seconds[nodes]))[o.runs/2] }
-	one, three, acked, branches := median(1), median(3), "no", 0
+	one, three, acked, branches := median(seconds[1]), median(seconds[3]), "no", 0
 	if r.acked {
 		acked = "yes"
 	}
@@ -102,3 +108,5 @@ func (o options) compare(ctx context.Context, r row, input *records) error {
 	fmt.Printf("| %s | %d | %s | %d | %.2f | %.2f | %.1f | %.2f |\n", r.name, r.perPost, acked, branches, one, three, three/one, (three-one)/2)
 	return nil
 }
+
+func median(runs []float64) float64 { return slices.Sorted(slices.Values(runs))[len(runs)/2] }

@@ -93,7 +93,6 @@ func (o options) comparePartitions(ctx context.Context, windows []keyedWindow) e
 				rates[shape.partitions], shares[shape.nodes] = append(rates[shape.partitions], rate), append(shares[shape.nodes], share)
 			}
 		}
-		median := func(of []float64) float64 { return slices.Sorted(slices.Values(of))[o.runs/2] }
 		one, four := median(rates[1]), median(rates[4])
 		fmt.Printf("| %s | %.0f | %.0f | %.2f | %.0f %% |\n", w.name, one, four, four/one, 100*median(shares[3]))
 	}

@@ -41,13 +41,13 @@ type judge struct {
 	done chan struct{}
 
 	mu      sync.Mutex
-	seen    []bool
+	seen    []time.Time // when each result has arrived
 	arrived int
 	wrong   error
 }
 
 func newJudge(want [][]byte) *judge {
-	return &judge{want: want, seen: make([]bool, len(want)), done: make(chan struct{})}
+	return &judge{want: want, seen: make([]time.Time, len(want)), done: make(chan struct{})}
 }
 
 func (j *judge) ServeHTTP(_ http.ResponseWriter, r *http.Request) {
@@ -62,16 +62,16 @@ func (j *judge) take(body []byte) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	over := func() bool { return j.wrong != nil || j.arrived == len(j.want) }
-	before := over()
+	before, now := over(), time.Now()
 	for line := range bytes.Lines(body) {
 		digits, _, _ := bytes.Cut(bytes.TrimPrefix(line, []byte(`{"id":`)), []byte(","))
 		switch id, err := strconv.Atoi(string(digits)); {
 		case err != nil || id < 0 || id >= len(j.want) || !bytes.Equal(bytes.TrimSpace(line), bytes.TrimSpace(j.want[id])):
 			j.wrong = fmt.Errorf("a result is wrong: %.300s", line)
-		case j.seen[id]:
+		case !j.seen[id].IsZero():
 			j.wrong = fmt.Errorf("the result %d has arrived twice", id)
 		default:
-			j.seen[id] = true
+			j.seen[id] = now
 			j.arrived++
 		}
 	}

@@ -18,6 +18,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"nervix/controlplane/client"
+	"nervix/runtime/clock"
 	"nervix/tools/harness/localcluster"
 )
 
@@ -78,6 +79,8 @@ type run struct {
 	nodes    int
 	binaries string
 	input    *records
+	// due returns when a record is to be posted; nil posts all as fast as they are taken.
+	due func(record int) time.Time
 	// around wraps the work; nil for nothing.
 	around func(c *localcluster.Cluster, work func() error) error
 }
@@ -186,6 +189,9 @@ func (r run) send(ctx context.Context, to *localcluster.Node, j *judge) error {
 				from := int(taken.Add(int64(r.perPost))) - r.perPost
 				if from >= len(lines) {
 					return nil
+				}
+				if r.due != nil {
+					clock.Sleep(sending, time.Until(r.due(from)))
 				}
 				if err := post(sending, web, to, bytes.Join(lines[from:min(from+r.perPost, len(lines))], nil)); err != nil {
 					return err
