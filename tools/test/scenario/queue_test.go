@@ -134,8 +134,8 @@ func (p plant) passesAndSurvives(b queue, topic string) {
 	p.expect(b, alarms(0, 1100))
 	p.shows("EMITTER alarms", ` +messages_total sent \S+ \S+ total=1100 `)
 
-	b.Stop()
-	p.shows("INGESTOR sensors", "ready: false$", "transient error: source of ingestor 'sensors' is not available: .*refused", "reconnect backoff: [0-9]")
+	b.Stop() // The client of NATS has its own words for a refused connection.
+	p.shows("INGESTOR sensors", "ready: false$", "transient error: source of ingestor 'sensors' is not available: .*(refused|no servers available)", "reconnect backoff: [0-9]")
 	_, metrics, err := fetch(t.Context(), "http://"+p.observability+"/metrics")
 	require.NoError(t, err)
 	require.Regexp(t, `(?m)^nervix_connection_ready\{.*target="sensors".*\} 0$`, metrics)
