@@ -108,6 +108,10 @@ func TestARecordThatOutlastsTheAckWaitComesOnce(t *testing.T) {
 	s.consume("", graph)
 	s.add("a")
 	require.Never(t, func() bool { return len(graph.Records()) > 1 }, 100*time.Millisecond, 10*time.Millisecond)
+	// A repetition that crosses its acknowledgement does come again. So the broker stops repeating first.
+	_, err = s.UpdateConsumer(t.Context(), jetstream.ConsumerConfig{Durable: "g", AckWait: time.Hour})
+	require.NoError(t, err)
+	require.Never(t, func() bool { return len(graph.Records()) > 1 }, 200*time.Millisecond, 10*time.Millisecond)
 	close(settled)
 	s.add("b")
 	s.settles(graph, "a", "b")
