@@ -21,6 +21,8 @@ var providers = map[string]string{
 var (
 	logged  = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: (.*)$`)
 	missing = regexp.MustCompile(`^(\S+) is not installed$`)
+	// cause is the failed assertion of testify or the failed line of a script.
+	cause = regexp.MustCompile(`(?m)^\s+(Error Trace:.*(\n +\t.*){0,15}|FAIL: .*)`)
 )
 
 // event is a line of go test -json. Test is empty when it is about a whole package.
@@ -91,7 +93,8 @@ func (r *report) endTest(e event, said string) {
 	r.counts[e.Action]++
 	switch e.Action {
 	case "fail":
-		r.failed = append(r.failed, e.Package+" "+e.Test)
+		// The logs of servers bury the cause, so the summary repeats it.
+		r.failed = append(r.failed, strings.TrimSpace(e.Package+" "+e.Test+"\n"+cause.FindString(said)))
 		fmt.Fprint(r.out, said)
 	case "skip":
 		reason := "no reason is given"

@@ -50,6 +50,16 @@ no JSON
 	}
 }
 
+func TestTheSummaryRepeatsTheCause(t *testing.T) {
+	text := reportOf(t, `{"Action":"output","Package":"nervix/a","Test":"TestOne","Output":"  \tError Trace:\ta_test.go:1\n  \tError:\tnot equal\n  a log\n"}
+{"Action":"fail","Package":"nervix/a","Test":"TestOne"}
+{"Action":"output","Package":"nervix/a","Test":"TestTwo","Output":"  > stdout x\n  FAIL: b.txtar:2: no match\n  a log\n"}
+{"Action":"fail","Package":"nervix/a","Test":"TestTwo"}
+`)
+	_, summary, _ := strings.Cut(text, "skipped\n")
+	require.Equal(t, "FAILED a TestOne\n  \tError Trace:\ta_test.go:1\n  \tError:\tnot equal\nFAILED a TestTwo\n  FAIL: b.txtar:2: no match\n", summary)
+}
+
 func TestAffected(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, name := range []string{"low", "high", "high/testdata", "reader"} {
