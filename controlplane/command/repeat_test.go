@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/google/uuid"
@@ -299,4 +300,36 @@ func TestRepeatedRequestEntersNoOtherTransaction(t *testing.T) {
 	_, err = n.service.Batch(t.Context(), r, list)
 	require.ErrorIs(t, err, failure.CodeTransactionActive)
 	require.Equal(t, before, n.service.Attachment("2"))
+}
+
+// slowLog calls a function before it answers a proposal.
+type slowLog struct {
+	Log
+	committed func()
+}
+
+func (l *slowLog) Propose(ctx context.Context, command []byte) (consensus.Result, error) {
+	defer l.committed()
+	return l.Log.Propose(ctx, command)
+}
+
+func TestACommandThatWasAnsweredHoldsNoLock(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		log := &slowLog{committed: func() {}}
+		n := start(t, func(c *Config) { log.Log, c.Log = c.Log, log })
+		n.all("CREATE DOMAIN d;")
+		r := n.request("1", "d", "CREATE SCHEMA s (a I64);")
+		ctx, leave := context.WithCancel(t.Context())
+		log.committed = func() {
+			if e, known := n.service.View().Execution(r.Reference); known && e.Outcome != nil && ctx.Err() == nil {
+				leave()
+				<-time.After(time.Second)
+			}
+		}
+		_, err := n.service.Execute(ctx, r)
+		require.ErrorIs(t, err, failure.CodeStillApplying)
+		_, err = n.service.Execute(t.Context(), r)
+		require.NoError(t, err)
+		n.must("1", "d", "CREATE SCHEMA next (a I64);")
+	})
 }

@@ -244,9 +244,24 @@ func (s *Service) await(ctx context.Context, r *Request, e *record.Execution, re
 			return nil, err
 		}
 	}
+	s.awaitOwner(ctx, e.Reference)
 	s.rollout().Publish(ctx)
 	s.rebind(r, e)
 	return s.usable(ctx, e)
+}
+
+// awaitOwner waits for the goroutine of a finished execution. It holds the lock of the domain beyond the result, so the
+// sender's next command would be refused.
+func (s *Service) awaitOwner(ctx context.Context, reference string) {
+	s.mu.Lock()
+	owner := s.running[reference]
+	s.mu.Unlock()
+	if owner != nil {
+		select {
+		case <-owner.done:
+		case <-ctx.Done():
+		}
+	}
 }
 
 // concluded returns an unfinished execution once it has its terminal result.
