@@ -52,7 +52,7 @@ func TestSinkCountsWholeLines(t *testing.T) {
 	require.InDelta(t, 6, windows.sum, 0)
 }
 
-// The table compares with what was measured beside the product, and with recorded figures otherwise.
+// The table compares only with what was measured beside the product.
 func TestTable(t *testing.T) {
 	b := &bench{scale: 1, runs: 3}
 	for _, cpu := range []float64{3, 1, 2} {
@@ -62,12 +62,6 @@ func TestTable(t *testing.T) {
 	}
 	table := b.table()
 	require.Contains(t, table, "| **2.00** | 20.00 | **10.0** | 10 | 10 | 20 |")
-	require.Contains(t, table, "| **2.00** | 30.40 | **15.2** |")
-	require.Contains(t, table, "Bento 1.20, recorded × 1.72 |")
-	require.Contains(t, table, "w1c 17.68 and 8.8 times")
-	require.Contains(t, table, "w1a 20.00 now and 11.63 recorded")
+	require.Contains(t, table, "| **2.00** | - | - | - | 0 | - |")
 	require.NotContains(t, table, "w3")
-
-	b.results = b.results[2:3]
-	require.Contains(t, b.table(), "| **3.00** | 17.68 | **5.9** |", "nothing tells how the machines compare")
 }

@@ -12,10 +12,9 @@ type row struct {
 	// each judges one line of results; nil counts lines and checks a sample as filtered records.
 	each  func(*sink, []byte)
 	graph string
-	// peer is the Benthos configuration; empty when only recorded figures exist.
-	peer     string
-	recorded recorded
-	target   float64 // times less CPU than the peer
+	// peer is the Benthos configuration, or empty.
+	peer   string
+	target float64 // times less CPU than the peer
 	// beside names the row that this one is compared with, in place of a peer.
 	beside string
 }
@@ -33,47 +32,47 @@ const (
 var rows = []row{
 	{
 		name: "w1a", work: "parse JSON, `contains` filter, `upper`, write JSON", in: byFile, out: byFile,
-		records: 5_000_000, expect: kept, graph: "filter.nspl", peer: "w1a.yaml", recorded: benthosFile, target: 10,
+		records: 5_000_000, expect: kept, graph: "filter.nspl", peer: "w1a.yaml", target: 10,
 	},
 	{
 		name: "w1b-lines", work: "the same, 100 lines a POST", in: byHTTP, out: byFile, perPost: 100,
-		records: 3_000_000, expect: kept, graph: "filter.nspl", peer: "w1b-lines.yaml", recorded: benthosLines, target: 6,
+		records: 3_000_000, expect: kept, graph: "filter.nspl", peer: "w1b-lines.yaml", target: 12,
 	},
 	{
 		name: "w1c", work: "the same, core NATS", in: byNATS, out: byNATS,
-		records: 1_000_000, expect: kept, graph: "nats.nspl", recorded: bentoNATS, target: 6,
+		records: 1_000_000, expect: kept, graph: "nats.nspl", peer: "nats.yaml", target: 6,
 	},
 	{
 		name: "w1d", work: "the same, 4 partitions, at least once", in: byKafka, out: byKafka,
-		records: 2_000_000, expect: kept, graph: "kafka.nspl", recorded: bentoKafka, target: 5,
+		records: 2_000_000, expect: kept, graph: "kafka.nspl", peer: "kafka.yaml", target: 8,
 	},
 	{
 		name: "mqtt", work: "as w1a, MQTT 3.1.1 with QoS 0", in: byMQTT, out: byMQTT,
-		records: 1_000_000, expect: kept, graph: "mqtt.nspl", peer: "mqtt.yaml", recorded: recorded{peer: "Benthos 4.60"}, target: 3,
+		records: 1_000_000, expect: kept, graph: "mqtt.nspl", peer: "mqtt.yaml", target: 3,
 	},
 	{
 		name: "rabbitmq", work: "as w1a, durable queues, 64 messages under way", in: byRabbitMQ, out: byRabbitMQ,
-		records: 200_000, expect: kept, graph: "rabbitmq.nspl", peer: "rabbitmq.yaml", recorded: recorded{peer: "Benthos 4.60"}, target: 1,
+		records: 200_000, expect: kept, graph: "rabbitmq.nspl", peer: "rabbitmq.yaml", target: 1,
 	},
 	{
 		name: "w2", work: "count, sum, average, min, max in windows of 1 s, 1,000 tenants", in: byFile, out: byFile,
-		records: 5_000_000, expect: every, each: addWindow, graph: "windows.nspl", recorded: ekuiperWindow, target: 10,
+		records: 5_000_000, expect: every, each: addWindow, graph: "windows.nspl",
 	},
 	{
 		name: "w3", work: "drop repeated ids within 10 minutes, 1,000 tenants", in: byFile, out: byFile, repeats: true,
-		records: 10_000_000, expect: unique, each: countLine, graph: "dedup.nspl", peer: "w3.yaml", recorded: benthosDedup, target: 8,
+		records: 10_000_000, expect: unique, each: countLine, graph: "dedup.nspl", peer: "w3.yaml", target: 8,
 	},
 	{
 		name: "http-out", work: "as w1b-lines, answered when the results are posted, 50 a request", in: byHTTP, out: byHTTP, perPost: 100,
-		records: 2_000_000, expect: kept, graph: "http-out.nspl", peer: "http-out.yaml", recorded: recorded{peer: "Benthos 4.60"}, target: 3,
+		records: 2_000_000, expect: kept, graph: "http-out.nspl", peer: "http-out.yaml", target: 3,
 	},
 	{
 		name: "http-single", work: "the same, one a request", in: byHTTP, out: byHTTP, perPost: 100,
-		records: 200_000, expect: kept, graph: "http-single.nspl", peer: "http-single.yaml", recorded: recorded{peer: "Benthos 4.60"}, target: 3,
+		records: 200_000, expect: kept, graph: "http-single.nspl", peer: "http-single.yaml", target: 3,
 	},
 	{
 		name: "postgres", work: "as w1b-lines, answered when the rows are committed", in: byHTTP, out: byPostgres, perPost: 100,
-		records: 2_000_000, expect: kept, graph: "postgres.nspl", peer: "postgres.yaml", recorded: recorded{peer: "Benthos 4.60"}, target: 3,
+		records: 2_000_000, expect: kept, graph: "postgres.nspl", peer: "postgres.yaml", target: 3,
 	},
 	{
 		name: "guest", work: "as w1a, in a guest in Go", in: byFile, out: byFile, guest: true,
