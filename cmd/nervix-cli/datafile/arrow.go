@@ -18,6 +18,7 @@ import (
 	"github.com/apache/arrow-go/v18/arrow/memory"
 	"github.com/apache/arrow-go/v18/parquet/schema"
 
+	"nervix/runtime/columnar/arrowipc"
 	"nervix/runtime/text/csv"
 )
 
@@ -169,6 +170,9 @@ func (in *Input) openArrow() error {
 	}
 	return in.guarded(func() error {
 		if in.Format == Arrow && bytes.HasPrefix(in.text, []byte(arrowStreamMagic)) {
+			if err := in.checkStream(); err != nil {
+				return err
+			}
 			stream, err := ipc.NewReader(in.rest(), ipc.WithAllocator(allocator))
 			if err == nil {
 				in.batches = &arrowTable{schema: stream.Schema(), next: batchesOf(stream.Read)}
@@ -185,12 +189,43 @@ func (in *Input) openArrow() error {
 		if err := in.refuseJoined(seekable.File, 0, arrowSeam); err != nil {
 			return err
 		}
+		if err := checkFooter(seekable.File); err != nil {
+			return err
+		}
 		reader, err := ipc.NewFileReader(seekable, ipc.WithAllocator(allocator))
 		if err == nil {
 			in.batches = &arrowTable{schema: reader.Schema(), next: batchesOf(reader.Read)}
 		}
 		return err
 	})
+}
+
+// checkStream reads and checks the schema, whose size follows the four bytes of the marker.
+func (in *Input) checkStream() error {
+	for !in.ended && (len(in.text) < 8 || len(in.text)-8 < int(binary.LittleEndian.Uint32(in.text[4:]))) {
+		if err := in.more(firstPatience); err != nil {
+			return err
+		}
+	}
+	return arrowipc.CheckStream(in.text)
+}
+
+// checkFooter checks the schema of a file that ends with its footer, the size of that, and ARROW1. The Arrow module
+// refuses any other.
+func checkFooter(file *os.File) error {
+	var tail [10]byte
+	end, err := file.Seek(-int64(len(tail)), io.SeekEnd)
+	if err != nil {
+		return nil
+	}
+	_, err = file.ReadAt(tail[:], end)
+	size := int64(binary.LittleEndian.Uint32(tail[:]))
+	if err != nil || size > end || string(tail[4:]) != "ARROW1" {
+		return err
+	}
+	footer := make([]byte, size)
+	_, err = file.ReadAt(footer, end-size)
+	return cmp.Or(err, arrowipc.CheckFooter(footer))
 }
 
 // retyped returns values as those of another type with the same layout.

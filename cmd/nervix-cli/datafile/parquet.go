@@ -1,10 +1,13 @@
 package datafile
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"encoding/base64"
 	"io"
 	"slices"
+	"strings"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/parquet"
@@ -16,6 +19,7 @@ import (
 	"github.com/klauspost/compress/s2"
 
 	"nervix/runtime/columnar"
+	"nervix/runtime/columnar/arrowipc"
 )
 
 func init() {
@@ -105,6 +109,9 @@ func (in *Input) openParquet(from positioned) error {
 	if err := in.refuseJoined(from.File, endOfColumns(opened.MetaData()), parquetSeam); err != nil {
 		return err
 	}
+	if err := checkArrowSchema(opened.MetaData()); err != nil {
+		return err
+	}
 	int96, err := int96AsBytes(opened.MetaData())
 	if err != nil {
 		return err
@@ -141,6 +148,19 @@ func (in *Input) openParquet(from positioned) error {
 		}
 	}
 	return err
+}
+
+// checkArrowSchema checks the schema that writers with Arrow leave in a file.
+func checkArrowSchema(meta *metadata.FileMetaData) error {
+	text := meta.KeyValueMetadata().FindValue("ARROW:schema")
+	if text == nil {
+		return nil
+	}
+	stream, _ := base64.RawStdEncoding.DecodeString(strings.TrimRight(*text, "="))
+	if !bytes.HasPrefix(stream, []byte(arrowStreamMagic)) {
+		return nil // an old form, or one that the Arrow module refuses
+	}
+	return arrowipc.CheckStream(stream)
 }
 
 // durationsAsIntegers lets a reader go by the schema of Parquet alone if the one of Arrow in the file has a duration, which

@@ -79,11 +79,7 @@ func message(data []byte, kind int64) (header table, body, rest []byte, err erro
 		return table{}, nil, nil, malformed("metadata outside of the stream")
 	}
 	metadata, body := data[8:8+size], data[8+size:]
-	at, err := follow(metadata, 0)
-	if err != nil {
-		return table{}, nil, nil, err
-	}
-	t, err := tableAt(metadata, at)
+	t, err := followTable(metadata, 0)
 	if err != nil {
 		return table{}, nil, nil, err
 	}

@@ -6,5 +6,5 @@
 // panic. Encode writes such a stream with the Arrow module.
 //
 // It accepts the column types that NSPL types map to (see package columnar) and refuses every
-// other type, dictionaries and compression.
+// other type, dictionaries and compression. For those, CheckStream and CheckFooter make a schema safe for the Arrow module.
 package arrowipc

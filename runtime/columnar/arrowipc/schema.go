@@ -38,7 +38,7 @@ type schemaReader struct {
 
 // schema reads a Schema table.
 func (r *schemaReader) schema(t table) (*arrow.Schema, error) {
-	fields, err := r.fields(t, 1, maximumDepth)
+	fields, err := r.fields(t, schemaFields, maximumDepth)
 	if err != nil {
 		return nil, err
 	}
@@ -58,11 +58,7 @@ func (r *schemaReader) fields(t table, slot, depth int) ([]arrow.Field, error) {
 	}
 	fields := make([]arrow.Field, count)
 	for i := range fields {
-		at, err := follow(t.data, first+4*i)
-		if err != nil {
-			return nil, err
-		}
-		member, err := tableAt(t.data, at)
+		member, err := followTable(t.data, first+4*i)
 		if err != nil {
 			return nil, err
 		}
@@ -101,7 +97,7 @@ func (r *schemaReader) field(t table, depth int) (arrow.Field, error) {
 	if field.Metadata, err = documentMark(t); err != nil {
 		return field, err
 	}
-	children, err := r.fields(t, 5, depth-1)
+	children, err := r.fields(t, fieldChildren, depth-1)
 	if err != nil {
 		return field, err
 	}
@@ -120,15 +116,11 @@ func (r *schemaReader) field(t table, depth int) (arrow.Field, error) {
 
 // documentMark returns the metadata of a field if it is columnar.DocumentMark, and else none.
 func documentMark(field table) (none arrow.Metadata, _ error) {
-	first, count, err := field.vector(6, 4)
+	first, count, err := field.vector(fieldEntries, 4)
 	if err != nil || count != 1 {
 		return none, err
 	}
-	at, err := follow(field.data, first)
-	if err != nil {
-		return none, err
-	}
-	pair, err := tableAt(field.data, at)
+	pair, err := followTable(field.data, first)
 	if err != nil {
 		return none, err
 	}

@@ -78,6 +78,14 @@ func follow(data []byte, at int) (int, error) {
 	return at + int(distance), nil
 }
 
+func followTable(data []byte, at int) (table, error) {
+	position, err := follow(data, at)
+	if err != nil {
+		return table{}, err
+	}
+	return tableAt(data, position)
+}
+
 // child returns a nested table; it must be present.
 func (t table) child(slot int) (table, error) {
 	at, err := t.target(slot)
