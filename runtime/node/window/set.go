@@ -37,6 +37,8 @@ type Set struct {
 	recent      *recentTexts
 	// drops tells that a pane needs its rows no longer once it has summed them up. Only a replay saves none.
 	drops bool
+	// view has the columns of the last batch as a pane. Its values are nil unless foldsBatches holds.
+	view pane
 	// begun counts the branches that have got rows for WIDTH ALL.
 	begun int64
 
@@ -97,6 +99,9 @@ func NewSet(plan *revision.WindowProcessor, origin uint64) *Set {
 	w.whole.layout = newLayout(plan)
 	w.part.layout = w.whole.layout
 	w.drops = plan.UntilEnd && !w.whole.readsRows && !slices.ContainsFunc(w.owners, func(owner int) bool { return owner >= 0 })
+	if foldsBatches(plan, w.whole.layout) {
+		w.view.values = make([]series, len(plan.ArgumentTypes))
+	}
 	if w.whole.keyTexts > 0 {
 		w.recent = new(recentTexts)
 	}
@@ -155,6 +160,10 @@ func (w *Set) Add(r Rows, now int64) (refused []Failed, beyond bool) {
 	}
 	w.find(r.Branches)
 	w.pin = r.Pin
+	if w.view.values != nil && len(r.Branches.Table) == 0 && r.Count > 0 {
+		w.foldBatch(w.found[0], &r, values)
+		r.Count = 0
+	}
 	latest := w.Latest
 	for i := range r.Count {
 		w.row = batch.RowAt(r.Selection, i)
@@ -281,6 +290,11 @@ func (w *Set) retain(state *window, to *pane, at int64, values arguments, row in
 		to.summed, to.dropped = 0, to.dropped+droppedRows
 	}
 	w.rows, w.bytes = w.rows+1, w.bytes+to.bytes-before
+	w.keepAlive(state)
+}
+
+// keepAlive pins a branch that has got rows, where they need that.
+func (w *Set) keepAlive(state *window) {
 	w.hold(state)
 	if w.pin && !state.pinned {
 		state.key.Pin()
