@@ -10,6 +10,7 @@ import (
 	"golang.org/x/term"
 
 	"nervix/cmd/nervix-cli/app"
+	_ "nervix/cmd/nervix-cli/ballast"
 )
 
 // version is set when a release is built.

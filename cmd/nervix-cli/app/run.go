@@ -130,7 +130,6 @@ func misuse(format string, arguments ...any) error {
 }
 
 func (r *running) run(ctx context.Context, arguments []string, given func(flag string) bool) error {
-	defer runtime.KeepAlive(make([]byte, ballastBytes))
 	var graph *replay.Graph
 	scripts := 0
 	for scripts < len(arguments) && strings.EqualFold(filepath.Ext(arguments[scripts]), ".nspl") {
@@ -316,10 +315,6 @@ func (r *running) remark(drawn *replay.Drawn) {
 		r.printer.Remark(remark)
 	}
 }
-
-// ballastBytes is heap that is never touched, and so takes no memory. Without it the collector would run
-// after every few pieces, because little else stays alive.
-const ballastBytes = 16 << 20
 
 const (
 	// The graph has one thread, and cannot keep more than usualThreads busy.

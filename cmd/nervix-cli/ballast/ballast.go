@@ -1,0 +1,4 @@
+package ballast
+
+// Heap is what the collector counts as live.
+var Heap = make([]byte, 16<<20)
