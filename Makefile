@@ -164,8 +164,8 @@ rabbitmq: build $(BIN)/rabbitmq ## Test the connector against RabbitMQ; KILLS=30
 
 .PHONY: kills
 kills: export TEST_BINARIES := $(abspath $(BIN))
-kills: build ## Kill Nervix and the server of JetStream or of Redis streams, each KILLS times
-	KILLS=$(or $(KILLS),30) REQUIRE_SERVERS=1 $(TEST) -count=1 '-run=^Test(JetStream|RedisStreams)$$' ./tools/test/scenario
+kills: build ## Kill Nervix during commands and records, and the servers of JetStream and Redis streams, each KILLS times
+	KILLS=$(or $(KILLS),30) REQUIRE_SERVERS=1 $(TEST) -count=1 '-run=^Test(JetStream|RedisStreams|(Cluster)?Kills.*)$$' ./tools/test/scenario
 
 $(BIN)/lake:
 	micromamba create -q -y -p $(abspath $@) -c conda-forge seaweedfs=4.18 python=3.13 pyiceberg=0.11 pyarrow
@@ -182,8 +182,9 @@ lake-emulators: ## Test the stores of Azure and GCS against Azurite and fake-gcs
 	  $(TEST) -count=1 -run=^TestEmulator ./runtime/connector/lake/storage
 
 CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd/*.go' 'controlplane/*.go' 'runtime/*.go' ':!*_test.go')))
-race: ## Run the packages with goroutines of their own under the race detector
-	CGO_ENABLED=1 $(TEST) -race $(LONGEST) $(addprefix ./,$(CONCURRENT))
+race: ## Run the packages with goroutines of their own under the race detector; with SAMPLE, only the simulations of LONGEST
+	CGO_ENABLED=1 $(TEST) -race $(if $(SAMPLE),'-run=Survives?Faults') $(LONGEST)
+	CGO_ENABLED=1 $(TEST) -race $(filter-out $(LONGEST)/,$(addprefix ./,$(CONCURRENT)))
 
 generate: ## Write generated/ and the frames of the libraries from spec/, and build the web console
 	go generate ./...

@@ -24,7 +24,7 @@ import (
 // progressPatience bounds the wait for a few commands, an election included.
 const progressPatience = 45 * time.Second
 
-var clusterKills = flag.Int("cluster-kills", effort.Times(2, 10), "how many processes the crash test of a cluster kills")
+var clusterKills = flag.Int("cluster-kills", effort.Kills(2), "how many processes the crash test of a cluster kills")
 
 // TestClusterKillsLoseAndRepeatNothing kills nodes at random moments while three clients give commands. It kills
 // leaders, followers, nodes that still start or catch up, and sometimes a majority or all at once.

@@ -53,7 +53,7 @@ func TestKillsLoseNoConfirmedRecord(t *testing.T) {
 	for i := range senders {
 		senders[i].first = i << 32
 	}
-	for round := range effort.Times(6, 60) {
+	for round := range effort.Kills(6) {
 		if round > 0 {
 			require.NoError(t, p.start())
 		}

@@ -78,7 +78,7 @@ func TestKillsCountEachRecordOnce(t *testing.T) {
 			graph := strings.NewReplacer("$LOG", b.log.ListenAddrs()[0], "$FAILING", b.failing.ListenAddrs()[0], "$ORDERS", offsets[0], "$PAYMENTS", offsets[1]).
 				Replace(countingClauses.Replace(countingGraph))
 			completed(t, ctx, sessionOf(t, ctx, p, client.Config{Domain: "served"}), "CREATE DOMAIN served;", graph, "START;")
-			kills := effort.Times(6, 60)
+			kills := effort.Kills(6)
 			for round := range kills {
 				b.broken.Store(round%3 == 1)
 				b.produceRound(t, ctx, round)

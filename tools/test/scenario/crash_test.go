@@ -23,7 +23,7 @@ import (
 )
 
 var (
-	kills = flag.Int("kills", effort.Times(8, 50), "how often the crash test kills the server")
+	kills = flag.Int("kills", effort.Kills(8), "how often the crash test kills the server")
 	seed  = flag.Uint64("seed", 0, "seed of the crash test; 0 takes the time")
 )
 

@@ -11,6 +11,7 @@ import (
 	"nervix/runtime/connector/clickhouse/clickhousetest"
 	"nervix/runtime/connector/servertest"
 	"nervix/runtime/connector/table/tabletest"
+	"nervix/tools/harness/effort"
 )
 
 func TestClickHouse(t *testing.T) {
@@ -42,7 +43,7 @@ func TestClickHouse(t *testing.T) {
 		t.Run("lose no confirmed row", func(t *testing.T) {
 			name := s.Table(t, "id Int64", "")
 			graph := strings.Replace(storingGraph, " ON CONFLICT DO NOTHING WITH MAX BATCH 7", " WITH MAX BATCH 70", 1)
-			killsLoseNoRow(t, s.Database, killsOfEachSide(t), fmt.Sprintf(graph, "CLICKHOUSE", s.URL(s.Address), name), func() []string {
+			killsLoseNoRow(t, s.Database, effort.Kills(1), fmt.Sprintf(graph, "CLICKHOUSE", s.URL(s.Address), name), func() []string {
 				return s.Must(t, "SELECT id FROM "+name)
 			})
 		})

@@ -1,7 +1,6 @@
 package scenario
 
 import (
-	"cmp"
 	"fmt"
 	"net/http"
 	"os"
@@ -16,6 +15,7 @@ import (
 	"nervix/runtime/connector/mongodb/mongodbtest"
 	"nervix/runtime/connector/servertest"
 	"nervix/runtime/connector/table/tabletest"
+	"nervix/tools/harness/effort"
 )
 
 // withSecret starts a server on which the domain plant has a secret.
@@ -24,13 +24,6 @@ func withSecret(t *testing.T, name, value string) *process {
 	require.NoError(t, os.Mkdir(filepath.Join(secrets, "plant"), 0o700))
 	require.NoError(t, os.WriteFile(filepath.Join(secrets, "plant", name), []byte(value), 0o600))
 	return begun(t, "--secrets-dir", secrets)
-}
-
-// killsOfEachSide is 1 unless $KILLS says more.
-func killsOfEachSide(t *testing.T) int {
-	kills, err := strconv.Atoi(cmp.Or(os.Getenv("KILLS"), "1"))
-	require.NoError(t, err)
-	return kills
 }
 
 // report posts readings to the endpoint of a page, and does not wait for the graph.
@@ -81,7 +74,7 @@ func TestMongoDB(t *testing.T) {
 		t.Run("lose no confirmed row", func(t *testing.T) {
 			name := s.Collection(t)
 			graph := strings.NewReplacer("TO TABLE", "TO COLLECTION", " ON CONFLICT DO NOTHING", "", "CONFIG {", "CONFIG {'database' = 'shop', ").Replace(storingGraph)
-			killsLoseNoRow(t, s.Database, killsOfEachSide(t), fmt.Sprintf(graph, "MONGODB", s.URL(s.Address), name), func() (ids []string) {
+			killsLoseNoRow(t, s.Database, effort.Kills(1), fmt.Sprintf(graph, "MONGODB", s.URL(s.Address), name), func() (ids []string) {
 				for _, document := range s.Find(t, name) {
 					ids = append(ids, strconv.FormatInt(document.Lookup("id").Int64(), 10))
 				}

@@ -1,13 +1,10 @@
 package scenario
 
 import (
-	"cmp"
 	"encoding/json"
 	"math/rand/v2"
 	"net/http"
-	"os"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -15,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/runtime/connector/lake/laketest"
+	"nervix/tools/harness/effort"
 )
 
 func TestSeaweedFS(t *testing.T) {
@@ -65,8 +63,7 @@ func TestSeaweedFS(t *testing.T) {
 // killsDuringCommits kills the server and the store in turns, each at some point of the commits of a post. No post is repeated.
 func (p plant) killsDuringCommits(weed *laketest.Seaweed) (acknowledged []int, sent int) {
 	const each = 500
-	kills, err := strconv.Atoi(cmp.Or(os.Getenv("KILLS"), "1"))
-	require.NoError(p.t, err)
+	kills := effort.Kills(1)
 	random := rand.New(rand.NewPCG(uint64(kills), 0))
 	post := func(meanwhile func()) bool {
 		status := p.offer("/rows", idRows(sent, each)...)

@@ -11,6 +11,7 @@ import (
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/servertest"
 	"nervix/runtime/connector/sqs/sqstest"
+	"nervix/tools/harness/effort"
 )
 
 // sqsQueues are those of the page, behind a proxy that plays the outages.
@@ -44,7 +45,7 @@ var bySensor = []string{"CREATE INGESTOR", "CREATE BRANCH by_sensor (sensor STRI
 // losesNoAlarm ends the server and the connections of a queue in turns, while records flow. revive follows each end.
 func (p plant) losesNoAlarm(q queue, revive func()) {
 	const each = 100
-	kills := killsOfEachSide(p.t)
+	kills := effort.Kills(1)
 	for round := range 2 * kills {
 		before := len(q.Recorded())
 		require.NoError(p.t, q.Send("", alarms(round*each, each)...))

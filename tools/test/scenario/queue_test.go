@@ -1,14 +1,12 @@
 package scenario
 
 import (
-	"cmp"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -16,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/runtime/net/certificate/certificatetest"
+	"nervix/tools/harness/effort"
 )
 
 // queue is a real broker that records one topic.
@@ -163,8 +162,7 @@ type killable interface {
 
 // losesNothing kills the server and the broker in turn, each KILLS times, while records are on their way.
 func (p plant) losesNothing(q queue, broker killable, stored func() int) {
-	kills, err := strconv.Atoi(cmp.Or(os.Getenv("KILLS"), "1"))
-	require.NoError(p.t, err)
+	kills := effort.Kills(1)
 	const first, each = 10000, 200
 	for round := range 2 * kills {
 		before := stored()
