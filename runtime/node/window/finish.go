@@ -179,32 +179,13 @@ func (w *Set) finishRows(slot *slot, p *pane, rows []int32, to *outcome) failure
 		p.sortByTime(w.picked)
 		to.collect(values, w.picked)
 	default:
-		w.sorted = w.sorted[:0]
+		w.ranked = w.ranked[:0]
 		for _, row := range w.picked {
-			w.sorted = append(w.sorted, values.number(int(row)))
+			w.ranked = append(w.ranked, values.number(int(row)))
 		}
-		value, cause := finiteResult("PERCENTILE", quantile(w.sorted, slot.Percent))
+		value, cause := finiteResult("PERCENTILE", quantile(w.ranked, slot.Percent))
 		to.fixed(value)
 		return cause
 	}
 	return nil
-}
-
-// quantile sorts values, with NaNs last, and interpolates between those next to a percentile.
-func quantile(values []float64, percent float64) float64 {
-	slices.Sort(values)
-	nans := 0 // which Sort has put first
-	for nans < len(values) && math.IsNaN(values[nans]) {
-		nans++
-	}
-	rank, fraction := math.Modf(percent * float64(len(values)-1) / 100)
-	below := values[(nans+int(rank))%len(values)]
-	if fraction == 0 {
-		return below
-	}
-	above := values[(nans+int(rank)+1)%len(values)]
-	if !finite(above - below) {
-		return below*(1-fraction) + above*fraction
-	}
-	return below + (above-below)*fraction
 }

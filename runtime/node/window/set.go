@@ -33,7 +33,7 @@ type Set struct {
 	whole, part summary
 	covered     []*pane
 	picked      []int32
-	sorted      []float64
+	ranked      []float64
 	recent      *recentTexts
 	// drops tells that a pane needs its rows no longer once it has summed them up. Only a replay saves none.
 	drops bool
