@@ -57,7 +57,7 @@ func TestFirstFrameIsRefused(t *testing.T) {
 
 func TestSilenceIsRefused(t *testing.T) {
 	config := session.DefaultConfig()
-	config.AuthDeadline = 10 * time.Millisecond
+	config.AuthDeadline = time.Second // it also bounds the handshake of the transport
 	r := dialRaw(t, sessiontest.StartInMemory(t, config, &sessiontest.Handler{}))
 	require.Equal(t, string(failure.CodeNotAuthenticated), r.next().Report.(*wire.Refused).Failure.Code)
 }
