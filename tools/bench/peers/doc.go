@@ -32,7 +32,8 @@
 // # Between files
 //
 // The rows f1 and f2 (files.go) compare nervix-cli run with DuckDB, Miller and jq on one file of a million records.
-// The rows whose names begin with csv and pq give it and DuckDB the same records as CSV and as Parquet. Both have one thread.
+// The rows whose names begin with csv and pq give it and DuckDB the same records as CSV and as Parquet. Both have one thread,
+// and run is measured again with one for each core.
 // Each is a whole process, and the first result of each is checked record by record. The command fails when a
 // result is wrong or run takes 150 MB (220 with Parquet). make bench installs the three from conda-forge if it finds micromamba.
 //

@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -32,13 +33,15 @@ const (
 	// mostMemory is what run may take, in MB. With Parquet it also holds pages and a row group.
 	mostMemory, mostWithParquet = 150, 220
 	runTool                     = "nervix-cli"
+	// threaded names the figures of run with a thread for each core.
+	threaded = "threads"
 )
 
 // fileTools are the programs with the share of their CPU time that run aims at; 0 is that of the row.
 var fileTools = []struct {
 	program, name string
 	goal          float64
-}{{runTool, "`nervix-cli run`", 1}, {"duckdb", "DuckDB", 0}, {"mlr", "Miller", 0.1}, {"jq", "jq", 0.1}}
+}{{runTool, "`nervix-cli run`", 1}, {threaded, "the same on all cores", 1}, {"duckdb", "DuckDB", 0}, {"mlr", "Miller", 0.1}, {"jq", "jq", 0.1}}
 
 // duckdbInput names the columns, so that DuckDB spends nothing on finding them. One thread costs it the least CPU.
 const duckdbInput = `read_json('$IN', format = 'newline_delimited', columns = {id: 'BIGINT', value: 'VARCHAR', tenant: 'VARCHAR', amount: 'DOUBLE', ts: '%s'})`
@@ -158,8 +161,8 @@ func sameGroups(want map[string]fileRecord, got []fileRecord) error {
 
 // fileFigures are the runs of one tool in one row.
 type fileFigures struct {
-	cpu  []float64 // seconds for a million records
-	peak float64   // MB
+	cpu, elapsed []float64 // seconds for a million records
+	peak         float64   // MB
 }
 
 // files measures the chosen rows between files and returns their table.
@@ -170,17 +173,17 @@ func (b *bench) files(chosen *regexp.Regexp, withPeers bool) string {
 			continue
 		}
 		if table == "" {
-			table = "| row | work | tool | CPU s per million | peak MB | share that `run` takes | wanted |\n| --- | --- | --- | --: | --: | --: | --: |\n"
+			table = "| row | work | tool | CPU s per million | elapsed s | peak MB | share that `run` takes | wanted |\n| --- | --- | --- | --: | --: | --: | --: | --: |\n"
 		}
 		figures, label := b.measureFiles(&r, withPeers), r.name+" | "+r.work
 		own := figures[runTool]
 		for _, tool := range fileTools {
 			if of := figures[tool.program]; of != nil {
 				ratio := fmt.Sprintf("%.3f | %.1f", middle(own.cpu)/middle(of.cpu), cmp.Or(tool.goal, r.goal))
-				if of == own {
+				if of == own || tool.program == threaded {
 					ratio = "| "
 				}
-				table, label = table+fmt.Sprintf("| %s | %s | %.2f | %.0f | %s |\n", label, tool.name, middle(of.cpu), of.peak, ratio), "| "
+				table, label = table+fmt.Sprintf("| %s | %s | %.2f | %.2f | %.0f | %s |\n", label, tool.name, middle(of.cpu), middle(of.elapsed), of.peak, ratio), "| "
 			}
 		}
 		most := mostMemory
@@ -210,11 +213,17 @@ func (b *bench) measureFiles(r *fileRow, withPeers bool) map[string]*fileFigures
 	figures, out := map[string]*fileFigures{}, filepath.Join(b.dir, "out"+r.to)
 	for turn := range b.runs {
 		for _, tool := range fileTools {
-			if tool.program != runTool && !withPeers || r.commands[tool.program] == "" {
+			program, command := tool.program, r.commands[tool.program]
+			if program == threaded {
+				program, command = runTool, strings.Replace(r.commands[runTool], "--threads 1", fmt.Sprint("--threads ", runtime.NumCPU()), 1)
+			}
+			if program != runTool && !withPeers || command == "" {
 				continue
 			}
-			cpu, peak := b.runTool(tool.program, r.commands[tool.program], path, out)
+			began := time.Now()
+			cpu, peak := b.runTool(program, command, path, out)
 			of := cmp.Or(figures[tool.program], &fileFigures{})
+			of.elapsed = append(of.elapsed, time.Since(began).Seconds()/float64(len(in))*1e6)
 			of.cpu, of.peak, figures[tool.program] = append(of.cpu, cpu.Seconds()/float64(len(in))*1e6), max(of.peak, float64(peak)/1e6), of
 			fmt.Fprintf(os.Stderr, "%-10s %-10s CPU s per M %.2f, peak %.0f MB\n", r.name, tool.program, of.cpu[turn], float64(peak)/1e6)
 			if turn == 0 {
