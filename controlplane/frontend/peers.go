@@ -247,7 +247,14 @@ func (s *Server) describe(ctx context.Context, domain string, read statement.Sta
 	}
 	switch read := read.(type) {
 	case *statement.ShowState:
-		return subject.State(read)
+		// An owner that has just begun gets its saved rows within moments, unless their holders are gone.
+		for deadline := time.Now().Add(ownerTimeout); ; {
+			lines, err := subject.State(read)
+			awaited := errors.Is(err, failure.CodeDomainComingUp) || errors.Is(err, failure.CodeStateUnavailable)
+			if !awaited || time.Now().After(deadline) || !clock.Sleep(ctx, ownerPoll) {
+				return lines, err
+			}
+		}
 	case *statement.DescribeModel:
 		if subject.Spread(read.Key) {
 			subject.Elsewhere = s.survey(ctx, domain)

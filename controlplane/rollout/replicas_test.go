@@ -10,6 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
+	"nervix/generated/failure"
 	"nervix/runtime/store/nodestate"
 )
 
@@ -149,7 +150,11 @@ func withoutHolders(w *world) {
 	w.on("a", emitter("r3"))
 	w.must("CORDON NODE a;" + sums("r2", "WIDTH 3 MESSAGES STEP 3 MESSAGES", "r3") + "UNCORDON NODE a; START;")
 	require.True(w, w.confirmed("a", "in", row("x", 1)) && w.confirmed("a", "in", row("x", 2)))
-	entry := w.scheduled("sums")
+	w.loseHolders("sums")
+}
+
+func (w *world) loseHolders(name string) {
+	entry := w.scheduled(name)
 	require.ElementsMatch(w, []string{"b", "c"}, append(entry.Replicas, entry.Primary))
 	w.kill(entry.Primary)
 	elapse(unavailability / 2)
@@ -194,6 +199,27 @@ func TestAStepThatWaitsForItsStateCanBeChanged(t *testing.T) {
 			require.Error(w, attempt.Err(0), change)
 		})
 	}
+}
+
+func TestAwaitedRowsAreNotShownAsNone(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.must("CORDON NODE a;" + declarations + latest + ingestor("in", acknowledged, "json", "latest", immediate) + "UNCORDON NODE a; START;")
+		require.True(w, w.confirmed("a", "in", row("x", 1)))
+		shown := func() (int, error) {
+			_, keys, err := w.nodes[w.scheduled("latest").Primary].app.Domain("d").Snapshot().State("latest")
+			return len(keys), err
+		}
+		lost := w.scheduled("latest").Primary
+		w.loseHolders("latest")
+		_, err := shown()
+		require.ErrorIs(w, err, failure.CodeStateUnavailable)
+
+		w.start(lost)
+		elapse(10 * time.Second)
+		rows, err := shown()
+		require.NoError(w, err)
+		require.Equal(w, 1, rows)
+	})
 }
 
 func TestMaterializedRowsGoOnWithoutTheirOwner(t *testing.T) {

@@ -1,10 +1,12 @@
 package execution
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
+	"nervix/generated/failure"
 	"nervix/generated/revision"
 	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
@@ -113,11 +115,19 @@ func (s *Snapshot) OwnedParts(relay string) []string {
 }
 
 // State returns the materialized rows of a relay, in the order of their branches, with sensitive columns
-// masked. There are no keys when there is no state.
+// masked. There are no keys when there is no state. While the saved rows are on their way it fails with
+// failure.DomainComingUp, and with failure.StateUnavailable when their holders do not answer.
 func (s *Snapshot) State(relay string) (arrow.RecordBatch, []*branch.Key, error) {
 	found := s.Relays[relay]
 	if found == nil || found.State() == nil {
 		return nil, nil, nil
+	}
+	if found.State().Lacks() {
+		var stalled error
+		if reign := s.reigns[revision.Identity{Kind: revision.NodeKindRelay, Name: relay}]; reign != nil {
+			stalled = reign.Standing().Stalled
+		}
+		return nil, nil, cmp.Or[error](stalled, &failure.DomainComingUp{Domain: s.Revision.Domain})
 	}
 	columns, keys, err := found.State().All()
 	if err != nil || len(keys) == 0 {
