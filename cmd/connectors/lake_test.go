@@ -27,6 +27,7 @@ func TestSinksOfFilesAreJudgedBeforehand(t *testing.T) {
 	for _, c := range [][2]string{
 		{parquet("PARTITION BY {'name' = name} COMPRESSION ZSTD"), ""},
 		{parquet("PARTITION BY {'id' = name}"), "'id'"},
+		{parquet("PARTITION BY {'ID' = name}"), "'ID'"},
 		{parquet("PARTITION BY {'_a' = name}"), "must not begin with . or _"},
 		{parquet("PARTITION BY {'a' = id}"), "STRING"},
 		{parquet("PARTITION BY {'a' = note}"), "null"},
@@ -44,6 +45,7 @@ func TestSinksOfFilesAreJudgedBeforehand(t *testing.T) {
 		{lines("AZURE_BLOB", "'connection_string' = '{{ secret a }}'", "abfss://b"), ""},
 		{lines("AZURE_BLOB", "'account_key' = '!'", "abfss://b"), "must have a key in Base64"},
 		{lines("FOLDER", "'path' = '/var/lake'", "a/b"), ""},
+		{lines("FOLDER", "'path' = '/var/lake'", strings.Repeat("x", 256)), "more than 255 bytes"},
 		{lines("FOLDER", "'path' = '/var/lake'", "a/../../b"), "must have no level that is empty, . or .."},
 		{lines("FOLDER", "'path' = 'lake'", "a"), "must be absolute"},
 		{catalog("'uri' = 'https://h', 'credential' = '{{ secret a }}'"), ""},

@@ -31,7 +31,7 @@ func foldersOf(path string, has func(name string) bool) (found []folder) {
 		value, err := url.PathUnescape(parts[2])
 		if err != nil {
 			value = parts[2]
-		} else if value == "__HIVE_DEFAULT_PARTITION__" {
+		} else if parts[2] == "__HIVE_DEFAULT_PARTITION__" {
 			value = ""
 		}
 		found = append(slices.DeleteFunc(found, func(outer folder) bool { return outer.name == parts[1] }), folder{name: parts[1], value: value})

@@ -34,8 +34,9 @@ func (r *resolver) objects(storage model.ObjectStorage, m *model.Objects, column
 	}
 }
 
+// hasColumn ignores capitals, as DuckDB does when it lets a level replace a column.
 func hasColumn(columns []model.ColumnValue, name string) bool {
-	return slices.ContainsFunc(columns, func(column model.ColumnValue) bool { return column.Column == name })
+	return slices.ContainsFunc(columns, func(column model.ColumnValue) bool { return strings.EqualFold(column.Column, name) })
 }
 
 // holdsField reports whether a level has the name and the value of a field, which the files then need not repeat.

@@ -3,6 +3,7 @@ package lake
 import (
 	"context"
 	"encoding/binary"
+	"fmt"
 	"strings"
 	"time"
 
@@ -14,8 +15,8 @@ import (
 )
 
 const (
-	// mostKey is the limit of S3, GCS and Azure, and mostLevel that of file systems.
-	mostKey, mostLevel = 1024, 255
+	// mostKey is the limit of S3, GCS and Azure.
+	mostKey = 1024
 	// noValue is what readers know as a partition without a value.
 	noValue = "__HIVE_DEFAULT_PARTITION__"
 	// nameLength is that of the longest name of an object.
@@ -104,9 +105,6 @@ func (o *objects) prepare(part *connector.Part) keyer {
 	return func(key []byte, row int32) []byte {
 		for _, level := range part.Partitions {
 			value := level.Value(int(row))
-			if value == noValue {
-				value = "" // both have the same object
-			}
 			key = append(binary.LittleEndian.AppendUint32(key, uint32(len(value))), value...)
 		}
 		return key
@@ -118,15 +116,23 @@ func (o *objects) path(key string) (path string, fits bool) {
 	var levels strings.Builder
 	for _, name := range o.levels {
 		end := 4 + binary.LittleEndian.Uint32([]byte(key[:4]))
-		value := noValue
-		if end > 4 {
-			value = storage.Escape(key[4:end])
-		}
-		level := storage.Escape(name) + "=" + value
-		if key = key[end:]; len(level) > mostLevel {
+		level := storage.Escape(name) + "=" + spell(key[4:end])
+		if key = key[end:]; len(level) > location.MostLevel {
 			return "", false
 		}
 		levels.WriteString(level + "/")
 	}
 	return levels.String(), true
+}
+
+// spell returns a value as a folder has it. DuckDB looks for its words for null before it decodes, so an escaped first
+// letter keeps them text.
+func spell(value string) string {
+	switch {
+	case value == "":
+		return noValue
+	case value == noValue, strings.EqualFold(value, "null"):
+		return fmt.Sprintf("%%%02X%s", value[0], value[1:])
+	}
+	return storage.Escape(value)
 }

@@ -83,7 +83,7 @@ func TestPartitionsAreEscapedFolders(t *testing.T) {
 		cloud := laketest.NewCloud(t, nil)
 		s := openParquet(t, cloud.Client(system), revision.Objects{Partitions: []string{"k", "n"}}, ids...)
 		first := partitioned(t, s.rows(`[1,2,3,4]`), `["a","../b c%","a","`+strings.Repeat("x", 254)+`"]`, `["1","","1","1"]`)
-		second := partitioned(t, s.rows(`[5,6]`), `["../b c%","a"]`, `["`+noValue+`","1"]`)
+		second := partitioned(t, s.rows(`[5,6,7]`), `["../b c%","a","Null"]`, `["","1","`+noValue+`"]`)
 		second.Commit = first.Commit
 		require.NoError(t, s.commit(first, second))
 		got := map[string][]string{}
@@ -92,6 +92,7 @@ func TestPartitionsAreEscapedFolders(t *testing.T) {
 		}
 		require.Equal(t, map[string][]string{
 			"out/k=a/n=1": {`{"id":1}`, `{"id":3}`, `{"id":6}`}, "out/k=..%2Fb%20c%25/n=" + noValue: {`{"id":2}`, `{"id":5}`},
+			"out/k=%4Eull/n=%5F_HIVE_DEFAULT_PARTITION__": {`{"id":7}`},
 		}, got, system)
 		require.Len(t, first.Left, 1)
 		require.ErrorIs(t, first.Left[3], failure.CodeUnfitForObject)

@@ -22,6 +22,9 @@ var (
 	name = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]*$`)
 )
 
+// MostLevel is the longest name that file systems take.
+const MostLevel = 255
+
 // Parse reads a location for a type of client. A fault is a predicate.
 func Parse(system, text string) (l Location, fault string) {
 	scheme, rest, isURL := strings.Cut(text, "://")
@@ -51,6 +54,9 @@ func Parse(system, text string) (l Location, fault string) {
 	for level := range strings.SplitSeq(l.Key, "/") {
 		if level == "" || level == "." || level == ".." {
 			return Location{}, "must have no level that is empty, . or .."
+		}
+		if !isURL && len(level) > MostLevel {
+			return Location{}, "must have no level of more than 255 bytes"
 		}
 	}
 	return l, ""
