@@ -64,7 +64,7 @@ func (s *Server) answers(ctx context.Context, domain string, topic message.Topic
 	for _, node := range s.Peers.Others() {
 		answers[node.Name] = nil
 	}
-	answers[s.Peers.Self], _ = s.readings(subject) // Only flows can fail, and these topics have none.
+	answers[s.Peers.Self], _ = s.readings(ctx, subject) // Only flows can fail, and these topics have none.
 	for _, reading := range s.ask(ctx, subject) {
 		answers[reading.Node] = reading.Readings
 	}

@@ -100,8 +100,8 @@ func (s *Server) ask(ctx context.Context, subject message.Subject) []inspect.Rea
 	return slices.DeleteFunc(readings, func(r inspect.Reading) bool { return r.Readings == nil })
 }
 
-func (s *Server) answerReadings(_ context.Context, from interconnect.Peer, subject *message.Subject) (*message.Readings, error) {
-	answer, err := s.readings(*subject)
+func (s *Server) answerReadings(ctx context.Context, from interconnect.Peer, subject *message.Subject) (*message.Readings, error) {
+	answer, err := s.readings(ctx, *subject)
 	if !from.SameBuild { // A node of release 2 would refuse the answer.
 		for i := range answer.Nodes {
 			answer.Nodes[i].Waiting = 0
@@ -111,7 +111,7 @@ func (s *Server) answerReadings(_ context.Context, from interconnect.Peer, subje
 }
 
 // readings returns what this node knows of a subject.
-func (s *Server) readings(subject message.Subject) (answer *message.Readings, err error) {
+func (s *Server) readings(ctx context.Context, subject message.Subject) (answer *message.Readings, err error) {
 	if subject.Domain == "" {
 		return s.troubles(subject.Topic), nil
 	}
@@ -124,7 +124,7 @@ func (s *Server) readings(subject message.Subject) (answer *message.Readings, er
 		answer.Nodes, answer.Branches = local.Snapshot().Traffic()
 	default:
 		answer.Waits, answer.Troubles = local.Snapshot().Waits(), s.Host.Troubles(subject.Domain)
-		answer.Nodes, err = local.Snapshot().Readings()
+		answer.Nodes, err = local.Loaded(ctx).Readings()
 	}
 	for _, v := range s.slowViewers(subject.Domain) {
 		answer.Viewers = append(answer.Viewers, message.Viewer(v))

@@ -153,6 +153,9 @@ func (s *Server) installed(ctx context.Context, domain string) (*inspect.Subject
 	for deadline := time.Now().Add(installTimeout); ; {
 		// After a start the execution is there a moment before its sources are.
 		starting := s.Commands.ComingUp(domain) && !s.Agent.Installation(domain).Up
+		if local := s.Host.Domain(domain); local != nil {
+			local.Loaded(ctx)
+		}
 		subject, err := s.subject(ctx, domain)
 		if err != nil {
 			return nil, err

@@ -59,10 +59,12 @@ func (r *Rollout) install(ctx context.Context, p *progress) {
 	})
 }
 
-// round prepares every node, and then lets the sources of a running domain start.
+// round prepares every node, and then lets the sources of a running domain start. That also waits for the state of the
+// steps, so a split does it in a stopped domain too: the next change could not count the rows that it discards.
 func (r *Rollout) round(ctx context.Context, p *progress) (widened, again bool, _ error) {
+	splitting := r.config.State.View().Splitting(p.domain)
 	prepared, widened, err := r.prepare(ctx, p)
-	if d := committed(r.config.State.View(), p.domain); err != nil || d.Schedule == nil || !d.Running() {
+	if d := committed(r.config.State.View(), p.domain); err != nil || d.Schedule == nil || !d.Running() && !splitting {
 		return widened, false, err
 	}
 	r.update(p, func() { p.advance(machine.RolloutEventPrepared) })

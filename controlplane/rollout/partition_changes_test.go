@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/consensus"
+	"nervix/generated/revision"
 )
 
 func perPartition(emitter string) string {
@@ -120,4 +121,55 @@ func TestRowsThatWaitForStateOutlastASplitOnTheirNode(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestRetainedRowsAreCountedAfterASplitOfAStoppedDomain(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.startTriples(4)
+		w.post("a", "in", manyKeys(1)...)
+		w.must("STOP; ALTER BRANCH by_k SET PARTITIONS 16; DROP WINDOW PROCESSOR sums;")
+		require.Equal(w, len(manyKeys(1)), w.lost())
+	})
+}
+
+func TestRetainedRowsAreCountedAfterARestartInAStoppedDomain(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.startTriples(4)
+		w.post("a", "in", manyKeys(1)...)
+		w.must("STOP;")
+		w.kill("b")
+		w.start("b")
+		for w.nodes["b"].app.Domain("d") == nil {
+			elapse(time.Millisecond)
+		}
+		require.Equal(w, len(manyKeys(1)), w.summed())
+	})
+}
+
+// The window has the rows of the deduplicator, and the sink has not, so the heirs publish them again.
+func TestInheritedResultsCountOnce(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.must(partitioned(1) + relays("r1", "r2", "r3") + ingestor("in", acknowledged, "json", "r1", immediate) + once +
+			sums("r2", "WIDTH 9 MESSAGES STEP 9 MESSAGES", "r3") + emitter("r2") + "START;")
+		resume := w.stall()
+		for _, record := range manyKeys(1)[:4] {
+			require.True(w, w.confirmed("a", "in", record))
+		}
+		for _, count := range []string{"2", "6"} {
+			elapse(time.Second)
+			w.must("STOP; ALTER BRANCH by_k SET PARTITIONS " + count + "; START;")
+		}
+		resume()
+		elapse(10 * time.Second)
+		require.Subset(w, w.take(), manyKeys(1)[:4])
+		require.Equal(w, 4, w.summed())
+	})
+}
+
+// summed returns the rows in the open windows of all nodes.
+func (w *world) summed() (rows int) {
+	for _, n := range w.nodes {
+		rows += n.app.Domain("d").Loaded(w.Context()).Retained(revision.Identity{Kind: revision.NodeKindWindowProcessor, Name: "sums"})
+	}
+	return rows
 }

@@ -52,6 +52,15 @@ func (v *View) Inherits(domain string, k model.Key, holder string) bool {
 	return exists && slices.ContainsFunc(v.AncestorsOf(heir), func(c record.Copies) bool { return slices.Contains(c.Holders, holder) })
 }
 
+// Splitting reports whether a partition of a domain has yet to inherit its state.
+func (v *View) Splitting(domain string) bool {
+	d, err := v.Domain(domain)
+	return err == nil && d.Schedule != nil && slices.ContainsFunc(d.Schedule.Nodes, func(entry record.ScheduledNode) bool {
+		heir, exists := v.Copies(domain, entry.Key)
+		return exists && len(heir.Ancestors) > 0
+	})
+}
+
 // disown takes a state that is split from its primary.
 func (w *work) disown(domain string, k model.Key) error {
 	known, _ := w.Copies(domain, k)

@@ -55,7 +55,8 @@ const (
 	// RolloutEventBegin: the schedule has changed, a command waits, a node lacks the domain, missing
 	// content has arrived, a failed build is due again, or the domain has its turn to come up.
 	RolloutEventBegin RolloutEvent = iota
-	// RolloutEventPrepared: every live node has built the revision of a running domain.
+	// RolloutEventPrepared: every live node has built the revision of a running domain, or of one
+	// whose partitions are being split.
 	RolloutEventPrepared
 	// RolloutEventRepeat: the schedule or the nodes have changed during the installation.
 	RolloutEventRepeat

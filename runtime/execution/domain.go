@@ -70,6 +70,7 @@ type Snapshot struct {
 	leftOnDisk map[revision.Identity]int
 	emptied    holdings.Emptied
 	reigns     map[revision.Identity]*replica.Reign
+	awaited    []*replica.Reign // those whose states are not loaded yet
 
 	env              *node.Environment
 	layout           *layout

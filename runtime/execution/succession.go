@@ -2,10 +2,14 @@ package execution
 
 import (
 	"context"
+	"slices"
+	"time"
 
 	"nervix/generated/revision"
+	"nervix/runtime/clock"
 	"nervix/runtime/execution/holdings"
 	"nervix/runtime/node"
+	"nervix/runtime/replica"
 )
 
 // A step whose state must come from other nodes starts without it and waits (node.Task.Await). Its succession runs
@@ -68,6 +72,29 @@ func (d *Domain) startSaving(ctx context.Context) {
 // describeState notes what readers of a snapshot that is not published yet are told of the holdings.
 func (s *Snapshot) describeState(held *holdings.Holdings) {
 	s.inMemory, s.leftOnDisk, s.emptied, s.reigns = held.Rows(), held.LeftOnDisk(), held.Emptied(), held.Reigns()
+	s.awaited = held.Awaited()
+}
+
+const (
+	// loadWait is below the deadline of the question that another node asks for readings.
+	loadWait = 1500 * time.Millisecond
+	loadPoll = 10 * time.Millisecond
+)
+
+// Loaded is Snapshot for a reader that counts state. After a restart or failover that may still be on its way, so this
+// waits for a short time, unless the succession has stalled.
+func (d *Domain) Loaded(ctx context.Context) *Snapshot {
+	ctx, cancel := context.WithTimeout(ctx, loadWait)
+	defer cancel()
+	coming := func(r *replica.Reign) bool {
+		standing := r.Standing()
+		return standing.Stalled == nil && !standing.Deposed
+	}
+	for {
+		if s := d.Snapshot(); !slices.ContainsFunc(s.awaited, coming) || !clock.Sleep(ctx, loadPoll) {
+			return s
+		}
+	}
 }
 
 func (s *Snapshot) missingCopies() (copies int) {

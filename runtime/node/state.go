@@ -227,10 +227,9 @@ func (r *Restoring) Add(from nodestate.Section) error {
 	return nil
 }
 
-// State returns what was restored. A state that may have gone back behind a confirmed write numbers its results in a
-// new log: state downstream would otherwise take new ones for repetitions. So does each heir of a split.
+// State returns what was restored. wentBack tells that it may lack a confirmed write.
 func (r *Restoring) State(wentBack bool) *State {
-	r.results.Finish(wentBack || r.savedAmong != r.part.Count)
+	r.results.Finish(wentBack, r.savedAmong != r.part.Count)
 	transform := r.transform.finish(r.cited)
 	if w, is := transform.(stoppedWindows); is && r.part.Number >= r.savedAmong {
 		w.windows.Late = 0 // the first heir goes on with the count

@@ -8,7 +8,7 @@ states:
   - {name: SETTLED, doc: "The last installation has succeeded or failed. Nothing is under way."}
 events:
   - {name: BEGIN, doc: "The schedule has changed, a command waits, a node lacks the domain, missing content has arrived, a failed build is due again, or the domain has its turn to come up."}
-  - {name: PREPARED, doc: "Every live node has built the revision of a running domain."}
+  - {name: PREPARED, doc: "Every live node has built the revision of a running domain, or of one whose partitions are being split."}
   - {name: REPEAT, doc: "The schedule or the nodes have changed during the installation."}
   - {name: END, doc: "All nodes have finished, or one has failed."}
 transitions:

@@ -120,15 +120,20 @@ func (h *Holdings) ForgetOutdated() {
 // Arrivals delivers when Receive may have work. It is safe for concurrent use.
 func (h *Holdings) Arrivals() <-chan struct{} { return h.arrivals }
 
+// Awaited returns the reigns whose states are not loaded yet. Each is safe for concurrent use.
+func (h *Holdings) Awaited() (awaited []*replica.Reign) {
+	for _, r := range h.reigns {
+		if !r.loaded {
+			awaited = append(awaited, r.Reign)
+		}
+	}
+	return awaited
+}
+
 // Successions returns a function that waits until each awaited state has come or is unavailable. That function is safe
 // for concurrent use.
 func (h *Holdings) Successions() (settle func(context.Context)) {
-	var awaited []*reign
-	for _, r := range h.reigns {
-		if !r.loaded {
-			awaited = append(awaited, r)
-		}
-	}
+	awaited := h.Awaited()
 	return func(ctx context.Context) {
 		for _, r := range awaited {
 			r.Settle(ctx)

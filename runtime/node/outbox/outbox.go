@@ -20,6 +20,8 @@ import (
 type Outbox struct {
 	log  *ack.Log
 	next int64 // offset of the next row
+	// ancestors are the logs of the results that came through splits, oldest first.
+	ancestors []ancestor
 
 	// staged wait for their first publication, in order; released counts those that have left the list.
 	staged     []Staged
@@ -43,6 +45,12 @@ type Outbox struct {
 	settled   []*Result
 	// orphaned is told of rows that fail after the state was discarded; nil before.
 	orphaned func(rows int)
+}
+
+// ancestor is the log that has numbered the offsets below end. No heir commits in it: another may still publish from it.
+type ancestor struct {
+	log *ack.Log
+	end int64
 }
 
 // Staged is the output of a route. It is either a stored result, which waits for a write, or plain rows, which
@@ -84,10 +92,21 @@ const (
 )
 
 // New returns an empty outbox.
-func New() *Outbox {
-	o := &Outbox{log: &ack.Log{ID: rand.Uint64()}}
-	o.log.Opened.Store(ack.NeverRewound)
-	return o
+func New() *Outbox { return &Outbox{log: newLog(rand.Uint64())} }
+
+func newLog(id uint64) *ack.Log {
+	log := &ack.Log{ID: id}
+	log.Opened.Store(ack.NeverRewound)
+	return log
+}
+
+func (o *Outbox) logOf(r *Result) *ack.Log {
+	for _, a := range o.ancestors {
+		if r.First < a.end {
+			return a.log
+		}
+	}
+	return o.log
 }
 
 // Stage takes rows that wait only for the results before them.
@@ -220,12 +239,12 @@ func (o *Outbox) Next(durable uint64, mayRepeat bool) (next Staged, found bool) 
 
 // Attempt returns the rows of a result that are not taken yet, with new shares. settled is called when those are.
 func (o *Outbox) Attempt(r *Result, settled func()) *batch.Batch {
-	rows, left := new(*r.Rows), r.Left
+	rows, left, log := new(*r.Rows), r.Left, o.logOf(r)
 	if left != nil {
 		rows = rows.Take(left)
 	}
 	r.attempt = ack.NewRoot(rows.Rows, nil)
-	r.attempt.Locate(func(i int) (*ack.Log, int64) { return o.log, r.First + int64(batch.RowAt(left, i)) })
+	r.attempt.Locate(func(i int) (*ack.Log, int64) { return log, r.First + int64(batch.RowAt(left, i)) })
 	r.attempt.Notify(func() {
 		o.settle(r)
 		settled()

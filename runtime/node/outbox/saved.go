@@ -14,9 +14,10 @@ import (
 
 // Tables of an outbox. That of a route is named by the prefix and the route.
 const (
-	outboxTable   = "outbox"
-	takenTable    = "taken"
-	ResultsPrefix = "results of "
+	outboxTable    = "outbox"
+	ancestorsTable = "ancestors"
+	takenTable     = "taken"
+	ResultsPrefix  = "results of "
 )
 
 var (
@@ -33,6 +34,13 @@ func (o *Outbox) Capture(changes *nodestate.Changes, whole bool) (committed int6
 	o.collect()
 	if whole {
 		o.saved, o.taken = 0, nil
+		var cells []int64
+		for _, a := range o.ancestors {
+			if a.end > o.oldest() {
+				cells = append(cells, int64(a.log.ID), a.end)
+			}
+		}
+		changes.AddIntegers(ancestorsTable, savedOutbox, cells)
 	}
 	if o.saved < o.next {
 		changes.AddIntegers(outboxTable, savedOutbox, []int64{int64(o.log.ID), o.next})
@@ -88,7 +96,7 @@ func Shape(name string, found *arrow.Schema) *arrow.Schema {
 	if strings.HasPrefix(name, ResultsPrefix) && found.NumFields() >= len(head) && slices.EqualFunc(found.Fields()[:len(head)], head, Fits) {
 		return found // the route checks the other columns
 	}
-	return map[string]*arrow.Schema{outboxTable: savedOutbox, takenTable: savedTaken}[name]
+	return map[string]*arrow.Schema{outboxTable: savedOutbox, ancestorsTable: savedOutbox, takenTable: savedTaken}[name]
 }
 
 // Add applies a table, if it is one of an outbox.
@@ -96,6 +104,10 @@ func (c *Restoring) Add(from nodestate.Named) {
 	switch {
 	case from.Name == outboxTable:
 		c.into.log.ID, c.into.next = uint64(from.Integers(0)[0]), from.Integers(1)[0]
+	case from.Name == ancestorsTable:
+		for row, id := range from.Integers(0) {
+			c.into.ancestors = append(c.into.ancestors, ancestor{newLog(uint64(id)), from.Integers(1)[row]})
+		}
 	case from.Name == takenTable:
 		for row, first := range from.Integers(0) {
 			at := sort.Search(len(c.results), func(i int) bool { return c.results[i].First >= first })
@@ -110,10 +122,15 @@ func (c *Restoring) Add(from nodestate.Named) {
 	}
 }
 
-// Finish ends the restore, in the saved log or a new one. The results are due at once.
-func (c *Restoring) Finish(newLog bool) {
-	if newLog {
-		c.into.log.ID = rand.Uint64()
+// Finish ends the restore. The results are due at once. A state that may have gone back behind a confirmed write goes on in
+// a new log: state downstream would otherwise take new results for repetitions. So does each heir of a split, but what it
+// has inherited keeps its positions, because that state may have it already.
+func (c *Restoring) Finish(wentBack, split bool) {
+	switch o := c.into; {
+	case wentBack:
+		o.log, o.ancestors = newLog(rand.Uint64()), nil
+	case split:
+		o.log, o.ancestors = newLog(rand.Uint64()), append(o.ancestors, ancestor{o.log, o.next})
 	}
 	for _, r := range c.results {
 		if r.table.Rows() > 0 {
