@@ -40,15 +40,14 @@ func TestKillsLoseAndRepeatNothing(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 3*patience)
 	defer cancel()
 	w := newWorld(t, ctx, p, rand.New(rand.NewPCG(chosen, 0)))
-	for round := range *kills {
-		w.round = round
+	// A busy machine answers few commands between two kills. It gets more rounds, so that there is something to lose.
+	for ; w.round < *kills || w.acknowledged <= *kills; w.round++ {
 		w.work()
 		w.recover()
 		w.compare()
 	}
 	w.end()
 	t.Logf("%d commands were acknowledged, %d of them after a repetition", w.acknowledged, w.repeated)
-	require.Greater(t, w.acknowledged, *kills)
 }
 
 // order is a command that was given out under a reference of its own.
