@@ -197,3 +197,24 @@ func TestTwoEntriesOfAnAccessLogInOneLineFail(t *testing.T) {
 		"a trace": {"a.log", entry + ` [id 7] "x"`, count, 0, `{"n":1}`, nil},
 	})
 }
+
+func TestValuesThatDropOutOfAResultAreTold(t *testing.T) {
+	const ports = "name,v / Oslo,1 / Oslo ,2"
+	sum := func(more ...string) []string {
+		return append(flags("--set", "s = sum(v)", "--out-format", "csv"), more...)
+	}
+	padded, path := []string{"line 3 has 'Oslo '"}, flags("--set", "s = sum(r.v)")
+	try(t, map[string]trial{
+		"a padded key":         {"a.csv", ports, flags("--by", "name"), 0, `{"name":"Oslo","count":1} / {"name":"Oslo ","count":1}`, padded},
+		"a padded operand":     {"a.csv", ports, sum("--where", "name = 'Oslo'"), 0, "s / 1", padded},
+		"a padded item":        {"a.csv", ports, sum("--where", "name IN ('Oslo')"), 0, "s / 1", padded},
+		"distinct by padding":  {"a.csv", ports, flags("--set", "n = count_distinct(name)"), 0, `{"n":2}`, padded},
+		"trimmed":              {"a.csv", ports, sum("--where", "trim(name) = 'Oslo'"), 0, "s / 3", nil},
+		"confirmed":            {"a.csv", ports, sum("--where", "name = 'Oslo'", "--type", "name=STRING"), 0, "s / 1", nil},
+		"a padded number":      {"a.csv", "name,v / a,1  / b,2", sum("--where", "v = 1"), 0, "s / 1", nil},
+		"a second header":      {"a.csv", "name,v / ,2024 / a,1 / b,2", sum(), 0, "s / 2027", []string{"line 2, is the only one without 'name'"}},
+		"a path into a number": {"a.json", `{"r":{"v":1}} / {"r":7}`, path, 0, `{"s":1}`, []string{"'r.v' is null"}},
+		"a path into a list":   {"a.json", `{"r":{"v":1}} / {"r":[{"v":2}]}`, path, 0, `{"s":1}`, []string{"'r.v' is null"}},
+		"a path into nothing":  {"a.json", `{"r":{"v":1}} / {"r":null} / {"r":{}} / {}`, path, 0, `{"s":1}`, nil},
+	})
+}

@@ -74,6 +74,8 @@ type Column struct {
 	number, noNumber *place
 	// version is a number such as 1.10 beside 1.9. impossible is a time such as 2026-02-30, where no date is ambiguous.
 	version, impossible *place
+	// padded is the first cell with blanks around its value.
+	padded *place
 }
 
 // Keyed reports whether each record names the column by itself, as in JSON, and no header or schema does for all.
@@ -142,6 +144,14 @@ func (c Column) Shortened() string {
 		return ""
 	}
 	return shortened(c.Name, c.version)
+}
+
+// Padded names a cell with blanks around its value; empty if there is none.
+func (c Column) Padded() string {
+	if c.padded == nil {
+		return ""
+	}
+	return c.padded.String()
 }
 
 // Impossible names a text that has the order of a time and is none; empty if there is none, or the order of a date is open.

@@ -92,7 +92,7 @@ func (f *Inference) Declare(column int, t datatype.Type) {
 	c := &f.Columns[column]
 	*c = c.As(t)
 	c.Converted, c.Instants = true, c.Instants || t.Kind == datatype.KindDatetime
-	c.Readings, c.odd, c.version, c.stray, c.wide, c.open = nil, nil, nil, false, false, false
+	c.Readings, c.odd, c.version, c.padded, c.stray, c.wide, c.open = nil, nil, nil, nil, false, false, false
 }
 
 func (f *Inference) column(name string) *Column {
@@ -226,7 +226,7 @@ func (f *Inference) looksAt(name string) bool {
 func (f *Inference) lift(name string, value []byte, at sight) {
 	for _, path := range f.Paths {
 		if first, rest, _ := strings.Cut(path, "."); first == csv.Identifier(name) && f.looksAt(path) {
-			if nested := f.finder.path(value, rest); nested != nil {
+			if nested, _ := f.finder.path(value, rest); nested != nil {
 				t := f.tally(path)
 				t.lifted, at.in.members[path] = true, true
 				t.json(nested, at)
@@ -269,7 +269,7 @@ func (f *Inference) sampleTable(in *Input, records int) error {
 			}
 			for i, c := range cells {
 				if f.late == nil || tallies[i].late {
-					tallies[i].cell(bytes.TrimSpace(c.Text), members[i].mark, members[i].guessed, sight{in, lines + 1})
+					tallies[i].cell(tallies[i].trimmed(c.Text, sight{in, lines + 1}), members[i].mark, members[i].guessed, sight{in, lines + 1})
 				}
 			}
 		}

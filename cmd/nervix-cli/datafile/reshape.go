@@ -82,7 +82,10 @@ func (r *reshaper) append(to, record []byte) []byte {
 				r.in.notice("a record has a member whose own name is '%s'; it is read as that path, and written only if --fields names it", path)
 			}
 		}
-		add(path, r.finder.path(record, path))
+		value, blocked := r.finder.path(record, path)
+		if add(path, value); blocked {
+			r.in.notice("'%s' is null in a record that has a list or a plain value where the path needs an object", path)
+		}
 	}
 	for _, name := range r.originals {
 		value, _ := r.member(record, name)
@@ -172,13 +175,19 @@ func (f *finder) member(object []byte, fits func(name []byte) bool) (value []byt
 }
 
 // path returns the value at a path, whose parts are names as Identifier spells them; nil without one.
-func (f *finder) path(value []byte, path string) []byte {
+// blocked tells that a member on the way is neither an object nor null.
+func (f *finder) path(value []byte, path string) (_ []byte, blocked bool) {
+	inner := false
 	for part := range strings.SplitSeq(path, ".") {
+		if inner && value != nil && value[0] != '{' && value[0] != 'n' {
+			return nil, true
+		}
+		inner = true
 		value, _ = f.member(value, func(name []byte) bool {
 			return string(name) == part || len(name) >= len(part) && !isIdentifier(name) && csv.Identifier(string(name)) == part
 		})
 	}
-	return value
+	return value, false
 }
 
 func isIdentifier(name []byte) bool {

@@ -17,8 +17,8 @@ type rowOfSums struct {
 	opening     string
 	openingLine int
 	// blanks counts the rows whose first cell is empty. bareLine is the line of the latest row, if it is one of them
-	// and begins with a number, and else 0.
-	blanks, bareLine int
+	// and begins with a number, and else 0. firstBareLine is the same for the first row.
+	blanks, bareLine, firstBareLine int
 }
 
 const (
@@ -54,6 +54,8 @@ func (r *rowOfSums) note(table *textTable, cells []cell, line, behind int) {
 	switch text := cells[at].Text; {
 	case r.rows == 1 && sumLabel.Match(text):
 		r.opening, r.openingLine = string(text), line
+	case r.rows == 1 && at > 0 && amount.Match(text):
+		r.firstBareLine = line
 	case string(text) == r.opening:
 		r.opening = ""
 	case closing && at > 0 && amount.Match(text):
@@ -86,6 +88,10 @@ func (r *rowOfSums) tell(in *Input) {
 	}
 	if r.bareLine > 0 && r.blanks == 1 && r.rows > 2 {
 		in.notice("the last row, in line %d, is the only one without '%s' and %s", r.bareLine, in.table.names[0], advice)
+	}
+	if r.firstBareLine > 0 && r.blanks == 1 && r.rows > 2 {
+		in.notice("the first row, in line %d, is the only one without '%s' and counts like any other; if it holds sums or belongs to the header, --where can leave it out",
+			r.firstBareLine, in.table.names[0])
 	}
 	*r = rowOfSums{}
 }

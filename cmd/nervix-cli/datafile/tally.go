@@ -55,6 +55,8 @@ type tally struct {
 	impossible *place
 	unordered  bool
 	versions   versions
+	// padded is the first cell with blanks around its value.
+	padded *place
 	// fixed tells that a file declares the type.
 	fixed bool
 	// dated tells that the first text is an instant.
@@ -127,6 +129,15 @@ func (t *tally) json(value jsontext.Value, at sight) {
 	default:
 		t.note(other, value, at)
 	}
+}
+
+// trimmed returns a cell without its outer blanks, and notes them.
+func (t *tally) trimmed(cell []byte, at sight) []byte {
+	value := bytes.TrimSpace(cell)
+	if t.padded == nil && len(value) > 0 && len(value) < len(cell) {
+		t.padded = &place{at.in.Name, at.line, shown(cell)}
+	}
+	return value
 }
 
 // cell counts a cell of a table, whose numbers have a decimal mark.
@@ -258,7 +269,7 @@ func (t *tally) column() Column {
 	c.example, c.declared, c.Codes = t.first[other], t.fixed, t.count[code]+t.count[signed]+t.count[inexact] > 0
 	c.Numbers, c.Zone, c.null = 2*(t.count[number]+t.count[quoted]) > values, t.zone, t.first[blank]
 	c.number, c.noNumber, c.rounded = t.first[number], t.firstOdd(false), t.numbers.long && t.numbers.Type.Kind == datatype.KindF64
-	if c.version = t.versions.found; !t.unordered {
+	if c.version, c.padded = t.versions.found, t.padded; !t.unordered {
 		c.impossible = t.impossible
 	}
 	c.Instants = t.dated || 2*t.instants > values

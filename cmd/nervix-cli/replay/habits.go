@@ -132,6 +132,37 @@ func (s *route) noteEquality(e model.Expression) {
 	}
 }
 
+// notePaddedOperands tells of outer blanks in the fields that an expression compares as they are.
+func (s *route) notePaddedOperands(e model.Expression) {
+	model.WalkExpression("", e, func(_ string, part model.Expression) bool {
+		operands := grammar.Compared(part)
+		if call, is := part.(*model.Call); is {
+			if operands = nil; slices.Contains(edgeFunctions, call.Function) {
+				operands = call.Arguments
+			}
+		}
+		for _, operand := range operands {
+			if _, is := operand.(*model.FieldReference); is {
+				s.drawn.notePadding(s.columnsOf([]model.Expression{operand})...)
+			}
+		}
+		return true
+	})
+}
+
+// edgeFunctions tell a text from the same one with outer blanks.
+var edgeFunctions = strings.Fields("like ilike starts_with ends_with count_distinct")
+
+// notePadding tells of outer blanks in columns of text, which nobody sees in a spreadsheet.
+func (d *Drawn) notePadding(columns ...int) {
+	for _, at := range columns {
+		if column := &d.short.columns[at]; column.Padded() != "" && d.input.schema[at].Type.Kind == datatype.KindString {
+			d.remark("blanks around a text of '%s' make it another value: %s; trim(%[1]s) removes them (--by needs that in an earlier run), and --type %[1]s=STRING confirms them",
+				column.field, column.Padded())
+		}
+	}
+}
+
 // noteTexts tells of the dates and numbers among the operands of an ordering.
 func (s *route) noteTexts(operands []model.Expression) {
 	var names, types []string

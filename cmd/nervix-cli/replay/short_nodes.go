@@ -109,6 +109,7 @@ func (s *Short) windows(d *Drawn) (string, error) {
 		if err != nil {
 			return "", err
 		}
+		d.notePadding(at)
 		name = d.input.schema[at].Name
 		groups, sets = append(groups, name), append(sets, fmt.Sprintf("%[1]s = branch.%[1]s", name))
 	}
