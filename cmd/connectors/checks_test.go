@@ -2,6 +2,7 @@ package connectors
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -114,6 +115,11 @@ func TestEveryRunningConnectorJudgesItsClientBeforehand(t *testing.T) {
 		require.Len(t, refusal, 1, name)
 		require.Contains(t, refusal[0], "setting '"+u.setting+"' of client 'c' ")
 		require.NotContains(t, refusal[0], "private")
+		scheme := regexp.MustCompile("^.*://(.*@)?").FindString(u.address)
+		refusal = said(u.script(u.setting, scheme+"h:99999"+regexp.MustCompile("/[^/]*$").FindString(u.address[len(scheme):])))
+		if assert.Len(t, refusal, 1, "%s with a port that is none", name) {
+			require.Contains(t, refusal[0], "setting '"+u.setting+"' of client 'c' ")
+		}
 		misspelt := u.setting[:1] + u.setting
 		require.Equal(t, []string{fmt.Sprintf("warning at '%[1]s' = 'a': setting '%[1]s' of client 'c' has no effect: Nervix has no such setting for %s did you mean '%s'?",
 			misspelt, u.client, u.setting)}, said(u.with(misspelt, "a")))
@@ -166,6 +172,12 @@ func TestSettingsThatCannotWorkOrHaveNoEffect(t *testing.T) {
 		poll.script("endpoint", "http://h/{{ secret a }}"):                                                        "cannot hold a secret there",
 		poll.script("endpoint", "http://h/?{{ secret a }}=1"):                                                     "cannot hold a secret there",
 		sinks["POSTGRES"].script("addr", "postgres://u@h?host={{ secret a }}"):                                    "cannot hold a secret there",
+
+		kafka.script("bootstrap.servers", "a:abc, b:70000"): "has a port that is no number up to 65535",
+		kafka.script("bootstrap.servers", "a:70000,b:9092"): "",
+		poll.script("endpoint", "http://u:word@[::1]/a:b"):  "",
+		poll.with("tls_cert_file", "/c"):                    "is required beside tls_cert_file",
+		poll.with("tls_key_file", "/k"):                     "is required beside tls_key_file",
 	} {
 		says(t, script, want)
 	}

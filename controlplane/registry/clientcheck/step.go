@@ -74,6 +74,9 @@ func (s step) unfitClient(graph *registry.Graph) []failure.Placed {
 	if err == nil {
 		err = connector.Judge(s.check, outline, s.confirms)
 	}
+	if err == nil {
+		err = checkPorts(client, connector.SettingsOf(outline))
+	}
 	if refused, is := errors.AsType[*failure.ConnectorSetting](err); is {
 		return []failure.Placed{s.fault(refused.Setting, refused.Reason)}
 	} else if missing, is := errors.AsType[*failure.ConnectorSettingMissing](err); is {

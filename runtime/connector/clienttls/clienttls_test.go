@@ -168,13 +168,13 @@ func TestUnusableSettingsAreNamedWithoutTheirValues(t *testing.T) {
 	ca, certificate, key := directory+"/ca.crt", directory+"/tls.crt", directory+"/tls.key"
 	for want, from := range map[string]connector.Settings{
 		"setting 'ca.file' names a file that cannot be read: no such file or directory":                 settings("ca.file", directory+"/secrets"),
-		"setting 'key.file' names a file that cannot be read: it is no regular file":                    settings("key.file", directory),
+		"setting 'key.file' names a file that cannot be read: it is no regular file":                    settings("certificate.file", certificate, "key.file", directory),
 		"setting 'ca.file' names a file that cannot be read: it is too large for certificates and keys": settings("ca.file", secret),
 		"setting 'ca' and ca.file exclude each other":                                                   settings("ca.file", ca, "ca", "secret"),
 		"setting 'ca' holds no certificate in PEM form":                                                 settings("ca", "secret"),
 		"setting 'ca.file' holds no certificate in PEM form":                                            settings("ca.file", key),
-		"setting 'certificate.file' needs key.file":                                                     settings("certificate.file", certificate),
-		"setting 'key' needs certificate.file":                                                          settings("key", content(t, key)),
+		"setting 'key.file' is required beside certificate.file":                                        settings("certificate.file", certificate),
+		"setting 'certificate.file' is required beside key":                                             settings("key", content(t, key)),
 		"setting 'key' holds no key in PEM form":                                                        settings("certificate.file", certificate, "key", "secret"),
 		"setting 'certificate.file' makes no pair with key.file: tls: private key does not match public key": settings(
 			"certificate.file", certificate, "key.file", other+"/tls.key"),

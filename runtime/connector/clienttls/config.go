@@ -48,6 +48,9 @@ func part(settings connector.Settings, name string) string {
 // system. It fails with failure.ConnectorSetting.
 func Config(settings connector.Settings, names Names) (*tls.Config, error) {
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
+	if err := checkPair(settings, names); err != nil {
+		return nil, err
+	}
 	if slices.ContainsFunc(names.parts(), func(name string) bool { return strings.Contains(part(settings, name), connector.Unread) }) ||
 		strings.Contains(part(settings, names.Password), connector.Unread) {
 		return config, nil // the client is only checked
@@ -100,6 +103,20 @@ func trusted(settings connector.Settings, names Names) (authorities []byte, from
 	return authorities, names.AuthoritiesFile, nil
 }
 
+// checkPair refuses a certificate without a key, and the reverse. It reads neither.
+func checkPair(settings connector.Settings, names Names) error {
+	given := func(names ...string) []string {
+		return slices.DeleteFunc(names, func(name string) bool { return part(settings, name) == "" })
+	}
+	switch chain, key := given(names.CertificateFile, names.Certificate), given(names.KeyFile, names.Key); {
+	case len(chain) > 0 && len(key) == 0:
+		return settings.Invalid(names.KeyFile, "is required beside "+chain[0])
+	case len(key) > 0 && len(chain) == 0:
+		return settings.Invalid(names.CertificateFile, "is required beside "+key[0])
+	}
+	return nil
+}
+
 // certificate returns the own certificate; nil when there is none.
 func certificate(settings connector.Settings, names Names) (*tls.Certificate, error) {
 	chain, chainFrom, err := Text(settings, names.CertificateFile, names.Certificate)
@@ -107,15 +124,8 @@ func certificate(settings connector.Settings, names Names) (*tls.Certificate, er
 		return nil, err
 	}
 	key, keyFrom, err := Text(settings, names.KeyFile, names.Key)
-	switch {
-	case err != nil:
+	if err != nil || keyFrom == "" {
 		return nil, err
-	case chainFrom == "" && keyFrom == "":
-		return nil, nil
-	case keyFrom == "":
-		return nil, settings.Invalid(chainFrom, "needs "+names.KeyFile)
-	case chainFrom == "":
-		return nil, settings.Invalid(keyFrom, "needs "+names.CertificateFile)
 	}
 	if key, err = decrypt(settings, names.Password, keyFrom, key); err != nil {
 		return nil, err

@@ -140,7 +140,7 @@ func TestSecuritySettingsAreChecked(t *testing.T) {
 	for want, settings := range map[string][]string{
 		"setting 'security.protocol' must be plaintext, ssl, sasl_plaintext or sasl_ssl":        {"security.protocol", "secret"},
 		"setting 'ssl.ca.location' names a file that cannot be read: no such file or directory": {"security.protocol", "ssl", "ssl.ca.location", "/secret"},
-		"setting 'ssl.certificate.location' needs ssl.key.location":                             certified(directory)[:6],
+		"setting 'ssl.key.location' is required beside ssl.certificate.location":                certified(directory)[:6],
 		"setting 'ssl.crl.location' is not supported":                                           {"security.protocol", "ssl", "ssl.crl.location", "secret"},
 		"setting 'ssl.endpoint.identification.algorithm' must be https or none":                 {"security.protocol", "ssl", "ssl.endpoint.identification.algorithm", "secret"},
 		"setting 'enable.ssl.certificate.verification' must be true or false":                   {"security.protocol", "ssl", "enable.ssl.certificate.verification", "secret"},
