@@ -85,7 +85,7 @@ func (c *Cluster) probeRounds() {
 				p.health.Unreachable = errors.Is(err, failure.CodePeerUnreachable)
 				// A refusal has come back over the way to the process, so nothing speaks against that.
 				if p.unreached++; outcome != Failed || errors.Is(err, failure.CodeRemoteNotReady) {
-					p.unreached = 0
+					p.unreached, p.oneWay = 0, false
 				}
 				c.logAvailability(p)
 			})
@@ -120,27 +120,38 @@ func (c *Cluster) probe(expected message.Process) (Outcome, error) {
 }
 
 // answerProbe refuses while this node is isolated. The others may well reach it, but it could not pass a row on.
-func (c *Cluster) answerProbe(context.Context, interconnect.Peer, *message.Process) (*message.Process, error) {
+func (c *Cluster) answerProbe(_ context.Context, from interconnect.Peer, _ *message.Process) (*message.Process, error) {
+	c.mu.Lock()
+	if p := c.peers[from.Node]; p != nil {
+		p.oneWay = p.unreached >= isolatingProbes
+	}
+	c.mu.Unlock()
 	if c.life.Err() != nil || c.Isolated() {
 		return nil, &failure.RemoteNotReady{Subject: "the cluster"}
 	}
 	return &c.self, nil
 }
 
-// Isolated reports whether the last probes of this node have reached none of the other voters. A refusal counts as
+// Isolated reports whether the last probes of this node have reached none of the other voters, or have missed a leader
+// that still probes it: without the leader it can neither begin a reign nor change a replica. A refusal counts as
 // reached, so that nodes which were all apart find together again.
-func (c *Cluster) Isolated() (isolated bool) {
-	membership := c.node.Status().Membership
+func (c *Cluster) Isolated() bool {
+	membership, leader := c.node.Status().Membership, c.node.Leader()
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	missed, reached := false, false
 	for _, p := range c.peers {
-		if p.joined && membership.IsVoter(p.member) {
-			if isolated = p.unreached >= isolatingProbes; !isolated {
-				break
-			}
+		switch {
+		case !p.joined || !membership.IsVoter(p.member):
+		case p.member == leader && p.oneWay:
+			return true
+		case p.unreached >= isolatingProbes:
+			missed = true
+		default:
+			reached = true
 		}
 	}
-	return isolated
+	return missed && !reached
 }
 
 // logIsolation writes one line when this node becomes isolated, and one when that ends.
@@ -149,9 +160,9 @@ func (c *Cluster) logIsolation() {
 	case isolated == c.isolated || c.life.Err() != nil:
 	case isolated:
 		c.isolated = true
-		c.config.Logger.Warn("this node reaches no other; it counts as unavailable until it does")
+		c.config.Logger.Warn("this node reaches no other, or not the leader; it counts as unavailable until it does")
 	default:
 		c.isolated = false
-		c.config.Logger.Info("this node reaches another again")
+		c.config.Logger.Info("this node reaches the cluster again")
 	}
 }

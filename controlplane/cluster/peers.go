@@ -71,6 +71,7 @@ type peer struct {
 	sameBuild     bool
 	stage         Stage
 	unreached     int  // the probes in a row that got no answer
+	oneWay        bool // it probes this node, whose own probes keep missing it
 	missed        bool // the log says that it is unavailable
 }
 

@@ -25,7 +25,7 @@ type health struct {
 	ready atomic.Bool
 	// led tells whether the node knows a leader, which may be itself.
 	led func() bool
-	// isolated tells that it reaches no other node of its cluster.
+	// isolated tells that it reaches no other node of its cluster, or not the leader.
 	isolated func() bool
 	// unfit is why the store takes no changes; nil while it does.
 	unfit atomic.Pointer[failure.StoreUnfit]
@@ -41,7 +41,7 @@ func (h *health) server(registry *prometheus.Registry) *http.Server {
 		}
 		led := h.led()
 		if led && h.isolated() {
-			answer(w, http.StatusServiceUnavailable, "no other node can be reached")
+			answer(w, http.StatusServiceUnavailable, "the cluster cannot be reached")
 			return
 		}
 		if led && h.ready.Load() {

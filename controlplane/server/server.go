@@ -124,7 +124,7 @@ type topology interface {
 	resign(ctx context.Context)
 	// leave tells the other nodes if they need not wait for the return of this one. A replica stays for those that stop too.
 	leave(ctx context.Context)
-	// isolated reports whether there are other nodes, and this one reaches none.
+	// isolated reports whether there are other nodes, and this one reaches none, or not the leader.
 	isolated() bool
 	// describe adds the other nodes to a status.
 	describe(status *inspect.Cluster)

@@ -377,6 +377,23 @@ func TestNodeThatReachesNoOtherIsUnavailable(t *testing.T) {
 	})
 }
 
+func TestNodeThatCannotCallTheLeaderIsUnavailable(t *testing.T) {
+	trio(t, func(w *world, a, b, c *machine) {
+		c.barred.Store(b)
+		c.toAll(w.Reset)
+		time.Sleep(time.Minute)
+		require.True(w, a.sees(c).Available, "only the way to the leader counts")
+
+		c.barred.Store(a)
+		c.toAll(w.Reset)
+		w.until("the leader to give c up", func() bool { return !a.sees(c).Available })
+		require.True(w, c.running.Load().Isolated())
+		require.True(w, a.sees(b).Available)
+		c.barred.Store(nil)
+		w.until("its return", func() bool { return a.sees(c).Available })
+	})
+}
+
 func TestNodesThatWereAllApartFindTogether(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		a.toAll(w.Cut)

@@ -47,6 +47,8 @@ type machine struct {
 	running    atomic.Pointer[process]
 	// mute keeps it from opening connections.
 	mute atomic.Bool
+	// barred is the one machine to which it cannot open any.
+	barred atomic.Pointer[machine]
 }
 
 type process struct {
@@ -168,7 +170,7 @@ func (m *machine) start() {
 
 func (m *machine) dialer(host simulation.Host) func(context.Context, string, string) (net.Conn, error) {
 	return func(ctx context.Context, network, endpoint string) (net.Conn, error) {
-		if m.mute.Load() {
+		if barred := m.barred.Load(); m.mute.Load() || barred != nil && strings.HasPrefix(endpoint, barred.host+":") {
 			<-ctx.Done()
 			return nil, ctx.Err()
 		}
