@@ -24,6 +24,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/net/certificate/certificatetest"
+	"nervix/runtime/net/direct"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -416,7 +417,7 @@ func TestAnAnswerToNoRequestIsNotTakenForTheNext(t *testing.T) {
 			defer conn.Close()
 			if !c.atOnce {
 				_, _ = io.WriteString(conn, c.unasked)
-				require.Eventually(t, func() bool { return readable(opened.(*sink).socket) }, 10*time.Second, time.Millisecond)
+				require.Eventually(t, func() bool { return direct.Readable(opened.(*sink).socket) }, 10*time.Second, time.Millisecond)
 			}
 			opened.Publish(t.Context(), posts("b", "c"), outcomes[1:])
 			require.Equal(t, c.warned, opened.(*sink).conn == nil, "such a server gets one request on a connection")

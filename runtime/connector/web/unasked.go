@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"errors"
 	"time"
+
+	"nervix/runtime/net/direct"
 )
 
 // errShifted is the failure of a request whose answer may be that of an earlier one.
@@ -15,7 +17,7 @@ func (l *link) quiet() bool {
 	if l.reader.Buffered() > 0 {
 		return false
 	}
-	arrived, until := readable(l.socket), time.Unix(1, 0) // TLS gives what it has read ahead even then
+	arrived, until := direct.Readable(l.socket), time.Unix(1, 0) // TLS gives what it has read ahead even then
 	if arrived {
 		until = time.Now().Add(bodyTimeout)
 	} else if l.endpoint.Scheme != "https" {
