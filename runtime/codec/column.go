@@ -34,6 +34,7 @@ type Column struct {
 	width     int             // bytes of one value in Values; 0 for BOOL, STRING and collections
 	length    int             // elements of an ARRAY
 	nullBytes int             // of the elements below a null
+	peak      int             // bytes of text in the largest recent batch
 	expected  int             // bytes of text, or elements of Items, in the batch before
 	dataType  arrow.DataType
 
@@ -253,7 +254,7 @@ func (c *Column) finish(set *columnar.Set, i, rows int) {
 	switch c.Kind {
 	case datatype.KindString:
 		set.Put(i, validity, nil, arrow.GetBytes(c.Offsets[:rows+1]), c.Text)
-		c.expected = len(c.Text)
+		c.expected, c.peak = len(c.Text), nextPeak(c.peak, len(c.Text))
 	case datatype.KindVec:
 		set.Put(i, validity, c.finishItems(), arrow.GetBytes(c.Offsets[:rows+1]))
 	case datatype.KindArray:

@@ -16,6 +16,7 @@ type Columns struct {
 	rows     int
 	capacity int // rows that fit without growing
 	expected int // rows of the batch before
+	peak     int // rows of the largest recent batch
 	swelling Swelling
 	nulls    int // bytes below null ARRAYs
 }
@@ -102,12 +103,20 @@ func (c *Columns) Null(column *Column, row int) bool {
 	return column.zero(row)
 }
 
-const minimumCapacity = 8
+const (
+	minimumCapacity = 8
+	// mostGrowth bounds one step, or small batches behind a huge one would each take its memory.
+	mostGrowth = 16
+)
 
-// grow doubles the room, or makes the first one a little larger than the batch before needed.
+// grow makes the first room a little larger than the batch before needed. A batch that outgrows it is likely a burst
+// like the recent ones, and gets their room in one step. Beyond that the room doubles.
 func (c *Columns) grow() {
 	first := c.capacity == 0
 	next := max(minimumCapacity, c.capacity*2, withReserve(c.expected)) &^ 7
+	if !first {
+		next = max(next, withReserve(min(c.peak, mostGrowth*c.capacity)))
+	}
 	size := 0
 	for i := range c.columns {
 		size += c.columns[i].slabBytes(next, first)
@@ -127,23 +136,36 @@ func (c *Columns) grow() {
 		offsets := arrow.GetData[int32](slab.Take(4 * (next + 1)))
 		copy(offsets, column.Offsets)
 		column.Offsets = offsets
-		if first && column.Kind == datatype.KindString {
-			column.Text = slab.Take(withReserve(column.expected))[:0]
+		if room := column.textRoom(first); room > 0 {
+			column.Text = append(slab.Take(room)[:0], column.Text...)
 		}
 	}
 	c.capacity = next
 }
 
-// slabBytes is what the column needs of a slab for a number of rows; the text is in the first one.
+// slabBytes is what the column needs of a slab for a number of rows.
 func (c *Column) slabBytes(rows int, first bool) int {
-	switch {
-	case !c.offsetted():
+	if !c.offsetted() {
 		return columnar.SlabBytes(c.bytes(rows))
-	case first && c.Kind == datatype.KindString:
-		return columnar.SlabBytes(4*(rows+1)) + columnar.SlabBytes(withReserve(c.expected))
 	}
-	return columnar.SlabBytes(4 * (rows + 1))
+	return columnar.SlabBytes(4*(rows+1)) + columnar.SlabBytes(c.textRoom(first))
 }
+
+// textRoom is the room for text in the next slab; with 0 the text stays where it is.
+func (c *Column) textRoom(first bool) int {
+	switch burst := min(c.peak, mostGrowth*len(c.Text)); {
+	case c.Kind != datatype.KindString:
+		return 0
+	case first:
+		return withReserve(c.expected)
+	case burst > cap(c.Text):
+		return withReserve(burst)
+	}
+	return 0
+}
+
+// nextPeak lets a peak fade, so that one large batch is soon forgotten.
+func nextPeak(peak, size int) int { return max(size, peak-peak/64) }
 
 // withReserve lets a batch be somewhat larger than the one before.
 func withReserve(expected int) int { return (expected + expected/8 + 7) &^ 7 }
@@ -167,7 +189,7 @@ func (c *Columns) Finish() ([]arrow.Array, int) {
 	for i := range c.columns {
 		c.columns[i].finish(&set, i, rows)
 	}
-	c.expected, c.rows, c.capacity = rows, 0, 0
+	c.expected, c.peak, c.rows, c.capacity = rows, nextPeak(c.peak, rows), 0, 0
 	c.swelling.Bytes, c.nulls = 0, 0
 	return set.Columns, rows
 }
