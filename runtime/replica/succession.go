@@ -89,7 +89,7 @@ func (s *succession) choose(ctx context.Context, c Copies) error {
 	if from == "" {
 		_, _, err = s.commit(nodestate.Write{Whole: true})
 	} else {
-		err = s.take(ctx, c, from, *answers[from].At)
+		err = s.take(ctx, c, from, *answers[from].At, !sound(answers))
 		s.explain(ctx, from, err)
 	}
 	if errors.Is(err, failure.CodeRemoteUnavailable) || isDamage(err) {
@@ -182,7 +182,8 @@ func (s *succession) ask(ctx context.Context, c Copies, node string) *message.St
 }
 
 // take makes the copy of a holder the first write of the reign. A replica at its position needs only the new number.
-func (s *succession) take(ctx context.Context, c Copies, from string, at nodestate.Position) error {
+// That write ends all doubt, so a copy that went back is stored anew as rewound: its step may first run in a later reign.
+func (s *succession) take(ctx context.Context, c Copies, from string, at nodestate.Position, wentBack bool) error {
 	n := s.node
 	read := func(offset uint64) (*nodestate.Piece, error) {
 		if from == n.config.Self {
@@ -190,7 +191,7 @@ func (s *succession) take(ctx context.Context, c Copies, from string, at nodesta
 		}
 		return interconnect.Call(ctx, n.config.Hub, from, operation.StateFetch, &message.StateQuestion{Place: message.StatePlace(s.source), Offset: offset})
 	}
-	if from == n.config.Self && s.source == s.place {
+	if from == n.config.Self && s.source == s.place && !wentBack {
 		// A damaged copy would otherwise replace the sound ones.
 		if err := pieces(at, read, func(*nodestate.Piece) error { return ctx.Err() }); err != nil {
 			if isDamage(err) {
@@ -211,11 +212,15 @@ func (s *succession) take(ctx context.Context, c Copies, from string, at nodesta
 			return err
 		}
 		s.progressed(from)
-		piece.At = first
+		piece.At, piece.Rewound = first, piece.Rewound || wentBack
 		return n.put(s.place, piece)
 	})
 	if err == nil {
-		s.update(func() { s.stored, s.change = first, &nodestate.Piece{At: first, After: &at} })
+		change := &nodestate.Piece{At: first, After: &at}
+		if wentBack {
+			change = nil // the mark comes only with a whole chain
+		}
+		s.update(func() { s.stored, s.change = first, change })
 	}
 	return err
 }
