@@ -1,6 +1,7 @@
 package branch
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -49,7 +50,15 @@ func (r *Registry) Import(table arrow.RecordBatch) ([]*Key, []Eviction) {
 	last, columns := table.Column(0).(*array.Int64), table.Columns()[1:]
 	r.keys.Read(columns)
 	keys := make([]*Key, table.NumRows())
-	for row := range keys {
+	// A table has the order of first rows, and that of a joined batch spans many ingestions.
+	byAge := make([]int, len(keys))
+	for row := range byAge {
+		byAge[row] = row
+	}
+	if r.limit > 0 {
+		slices.SortStableFunc(byAge, func(a, b int) int { return cmp.Compare(last.Value(a), last.Value(b)) })
+	}
+	for _, row := range byAge {
 		r.scratch = r.keys.Append(r.scratch[:0], row)
 		found := r.entries[string(r.scratch)]
 		if found == nil {
