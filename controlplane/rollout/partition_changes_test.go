@@ -173,3 +173,33 @@ func (w *world) summed() (rows int) {
 	}
 	return rows
 }
+
+// stopWithResults leaves a window with twenty results that the sink has not taken, and returns the steps.
+func (w *world) stopWithResults(partitions int) (steps string) {
+	steps = relays("r1", "r2") + ingestor("in", acknowledged, "json", "r1", immediate) + sums("r1", "WIDTH 1 MESSAGES STEP 1 MESSAGES", "r2") + emitter("r2")
+	w.must(partitioned(partitions) + steps + "START;")
+	defer w.stall()()
+	w.post("a", "in", manyKeys(1)...)
+	elapse(time.Second)
+	w.must("STOP;")
+	return steps
+}
+
+func TestAnInheritedResultIsLostOnce(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		w.stopWithResults(1)
+		w.must("ALTER BRANCH by_k SET PARTITIONS 4; DROP WINDOW PROCESSOR sums;")
+		require.Equal(w, 20, w.lost())
+	})
+}
+
+// The name of a branch is part of the hash, so about half of the keys lie in the other partition afterwards.
+func TestResultsThatAnotherBranchPutsIntoOtherPartitionsCountAsLost(t *testing.T) {
+	simulate(t, 1, func(w *world) {
+		steps := strings.NewReplacer("by_k", "other", "CREATE ", "CREATE OR REPLACE ").Replace(w.stopWithResults(2))
+		w.must("CREATE BRANCH other SCHEMA key TTL 1h PARTITIONS 2; BEGIN;" + steps + "COMMIT; START;")
+		elapse(10 * time.Second)
+		require.Len(w, w.take(), 20-w.lost())
+		require.Contains(w, strings.Join(w.reported(), "\n"), "another schema or branch")
+	})
+}

@@ -112,7 +112,7 @@ func (t *Task) discarded(rows int, cause error) {
 	if rows == 0 {
 		return
 	}
-	loss, reason := metric.LossStopped, "their route is gone or has another schema"
+	loss, reason := metric.LossStopped, "their route is gone or has another schema or branch"
 	if errors.Is(cause, ack.ErrEvicted) {
 		loss, reason = metric.LossEvicted, "their branch has expired or was evicted"
 	}

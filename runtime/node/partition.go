@@ -3,6 +3,7 @@ package node
 import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 
+	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node/dedup"
@@ -42,14 +43,24 @@ func ownKeys(saved nodestate.Table, part partition.Part) nodestate.Table {
 	return saved
 }
 
-// ownResults lets the rows of other partitions count as taken: those have inherited them too. It returns nil if none is left.
-func (t *Task) ownResults(b *batch.Batch) *batch.Batch {
+// foreignRows counts the rows of a saved result that lie in other partitions.
+func (r *Restoring) foreignRows(result nodestate.Named) int {
+	first, end := keySpan(result.Schema.Fields())
+	return r.cited.Foreign(result.Columns[first:end], result.Integers(3))
+}
+
+// ownResults lets the rows of other partitions count as taken. It returns nil if none is left. Unless those have inherited
+// them too, the rows are lost: the step has gone to another branch, whose keys have other hashes.
+func (t *Task) ownResults(b *batch.Batch, inherited bool) *batch.Batch {
 	if t.part.Count <= 1 || b == nil {
 		return b
 	}
 	pieces := b.Partitions(t.part.Count)
 	for number, piece := range pieces {
 		if piece != nil && number != t.part.Number {
+			if !inherited {
+				t.discarded(piece.Rows, ack.ErrStopped)
+			}
 			piece.Acks.Resolve(nil)
 		}
 	}

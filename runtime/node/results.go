@@ -37,7 +37,9 @@ func (t *Task) release(ctx context.Context) {
 	for first := true; ctx.Err() == nil; first = false {
 		c.mu.Lock()
 		next, found := c.outbox.Next(c.durable, first && !t.in(Frozen))
+		inherited := false
 		if next.Result != nil {
+			inherited = c.outbox.Inherited(next.Result)
 			next.Rows = t.attempt(next.Result)
 			next.Route = next.Result.Route
 		}
@@ -46,7 +48,7 @@ func (t *Task) release(ctx context.Context) {
 			return
 		}
 		if next.Result != nil {
-			next.Rows = t.ownResults(next.Rows)
+			next.Rows = t.ownResults(next.Rows, inherited)
 		}
 		if next.Rows != nil {
 			next.Route.(*output).add(ctx, next.Rows)
@@ -60,7 +62,7 @@ func (t *Task) attempt(r *outbox.Result) *batch.Batch {
 	// A first publication revives no branch: it would evict another one for rows that may need none.
 	stale := r.Route == nil || r.Route.(*output).task != t || r.Left != nil && slices.ContainsFunc(r.Rows.Keys.Table, t.lapsed)
 	if stale && !t.reroute(r) {
-		t.discarded(r.Count, ack.ErrStopped)
+		t.discarded(r.Owed(), ack.ErrStopped)
 		c.outbox.Remove(r)
 		return nil
 	}
@@ -141,16 +143,21 @@ func distinctOf[N int32 | uint32](numbers []N, count int) (distinct []N, places 
 	return distinct, places
 }
 
+// keySpan returns where the branch key lies among the columns of a result.
+func keySpan(fields []arrow.Field) (first, end int) {
+	first = outbox.ResultHead.NumFields()
+	for end = first; end < len(fields) && strings.HasPrefix(fields[end].Name, keyPrefix); {
+		end++
+	}
+	return first, end
+}
+
 // reroute binds a result to the route of the same name in this task, and to living branches. Its row takes the
 // columns of that route by name.
 func (t *Task) reroute(r *outbox.Result) bool {
 	table := r.Saved()
 	fields := slices.DeleteFunc(table.Schema.Fields(), func(field arrow.Field) bool { return field.Name == tupleField })
-	keys := outbox.ResultHead.NumFields()
-	row := keys
-	for row < len(fields) && strings.HasPrefix(fields[row].Name, keyPrefix) {
-		row++
-	}
+	keys, row := keySpan(fields)
 	for out := range t.buffered() {
 		if outbox.ResultsPrefix+out.name != table.Name {
 			continue

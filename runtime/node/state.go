@@ -229,7 +229,7 @@ func (r *Restoring) Add(from nodestate.Section) error {
 
 // State returns what was restored. wentBack tells that it may lack a confirmed write.
 func (r *Restoring) State(wentBack bool) *State {
-	r.results.Finish(wentBack, r.savedAmong != r.part.Count)
+	r.results.Finish(wentBack, r.savedAmong != r.part.Count, r.foreignRows)
 	transform := r.transform.finish(r.cited)
 	if w, is := transform.(stoppedWindows); is && r.part.Number >= r.savedAmong {
 		w.windows.Late = 0 // the first heir goes on with the count

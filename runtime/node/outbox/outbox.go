@@ -75,6 +75,8 @@ type Result struct {
 	bytes   int64
 	low     int64
 	element *list.Element
+	// foreign counts the rows that other heirs of a split publish.
+	foreign int
 
 	Route Route
 	Rows  *batch.Batch // whose branches are pinned
@@ -109,6 +111,9 @@ func (o *Outbox) logOf(r *Result) *ack.Log {
 	return o.log
 }
 
+// Inherited reports whether a result came through a split, so that the other heirs have it too.
+func (o *Outbox) Inherited(r *Result) bool { return o.logOf(r) != o.log }
+
 // Stage takes rows that wait only for the results before them.
 func (o *Outbox) Stage(route Route, rows *batch.Batch) {
 	o.staged, o.stagedRows = append(o.staged, Staged{Route: route, Rows: rows}), o.stagedRows+rows.Rows
@@ -124,6 +129,9 @@ func (o *Outbox) Store(route Route, rows *batch.Batch, write uint64) int64 {
 	o.staged, o.stagedRows = append(o.staged, Staged{route, rows, r, write}), o.stagedRows+rows.Rows
 	return r.bytes
 }
+
+// Owed returns the number of rows that are lost with the result.
+func (r *Result) Owed() int { return cmp.Or(len(r.Left), r.Count-r.foreign) }
 
 // Bind gives a result its route and rows, and moves the pins to their branches.
 func (r *Result) Bind(route Route, rows *batch.Batch) {
@@ -279,7 +287,7 @@ func (o *Outbox) Unsent() (rows int, bytes int64) {
 	o.collect()
 	for r := range o.all {
 		if r.attempt == nil {
-			rows += cmp.Or(len(r.Left), r.Count)
+			rows += r.Owed()
 		}
 	}
 	return rows, o.bytes

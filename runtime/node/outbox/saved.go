@@ -124,19 +124,26 @@ func (c *Restoring) Add(from nodestate.Named) {
 
 // Finish ends the restore. The results are due at once. A state that may have gone back behind a confirmed write goes on in
 // a new log: state downstream would otherwise take new results for repetitions. So does each heir of a split, but what it
-// has inherited keeps its positions, because that state may have it already.
-func (c *Restoring) Finish(wentBack, split bool) {
-	switch o := c.into; {
-	case wentBack:
-		o.log, o.ancestors = newLog(rand.Uint64()), nil
-	case split:
+// has inherited keeps its positions, because that state may have it already. foreign counts the rows of other heirs.
+func (c *Restoring) Finish(wentBack, split bool, foreign func(nodestate.Named) int) {
+	o := c.into
+	if split {
 		o.log, o.ancestors = newLog(rand.Uint64()), append(o.ancestors, ancestor{o.log, o.next})
+	}
+	if wentBack {
+		o.log = newLog(rand.Uint64())
+		for i := range o.ancestors {
+			o.ancestors[i].log = newLog(rand.Uint64())
+		}
 	}
 	for _, r := range c.results {
 		if r.table.Rows() > 0 {
-			c.into.add(r)
-			c.into.again = append(c.into.again, r)
+			if o.Inherited(r) {
+				r.foreign = foreign(r.table)
+			}
+			o.add(r)
+			o.again = append(o.again, r)
 		}
 	}
-	c.into.Commit(c.into.oldest())
+	o.Commit(o.oldest())
 }
