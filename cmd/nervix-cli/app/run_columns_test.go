@@ -172,3 +172,18 @@ func dictionaryOf(t *testing.T, value arrow.Array) arrow.Array {
 	require.NoError(t, err)
 	return array.NewDictionaryArray(&arrow.DictionaryType{IndexType: index.DataType(), ValueType: value.DataType()}, index, value)
 }
+
+func TestAFailedOutputLeavesTheEarlierFilesOfTheOthers(t *testing.T) {
+	const graph = `CREATE INGESTOR numbers FROM ENDPOINT '/numbers' DECODE JSON (n I64) INTO numbers;
+CREATE JUNCTION copy FROM numbers INTO copies;`
+	newDesk(t, map[string]string{"two.nspl": graph, "a.json": strings.Repeat(`{"n":1}`+"\n", 100), "kept.json": "earlier"})
+	for _, more := range []string{"--threads 1", "--threads 2", "--threads 1 --out-format parquet"} {
+		var errs strings.Builder
+		command := strings.Fields("run two.nspl a.json --out numbers=kept.json --out copies=- " + more)
+		require.Equal(t, 2, Run(t.Context(), offline(command, nil, closedFile{}, &errs)))
+		require.Contains(t, errs.String(), "write_failed")
+		kept, err := os.ReadFile("kept.json")
+		require.NoError(t, err)
+		require.Equal(t, "earlier", string(kept), more)
+	}
+}

@@ -128,7 +128,33 @@ func (o *Output) Flush() error {
 
 // Close completes the file and gives it its name. After a failure nothing of it is left.
 func (o *Output) Close() error {
-	var err error
+	err := CloseAll([]*Output{o})
+	if err != nil {
+		o.remove()
+	}
+	return err
+}
+
+// CloseAll gives files their names once all are complete, because a write may fail as late as that. After a failure the
+// caller abandons them.
+func CloseAll(outputs []*Output) error {
+	for _, o := range outputs {
+		if err := o.complete(); err != nil {
+			return o.failed(err)
+		}
+	}
+	for _, o := range outputs {
+		if o.final != "" {
+			if err := os.Rename(o.file.Name(), o.final); err != nil {
+				return o.failed(err)
+			}
+		}
+		o.file = nil
+	}
+	return nil
+}
+
+func (o *Output) complete() (err error) {
 	if o.rows != nil {
 		err = o.rows.close()
 	}
@@ -136,15 +162,9 @@ func (o *Output) Close() error {
 		err = o.packer.Close()
 	}
 	if err == nil && o.file != nil {
-		if err = o.file.Close(); err == nil && o.final != "" {
-			err = os.Rename(o.file.Name(), o.final)
-		}
+		err = o.file.Close()
 	}
-	if err != nil {
-		o.remove()
-	}
-	o.file = nil
-	return o.failed(err)
+	return err
 }
 
 // Abandon removes what was written of a file that is not closed. An earlier file of its name stays. A stream gets

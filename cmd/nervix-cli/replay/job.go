@@ -125,10 +125,8 @@ func (j *Job) Run(ctx context.Context, graph *Graph) (err error) {
 	if err != nil {
 		return err
 	}
-	for _, out := range r.outputs {
-		if err := out.Close(); err != nil {
-			return err
-		}
+	if err := datafile.CloseAll(r.outputs); err != nil {
+		return err
 	}
 	r.conclude(left, feeds)
 	return nil
