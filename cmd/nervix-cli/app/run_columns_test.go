@@ -187,3 +187,10 @@ CREATE JUNCTION copy FROM numbers INTO copies;`
 		require.Equal(t, "earlier", string(kept), more)
 	}
 }
+
+func TestATextThatBeginsWithNULComesBackFromCSV(t *testing.T) {
+	const record = `{"s":"\u0000a","i":1}`
+	d := newDesk(t, nil)
+	d.ends(0, record, "run", "--out", "a.csv")
+	d.gives(record, "", "a.csv")
+}

@@ -205,7 +205,7 @@ func (w *csvWriter) appendText(to []byte, text string) []byte {
 	if !w.formulas && isFormula(text) {
 		text = "'" + text
 	}
-	if strings.TrimSpace(text) != "" && !csv.HasMarks(text) && !strings.HasPrefix(text, charset.Mark) {
+	if strings.TrimSpace(text) != "" && !csv.HasMarks(text) && !strings.HasPrefix(text, charset.Mark) && text[0] != 0 {
 		return append(to, text...)
 	}
 	return append(append(append(to, '"'), strings.ReplaceAll(text, `"`, `""`)...), '"')
