@@ -111,6 +111,7 @@ test('a commit outlives its leader', async (t) => {
   feed(t, '/killed', 100, order, { node: follower });
   await button(page, 'Review').click();
   await page.getByText(/to_db holds rows up now/).waitFor();
+  await part(page, 'emitter to_db').waitFor();
   await button(page, 'Commit').click();
   await until(async () => assert.match(await run('SHOW TRANSACTIONS;'), /domain=killed state=COMMITTING/));
   await control('kill', leader.name);

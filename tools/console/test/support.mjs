@@ -58,6 +58,13 @@ export async function visit(t, place = '', { node = setting.nodes[0], user, pass
     await context.close();
     assert.deepEqual(faults, []);
   });
+  // With this, each layout is late by so many milliseconds. A case that does not wait for its graph then fails every time.
+  if (process.env.CONSOLE_LATE_LAYOUT) {
+    await page.addInitScript((millis) => {
+      const { postMessage } = Worker.prototype;
+      Worker.prototype.postMessage = function (message) { setTimeout(() => postMessage.call(this, message), millis); };
+    }, Number(process.env.CONSOLE_LATE_LAYOUT));
+  }
   await prepare?.(page);
   await page.goto(`http://${node.console}/console/#/${place}`);
   if (password && !setting.password) await button(page, 'Sign out').click(); // The superuser is signed in at once.
