@@ -14,7 +14,7 @@ import (
 
 // Fingerprint covers all operations, capacities and records of this build. Only a peer that has shown the same one
 // can decode what was added since the last release.
-const Fingerprint = "e69215670a3962fab40a754c1c80f46a5e6281e2494d327976cd72677b358d0f"
+const Fingerprint = "0f64388ce69fbc2aa4b768c6f38d1bfa0cc9af336f2a082926fac635fc6615a2"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
 const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"
@@ -38,6 +38,8 @@ const (
 	WideConnectionWindow = 4194304
 	// WideFrame is the largest HTTP/2 frame that the listener of a wide connection takes.
 	WideFrame = 262144
+	// KeptBody is the largest body that follows its offer at once on a kept stream.
+	KeptBody = 262144
 	// MaxHeaderBytes is the size of the headers of a request or response.
 	MaxHeaderBytes = 16384
 	// MaxNoticeBytes is the size of an encoded hello, welcome, reconnect or refusal.
@@ -46,6 +48,8 @@ const (
 	SetupDeadline = 5 * time.Second
 	// DrainDeadline is the time that a retired connection gives its streams.
 	DrainDeadline = 10 * time.Second
+	// KeptIdle is the time without a delivery after which a kept stream is closed.
+	KeptIdle = 50 * time.Millisecond
 	// PingInterval is the silence after which a connection sends a PING.
 	PingInterval = 15 * time.Second
 	// PingDeadline is the time to answer a PING.

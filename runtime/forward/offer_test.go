@@ -25,7 +25,7 @@ import (
 // offer sends a body by hand, in the name of a process. It reports whether the receiver has asked for the body.
 func (p *process) offer(w *world, e *end, sequence, registration uint64, body []byte) (*message.Verdict, bool) {
 	offer := &message.Offer{Channel: e.channel.Message(), Stamp: first, Sender: 1, Sequence: sequence, Receiver: e.id, Registration: registration}
-	verdict, granted, err := interconnect.Deliver(w.Context(), p.hub, "b", operation.RelayDelivery, offer, body)
+	verdict, granted, err := interconnect.Deliver(w.Context(), p.hub, "b", operation.RelayDelivery, offer, body, nil)
 	require.NoError(w, err)
 	return verdict, granted
 }

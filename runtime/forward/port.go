@@ -169,7 +169,7 @@ func (p *Port) find(ctx context.Context, c Channel, stamp message.Stamp) (*Recei
 		own, runs := p.stamps[c.Domain]
 		found, changed := p.receivers[c], p.changed
 		p.mu.Unlock()
-		if runs && (bytes.Equal(own.Source, stamp.Source) || own.Revision > stamp.Revision) {
+		if runs && reaches(own, stamp) {
 			return found, message.StandingRefused
 		}
 		select {
@@ -183,6 +183,19 @@ func (p *Port) find(ctx context.Context, c Channel, stamp message.Stamp) (*Recei
 	}
 }
 
+func reaches(own, stamp message.Stamp) bool {
+	return bytes.Equal(own.Source, stamp.Source) || own.Revision > stamp.Revision
+}
+
+// takesBodies reports whether a channel has a receiver for a sender of some revision now.
+func (p *Port) takesBodies(c Channel, stamp message.Stamp) bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	own, runs := p.stamps[c.Domain]
+	r := p.receivers[c]
+	return runs && reaches(own, stamp) && r != nil && !r.finishing.Load()
+}
+
 // offerTimeout is how long a receiver lets an offer wait for its answer.
 const offerTimeout = 500 * time.Millisecond
 
@@ -192,6 +205,10 @@ func (p *Port) take(ctx context.Context, from interconnect.Peer, offer *message.
 	defer cancel()
 	c := ChannelOf(offer.Channel, from.Node)
 	verdict := &message.Verdict{Epoch: p.config.Hub.Epoch()}
+	if body.Arrived && !p.takesBodies(c, offer.Stamp) {
+		verdict.Standing = message.StandingWaiting // The sender offers again, and waits with a batch that is not in doubt.
+		return verdict, nil
+	}
 	r, standing := p.find(waiting, c, offer.Stamp)
 	if r == nil {
 		if verdict.Standing = standing; standing == message.StandingRefused {

@@ -35,12 +35,14 @@ type Receiver struct {
 	// id is random, so that no sender takes a receiver of a later process for the one that it knows.
 	id uint64
 
-	// turn holds a value while an offer is handled, and guards last, logs and finishing.
+	// turn holds a value while an offer is handled, and guards last, logs and streamEnded.
 	turn chan struct{}
 	last arrival
 	logs map[uint64]*ack.Log
 	// finishing tells that no further body is taken.
-	finishing bool
+	finishing atomic.Bool
+	// streamEnded is of the stream that brought the last body; nil before the first.
+	streamEnded <-chan struct{}
 
 	// gate is closed while batches are not admitted.
 	gate relay.Gate
@@ -104,16 +106,25 @@ func (r *Receiver) Shut(ctx context.Context) error { return r.gate.Close(ctx) }
 func (r *Receiver) Open() { r.gate.Open() }
 
 // Finish takes no further body, and waits until the batch that it has is admitted or not offered any more. Its sender
-// could not tell the next process whether that batch was admitted. Later batches stay with the sender.
+// could not tell the next process whether that batch was admitted. Later batches stay with the sender, so Finish also waits
+// for the end of a kept stream, on which they would leave unasked.
 func (r *Receiver) Finish(ctx context.Context) {
+	r.finishing.Store(true)
+	var streamEnded <-chan struct{}
 	for waits := true; waits; waits = waits && clock.Sleep(ctx, retryPause/10) {
 		select {
 		case r.turn <- struct{}{}:
 		case <-ctx.Done():
 			return
 		}
-		r.finishing, waits = true, r.last.state == machine.ArrivalStateReceived && time.Since(r.last.answered) < 2*offerTimeout
+		streamEnded, waits = r.streamEnded, r.last.state == machine.ArrivalStateReceived && time.Since(r.last.answered) < 2*offerTimeout
 		<-r.turn
+	}
+	if streamEnded != nil {
+		select {
+		case <-streamEnded:
+		case <-ctx.Done():
+		}
 	}
 }
 
@@ -149,7 +160,7 @@ func (r *Receiver) take(ctx context.Context, from interconnect.Peer, offer *mess
 		return nil
 	}
 	if r.last.state == machine.ArrivalStateUnknown {
-		if r.finishing {
+		if r.finishing.Load() {
 			verdict.Standing = message.StandingAbsent
 			return nil
 		}
@@ -192,6 +203,7 @@ func (r *Receiver) receive(offer *message.Offer, body interconnect.Offer) error 
 		return err
 	}
 	defer release()
+	r.streamEnded = body.Ended()
 	a.move(machine.ArrivalEventBody)
 	rows, rest, err := r.landing.decode(data)
 	switch {

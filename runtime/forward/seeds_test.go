@@ -149,7 +149,7 @@ func produce(w *world, s *Sender, batches []*batch.Batch, random *rand.Rand, har
 		if harsh && random.IntN(20) == 0 {
 			s = s.port.NewSender(s.channel, s.shape, s.skipsWait)
 		}
-		time.Sleep(time.Duration(random.IntN(100)) * time.Millisecond)
+		time.Sleep(time.Duration(random.IntN(100)) * time.Millisecond) // half of these pauses end a kept stream
 	}
 }
 

@@ -41,6 +41,7 @@ type Sender struct {
 	// trouble is why the last offer did not reach a receiver; nil if it did.
 	trouble error
 	buffer  bytes.Buffer
+	stream  interconnect.KeptStream
 	unsent  []*batch.Batch
 	// place is for an awaited batch beyond mostAwaited.
 	place chan struct{}
@@ -203,7 +204,7 @@ func (s *Sender) deliver(ctx context.Context, offer *message.Offer) error {
 			return s.withdraw(ctx, offer, state)
 		}
 		offer.Stamp, offer.Receiver = s.port.stamp(s.channel.Domain), s.receiver
-		verdict, granted, err := interconnect.Deliver(ctx, s.port.config.Hub, s.channel.Peer, operation.RelayDelivery, offer, s.buffer.Bytes())
+		verdict, granted, err := interconnect.Deliver(ctx, s.port.config.Hub, s.channel.Peer, operation.RelayDelivery, offer, s.buffer.Bytes(), &s.stream)
 		if next, allowed := state.Next(machine.DeliveryEventGranted); granted && allowed {
 			state = next
 		}
@@ -221,6 +222,7 @@ func (s *Sender) deliver(ctx context.Context, offer *message.Offer) error {
 		if decided, err := s.judge(verdict, state); decided {
 			return err
 		}
+		s.stream.Close() // the body must not travel again with the repeated offer
 	}
 }
 

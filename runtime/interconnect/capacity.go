@@ -32,6 +32,8 @@ func (p semaphore) take(ctx context.Context) error {
 
 func (p semaphore) give() { <-p }
 
+func (p semaphore) halfFree() bool { return len(p) <= cap(p)/2 }
+
 // signal wakes all who wait for a change. The mutex of its owner guards it, so that no change falls
 // between a check and the wait.
 type signal struct{ c chan struct{} }
@@ -142,6 +144,8 @@ type terms struct {
 	urgent bool
 	// patient waits for room instead of being refused.
 	patient bool
+	// spare is for what may never be used, and leaves half of the budget to the others.
+	spare bool
 }
 
 // reserve returns a charge of n bytes on the budget of the exchange.
@@ -150,6 +154,9 @@ func (x *exchange) reserve(n int, how terms) (charge, error) {
 	b, ceiling := &x.hub.budgets[id], operation.Budgets[id].Bytes
 	if !how.urgent {
 		ceiling -= operation.Budgets[id].Reserve
+	}
+	if how.spare {
+		ceiling /= 2
 	}
 	for {
 		freed := b.try(n, ceiling)

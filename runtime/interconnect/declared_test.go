@@ -139,7 +139,7 @@ func TestEveryFormDeclinesInFourClasses(t *testing.T) {
 		}))
 		for q, want := range classes {
 			_, fetched := interconnect.Fetch(w.Context(), a.Hub, "b", file, q)
-			_, _, delivered := interconnect.Deliver(w.Context(), a.Hub, "b", delivery, q, []byte("body"))
+			_, _, delivered := interconnect.Deliver(w.Context(), a.Hub, "b", delivery, q, []byte("body"), nil)
 			s, talked := interconnect.Open(w.Context(), a.Hub, "b", talk, q)
 			if talked == nil {
 				_, talked = s.Receive(w.Context())

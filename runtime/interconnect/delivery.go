@@ -11,86 +11,241 @@ import (
 
 // Deliver offers a body, sends it once the node has reserved room, and returns the answer. The node may
 // answer without taking the body. The deadline bounds the wait for the grant, and again for the answer.
-// The body stays the caller's memory. Granted tells that the node may have the body, also after an error.
-func Deliver[Q, A operation.Record](ctx context.Context, h *Hub, node string, op *operation.Delivery[Q, A], request Q, body []byte) (none A, granted bool, _ error) {
+// The body stays the caller's memory. Granted tells that the node may have taken the body, also after an error.
+// With a nil kept, the stream ends with the delivery.
+func Deliver[Q, A operation.Record](ctx context.Context, h *Hub, node string, op *operation.Delivery[Q, A], request Q, body []byte, kept *KeptStream) (answer A, granted bool, err error) {
 	if len(body) > op.Limit {
-		return none, granted, (&failure.ExchangeUnencodable{Operation: op.Name}).WithCause(tooLarge(int64(len(body)), op.Limit))
+		return answer, false, (&failure.ExchangeUnencodable{Operation: op.Name}).WithCause(tooLarge(int64(len(body)), op.Limit))
 	}
-	x, err := h.begin(ctx, node, &op.Operation, opening{request, appendHeader(nil, kindBody, int64(len(body))), true})
-	if err != nil {
-		return none, granted, err
-	}
-	defer x.close()
-	k, length, err := x.next()
-	if err == nil && k == kindAccepted {
-		granted = true
-		x.deadline.Stop()
-		// The answer can overtake the end of the write. If the write really failed, so does the read.
-		_, _ = x.Write(body)
-		wait := op.Deadline
-		if x.link.wide && len(body) > operation.StreamWindow {
-			wait += op.Progress // a wide window takes the body long before a slow network has carried it
+	x := kept.take()
+	again := x != nil
+	if !again {
+		if x, err = h.beginDelivery(ctx, node, &op.Operation, request, len(body), kept.busy() && h.Raised()); err != nil {
+			return answer, false, err
 		}
-		x.deadline.Reset(wait)
-		k, length, err = x.next()
 	}
-	if err != nil {
-		return none, granted, err
+	unfollow := x.follow(ctx)
+	d := delivery{x: x, body: body}
+	if again {
+		err = d.offerAgain(request)
 	}
-	if k != kindRecord {
-		return none, granted, misplaced()
+	var length int64
+	if err == nil {
+		length, err = d.awaitAnswer()
 	}
-	answer, held, err := decode(x, length, op.Answer, terms{urgent: true})
-	held.release()
-	return answer, granted, err
+	if err == nil {
+		var held charge
+		answer, held, err = decode(x, length, op.Answer, terms{urgent: true})
+		held.release()
+	}
+	kept.put(x, unfollow() && err == nil && d.kept)
+	return answer, d.accepted || d.sent && err != nil, err
 }
 
-// Offer is a body that its sender holds back.
+// beginDelivery opens a stream with an offer. The context governs only that, since a kept stream outlives it.
+func (h *Hub) beginDelivery(ctx context.Context, node string, op *operation.Operation, request operation.Record, length int, keep bool) (*exchange, error) {
+	life, end := context.WithCancelCause(context.WithoutCancel(ctx))
+	defer context.AfterFunc(ctx, func() { end(context.Cause(ctx)) })()
+	var suffix []byte
+	if keep {
+		suffix = appendHeader(nil, kindKeep, 0)
+	}
+	return h.begin(life, node, op, opening{request, appendHeader(suffix, kindBody, int64(length)), true})
+}
+
+// delivery is one body at its sender.
+type delivery struct {
+	x    *exchange
+	body []byte
+	// sent tells that the body has left. The others tell what the receiver has said.
+	sent, accepted, kept bool
+}
+
+// offerAgain offers on a kept stream. A small body goes in the same write, so that the receiver wakes once.
+func (d *delivery) offerAgain(request operation.Record) error {
+	x := d.x
+	x.deadline.Reset(x.op.Deadline)
+	frame, held, err := x.encode(request)
+	if err != nil {
+		return err
+	}
+	defer held.release()
+	x.offered = appendHeader(append(x.offered[:0], frame...), kindBody, int64(len(d.body)))
+	if len(d.body) > operation.KeptBody {
+		_, err = x.Write(x.offered)
+		return err
+	}
+	x.offered = append(x.offered, d.body...)
+	d.send(x.offered)
+	return nil
+}
+
+// send writes bytes that end with the body, and begins the wait for the answer.
+func (d *delivery) send(p []byte) {
+	x := d.x
+	d.sent = true
+	x.deadline.Stop()
+	// The answer can overtake the end of the write. If the write really failed, so does the read.
+	_, _ = x.Write(p)
+	wait := x.op.Deadline
+	if x.link.wide && len(d.body) > operation.StreamWindow {
+		wait += x.op.Progress // a wide window takes the body long before a slow network has carried it
+	}
+	x.deadline.Reset(wait)
+}
+
+// awaitAnswer sends the body if the receiver asks for it, and returns the length of the answer.
+func (d *delivery) awaitAnswer() (int64, error) {
+	for {
+		switch k, length, err := d.x.next(); {
+		case err != nil || k == kindRecord:
+			return length, err
+		case k == kindAccepted && !d.accepted:
+			if d.accepted = true; !d.sent {
+				d.send(d.body)
+			}
+		case k == kindKeep && d.accepted && !d.kept:
+			d.kept = true
+		default:
+			return 0, misplaced()
+		}
+	}
+}
+
+// Offer is a body that the receiver has not taken yet.
 type Offer struct {
 	// Length is the exact size of the body.
 	Length int
+	// Arrived tells that the body has come with its offer. Its sender cannot know whether it was taken until it has the
+	// answer, so a handler that will not take it should say so at once.
+	Arrived bool
 
-	x *exchange
+	in *reception
 }
+
+// reception is the receiving end of a stream of deliveries.
+type reception struct {
+	x *exchange
+	// keep tells that the sender has asked to keep the stream. room is for its next body, and empty before the first answer.
+	keep bool
+	room charge
+	// body and taken are of the present offer.
+	body  []byte
+	taken bool
+}
+
+// Ended returns a channel that is closed once no further body can come on the stream of the offer. A stream is kept only after
+// a body that was taken.
+func (o Offer) Ended() <-chan struct{} { return o.in.x.ctx.Done() }
 
 // Accept waits for room for the body and its decoded form, grants the delivery, and returns the body.
 // The room stays reserved until release is called, also after the handler has returned. A handler
 // calls Accept at most once.
-func (o Offer) Accept() (body []byte, release func(), _ error) {
-	x := o.x
-	held, err := x.reserve(2*o.Length, terms{patient: true})
-	if err != nil {
+func (o Offer) Accept() (body []byte, release func(), err error) {
+	in, x := o.in, o.in.x
+	held := in.room
+	if in.room = (charge{}); !o.Arrived {
+		held.release()
+		if held, err = x.reserve(2*o.Length, terms{patient: true}); err != nil {
+			return nil, nil, err
+		}
+		if err = x.announce(kindAccepted, 0); err == nil {
+			err = in.readBody(o.Length)
+		}
+	}
+	if x.hub.grants.Add(1); err != nil {
+		held.release()
 		return nil, nil, err
 	}
-	x.hub.grants.Add(1)
+	in.taken = true
+	return in.body, sync.OnceFunc(held.release), nil
+}
+
+func (in *reception) readBody(length int) error {
+	x := in.x
 	x.deadline.Stop()
 	defer x.deadline.Reset(x.op.Deadline)
-	body = make([]byte, o.Length)
-	if err = x.announce(kindAccepted, 0); err == nil {
-		_, err = io.ReadFull(x, body)
+	in.body = make([]byte, length)
+	if _, err := io.ReadFull(x, in.body); err != nil {
+		return x.explain(err)
 	}
+	return nil
+}
+
+// readOffer reads what follows the record of an offer.
+func (in *reception) readOffer() (Offer, error) {
+	x := in.x
+	k, length, err := x.next()
+	if err == nil && k == kindKeep {
+		in.keep = true
+		k, length, err = x.next()
+	}
+	switch {
+	case err != nil:
+		return Offer{}, err
+	case k != kindBody:
+		return Offer{}, misplaced()
+	case length > int64(x.op.Limit):
+		return Offer{}, tooLarge(length, x.op.Limit)
+	}
+	offer := Offer{Length: int(length), Arrived: in.room.bytes > 0 && length <= operation.KeptBody, in: in}
+	if offer.Arrived {
+		err = in.readBody(offer.Length)
+	}
+	return offer, err
+}
+
+// answer ends a delivery in one write, and reports whether the stream is kept.
+func (in *reception) answer(offer Offer, record operation.Record) (kept bool, _ error) {
+	x := in.x
+	x.received.release()
+	frame, held, err := x.encode(record)
 	if err != nil {
-		held.release()
-		return nil, nil, x.explain(err)
+		return false, err
 	}
-	return body, sync.OnceFunc(held.release), nil
+	defer held.release()
+	var before []byte
+	if in.taken && offer.Arrived {
+		before = appendHeader(before, kindAccepted, 0)
+	}
+	if in.taken && in.keep && x.way.admitted[x.op.Quota].halfFree() {
+		in.room, err = x.reserve(2*operation.KeptBody, terms{spare: true})
+		if kept = err == nil; kept {
+			before = appendHeader(before, kindKeep, 0)
+		}
+	}
+	if in.body, in.taken = nil, false; !in.keep {
+		x.flush = withTheEnd
+	}
+	_, err = x.Write(append(before, frame...))
+	return kept && err == nil, err
 }
 
 // HandleDelivery registers the receiver of a delivery. Order, admission and acknowledgements are its own.
 func HandleDelivery[Q, A operation.Record](h *Hub, op *operation.Delivery[Q, A], take func(ctx context.Context, from Peer, request Q, offer Offer) (A, error)) error {
 	return register(h, &op.Operation, op.Request, func(x *exchange, request Q) error {
-		length, err := x.expect(kindBody)
-		if err != nil {
-			return err
+		in := &reception{x: x}
+		defer in.room.release()
+		for {
+			offer, err := in.readOffer()
+			if err != nil {
+				return err
+			}
+			answer, err := take(x.ctx, x.peer, request, offer)
+			if err != nil {
+				return x.outcome(err)
+			}
+			if kept, err := in.answer(offer, answer); !kept {
+				return err
+			}
+			x.deadline.Reset(op.Deadline)
+			length, err := x.expect(kindRecord)
+			if err != nil {
+				return nil // a sender ends its kept stream with a reset
+			}
+			if request, x.received, err = decode(x, length, op.Request, terms{}); err != nil {
+				return err
+			}
 		}
-		if length > int64(op.Limit) {
-			return tooLarge(length, op.Limit)
-		}
-		answer, err := take(x.ctx, x.peer, request, Offer{int(length), x})
-		if err != nil {
-			return x.outcome(err)
-		}
-		x.flush = withTheEnd
-		return x.send(answer)
 	})
 }

@@ -36,7 +36,7 @@ func TestBodyTravelsOnlyIntoReservedRoom(t *testing.T) {
 			return q, err
 		}))
 		deliver := func(op operation.Delivery[text, text], q text, body []byte) error {
-			answer, _, err := interconnect.Deliver(w.Context(), a.Hub, "b", &op, q, body)
+			answer, _, err := interconnect.Deliver(w.Context(), a.Hub, "b", &op, q, body, nil)
 			assert.True(w, err != nil || answer == q)
 			settle()
 			return err
@@ -79,7 +79,7 @@ func (n *node) handleParcel(bodies chan<- string) {
 }
 
 func (n *node) deliver(body string) error {
-	_, _, err := interconnect.Deliver(n.w.Context(), n.Hub, "b", parcel, "", []byte(body))
+	_, _, err := interconnect.Deliver(n.w.Context(), n.Hub, "b", parcel, "", []byte(body), nil)
 	return err
 }
 

@@ -25,7 +25,7 @@
 //	duplex    Open     HandleStream    a record, then records both ways in order
 //	delivery  Deliver  HandleDelivery  a record and a length, a grant, the body, then a record
 //
-// Bootstrap is a Call to a seed, of which only the endpoint is known.
+// Bootstrap is a Call to a seed, of which only the endpoint is known. Deliveries in quick succession share a KeptStream.
 //
 // # Connections
 //

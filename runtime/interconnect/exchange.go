@@ -38,6 +38,7 @@ type exchange struct {
 	link     *link
 	pool     *pool
 	presence context.Context
+	offered  []byte // the buffer for the offers of a kept stream
 
 	received charge // for the request, or for the single answer
 	cleanups []func()

@@ -27,6 +27,8 @@ const (
 	// kindEnd is empty and ends one direction of a duplex stream. A handler of net/http cannot end its
 	// response and go on reading.
 	kindEnd
+	// kindKeep is empty. Before a body it asks to keep the stream, and before an answer it agrees.
+	kindKeep
 )
 
 const headerSize = 9
@@ -54,7 +56,7 @@ func readHeader(r io.Reader, node string) (kind, int64, error) {
 		return 0, 0, err
 	}
 	k, length := kind(header[0]), binary.BigEndian.Uint64(header[1:])
-	if length > math.MaxInt64 || length > 0 && (k == kindAccepted || k == kindEnd) {
+	if length > math.MaxInt64 || length > 0 && (k == kindAccepted || k == kindEnd || k == kindKeep) {
 		return 0, 0, malformed("a frame has an impossible length")
 	}
 	if k != kindRefusal {

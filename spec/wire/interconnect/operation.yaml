@@ -16,12 +16,14 @@ bounds:
   - {name: wide_stream_window, value: 1048576, doc: The receive window of a stream at the listener of a wide connection.}
   - {name: wide_connection_window, value: 4194304, doc: The receive window of a wide connection at its listener.}
   - {name: wide_frame, value: 262144, doc: The largest HTTP/2 frame that the listener of a wide connection takes.}
+  - {name: kept_body, value: 262144, doc: The largest body that follows its offer at once on a kept stream.}
   - {name: max_header_bytes, value: 16384, doc: The size of the headers of a request or response.}
   - {name: max_notice_bytes, value: 8192, doc: "The size of an encoded hello, welcome, reconnect or refusal."}
 
 timers:
   - {name: setup_deadline, value: 5s, doc: "The time for name resolution, TCP, TLS, HTTP/2 and the hello together."}
   - {name: drain_deadline, value: 10s, doc: The time that a retired connection gives its streams.}
+  - {name: kept_idle, value: 50ms, doc: The time without a delivery after which a kept stream is closed.}
   - {name: ping_interval, value: 15s, doc: The silence after which a connection sends a PING.}
   - {name: ping_deadline, value: 10s, doc: The time to answer a PING.}
   - {name: first_backoff, value: 200ms, doc: The pause after a connection failed. It doubles with each further failure.}
