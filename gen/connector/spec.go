@@ -45,6 +45,8 @@ type Setting struct {
 	// Credential and URL allow a secret: anywhere in the value, or as the login of a URL.
 	Credential bool `yaml:"credential"`
 	URL        bool `yaml:"url"`
+	// Address marks a value that names hosts and ports, as a URL does anyway.
+	Address bool `yaml:"address"`
 	// Query allows a secret as the value of a parameter of the URL.
 	Query bool   `yaml:"query"`
 	Alias string `yaml:"alias"`

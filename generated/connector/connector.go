@@ -1037,6 +1037,32 @@ var URLs = map[Setting]bool{
 	{model.ClientTypeWebsockets, "oauth_token_url"}: true,
 }
 
+// Addresses has the settings that name hosts and ports.
+var Addresses = map[Setting]bool{
+	{model.ClientTypeKafka, "bootstrap.servers"}:    true,
+	{model.ClientTypeKafka, "schema.registry.url"}:  true,
+	{model.ClientTypePulsar, "addr"}:                true,
+	{model.ClientTypeHTTP, "endpoint"}:              true,
+	{model.ClientTypeHTTP, "oauth_token_url"}:       true,
+	{model.ClientTypeSentry, "dsn"}:                 true,
+	{model.ClientTypePrometheus, "addr"}:            true,
+	{model.ClientTypePrometheus, "oauth_token_url"}: true,
+	{model.ClientTypeRabbitmq, "addr"}:              true,
+	{model.ClientTypeRedis, "addr"}:                 true,
+	{model.ClientTypeMqtt, "addr"}:                  true,
+	{model.ClientTypeNats, "addr"}:                  true,
+	{model.ClientTypeZeromq, "addr"}:                true,
+	{model.ClientTypeSqs, "endpoint"}:               true,
+	{model.ClientTypeS3, "endpoint"}:                true,
+	{model.ClientTypeClickhouse, "addr"}:            true,
+	{model.ClientTypePostgres, "addr"}:              true,
+	{model.ClientTypeMysql, "addr"}:                 true,
+	{model.ClientTypeMongodb, "addr"}:               true,
+	{model.ClientTypeSyslog, "addr"}:                true,
+	{model.ClientTypeWebsockets, "endpoint"}:        true,
+	{model.ClientTypeWebsockets, "oauth_token_url"}: true,
+}
+
 // Queries has the settings whose URLs may have secrets as the values of parameters.
 var Queries = map[Setting]bool{
 	{model.ClientTypeHTTP, "endpoint"}:       true,

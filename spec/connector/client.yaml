@@ -3,6 +3,7 @@
 # directory of the resource version that the client mounts under that name. A numeric setting has its
 # largest value in `most`. One that names a local file or directory has `file`.
 # {{ secret name }} may stand in a `credential`, in the login of a `url`, and as a value in its `query`; connectors never print those.
+# The ports of a `url` and of an `address` are checked.
 # `alias` is another name. `needs` is a further setting, and then the values of it without which this one has no effect.
 # `only` is ingestor or emitter where the other does not read the setting.
 # The own settings of a client with `prefixes` may have one of them in front, and dashes for underscores.
@@ -25,7 +26,7 @@ groups:
 clients:
   - type: KAFKA
     settings:
-      - {name: bootstrap.servers, alias: metadata.broker.list, required: true, doc: "Brokers. It and every other setting have librdkafka's names."}
+      - {name: bootstrap.servers, alias: metadata.broker.list, address: true, required: true, doc: "Brokers. It and every other setting have librdkafka's names."}
       - {name: auto.offset.reset, only: ingestor, doc: "Where a reader without an offset begins: earliest, latest or error. Without it, latest, which skips what the topic already holds; but a reader whose offset the topic no longer has goes on at the oldest record."}
       - {name: security.protocol, default: plaintext, doc: "plaintext, ssl, sasl_plaintext or sasl_ssl."}
       - {name: ssl.ca.location, needs: [security.protocol, ssl, sasl_ssl], file: true, doc: "File or directory with certificates of trusted authorities; those of the system without one, or with probe."}
@@ -87,7 +88,7 @@ clients:
       - {name: batch_format, only: emitter, default: lines, doc: "Body of a BATCH: lines of JSON, or a JSON array."}
       - {name: fail_on_status, only: emitter, doc: "Statuses that fail the record of an emitter instead of being repeated, with commas between."}
       - {name: retry_on_status, only: emitter, doc: "Statuses that an emitter repeats instead of failing the record, with commas between."}
-  - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, credential: true, required: true, doc: "Address and key of the project, https://key@host/number."}]}
+  - {type: SENTRY, groups: [timeout, tls], settings: [{name: dsn, address: true, credential: true, required: true, doc: "Address and key of the project, https://key@host/number."}]}
   - {type: PROMETHEUS, groups: [request, timeout, tls], settings: [{name: addr, url: true, required: true, doc: "URL of the server, without /api/v1/query."}]}
   - {type: RABBITMQ, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "amqp://user:password@host:5672/vhost, or amqps://; TLS files make TLS obligatory too."}]}
   - {type: REDIS, groups: [tls], settings: [{name: addr, url: true, required: true, doc: "Address, redis:// or rediss://, with user:password@ for a login; TLS files make TLS obligatory too."}]}

@@ -17,8 +17,7 @@ var portOf = regexp.MustCompile(`^(?:[\w+]+://)?(?:[^/]*@)?(?:[\w.-]+|\[[^/]*\])
 func checkPorts(client *model.Client, settings connector.Settings) error {
 	for _, entry := range client.Config {
 		name := nameOf(client, entry)
-		isAddress := catalogue.URLs[catalogue.Setting{Client: client.Type, Name: name}] ||
-			client.Type == model.ClientTypeKafka && name == "bootstrap.servers" || client.Type == model.ClientTypeSentry && name == "dsn"
+		isAddress := catalogue.Addresses[catalogue.Setting{Client: client.Type, Name: name}]
 		if isAddress && overruled(client, entry) == "" && !mayConnect(settings.Get(strings.ToLower(entry.Key))) {
 			return settings.Invalid(name, "has a port that is no number up to 65535")
 		}
