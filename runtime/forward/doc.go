@@ -14,8 +14,8 @@
 // a moment. The Sender repeats its offer after that, and after a lost connection too. The Receiver remembers the last
 // batch of its channel, so no body travels or is admitted twice. The task at the Sender joins the batches that queue meanwhile.
 //
-// A busy channel keeps its stream, and a small body then comes with its offer. A node that cannot take that body says so
-// at once, and the Sender goes back to asking first. See interconnect.KeptStream.
+// A busy channel keeps its stream while sources await all its rows. A small body then comes with its offer. A node that cannot
+// take it says so at once, and the Sender goes back to asking first. See interconnect.KeptStream.
 //
 // A Receiver that has ended takes that memory with it. A batch whose body it may have had is indeterminate: its rows
 // fail, and nothing repeats it but its source. A node that stops in order therefore finishes its receivers first.

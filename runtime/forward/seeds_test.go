@@ -107,8 +107,12 @@ func deliverSeed(w *world, seed uint64, a, b *process) {
 
 // seedBatchesOf makes batches whose rows are numbered in order. Awaited rows and others may share a batch.
 func seedBatchesOf(random *rand.Rand, fates *[]*fate) (batches []*batch.Batch) {
+	kind := 0
 	for range seedBatches {
-		ids, kind := make([]int64, 1+random.IntN(12)), random.IntN(3)
+		if random.IntN(4) == 0 { // only a run of awaited batches keeps its stream
+			kind = random.IntN(3)
+		}
+		ids := make([]int64, 1+random.IntN(12))
 		shares := make([]ack.Share, len(ids))
 		for row := range ids {
 			f := &fate{awaited: kind == 0 || kind == 1 && random.IntN(2) == 0}

@@ -184,7 +184,13 @@ func (s *Sender) send(ctx context.Context, b *batch.Batch, positions bool) (rest
 	if err != nil {
 		return b, err
 	}
-	if err = s.deliver(ctx, offer); err == nil {
+	stream := &s.stream
+	if len(shares) < b.Rows {
+		// A batch that was sent unasked to a dead node is in doubt, and no source would deliver these rows again.
+		stream.Close()
+		stream = nil
+	}
+	if err = s.deliver(ctx, offer, stream); err == nil {
 		s.rows.Add(float64(b.Rows))
 		s.bytes.Add(float64(s.buffer.Len()))
 	}
@@ -196,15 +202,15 @@ func (s *Sender) send(ctx context.Context, b *batch.Batch, positions bool) (rest
 	return rest, err
 }
 
-// deliver offers the body until its fate is known.
-func (s *Sender) deliver(ctx context.Context, offer *message.Offer) error {
+// deliver offers the body until its fate is known. With a nil stream it asks first.
+func (s *Sender) deliver(ctx context.Context, offer *message.Offer, stream *interconnect.KeptStream) error {
 	state := machine.DeliveryStateInitial
 	for {
 		if ctx.Err() != nil || s.hopeless() {
 			return s.withdraw(ctx, offer, state)
 		}
 		offer.Stamp, offer.Receiver = s.port.stamp(s.channel.Domain), s.receiver
-		verdict, granted, err := interconnect.Deliver(ctx, s.port.config.Hub, s.channel.Peer, operation.RelayDelivery, offer, s.buffer.Bytes(), &s.stream)
+		verdict, granted, err := interconnect.Deliver(ctx, s.port.config.Hub, s.channel.Peer, operation.RelayDelivery, offer, s.buffer.Bytes(), stream)
 		if next, allowed := state.Next(machine.DeliveryEventGranted); granted && allowed {
 			state = next
 		}
@@ -222,7 +228,7 @@ func (s *Sender) deliver(ctx context.Context, offer *message.Offer) error {
 		if decided, err := s.judge(verdict, state); decided {
 			return err
 		}
-		s.stream.Close() // the body must not travel again with the repeated offer
+		stream.Close() // the body must not travel again with the repeated offer
 	}
 }
 
