@@ -221,7 +221,7 @@ func (p *Port) take(ctx context.Context, from interconnect.Peer, offer *message.
 		return verdict, nil
 	}
 	err := r.take(waiting, from, offer, body, verdict)
-	if verdict.Standing == message.StandingAbsent {
+	if verdict.Standing == message.StandingAbsent && !body.Arrived {
 		<-waiting.Done() // the sender asks again at once
 	}
 	return verdict, err

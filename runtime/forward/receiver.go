@@ -111,18 +111,21 @@ func (r *Receiver) Open() { r.gate.Open() }
 func (r *Receiver) Finish(ctx context.Context) {
 	r.finishing.Store(true)
 	var streamEnded <-chan struct{}
+	var answered time.Time
 	for waits := true; waits; waits = waits && clock.Sleep(ctx, retryPause/10) {
 		select {
 		case r.turn <- struct{}{}:
 		case <-ctx.Done():
 			return
 		}
-		streamEnded, waits = r.streamEnded, r.last.state == machine.ArrivalStateReceived && time.Since(r.last.answered) < 2*offerTimeout
+		streamEnded, answered = r.streamEnded, r.last.answered
+		waits = r.last.state == machine.ArrivalStateReceived && time.Since(answered) < 2*offerTimeout
 		<-r.turn
 	}
 	if streamEnded != nil {
 		select {
 		case <-streamEnded:
+		case <-time.After(time.Until(answered.Add(offerTimeout))): // the sender is cut off
 		case <-ctx.Done():
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"sync/atomic"
 	"time"
 
@@ -111,11 +112,17 @@ func (s *Sender) Send(ctx context.Context, b *batch.Batch, positions bool) (lost
 	if b != nil {
 		queue = append(queue, pieces(b)...)
 	}
+	stream := &s.stream
+	if slices.ContainsFunc(queue, func(piece *batch.Batch) bool { return piece.Acks.Unawaited(piece.Rows) > 0 }) {
+		// A piece that was sent unasked to a dead node fails with those behind it, and no source would deliver these rows again.
+		stream.Close()
+		stream = nil
+	}
 	for _, piece := range queue {
 		// After a failure no piece is sent: it must not overtake the repetition of the one before.
 		rest, doubtful := piece, false
 		if err == nil {
-			rest, err = s.send(ctx, piece, positions)
+			rest, err = s.send(ctx, piece, positions, stream)
 			doubtful, keeps = errors.Is(err, failure.CodeDeliveryIndeterminate), err != nil && (ctx.Err() != nil || s.peerIsLost())
 		}
 		if err == nil {
@@ -166,7 +173,7 @@ func without(b *batch.Batch, use func(ack.Share)) *batch.Batch {
 }
 
 // send delivers one piece. It returns the rows whose shares are open, and on which the peer will not report.
-func (s *Sender) send(ctx context.Context, b *batch.Batch, positions bool) (rest *batch.Batch, _ error) {
+func (s *Sender) send(ctx context.Context, b *batch.Batch, positions bool, stream *interconnect.KeptStream) (rest *batch.Batch, _ error) {
 	s.sequence++
 	offer := &message.Offer{Channel: s.channel.Message(), Sender: s.id, Sequence: s.sequence}
 	t := s.shape.tableOf(b)
@@ -183,12 +190,6 @@ func (s *Sender) send(ctx context.Context, b *batch.Batch, positions bool) (rest
 	}
 	if err != nil {
 		return b, err
-	}
-	stream := &s.stream
-	if len(shares) < b.Rows {
-		// A batch that was sent unasked to a dead node is in doubt, and no source would deliver these rows again.
-		stream.Close()
-		stream = nil
 	}
 	if err = s.deliver(ctx, offer, stream); err == nil {
 		s.rows.Add(float64(b.Rows))

@@ -88,7 +88,8 @@ func (d *delivery) send(p []byte) {
 	// The answer can overtake the end of the write. If the write really failed, so does the read.
 	_, _ = x.Write(p)
 	wait := x.op.Deadline
-	if x.link.wide && len(d.body) > operation.StreamWindow {
+	// Without a grant the node may be dead, so the wait stays short. The next offer asks first.
+	if d.accepted && x.link.wide && len(d.body) > operation.StreamWindow {
 		wait += x.op.Progress // a wide window takes the body long before a slow network has carried it
 	}
 	x.deadline.Reset(wait)
