@@ -1,7 +1,6 @@
 package branch
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/apache/arrow-go/v18/arrow"
@@ -48,22 +47,6 @@ func NewCited(into *Registry, now int64) *Cited {
 func (c *Cited) Only(part partition.Part) *Cited {
 	c.part = part
 	return c
-}
-
-// Foreign counts those of some rows of key columns that lie in other partitions; 0 for keys of another shape.
-func (c *Cited) Foreign(columns []arrow.Array, rows []int64) (count int) {
-	fits := func(column arrow.Array, field arrow.Field) bool {
-		return arrow.TypeEqual(column.DataType(), field.Type)
-	}
-	if c.registry == nil || !slices.EqualFunc(columns, c.registry.shape.Fields()[savedKey:], fits) {
-		return 0
-	}
-	for _, row := range rows {
-		if !c.part.Has(c.registry.read(columns, int(row)).Digest[:]) {
-			count++
-		}
-	}
-	return count
 }
 
 func (c *Cited) owns(table string) bool {

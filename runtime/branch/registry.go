@@ -13,6 +13,7 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/budget"
 	"nervix/runtime/columnar"
+	"nervix/runtime/partition"
 )
 
 // Reason tells why a concrete branch ended.
@@ -197,6 +198,21 @@ func (r *Registry) read(columns []arrow.Array, row int) *Key {
 	}
 	text := CanonicalText(r.names, r.kinds, values)
 	return &Key{Branch: r.name, Values: values, Text: text, Digest: xxh3.HashString128(r.name + text).Bytes(), shape: r.shape}
+}
+
+// RowsIn returns the places of those of some rows of key columns whose keys lie in a partition of a branch. The branch may be gone.
+func RowsIn(part partition.Part, branch string, names []string, columns []arrow.Array, rows []int64) []int32 {
+	r := &Registry{name: branch, names: names}
+	for _, column := range columns {
+		r.kinds = append(r.kinds, columnar.ScalarKind(column.DataType()))
+	}
+	places := []int32{}
+	for place, row := range rows {
+		if part.Has(r.read(columns, int(row)).Digest[:]) {
+			places = append(places, int32(place))
+		}
+	}
+	return places
 }
 
 func (r *Registry) create(columns []arrow.Array, row int) *entry {

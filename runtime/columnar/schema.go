@@ -2,6 +2,7 @@ package columnar
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/apache/arrow-go/v18/arrow"
 
@@ -60,6 +61,11 @@ func ArrowType(t datatype.Type) arrow.DataType {
 	default:
 		return arrow.ListOfNonNullable(ArrowType(*t.Element))
 	}
+}
+
+// ScalarKind is the inverse of ArrowType for scalars. Any other type gives a kind that is not valid.
+func ScalarKind(t arrow.DataType) datatype.Kind {
+	return datatype.Kind(slices.IndexFunc(scalars[:], func(scalar arrow.DataType) bool { return arrow.TypeEqual(scalar, t) }))
 }
 
 // CheckType reports whether ArrowType can convert a type: collections need an element, an ARRAY

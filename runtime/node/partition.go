@@ -3,10 +3,13 @@ package node
 import (
 	"github.com/apache/arrow-go/v18/arrow/array"
 
+	"nervix/generated/revision"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/runtime/branch"
 	"nervix/runtime/columnar"
 	"nervix/runtime/node/dedup"
+	"nervix/runtime/node/outbox"
 	"nervix/runtime/partition"
 	"nervix/runtime/store/nodestate"
 )
@@ -43,24 +46,37 @@ func ownKeys(saved nodestate.Table, part partition.Part) nodestate.Table {
 	return saved
 }
 
-// foreignRows counts the rows of a saved result that lie in other partitions.
-func (r *Restoring) foreignRows(result nodestate.Named) int {
-	first, end := keySpan(result.Schema.Fields())
-	return r.cited.Foreign(result.Columns[first:end], result.Integers(3))
+// branchOf returns the name of the branch of a node; empty for none.
+func branchOf(in *revision.ExecutionRevision, planned *revision.Node) string {
+	if !planned.Branch.Branched {
+		return ""
+	}
+	return in.Branches[planned.Branch.Branch].Name
 }
 
-// ownResults lets the rows of other partitions count as taken. It returns nil if none is left. Unless those have inherited
-// them too, the rows are lost: the step has gone to another branch, whose keys have other hashes.
-func (t *Task) ownResults(b *batch.Batch, inherited bool) *batch.Batch {
+// divideResults leaves the rows of restored results to the partitions that owe them.
+func divideResults(results *outbox.Outbox, part partition.Part, present string) {
+	results.Divide(present, func(origin string, result nodestate.Named) []int32 {
+		fields := result.Schema.Fields()
+		first, end := keySpan(fields)
+		var names []string
+		for _, field := range fields[first:end] {
+			names = append(names, field.Name[len(keyPrefix):])
+		}
+		return branch.RowsIn(part, origin, names, result.Columns[first:end], result.Integers(3))
+	})
+}
+
+// ownResults returns the rows that lie in the partition of the task; nil for none. The others are lost: the step has gone to
+// another branch, whose keys have other hashes.
+func (t *Task) ownResults(b *batch.Batch) *batch.Batch {
 	if t.part.Count <= 1 || b == nil {
 		return b
 	}
 	pieces := b.Partitions(t.part.Count)
 	for number, piece := range pieces {
 		if piece != nil && number != t.part.Number {
-			if !inherited {
-				t.discarded(piece.Rows, ack.ErrStopped)
-			}
+			t.discarded(piece.Rows, ack.ErrStopped)
 			piece.Acks.Resolve(nil)
 		}
 	}

@@ -46,7 +46,7 @@ func NewProcessor(env *Environment, planned *revision.Node, plan *revision.Proce
 	task.work = b.work
 	b.work.transform = revision.VisitProcessorOperation[transform](plan.Operation, b)
 	b.work.keySchema = b.keyIf(b.readsKey)
-	task.key, task.branches = b.key, env.Registry(planned.Branch)
+	task.key, task.branches, task.branchName = b.key, env.Registry(planned.Branch), branchOf(env.Revision, planned)
 	if own, is := b.work.transform.(timed); is && task.timed == nil {
 		task.timed = processorTimers{task, own}
 	}

@@ -37,9 +37,7 @@ func (t *Task) release(ctx context.Context) {
 	for first := true; ctx.Err() == nil; first = false {
 		c.mu.Lock()
 		next, found := c.outbox.Next(c.durable, first && !t.in(Frozen))
-		inherited := false
 		if next.Result != nil {
-			inherited = c.outbox.Inherited(next.Result)
 			next.Rows = t.attempt(next.Result)
 			next.Route = next.Result.Route
 		}
@@ -48,7 +46,7 @@ func (t *Task) release(ctx context.Context) {
 			return
 		}
 		if next.Result != nil {
-			next.Rows = t.ownResults(next.Rows, inherited)
+			next.Rows = t.ownResults(next.Rows)
 		}
 		if next.Rows != nil {
 			next.Route.(*output).add(ctx, next.Rows)
@@ -61,7 +59,7 @@ func (t *Task) attempt(r *outbox.Result) *batch.Batch {
 	c := t.writeAhead
 	// A first publication revives no branch: it would evict another one for rows that may need none.
 	stale := r.Route == nil || r.Route.(*output).task != t || r.Left != nil && slices.ContainsFunc(r.Rows.Keys.Table, t.lapsed)
-	if stale && !t.reroute(r) {
+	if r.Owed() == 0 || stale && !t.reroute(r) {
 		t.discarded(r.Owed(), ack.ErrStopped)
 		c.outbox.Remove(r)
 		return nil
@@ -183,11 +181,15 @@ func (t *Task) reroute(r *outbox.Result) bool {
 // revive returns the branches of a result. Only rows that are not taken yet bring theirs back to life: all of them
 // together may be more than MAX INSTANCES allows, and would evict each other for ever.
 func (t *Task) revive(columns []arrow.Array, branches []int64, r *outbox.Result) batch.Keys {
+	left := r.Left
+	if r.Rows == nil {
+		left = nil // a restored result is saved again with the keys of all its rows
+	}
 	var wanted []int32
-	for _, row := range r.Left {
+	for _, row := range left {
 		wanted = append(wanted, int32(branches[row]))
 	}
-	if r.Left == nil {
+	if left == nil {
 		for _, number := range branches {
 			wanted = append(wanted, int32(number))
 		}
@@ -199,13 +201,13 @@ func (t *Task) revive(columns []arrow.Array, branches []int64, r *outbox.Result)
 	}
 	living, keys := batch.Keys{Table: table, Row: index}, make([]*branch.Key, r.Count)
 	for row := range keys {
-		if r.Left == nil {
+		if left == nil {
 			keys[row] = living.Key(int(places[row]))
 		} else {
 			keys[row] = r.Rows.Keys.Key(row)
 		}
 	}
-	for i, row := range r.Left {
+	for i, row := range left {
 		keys[row] = living.Key(int(places[i]))
 	}
 	return tableOf(keys)

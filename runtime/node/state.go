@@ -19,6 +19,7 @@ type State struct {
 	transform  stoppedState
 	writeAhead *writeAhead
 	name       string // of the transform's state
+	branch     string // of its step; empty for none
 }
 
 // Size is what a state holds. Rows are lost if it is discarded.
@@ -54,7 +55,7 @@ func (t *Task) TakeState() *State {
 	if t.writeAhead == nil || t.Awaits() {
 		return nil
 	}
-	return &State{t.stateful.takeState(), t.writeAhead, t.meaning.Text}
+	return &State{t.stateful.takeState(), t.writeAhead, t.meaning.Text, t.branchName}
 }
 
 // Size returns what the state holds, with the results that no consumer has taken.
@@ -82,15 +83,15 @@ func (s *State) PassTo(t *Task) (purged Size) {
 	return s.Purge()
 }
 
-// Continues reports whether the state means the same to a node.
-func (s *State) Continues(planned *revision.Node) bool {
-	_, continues := statename.Continues(s.name, meaningOf(planned))
-	return continues
+// SharesBranch reports whether a node is in the branch of the state's step.
+func (s *State) SharesBranch(in *revision.ExecutionRevision, planned *revision.Node) bool {
+	return s.branch == branchOf(in, planned)
 }
 
 // Follow purges the retained rows of a node that does not run if its plan means something else now, and returns them.
-func (s *State) Follow(planned *revision.Node) (purged Size) {
-	if s.Continues(planned) || s.transform.size().Rows == 0 {
+func (s *State) Follow(in *revision.ExecutionRevision, planned *revision.Node) (purged Size) {
+	s.branch = branchOf(in, planned)
+	if _, continues := statename.Continues(s.name, meaningOf(planned)); continues || s.transform.size().Rows == 0 {
 		return Size{}
 	}
 	return s.Purge()
@@ -132,6 +133,7 @@ type Restoring struct {
 	results    *outbox.Restoring
 	cited      *branch.Cited
 	name       string
+	branch     string
 	// part is the partition that is restored, and savedAmong the count under which the chain was written.
 	part       partition.Part
 	savedAmong int
@@ -165,18 +167,21 @@ func NewRestoring(env *Environment, planned *revision.Node) *Restoring {
 	if transform == nil {
 		return nil
 	}
-	return newRestoring(planned, transform, meaningOf(planned).Text, branch.NewCited(env.Registry(planned.Branch), env.Clock.Now()))
+	return newRestoring(env, planned, transform, meaningOf(planned).Text, branch.NewCited(env.Registry(planned.Branch), env.Clock.Now()))
 }
 
 // NewSalvaging begins a restore of the finished results and positions alone, which outlive a change of meaning.
-func NewSalvaging(planned *revision.Node) *Restoring {
-	return newRestoring(planned, noState{}, "", branch.NewCited(nil, 0))
+func NewSalvaging(env *Environment, planned *revision.Node) *Restoring {
+	return newRestoring(env, planned, noState{}, "", branch.NewCited(nil, 0))
 }
 
-func newRestoring(planned *revision.Node, transform restoredTransform, name string, cited *branch.Cited) *Restoring {
+func newRestoring(env *Environment, planned *revision.Node, transform restoredTransform, name string, cited *branch.Cited) *Restoring {
 	c := newWriteAhead()
 	_, part := partition.Parse(planned.Identity.Name)
-	return &Restoring{transform: transform, writeAhead: c, results: c.outbox.Restore(), cited: cited.Only(part), name: name, part: part, savedAmong: 1}
+	return &Restoring{
+		transform: transform, writeAhead: c, results: c.outbox.Restore(), cited: cited.Only(part), name: name,
+		branch: branchOf(env.Revision, planned), part: part, savedAmong: 1,
+	}
 }
 
 // restorers is the visitor of NewRestoring.
@@ -229,12 +234,15 @@ func (r *Restoring) Add(from nodestate.Section) error {
 
 // State returns what was restored. wentBack tells that it may lack a confirmed write.
 func (r *Restoring) State(wentBack bool) *State {
-	r.results.Finish(wentBack, r.savedAmong != r.part.Count, r.foreignRows)
+	r.results.Finish(wentBack, r.savedAmong != r.part.Count)
+	if r.part.Count > 1 {
+		divideResults(r.writeAhead.outbox, r.part, r.branch)
+	}
 	transform := r.transform.finish(r.cited)
 	if w, is := transform.(stoppedWindows); is && r.part.Number >= r.savedAmong {
 		w.windows.Late = 0 // the first heir goes on with the count
 	}
-	return &State{transform, r.writeAhead, r.name}
+	return &State{transform, r.writeAhead, r.name, r.branch}
 }
 
 // meaningOf returns the name that the control plane gives to the state of a node. A plan without one is named by itself.

@@ -59,9 +59,10 @@ type Task struct {
 	messageErrors, generalErrors atomic.Uint64
 
 	// key and branches are those of a branched processor.
-	key      *revision.Schema
-	branches *branch.Registry
-	meaning  *revision.StateMeaning // of the saved state; never nil where there is one
+	key        *revision.Schema
+	branches   *branch.Registry
+	branchName string
+	meaning    *revision.StateMeaning // of the saved state; never nil where there is one
 	// writeAhead is nil unless the operation is stateful. During a change of the transform, staging keeps the output of the
 	// routes back, persisting lets it be stored, and taking tells that the rows in process were taken over.
 	writeAhead                  *writeAhead

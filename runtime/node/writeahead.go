@@ -54,6 +54,12 @@ func newWriteAhead() *writeAhead {
 func (t *Task) keep(c *writeAhead) {
 	t.writeAhead = c
 	c.task.Store(t)
+	if t.part.Count > 1 {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		c.outbox.EnterBranch(t.branchName)
+		divideResults(c.outbox, t.part, t.branchName)
+	}
 }
 
 func (c *writeAhead) urge() {

@@ -30,7 +30,8 @@ func (h *Holdings) FollowSplits(desired *revision.ExecutionRevision) error {
 	}
 	for place, e := range h.entries {
 		held, is := e.(stopped)
-		if heir := firsts[partition.Step(held.step)]; is && heir != nil && stepOf(desired, held.step) == nil && held.state.Continues(heir) {
+		if heir := firsts[partition.Step(held.step)]; is && heir != nil && stepOf(desired, held.step) == nil && held.state.SharesBranch(desired, heir) {
+			held.lost(held.state.Follow(desired, heir)) // the heirs get its results, even if the rest means nothing to them
 			h.forget(place)
 		}
 	}

@@ -81,7 +81,7 @@ func (h *Holdings) stateOf(env *node.Environment, step *revision.Node) *node.Sta
 	found, err := h.config.Store.Load(place, fingerprint, restoring.Shape(), restoring.Add)
 	if errors.Is(err, failure.CodeForeignState) {
 		// The place stays as it is until the step runs and replaces it.
-		rest := node.NewSalvaging(step)
+		rest := node.NewSalvaging(env, step)
 		if found, _ := h.config.Store.Salvage(place, rest.Shape(), rest.Add); found {
 			if state := rest.State(h.wentBack(place)); state.Size().Rows > 0 {
 				h.report(err)
@@ -122,7 +122,7 @@ func (h *Holdings) Load(env *node.Environment, runs Runs) {
 			continue
 		}
 		if held, exists := h.entries[PlaceOf(h.config.Domain, step.Identity)].(stopped); exists {
-			held.lost(held.state.Follow(step))
+			held.lost(held.state.Follow(env.Revision, step))
 		} else {
 			h.hold(step.Identity, h.stateOf(env, step))
 		}

@@ -22,6 +22,9 @@ type Outbox struct {
 	next int64 // offset of the next row
 	// ancestors are the logs of the results that came through splits, oldest first.
 	ancestors []ancestor
+	// origins are ordered by offset; the first savedOrigins of them were captured.
+	origins      []origin
+	savedOrigins int
 
 	// staged wait for their first publication, in order; released counts those that have left the list.
 	staged     []Staged
@@ -75,8 +78,6 @@ type Result struct {
 	bytes   int64
 	low     int64
 	element *list.Element
-	// foreign counts the rows that other heirs of a split publish.
-	foreign int
 
 	Route Route
 	Rows  *batch.Batch // whose branches are pinned
@@ -111,9 +112,6 @@ func (o *Outbox) logOf(r *Result) *ack.Log {
 	return o.log
 }
 
-// Inherited reports whether a result came through a split, so that the other heirs have it too.
-func (o *Outbox) Inherited(r *Result) bool { return o.logOf(r) != o.log }
-
 // Stage takes rows that wait only for the results before them.
 func (o *Outbox) Stage(route Route, rows *batch.Batch) {
 	o.staged, o.stagedRows = append(o.staged, Staged{Route: route, Rows: rows}), o.stagedRows+rows.Rows
@@ -131,7 +129,12 @@ func (o *Outbox) Store(route Route, rows *batch.Batch, write uint64) int64 {
 }
 
 // Owed returns the number of rows that are lost with the result.
-func (r *Result) Owed() int { return cmp.Or(len(r.Left), r.Count-r.foreign) }
+func (r *Result) Owed() int {
+	if r.Left == nil {
+		return r.Count
+	}
+	return len(r.Left)
+}
 
 // Bind gives a result its route and rows, and moves the pins to their branches.
 func (r *Result) Bind(route Route, rows *batch.Batch) {

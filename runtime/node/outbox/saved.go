@@ -42,6 +42,7 @@ func (o *Outbox) Capture(changes *nodestate.Changes, whole bool) (committed int6
 		}
 		changes.AddIntegers(ancestorsTable, savedOutbox, cells)
 	}
+	o.captureOrigins(changes, whole)
 	if o.saved < o.next {
 		changes.AddIntegers(outboxTable, savedOutbox, []int64{int64(o.log.ID), o.next})
 	}
@@ -96,6 +97,9 @@ func Shape(name string, found *arrow.Schema) *arrow.Schema {
 	if strings.HasPrefix(name, ResultsPrefix) && found.NumFields() >= len(head) && slices.EqualFunc(found.Fields()[:len(head)], head, Fits) {
 		return found // the route checks the other columns
 	}
+	if strings.HasPrefix(name, originPrefix) {
+		return savedOrigin
+	}
 	return map[string]*arrow.Schema{outboxTable: savedOutbox, ancestorsTable: savedOutbox, takenTable: savedTaken}[name]
 }
 
@@ -108,6 +112,9 @@ func (c *Restoring) Add(from nodestate.Named) {
 		for row, id := range from.Integers(0) {
 			c.into.ancestors = append(c.into.ancestors, ancestor{newLog(uint64(id)), from.Integers(1)[row]})
 		}
+	case strings.HasPrefix(from.Name, originPrefix):
+		c.into.origins = append(c.into.origins, origin{from.Name[len(originPrefix):], from.Integers(0)[0]})
+		c.into.savedOrigins++
 	case from.Name == takenTable:
 		for row, first := range from.Integers(0) {
 			at := sort.Search(len(c.results), func(i int) bool { return c.results[i].First >= first })
@@ -124,8 +131,8 @@ func (c *Restoring) Add(from nodestate.Named) {
 
 // Finish ends the restore. The results are due at once. A state that may have gone back behind a confirmed write goes on in
 // a new log: state downstream would otherwise take new results for repetitions. So does each heir of a split, but what it
-// has inherited keeps its positions, because that state may have it already. foreign counts the rows of other heirs.
-func (c *Restoring) Finish(wentBack, split bool, foreign func(nodestate.Named) int) {
+// has inherited keeps its positions, because that state may have it already.
+func (c *Restoring) Finish(wentBack, split bool) {
 	o := c.into
 	if split {
 		o.log, o.ancestors = newLog(rand.Uint64()), append(o.ancestors, ancestor{o.log, o.next})
@@ -138,9 +145,6 @@ func (c *Restoring) Finish(wentBack, split bool, foreign func(nodestate.Named) i
 	}
 	for _, r := range c.results {
 		if r.table.Rows() > 0 {
-			if o.Inherited(r) {
-				r.foreign = foreign(r.table)
-			}
 			o.add(r)
 			o.again = append(o.again, r)
 		}
