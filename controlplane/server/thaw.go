@@ -20,7 +20,7 @@ const (
 	thawDelay = 2 * pulseInterval
 	// shortestFreeze is more than a pulse takes that asks the leader in vain.
 	shortestFreeze = 4 * pulseInterval
-	// thawTimeout bounds the wait of posts after a thaw. Without a majority nothing fails over, and the domains go on.
+	// thawTimeout bounds the wait of records after a thaw. Without a majority nothing fails over, and the domains go on.
 	thawTimeout = 10 * time.Second
 )
 
@@ -37,7 +37,7 @@ type thawing interface {
 	installed(domain string) uint64
 }
 
-// thaw keeps posts waiting after the process has stood still for so long that the node may be lost. Its graph would accept
+// thaw keeps records waiting after the process has stood still for so long that the node may be lost. Its graph would accept
 // their rows, and then lose them: its state is deposed, and the other nodes have closed its channels.
 //
 // The posts that have waited in the sockets run before any timer does. So each one looks at the age of the last pulse.
@@ -97,7 +97,7 @@ func (t *thaw) beat(ctx context.Context) {
 	}
 	switch since := now.Sub(p.thawed); {
 	case now.After(p.late):
-		t.log.Warn("this process has stood still, and the node may count as lost; posts wait until it is up to date")
+		t.log.Warn("this process has stood still, and the node may count as lost; its ingestors wait until it is up to date")
 		p.thawed, p.after = now, nil
 	case p.thawed.IsZero() || since >= thawTimeout:
 		p = pulse{before: applied}

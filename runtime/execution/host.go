@@ -83,7 +83,7 @@ type Config struct {
 	Peers *Peers
 	// Ownership returns the claim of this node to an ingestor. Default: no other node could have one.
 	Ownership func(domain, ingestor string) connector.Ownership
-	// Stale returns what keeps the posts of a domain waiting while others may run it without this node; nil for nothing.
+	// Stale returns what keeps the records of a domain waiting while others may run it without this node; nil for nothing.
 	// It is called for each group of records. Default: nothing does.
 	Stale func(domain string) *connector.Held
 	// Wall is the wall clock. Default: that of the machine.

@@ -101,6 +101,8 @@ func (b *barrier) queued(t *Task) {
 	case !b.Aligned:
 	case t.listens && t.progress.Dated():
 		b.read(t.progress.Read(t.identity.Name, t.env.Host))
+	case t.progress.Dated() && t.stale() != nil:
+		b.Mark = watermark.None // the source is held, and only looks idle
 	case t.progress != nil:
 		latest, idle := t.progress.Latest()
 		if mark := t.progress.Watermark(); !idle || latest == watermark.None || latest >= b.Floor {

@@ -65,7 +65,7 @@ type Environment struct {
 	Sessions *connector.Sessions
 	// Ownership returns the claim of this node to an ingestor; it and its result may be nil.
 	Ownership func(domain, ingestor string) connector.Ownership
-	// Stale returns what keeps records out of the ingestors in Shared, beside their own holds; it and its result may be nil.
+	// Stale returns what keeps records out of the ingestors, beside their own holds; it and its result may be nil.
 	Stale func(domain string) *connector.Held
 }
 

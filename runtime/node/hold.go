@@ -94,16 +94,22 @@ func (n *Ingestor) Cut(report *message.CutReport) {
 	}
 }
 
+// stale returns the hold of a node without which others may run the domain by now; nil for none.
+func (t *Task) stale() *connector.Held {
+	if t.env.Stale == nil {
+		return nil
+	}
+	return t.env.Stale(t.env.Revision.Domain)
+}
+
 // enter counts a group as entering, or gives the hold that keeps it out. Either the group sees a new hold, or
 // the drain that follows the hold sees the group. The first look keeps refused groups out of the count.
 func (n *ingestor) enter() *connector.Held {
 	if held := n.holds.current.Load(); held != nil {
 		return held
 	}
-	if env := n.task.env; n.task.listens && env.Stale != nil {
-		if held := env.Stale(env.Revision.Domain); held != nil {
-			return held
-		}
+	if held := n.task.stale(); held != nil {
+		return held
 	}
 	n.task.env.Budget.Heed()
 	n.entering.Add(1)

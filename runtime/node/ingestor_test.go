@@ -153,3 +153,22 @@ func TestPayloadThatComesAgainIsNotLateForItsOwnRows(t *testing.T) {
 	_, marks := p.rows()
 	require.Equal(t, []int64{watermark.None, int64(time.Second), watermark.None, int64(time.Second)}, marks)
 }
+
+func TestAnIngestorThatMayHaveASuccessorTakesNothing(t *testing.T) {
+	p, stale := newPages(t), &connector.Held{Lossless: true}
+	p.env.Stale = func(string) *connector.Held { return stale }
+	_, err := p.work.Admit(t.Context(), connector.Payloads{Records: [][]byte{[]byte("at\n2026-01-01T00:00:00Z\n")}})
+	require.ErrorIs(t, err, stale)
+
+	p.progress = watermark.New(p.env.Clock, true)
+	p.progress.Open()
+	mark := func() int64 {
+		var b barrier
+		b.Aligned, b.Mark = true, watermark.Any
+		b.queued(p.Task)
+		return b.Mark
+	}
+	require.Equal(t, watermark.None, mark(), "the records that wait must not become late")
+	stale = nil
+	require.Equal(t, watermark.Any, mark())
+}
