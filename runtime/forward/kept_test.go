@@ -47,6 +47,20 @@ func TestAStopInOrderLeavesNoBatchOfAKeptStreamInDoubt(t *testing.T) {
 	}
 }
 
+// A node that stops drops what its transport has not written yet.
+func TestFinishWaitsUntilTheSenderHasItsAnswer(t *testing.T) {
+	calm(t, func(w *world, a, b *process) {
+		s, e := busyChannel(w, a, b)
+		ctx, cancel := context.WithCancel(w.Context())
+		refused := send(ctx, s, awaitedRow(1))
+		e.Finish(w.Context())
+		reason := s.reason.Load()
+		cancel()
+		require.Error(w, refused.wait())
+		require.Equal(w, &waitsForRoom, reason)
+	})
+}
+
 func TestABatchWaitsForItsDomainWithoutDoubt(t *testing.T) {
 	calm(t, func(w *world, a, b *process) {
 		s, _ := busyChannel(w, a, b)

@@ -136,7 +136,7 @@ type reception struct {
 }
 
 // Ended returns a channel that is closed once no further body can come on the stream of the offer. A stream is kept only after
-// a body that was taken.
+// a body that was taken. If the sender asked to keep it, the sender has its last answer by then, or is out of reach.
 func (o Offer) Ended() <-chan struct{} { return o.in.x.ctx.Done() }
 
 // Accept waits for room for the body and its decoded form, grants the delivery, and returns the body.
@@ -219,7 +219,7 @@ func (in *reception) answer(offer Offer, record operation.Record) (kept bool, _ 
 		x.flush = withTheEnd
 	}
 	_, err = x.Write(append(before, frame...))
-	return kept && err == nil, err
+	return kept, err
 }
 
 // HandleDelivery registers the receiver of a delivery. Order, admission and acknowledgements are its own.
@@ -236,13 +236,15 @@ func HandleDelivery[Q, A operation.Record](h *Hub, op *operation.Delivery[Q, A],
 			if err != nil {
 				return x.outcome(err)
 			}
-			if kept, err := in.answer(offer, answer); !kept {
+			kept, err := in.answer(offer, answer)
+			if err != nil || !in.keep {
 				return err
 			}
+			// The sender ends the stream even if it is not kept: only that shows that the answer has arrived.
 			x.deadline.Reset(op.Deadline)
 			length, err := x.expect(kindRecord)
-			if err != nil {
-				return nil // a sender ends its kept stream with a reset
+			if err != nil || !kept {
+				return nil // a sender ends its stream with a reset
 			}
 			if request, x.received, err = decode(x, length, op.Request, terms{}); err != nil {
 				return err
