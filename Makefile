@@ -5,10 +5,7 @@ export CGO_ENABLED ?= 0
 # The toolchain of go.mod has the security fixes. A machine that pins its own Go ignores that line without this one.
 export GOTOOLCHAIN := $(shell sed -n 's/^toolchain //p' go.mod)
 # Programs, tests and releases have the same flags, so that each package is compiled once.
-# Tables for debuggers would take more than half the time of each link.
-# The trace pages of gRPC call methods by name, so the linker would keep every method: a quarter of the server.
-TAGS := grpcnotrace
-export GOFLAGS := -ldflags=-w $(filter-out -trimpath -ldflags=-w -tags=%,$(shell go env GOFLAGS)) -trimpath -tags=$(TAGS)
+export GOFLAGS := $(shell go env GOFLAGS) $(shell grep -v '^\#' tools/gate/goflags)
 BIN := bin
 VERSION ?= $(shell ./tools/pack/version)
 
@@ -55,7 +52,7 @@ install: ## Install the programs, completions, manual pages and the systemd unit
 # Tests start the programs of `make build`, which are the shipped ones. Their own code checks its invariants.
 test scenarios-on-three partitions mysql mongodb clickhouse rabbitmq duckdb compat crowd: export TEST_BINARIES := $(abspath $(BIN))
 SUITE := go run ./tools/gate/suite
-TEST := $(SUITE) -vet=off -tags=invariants,$(TAGS) -timeout=40m
+TEST := $(SUITE) -vet=off -timeout=40m
 # The packages that mostly wait start first, and have places beside those that compute. So does the longest of those, which
 # uses one core and would otherwise end alone.
 WAITING := ./tools/test/scenario
@@ -95,7 +92,7 @@ mutants: ## Take the invariants of replicas out one by one, and see their simula
 	./tools/gate/check/mutants ./runtime/replica TestCopiesSurviveFaults
 
 scenarios-on-three: build ## Run the scenarios of one node on three; SCENARIOFLAGS='-sample -draws 2' runs those that a change touches and a tenth
-	go test -vet=off -tags=invariants,$(TAGS) -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks|Jobs)$$' ./tools/test/scenario -nodes 3 $(SCENARIOFLAGS)
+	go test -vet=off -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks|Jobs)$$' ./tools/test/scenario -nodes 3 $(SCENARIOFLAGS)
 
 mysql: build ## Run the tests that `make test` runs against MariaDB against MySQL; MYSQLD=/path/to/mysqld
 	test -x '$(MYSQLD)' || { echo "MYSQLD must name the program mysqld"; exit 1; }
@@ -126,10 +123,10 @@ clientsuite: build $(BIN)/python ## Drive the libraries for Go, TypeScript and P
 .PHONY: console console-load
 console console-load: export TEST_BINARIES := $(abspath $(BIN))
 console: build ## Drive the web console in Chromium against one node and three; CONSOLE_SCREENSHOTS=DIR keeps the screenshots. Needs `make toolchain`
-	go test -vet=off -tags=invariants,$(TAGS) -count=1 -timeout 15m ./tools/console -browser $(CONSOLEFLAGS)
+	go test -vet=off -count=1 -timeout 15m ./tools/console -browser $(CONSOLEFLAGS)
 
 console-load: build ## Measure what an open console costs a server at full load, and watch its heap for ten minutes; needs Linux
-	go test -vet=off -tags=invariants,$(TAGS) -count=1 -timeout 30m -v -run TestUnderLoad ./tools/console -load 10m
+	go test -vet=off -count=1 -timeout 30m -v -run TestUnderLoad ./tools/console -load 10m
 
 $(BIN)/mongodb:
 	micromamba create -q -y -p $(abspath $@) -c conda-forge mongodb=8
@@ -231,7 +228,7 @@ soak: build ## Run a disturbed server for DURATION and judge it; SOAKFLAGS='-ove
 
 LOSSES ?= 200
 soak-cluster: build ## Kill, freeze, wipe, cut off, drain and alter three nodes for DURATION and at least LOSSES times; needs Linux and iproute2
-	go test -vet=off -tags=invariants,$(TAGS) -c -o $(BIN)/scenario.test ./tools/test/scenario
+	go test -vet=off -c -o $(BIN)/scenario.test ./tools/test/scenario
 	cd tools/test/scenario && TEST_BINARIES=$(abspath $(BIN)) unshare --net --map-root-user $(abspath $(BIN))/scenario.test -test.v -test.timeout 0 \
 	  -test.run '^TestNoRecordIsLostWithItsNode$$' -namespaces -losses $(LOSSES) -losses-for $(DURATION)
 

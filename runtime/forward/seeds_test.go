@@ -48,7 +48,7 @@ type fate struct {
 
 // A seed sends batches over three channels while the network is cut and reset, senders give up, and receivers are
 // replaced. Each channel keeps its order, no row is admitted twice, and every row is settled once: as a success only
-// if its consumer said so. The build tag invariants also checks that no share is resolved twice.
+// if its consumer said so. Package invariant also checks that no share is resolved twice.
 func TestDeliveriesSurviveFaults(t *testing.T) {
 	for seed := *firstSeed; seed < *firstSeed+*seedCount; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

@@ -1,8 +1,10 @@
 package invariant
 
-// Check panics with the invariant unless it holds.
+import "testing"
+
+// Check panics with the invariant if it does not hold and the caller runs in a test.
 func Check(holds bool, invariant string) {
-	if Enabled && !holds {
+	if !holds && testing.Testing() {
 		panic("broken invariant: " + invariant)
 	}
 }

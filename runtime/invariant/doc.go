@@ -1,6 +1,5 @@
-// Package invariant checks written invariants in builds with the tag "invariants", which `make test`
-// gives. In every other build the checks compile to nothing.
+// Package invariant checks written invariants. A broken invariant panics in a test binary, and is ignored in the programs.
 //
-// A check never has an effect that the program needs. One that costs more than a comparison stands behind
-// `if invariant.Enabled`.
+// No build tag selects this, because a tag would make the tests compile every package above this one a second time.
+// The programs therefore evaluate each condition too, so a condition must be a cheap comparison without any effect.
 package invariant

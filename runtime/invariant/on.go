@@ -1,6 +1,0 @@
-//go:build invariants
-
-package invariant
-
-// Enabled tells whether this build checks invariants.
-const Enabled = true
