@@ -35,10 +35,11 @@ type builder struct {
 	short *statement.Abbreviation
 }
 
-// part builds what stands at one path of a statement.
+// part builds what stands at one path of a statement. No visitor embeds the builder, because the compiler would then
+// write hundreds of forwarding methods for each of them.
 type part struct {
-	*builder
-	path string
+	build *builder
+	path  string
 }
 
 func newBuilder(text string, from segment) *builder {

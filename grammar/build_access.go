@@ -10,20 +10,20 @@ import (
 )
 
 func (b alterations) VisitAlterUser(tree nspl.IAlterUserContext) statement.Statement {
-	return &statement.AlterUser{Name: b.folded("name", tree.UserRef()), Password: b.unquoted(tree.QUOTED().GetSymbol())}
+	return &statement.AlterUser{Name: b.build.folded("name", tree.UserRef()), Password: b.build.unquoted(tree.QUOTED().GetSymbol())}
 }
 
 func (b drops) VisitDropUser(drop nspl.IDropStatementContext) statement.Statement {
 	tree := drop.DropUser()
-	return &statement.DropUser{Name: b.folded("name", tree.UserRef()), IfExists: b.ifExists(tree.IfExists())}
+	return &statement.DropUser{Name: b.build.folded("name", tree.UserRef()), IfExists: b.ifExists(tree.IfExists())}
 }
 
 func (b statements) VisitGrant(tree nspl.IGrantContext) statement.Statement {
-	return &statement.GrantRight{Grant: b.scopedRight(tree.ScopedRight()), User: b.folded("user", tree.UserRef())}
+	return &statement.GrantRight{Grant: b.build.scopedRight(tree.ScopedRight()), User: b.build.folded("user", tree.UserRef())}
 }
 
 func (b statements) VisitRevoke(tree nspl.IRevokeContext) statement.Statement {
-	return &statement.RevokeRight{Grant: b.scopedRight(tree.ScopedRight()), User: b.folded("user", tree.UserRef())}
+	return &statement.RevokeRight{Grant: b.build.scopedRight(tree.ScopedRight()), User: b.build.folded("user", tree.UserRef())}
 }
 
 func (b *builder) scopedRight(tree nspl.IScopedRightContext) (grant statement.Grant) {
@@ -37,17 +37,17 @@ func (b *builder) scopedRight(tree nspl.IScopedRightContext) (grant statement.Gr
 
 func (b creations) VisitCreateToken(tree nspl.ICreateTokenContext) statement.Statement {
 	made := &statement.CreateToken{
-		Name: b.folded("name", tree.FreshName()), User: b.forUser(tree.ForUser()), Lifetime: b.duration("lifetime", tree.Duration()),
+		Name: b.build.folded("name", tree.FreshName()), User: b.build.forUser(tree.ForUser()), Lifetime: b.build.duration("lifetime", tree.Duration()),
 	}
 	if made.Lifetime.Text != "" && made.Lifetime.Nanoseconds == 0 {
-		b.invalid("duration", tree.Duration(), quantity.ErrZero)
+		b.build.invalid("duration", tree.Duration(), quantity.ErrZero)
 	}
 	return made
 }
 
 func (b drops) VisitDropToken(drop nspl.IDropStatementContext) statement.Statement {
 	tree := drop.DropToken()
-	return &statement.DropToken{Name: b.folded("name", tree.TokenRef()), User: b.forUser(tree.ForUser()), IfExists: b.ifExists(tree.IfExists())}
+	return &statement.DropToken{Name: b.build.folded("name", tree.TokenRef()), User: b.build.forUser(tree.ForUser()), IfExists: b.ifExists(tree.IfExists())}
 }
 
 func (b *builder) forUser(tree nspl.IForUserContext) string {
@@ -66,7 +66,7 @@ func (shows) VisitTokens(nspl.IShowStatementContext) statement.Statement {
 }
 
 func (b shows) VisitShowGrants(tree nspl.IShowGrantsContext) statement.Statement {
-	return &statement.ShowGrants{User: b.forUser(tree.ForUser())}
+	return &statement.ShowGrants{User: b.build.forUser(tree.ForUser())}
 }
 
 // requirement returns what an endpoint asks of its senders.

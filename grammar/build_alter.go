@@ -12,22 +12,22 @@ func (b *builder) alter(tree nspl.IAlterStatementContext) statement.Statement {
 }
 
 // alterations builds what follows ALTER.
-type alterations struct{ *builder }
+type alterations struct{ build *builder }
 
 func (b alterations) VisitAlterDomain(tree nspl.IAlterDomainContext) statement.Statement {
-	return &statement.AlterDomain{Placement: b.placementPolicy("placement", tree.PlacementPolicy())}
+	return &statement.AlterDomain{Placement: b.build.placementPolicy("placement", tree.PlacementPolicy())}
 }
 
 func (b alterations) VisitAlterSchema(alter nspl.IAlterSchemaContext) statement.Statement {
-	return altered(b.builder, alter.SchemaRef(), alter.AllSchemaOperation(), b.schemaOperation)
+	return altered(b.build, alter.SchemaRef(), alter.AllSchemaOperation(), b.build.schemaOperation)
 }
 
 func (b alterations) VisitAlterWireSchema(tree nspl.IAlterWireSchemaContext) statement.Statement {
-	return b.alterWireSchema(tree)
+	return b.build.alterWireSchema(tree)
 }
 
 func (b alterations) VisitAlterBranch(alter nspl.IAlterBranchContext) statement.Statement {
-	return altered(b.builder, alter.BranchRef(), []nspl.IBranchOperationContext{alter.BranchOperation()}, b.branchOperation)
+	return altered(b.build, alter.BranchRef(), []nspl.IBranchOperationContext{alter.BranchOperation()}, b.build.branchOperation)
 }
 
 func (b *builder) branchOperation(path string, tree nspl.IBranchOperationContext) statement.Operation {
@@ -35,43 +35,43 @@ func (b *builder) branchOperation(path string, tree nspl.IBranchOperationContext
 }
 
 func (b alterations) VisitAlterRelay(alter nspl.IAlterRelayContext) statement.Statement {
-	return altered(b.builder, alter.RelayRef(), alter.AllRelayOperation(), b.relayOperation)
+	return altered(b.build, alter.RelayRef(), alter.AllRelayOperation(), b.build.relayOperation)
 }
 
 func (b alterations) VisitAlterIngestor(alter nspl.IAlterIngestorContext) statement.Statement {
-	result := altered(b.builder, alter.IngestorRef(), alter.AllIngestorOperation(), b.ingestorOperation)
-	result.Entity = b.entity(alter.IngestorEntity())
+	result := altered(b.build, alter.IngestorRef(), alter.AllIngestorOperation(), b.build.ingestorOperation)
+	result.Entity = b.build.entity(alter.IngestorEntity())
 	return result
 }
 
 func (b alterations) VisitAlterReingestor(alter nspl.IAlterReingestorContext) statement.Statement {
-	return altered(b.builder, alter.ReingestorRef(), alter.AllReingestorOperation(), b.reingestorOperation)
+	return altered(b.build, alter.ReingestorRef(), alter.AllReingestorOperation(), b.build.reingestorOperation)
 }
 
 func (b alterations) VisitAlterJunction(alter nspl.IAlterJunctionContext) statement.Statement {
-	return altered(b.builder, alter.JunctionRef(), alter.AllProcessorOperation(), b.processorOperation)
+	return altered(b.build, alter.JunctionRef(), alter.AllProcessorOperation(), b.build.processorOperation)
 }
 
 func (b alterations) VisitAlterDeduplicator(alter nspl.IAlterDeduplicatorContext) statement.Statement {
-	return altered(b.builder, alter.DeduplicatorRef(), alter.AllDeduplicatorOperation(), b.deduplicatorOperation)
+	return altered(b.build, alter.DeduplicatorRef(), alter.AllDeduplicatorOperation(), b.build.deduplicatorOperation)
 }
 
 func (b alterations) VisitAlterReorderer(alter nspl.IAlterReordererContext) statement.Statement {
-	return altered(b.builder, alter.ReordererRef(), alter.AllReordererOperation(), b.reordererOperation)
+	return altered(b.build, alter.ReordererRef(), alter.AllReordererOperation(), b.build.reordererOperation)
 }
 
 func (b alterations) VisitAlterGenerator(alter nspl.IAlterGeneratorContext) statement.Statement {
-	return altered(b.builder, alter.GeneratorRef(), alter.AllGeneratorOperation(), b.generatorOperation)
+	return altered(b.build, alter.GeneratorRef(), alter.AllGeneratorOperation(), b.build.generatorOperation)
 }
 
 func (b alterations) VisitAlterEmitter(alter nspl.IAlterEmitterContext) statement.Statement {
-	result := altered(b.builder, alter.EmitterRef(), alter.AllEmitterOperation(), b.emitterOperation)
+	result := altered(b.build, alter.EmitterRef(), alter.AllEmitterOperation(), b.build.emitterOperation)
 	result.Force = alter.FORCE() != nil
 	return result
 }
 
 func (b alterations) VisitAlterPlacement(alter nspl.IAlterPlacementContext) statement.Statement {
-	return altered(b.builder, alter.PlacementRef(), alter.AllPlacementOperation(), b.placementOperation)
+	return altered(b.build, alter.PlacementRef(), alter.AllPlacementOperation(), b.build.placementOperation)
 }
 
 func (b *builder) alterWireSchema(tree nspl.IAlterWireSchemaContext) statement.Statement {
@@ -79,18 +79,18 @@ func (b *builder) alterWireSchema(tree nspl.IAlterWireSchemaContext) statement.S
 }
 
 // wireAlterations builds what follows ALTER WIRE.
-type wireAlterations struct{ *builder }
+type wireAlterations struct{ build *builder }
 
 func (b wireAlterations) VisitJsonSchema(tree nspl.IAlterWireSchemaContext) statement.Statement {
-	return altered(b.builder, tree.JsonWireSchemaRef(), tree.AllJsonWireOperation(), b.jsonWireOperation)
+	return altered(b.build, tree.JsonWireSchemaRef(), tree.AllJsonWireOperation(), b.build.jsonWireOperation)
 }
 
 func (b wireAlterations) VisitCborSchema(tree nspl.IAlterWireSchemaContext) statement.Statement {
-	return altered(b.builder, tree.CborWireSchemaRef(), tree.AllJsonWireOperation(), b.jsonWireOperation)
+	return altered(b.build, tree.CborWireSchemaRef(), tree.AllJsonWireOperation(), b.build.jsonWireOperation)
 }
 
 func (b wireAlterations) VisitAvroSchema(tree nspl.IAlterWireSchemaContext) statement.Statement {
-	return altered(b.builder, tree.AvroWireSchemaRef(), tree.AllAvroWireOperation(), b.avroWireOperation)
+	return altered(b.build, tree.AvroWireSchemaRef(), tree.AllAvroWireOperation(), b.build.avroWireOperation)
 }
 
 // altered builds the ALTER of the Model that a slot names, with one operation per tree.
@@ -115,15 +115,15 @@ func (b *builder) relayOperation(path string, tree nspl.IRelayOperationContext) 
 type relayOperations part
 
 func (b relayOperations) VisitSetCapacity(tree nspl.IRelayOperationContext) statement.Operation {
-	return &statement.SetCapacity{Capacity: b.count(join(b.path, "capacity"), tree.Count())}
+	return &statement.SetCapacity{Capacity: b.build.count(join(b.path, "capacity"), tree.Count())}
 }
 
 func (b relayOperations) VisitSetSchema(tree nspl.IRelayOperationContext) statement.Operation {
-	return &statement.SetSchema{Schema: b.folded(join(b.path, "schema"), tree.SchemaRef())}
+	return &statement.SetSchema{Schema: b.build.folded(join(b.path, "schema"), tree.SchemaRef())}
 }
 
 func (b relayOperations) VisitSetBranching(tree nspl.IRelayOperationContext) statement.Operation {
-	return &statement.SetBranching{Branching: b.branching(join(b.path, "branching"), tree.Branching())}
+	return &statement.SetBranching{Branching: b.build.branching(join(b.path, "branching"), tree.Branching())}
 }
 
 func (relayOperations) VisitSetMaterializedStateLastByTimestamp(nspl.IRelayOperationContext) statement.Operation {
@@ -142,11 +142,11 @@ func (b *builder) placementOperation(path string, tree nspl.IPlacementOperationC
 type placementOperations part
 
 func (b placementOperations) VisitSetPolicy(tree nspl.IPlacementOperationContext) statement.Operation {
-	return &statement.SetPlacementPolicy{Policy: b.placementPolicy(join(b.path, "policy"), tree.PlacementPolicy())}
+	return &statement.SetPlacementPolicy{Policy: b.build.placementPolicy(join(b.path, "policy"), tree.PlacementPolicy())}
 }
 
 func (b placementOperations) VisitSetRank(tree nspl.IPlacementOperationContext) statement.Operation {
-	return &statement.SetRank{Rank: b.count(join(b.path, "rank"), tree.Count())}
+	return &statement.SetRank{Rank: b.build.count(join(b.path, "rank"), tree.Count())}
 }
 
 func (placementOperations) VisitDropRank(nspl.IPlacementOperationContext) statement.Operation {
@@ -155,10 +155,10 @@ func (placementOperations) VisitDropRank(nspl.IPlacementOperationContext) statem
 
 func (b placementOperations) VisitSetFrom(tree nspl.IPlacementOperationContext) statement.Operation {
 	return &statement.SetMembers{
-		From: b.nodeMembers(b.path, "from", tree.NodeMembers().AllNodeMember()), To: b.nodeMembers(b.path, "to", tree.NodeTargets().AllNodeMember()),
+		From: b.build.nodeMembers(b.path, "from", tree.NodeMembers().AllNodeMember()), To: b.build.nodeMembers(b.path, "to", tree.NodeTargets().AllNodeMember()),
 	}
 }
 
 func (b placementOperations) VisitRenameTo(tree nspl.IPlacementOperationContext) statement.Operation {
-	return &statement.RenameModel{To: b.folded(join(b.path, "to"), tree.FreshName())}
+	return &statement.RenameModel{To: b.build.folded(join(b.path, "to"), tree.FreshName())}
 }

@@ -14,19 +14,19 @@ func (b *builder) ingestorOperation(path string, tree nspl.IIngestorOperationCon
 type ingestorOperations part
 
 func (b ingestorOperations) VisitSetFromIngestSource(tree nspl.IIngestorOperationContext) statement.Operation {
-	return &statement.SetSource{Source: b.ingestSource(join(b.path, "source"), tree.IngestSource())}
+	return &statement.SetSource{Source: b.build.ingestSource(join(b.path, "source"), tree.IngestSource())}
 }
 
 func (b ingestorOperations) VisitSetFromClientSource(tree nspl.IIngestorOperationContext) statement.Operation {
-	return &statement.SetSource{Source: b.clientSource(join(b.path, "source"), tree.ClientSource())}
+	return &statement.SetSource{Source: b.build.clientSource(join(b.path, "source"), tree.ClientSource())}
 }
 
 func (b ingestorOperations) VisitSetDecodeUsing(tree nspl.IIngestorOperationContext) statement.Operation {
-	return &statement.SetDecoding{Codec: b.folded(join(b.path, "codec"), tree.CodecRef())}
+	return &statement.SetDecoding{Codec: b.build.folded(join(b.path, "codec"), tree.CodecRef())}
 }
 
 func (b ingestorOperations) VisitSetTimestamp(tree nspl.IIngestorOperationContext) statement.Operation {
-	return &statement.SetTimestamp{Timestamp: b.timestamp(join(b.path, "timestamp"), tree.Timestamp())}
+	return &statement.SetTimestamp{Timestamp: b.build.timestamp(join(b.path, "timestamp"), tree.Timestamp())}
 }
 
 func (ingestorOperations) VisitDropTimestamp(nspl.IIngestorOperationContext) statement.Operation {
@@ -34,7 +34,7 @@ func (ingestorOperations) VisitDropTimestamp(nspl.IIngestorOperationContext) sta
 }
 
 func (b ingestorOperations) VisitSetFilter(tree nspl.IIngestorOperationContext) statement.Operation {
-	return &statement.SetFilter{Filter: b.where(join(b.path, "filter"), tree.WhereClause())}
+	return &statement.SetFilter{Filter: b.build.where(join(b.path, "filter"), tree.WhereClause())}
 }
 
 func (ingestorOperations) VisitDropFilterWhere(nspl.IIngestorOperationContext) statement.Operation {
@@ -42,15 +42,15 @@ func (ingestorOperations) VisitDropFilterWhere(nspl.IIngestorOperationContext) s
 }
 
 func (b ingestorOperations) VisitAddRoute(tree nspl.IIngestorOperationContext) statement.Operation {
-	return &statement.AddEntryRoute{Route: b.entryRoute(join(b.path, "route"), tree.AddedEntryRoute())}
+	return &statement.AddEntryRoute{Route: b.build.entryRoute(join(b.path, "route"), tree.AddedEntryRoute())}
 }
 
 func (b ingestorOperations) VisitReplaceRoute(tree nspl.IIngestorOperationContext) statement.Operation {
-	return &statement.ReplaceEntryRoute{Route: b.entryRoute(join(b.path, "route"), tree.AddedEntryRoute())}
+	return &statement.ReplaceEntryRoute{Route: b.build.entryRoute(join(b.path, "route"), tree.AddedEntryRoute())}
 }
 
 func (b ingestorOperations) VisitDropRouteTo(tree nspl.IIngestorOperationContext) statement.Operation {
-	return b.dropRoute(b.path, tree.RelayRef())
+	return b.build.dropRoute(b.path, tree.RelayRef())
 }
 
 func (ingestorOperations) VisitSetGeneralErrorIgnore(nspl.IIngestorOperationContext) statement.Operation {
@@ -62,11 +62,11 @@ func (ingestorOperations) VisitSetGeneralErrorLog(nspl.IIngestorOperationContext
 }
 
 func (b ingestorOperations) VisitSetGeneralErrorGeneralRoute(tree nspl.IIngestorOperationContext) statement.Operation {
-	return &statement.SetGeneralError{Action: model.ErrorActionLog, Route: b.generalRoute(join(b.path, "route"), tree.GeneralRoute())}
+	return &statement.SetGeneralError{Action: model.ErrorActionLog, Route: b.build.generalRoute(join(b.path, "route"), tree.GeneralRoute())}
 }
 
 func (b ingestorOperations) VisitSetQuiesce(tree nspl.IIngestorOperationContext) statement.Operation {
-	return &statement.SetQuiesce{Quiesce: b.quiesce(join(b.path, "quiesce"), tree.QuiesceMode())}
+	return &statement.SetQuiesce{Quiesce: b.build.quiesce(join(b.path, "quiesce"), tree.QuiesceMode())}
 }
 
 func (b *builder) emitterOperation(path string, tree nspl.IEmitterOperationContext) statement.Operation {
@@ -77,23 +77,23 @@ func (b *builder) emitterOperation(path string, tree nspl.IEmitterOperationConte
 type emitterOperations part
 
 func (b emitterOperations) VisitInputOperation(tree nspl.IInputOperationContext) statement.Operation {
-	return b.inputOperation(b.path, tree)
+	return b.build.inputOperation(b.path, tree)
 }
 
 func (b emitterOperations) VisitSetToCodecSink(tree nspl.IEmitterOperationContext) statement.Operation {
-	return &statement.SetSink{Sink: b.codecSink(join(b.path, "sink"), tree.CodecSink())}
+	return &statement.SetSink{Sink: b.build.codecSink(join(b.path, "sink"), tree.CodecSink())}
 }
 
 func (b emitterOperations) VisitSetToRowSink(tree nspl.IEmitterOperationContext) statement.Operation {
-	return &statement.SetSink{Sink: b.rowSink(join(b.path, "sink"), tree.RowSink(), tree.RequestMode())}
+	return &statement.SetSink{Sink: b.build.rowSink(join(b.path, "sink"), tree.RowSink(), tree.RequestMode())}
 }
 
 func (b emitterOperations) VisitSetToHttpSink(tree nspl.IEmitterOperationContext) statement.Operation {
-	return &statement.SetSink{Sink: b.httpSink(join(b.path, "sink"), tree.HttpSink())}
+	return &statement.SetSink{Sink: b.build.httpSink(join(b.path, "sink"), tree.HttpSink())}
 }
 
 func (b emitterOperations) VisitSetToClientSink(tree nspl.IEmitterOperationContext) statement.Operation {
-	sink := b.clientSink(join(b.path, "sink"), tree.ClientSink())
+	sink := b.build.clientSink(join(b.path, "sink"), tree.ClientSink())
 	// In `REQUIRE USER a, SET MODE ACK …` the parser takes SET for a user. As an operation it sets the same mode, and lets nobody in.
 	if last := len(sink.Users) - 1; last > 0 && sink.Users[last] == "set" && tree.ClientSink().AckMode() != nil {
 		sink.Users = sink.Users[:last]
@@ -102,15 +102,15 @@ func (b emitterOperations) VisitSetToClientSink(tree nspl.IEmitterOperationConte
 }
 
 func (b emitterOperations) VisitSetMode(tree nspl.IEmitterOperationContext) statement.Operation {
-	return &statement.SetSinkMode{Mode: b.writtenMode(join(b.path, "mode"), tree.AnySinkMode())}
+	return &statement.SetSinkMode{Mode: b.build.writtenMode(join(b.path, "mode"), tree.AnySinkMode())}
 }
 
 func (b emitterOperations) VisitSetClient(tree nspl.IEmitterOperationContext) statement.Operation {
-	return &statement.SetClient{Client: b.folded(join(b.path, "client"), tree.ClientRef())}
+	return &statement.SetClient{Client: b.build.folded(join(b.path, "client"), tree.ClientRef())}
 }
 
 func (b emitterOperations) VisitSetEncodeUsing(tree nspl.IEmitterOperationContext) statement.Operation {
-	return &statement.SetEncoding{Codec: b.folded(join(b.path, "codec"), tree.CodecRef())}
+	return &statement.SetEncoding{Codec: b.build.folded(join(b.path, "codec"), tree.CodecRef())}
 }
 
 func (emitterOperations) VisitDropEncode(nspl.IEmitterOperationContext) statement.Operation {
@@ -118,11 +118,11 @@ func (emitterOperations) VisitDropEncode(nspl.IEmitterOperationContext) statemen
 }
 
 func (b emitterOperations) VisitSetFlush(tree nspl.IEmitterOperationContext) statement.Operation {
-	return &statement.SetFlush{Flush: b.flush(join(b.path, "flush"), tree.Flush())}
+	return &statement.SetFlush{Flush: b.build.flush(join(b.path, "flush"), tree.Flush())}
 }
 
 func (b emitterOperations) VisitSetCommitPolicy(tree nspl.IEmitterOperationContext) statement.Operation {
-	return &statement.SetCommit{Commit: b.commitPolicy(join(b.path, "commit"), tree.CommitPolicy())}
+	return &statement.SetCommit{Commit: b.build.commitPolicy(join(b.path, "commit"), tree.CommitPolicy())}
 }
 
 // writtenMode builds a mode without knowing the sink, which decides later whether it fits.
@@ -136,21 +136,21 @@ type writtenModes part
 
 func (b writtenModes) VisitBrokerMode(mode nspl.IBrokerModeContext) statement.WrittenMode {
 	if ack := mode.AckMode(); ack != nil && ack.AckWindow() == nil && ack.AckTimeout() == nil {
-		return &statement.ModeRequest{Retry: b.retry(join(b.path, "retry"), ack.Retry())}
+		return &statement.ModeRequest{Retry: b.build.retry(join(b.path, "retry"), ack.Retry())}
 	}
-	return &statement.ModeBroker{Mode: b.sinkMode(join(b.path, "mode"), mode.NoAckMode(), mode.AckMode())}
+	return &statement.ModeBroker{Mode: b.build.sinkMode(join(b.path, "mode"), mode.NoAckMode(), mode.AckMode())}
 }
 
 func (b writtenModes) VisitMqttSinkMode(tree nspl.IMqttSinkModeContext) statement.WrittenMode {
 	result := &statement.ModeMQTT{}
-	result.QoS, result.Mode = b.mqttSinkMode(b.path, tree)
+	result.QoS, result.Mode = b.build.mqttSinkMode(b.path, tree)
 	return result
 }
 
 func (b writtenModes) VisitJetstream(tree nspl.IAnySinkModeContext) statement.WrittenMode {
-	return &statement.ModeJetStream{Mode: b.sinkMode(join(b.path, "mode"), nil, tree.AckMode())}
+	return &statement.ModeJetStream{Mode: b.build.sinkMode(join(b.path, "mode"), nil, tree.AckMode())}
 }
 
 func (b writtenModes) VisitSqsSinkMode(mode nspl.ISqsSinkModeContext) statement.WrittenMode {
-	return &statement.ModeSQS{Batch: mode.BATCH() != nil, Retry: b.retry(join(b.path, "retry"), mode.Retry())}
+	return &statement.ModeSQS{Batch: mode.BATCH() != nil, Retry: b.build.retry(join(b.path, "retry"), mode.Retry())}
 }

@@ -13,35 +13,35 @@ func (b *builder) schemaOperation(path string, tree nspl.ISchemaOperationContext
 type schemaOperations part
 
 func (b schemaOperations) VisitAddField(tree nspl.ISchemaOperationContext) statement.Operation {
-	return &statement.AddField{Field: b.schemaField(join(b.path, "field"), tree.SchemaField())}
+	return &statement.AddField{Field: b.build.schemaField(join(b.path, "field"), tree.SchemaField())}
 }
 
 func (b schemaOperations) VisitRenameField(tree nspl.ISchemaOperationContext) statement.Operation {
-	return &statement.RenameField{Field: b.folded(join(b.path, "field"), tree.Field()), To: b.folded(join(b.path, "to"), tree.FreshField())}
+	return &statement.RenameField{Field: b.build.folded(join(b.path, "field"), tree.Field()), To: b.build.folded(join(b.path, "to"), tree.FreshField())}
 }
 
 func (b schemaOperations) VisitAlterFieldSetType(tree nspl.ISchemaOperationContext) statement.Operation {
-	return &statement.SetFieldType{Field: b.folded(join(b.path, "field"), tree.Field()), Type: b.valueType(join(b.path, "type"), tree.NervixType())}
+	return &statement.SetFieldType{Field: b.build.folded(join(b.path, "field"), tree.Field()), Type: b.build.valueType(join(b.path, "type"), tree.NervixType())}
 }
 
 func (b schemaOperations) VisitAlterFieldSetOptional(tree nspl.ISchemaOperationContext) statement.Operation {
-	return &statement.SetFieldOptional{Field: b.folded(join(b.path, "field"), tree.Field()), Optional: true}
+	return &statement.SetFieldOptional{Field: b.build.folded(join(b.path, "field"), tree.Field()), Optional: true}
 }
 
 func (b schemaOperations) VisitAlterFieldSetSensitive(tree nspl.ISchemaOperationContext) statement.Operation {
-	return &statement.SetFieldSensitive{Field: b.folded(join(b.path, "field"), tree.Field()), Sensitive: true}
+	return &statement.SetFieldSensitive{Field: b.build.folded(join(b.path, "field"), tree.Field()), Sensitive: true}
 }
 
 func (b schemaOperations) VisitAlterFieldDropOptional(tree nspl.ISchemaOperationContext) statement.Operation {
-	return &statement.SetFieldOptional{Field: b.folded(join(b.path, "field"), tree.Field()), Optional: false}
+	return &statement.SetFieldOptional{Field: b.build.folded(join(b.path, "field"), tree.Field()), Optional: false}
 }
 
 func (b schemaOperations) VisitAlterFieldDropSensitive(tree nspl.ISchemaOperationContext) statement.Operation {
-	return &statement.SetFieldSensitive{Field: b.folded(join(b.path, "field"), tree.Field()), Sensitive: false}
+	return &statement.SetFieldSensitive{Field: b.build.folded(join(b.path, "field"), tree.Field()), Sensitive: false}
 }
 
 func (b schemaOperations) VisitDropField(tree nspl.ISchemaOperationContext) statement.Operation {
-	return &statement.DropField{Field: b.folded(join(b.path, "field"), tree.Field())}
+	return &statement.DropField{Field: b.build.folded(join(b.path, "field"), tree.Field())}
 }
 
 func (b *builder) jsonWireOperation(path string, tree nspl.IJsonWireOperationContext) statement.Operation {
@@ -52,16 +52,16 @@ func (b *builder) jsonWireOperation(path string, tree nspl.IJsonWireOperationCon
 type jsonWireOperations part
 
 func (b jsonWireOperations) VisitWireOperation(tree nspl.IWireOperationContext) statement.Operation {
-	return b.wireOperation(b.path, tree)
+	return b.build.wireOperation(b.path, tree)
 }
 
 func (b jsonWireOperations) VisitAddField(tree nspl.IJsonWireOperationContext) statement.Operation {
-	return &statement.AddWireField{Field: b.jsonField(join(b.path, "field"), tree.JsonField())}
+	return &statement.AddWireField{Field: b.build.jsonField(join(b.path, "field"), tree.JsonField())}
 }
 
 func (b jsonWireOperations) VisitAlterField(tree nspl.IJsonWireOperationContext) statement.Operation {
 	return &statement.SetWireFieldType{
-		Field: b.folded(join(b.path, "field"), tree.Field()), Type: b.jsonType(join(b.path, "type"), tree.JsonType()),
+		Field: b.build.folded(join(b.path, "field"), tree.Field()), Type: b.build.jsonType(join(b.path, "type"), tree.JsonType()),
 	}
 }
 
@@ -73,16 +73,16 @@ func (b *builder) avroWireOperation(path string, tree nspl.IAvroWireOperationCon
 type avroWireOperations part
 
 func (b avroWireOperations) VisitWireOperation(tree nspl.IWireOperationContext) statement.Operation {
-	return b.wireOperation(b.path, tree)
+	return b.build.wireOperation(b.path, tree)
 }
 
 func (b avroWireOperations) VisitAddField(tree nspl.IAvroWireOperationContext) statement.Operation {
-	return &statement.AddAVROField{Field: b.avroField(join(b.path, "field"), tree.AvroField())}
+	return &statement.AddAVROField{Field: b.build.avroField(join(b.path, "field"), tree.AvroField())}
 }
 
 func (b avroWireOperations) VisitAlterField(tree nspl.IAvroWireOperationContext) statement.Operation {
 	return &statement.SetAVROFieldType{
-		Field: b.folded(join(b.path, "field"), tree.Field()), Type: b.avroType(join(b.path, "type"), tree.AvroType()),
+		Field: b.build.folded(join(b.path, "field"), tree.Field()), Type: b.build.avroType(join(b.path, "type"), tree.AvroType()),
 	}
 }
 
@@ -94,29 +94,29 @@ func (b *builder) wireOperation(path string, tree nspl.IWireOperationContext) st
 type wireOperations part
 
 func (b wireOperations) VisitWireMode(tree nspl.IWireModeContext) statement.Operation {
-	return &statement.SetWireMode{Mode: b.wireMode(join(b.path, "mode"), tree)}
+	return &statement.SetWireMode{Mode: b.build.wireMode(join(b.path, "mode"), tree)}
 }
 
 func (b wireOperations) VisitRenameField(tree nspl.IWireOperationContext) statement.Operation {
-	return &statement.RenameField{Field: b.folded(join(b.path, "field"), tree.Field()), To: b.folded(join(b.path, "to"), tree.FreshField())}
+	return &statement.RenameField{Field: b.build.folded(join(b.path, "field"), tree.Field()), To: b.build.folded(join(b.path, "to"), tree.FreshField())}
 }
 
 func (b wireOperations) VisitAlterFieldSetOptional(tree nspl.IWireOperationContext) statement.Operation {
-	return &statement.SetFieldOptional{Field: b.folded(join(b.path, "field"), tree.Field()), Optional: true}
+	return &statement.SetFieldOptional{Field: b.build.folded(join(b.path, "field"), tree.Field()), Optional: true}
 }
 
 func (b wireOperations) VisitAlterFieldDropOptional(tree nspl.IWireOperationContext) statement.Operation {
-	return &statement.SetFieldOptional{Field: b.folded(join(b.path, "field"), tree.Field()), Optional: false}
+	return &statement.SetFieldOptional{Field: b.build.folded(join(b.path, "field"), tree.Field()), Optional: false}
 }
 
 func (b wireOperations) VisitAlterFieldSetNamed(tree nspl.IWireOperationContext) statement.Operation {
-	return &statement.SetFieldExternal{Field: b.folded(join(b.path, "field"), tree.Field()), External: b.named(join(b.path, "external"), tree.Named())}
+	return &statement.SetFieldExternal{Field: b.build.folded(join(b.path, "field"), tree.Field()), External: b.build.named(join(b.path, "external"), tree.Named())}
 }
 
 func (b wireOperations) VisitAlterFieldDropNamed(tree nspl.IWireOperationContext) statement.Operation {
-	return &statement.SetFieldExternal{Field: b.folded(join(b.path, "field"), tree.Field())}
+	return &statement.SetFieldExternal{Field: b.build.folded(join(b.path, "field"), tree.Field())}
 }
 
 func (b wireOperations) VisitDropField(tree nspl.IWireOperationContext) statement.Operation {
-	return &statement.DropField{Field: b.folded(join(b.path, "field"), tree.Field())}
+	return &statement.DropField{Field: b.build.folded(join(b.path, "field"), tree.Field())}
 }

@@ -114,7 +114,7 @@ func numberOrText(term nspl.ITermContext) bool {
 
 // castCall builds CAST(e AS T) and TRY_CAST(e AS T); nil for any other call.
 func (b primaries) castCall(call nspl.ICallContext) model.Expression {
-	name := strings.ToLower(b.source(call.FunctionName()))
+	name := strings.ToLower(b.build.source(call.FunctionName()))
 	if name != "cast" && name != "try_cast" || call.Arguments() == nil || len(call.Arguments().AllExpr()) != 1 || call.NestedType() != nil {
 		return nil
 	}
@@ -123,8 +123,8 @@ func (b primaries) castCall(call nspl.ICallContext) model.Expression {
 	if target == nil {
 		return nil
 	}
-	b.lift(holder)
-	operand, kind := b.expr(join(b.path, "operand"), whole, b.depth+1), castTarget(b.source(target))
+	b.build.lift(holder)
+	operand, kind := b.build.expr(join(b.path, "operand"), whole, b.depth+1), castTarget(b.build.source(target))
 	if name == "cast" {
 		return &model.Cast{Operand: operand, Target: kind}
 	}

@@ -12,7 +12,7 @@ func (b *builder) drop(tree nspl.IDropStatementContext) statement.Statement {
 
 // drops builds what follows DROP.
 type drops struct {
-	*builder
+	build *builder
 	// leading tells that IF EXISTS stands before the kind.
 	leading bool
 }
@@ -20,27 +20,27 @@ type drops struct {
 // ifExists reports whether the clause stands in one of its two places.
 func (b drops) ifExists(behindKind nspl.IIfExistsContext) bool {
 	if b.leading && behindKind != nil {
-		b.fault(&failure.InvalidClause{Clause: "IF EXISTS", Reason: "stands twice", Place: b.place(behindKind)})
+		b.build.fault(&failure.InvalidClause{Clause: "IF EXISTS", Reason: "stands twice", Place: b.build.place(behindKind)})
 	}
 	return b.leading || behindKind != nil
 }
 
 func (b drops) VisitDropNode(drop nspl.IDropStatementContext) statement.Statement {
 	tree := drop.DropNode()
-	return &statement.DropNode{Node: b.nodeID("node", tree.NodeRef()), IfExists: b.ifExists(tree.IfExists())}
+	return &statement.DropNode{Node: b.build.nodeID("node", tree.NodeRef()), IfExists: b.ifExists(tree.IfExists())}
 }
 
 func (b drops) VisitDroppedModel(drop nspl.IDropStatementContext) statement.Statement {
 	tree := drop.DroppedModel()
-	return &statement.DropModel{Entity: b.entity(tree.IngestorEntity()), Key: b.key("key", tree), IfExists: b.ifExists(tree.IfExists())}
+	return &statement.DropModel{Entity: b.build.entity(tree.IngestorEntity()), Key: b.build.key("key", tree), IfExists: b.ifExists(tree.IfExists())}
 }
 
 func (b drops) VisitDropDomain(drop nspl.IDropStatementContext) statement.Statement {
 	tree := drop.DropDomain()
-	return &statement.DropDomain{Name: b.folded("name", tree.DomainRef()), IfExists: b.ifExists(tree.IfExists())}
+	return &statement.DropDomain{Name: b.build.folded("name", tree.DomainRef()), IfExists: b.ifExists(tree.IfExists())}
 }
 
 func (b drops) VisitDropResource(drop nspl.IDropStatementContext) statement.Statement {
 	tree := drop.DropResource()
-	return &statement.DropResource{Name: b.folded("name", tree.ResourceRef()), IfExists: b.ifExists(tree.IfExists())}
+	return &statement.DropResource{Name: b.build.folded("name", tree.ResourceRef()), IfExists: b.ifExists(tree.IfExists())}
 }

@@ -120,13 +120,13 @@ type primaries struct {
 }
 
 func (b primaries) VisitLiteral(tree nspl.ILiteralContext) model.Expression {
-	return b.literal(tree)
+	return b.build.literal(tree)
 }
 
 func (b primaries) VisitUdfCall(call nspl.IUdfCallContext) model.Expression {
 	return &model.UDFCall{
-		Function:  b.folded(join(b.path, "function"), call.Ident()),
-		Arguments: b.exprs(b.path, "arguments", call.Arguments().AllExpr(), b.depth),
+		Function:  b.build.folded(join(b.path, "function"), call.Ident()),
+		Arguments: b.build.exprs(b.path, "arguments", call.Arguments().AllExpr(), b.depth),
 	}
 }
 
@@ -137,14 +137,14 @@ func (b primaries) VisitCall(call nspl.ICallContext) model.Expression {
 	if cast := b.castCall(call); cast != nil {
 		return cast
 	}
-	built := &model.Call{Function: b.folded(join(b.path, "function"), call.FunctionName())}
+	built := &model.Call{Function: b.build.folded(join(b.path, "function"), call.FunctionName())}
 	if read := b.jsonValue(built.Function, call); read != nil {
 		return read
 	}
 	if star := call.GetStar(); star == nil {
-		built.Arguments = b.exprs(b.path, "arguments", call.Arguments().AllExpr(), b.depth)
+		built.Arguments = b.build.exprs(b.path, "arguments", call.Arguments().AllExpr(), b.depth)
 	} else if built.Function != countFunction {
-		b.fault(&failure.Syntax{Found: "'*'", Expected: "an expression; only count takes '*'", Place: placeOf(star)})
+		b.build.fault(&failure.Syntax{Found: "'*'", Expected: "an expression; only count takes '*'", Place: placeOf(star)})
 	}
 	// count(DISTINCT(x)) looks like the call of a function, but none has that name.
 	if built.Function == countFunction && len(built.Arguments) == 1 {
@@ -156,37 +156,37 @@ func (b primaries) VisitCall(call nspl.ICallContext) model.Expression {
 }
 
 func (b primaries) distinctCall(call nspl.ICallContext) model.Expression {
-	if b.folded(join(b.path, "function"), call.FunctionName()) != countFunction {
-		b.fault(&failure.Syntax{Found: "DISTINCT", Expected: "an expression; only count takes DISTINCT", Place: placeOf(call.DISTINCT().GetSymbol())})
+	if b.build.folded(join(b.path, "function"), call.FunctionName()) != countFunction {
+		b.build.fault(&failure.Syntax{Found: "DISTINCT", Expected: "an expression; only count takes DISTINCT", Place: placeOf(call.DISTINCT().GetSymbol())})
 	}
-	return &model.Call{Function: countDistinctFunction, Arguments: b.exprs(b.path, "arguments", []nspl.IExprContext{call.Expr()}, b.depth)}
+	return &model.Call{Function: countDistinctFunction, Arguments: b.build.exprs(b.path, "arguments", []nspl.IExprContext{call.Expr()}, b.depth)}
 }
 
 // countFunction is written with a star where it has no argument. With DISTINCT it is countDistinctFunction.
 const countFunction, countDistinctFunction = "count", "count_distinct"
 
 func (b primaries) VisitArray(tree nspl.IArrayContext) model.Expression {
-	return &model.ArrayLiteral{Items: b.exprs(b.path, "items", tree.AllExpr(), b.depth)}
+	return &model.ArrayLiteral{Items: b.build.exprs(b.path, "items", tree.AllExpr(), b.depth)}
 }
 
 func (b primaries) VisitIfExpr(branch nspl.IIfExprContext) model.Expression {
 	return &model.If{
-		Condition: b.expr(join(b.path, "condition"), branch.Expr(0), b.depth+1),
-		Then:      b.expr(join(b.path, "then"), branch.Expr(1), b.depth+1),
-		Else:      b.expr(join(b.path, "else"), branch.Expr(2), b.depth+1),
+		Condition: b.build.expr(join(b.path, "condition"), branch.Expr(0), b.depth+1),
+		Then:      b.build.expr(join(b.path, "then"), branch.Expr(1), b.depth+1),
+		Else:      b.build.expr(join(b.path, "else"), branch.Expr(2), b.depth+1),
 	}
 }
 
 func (b primaries) VisitCaseExpr(tree nspl.ICaseExprContext) model.Expression {
-	return b.caseExpr(b.path, tree, b.depth)
+	return b.build.caseExpr(b.path, tree, b.depth)
 }
 
 func (b primaries) VisitFieldRef(tree nspl.IFieldRefContext) model.Expression {
-	return b.fieldRef(b.path, tree)
+	return b.build.fieldRef(b.path, tree)
 }
 
 func (b primaries) VisitExpr(tree nspl.IExprContext) model.Expression {
-	return b.expr(b.path, tree, b.depth)
+	return b.build.expr(b.path, tree, b.depth)
 }
 
 func (b *builder) caseExpr(path string, tree nspl.ICaseExprContext, depth int) model.Expression {

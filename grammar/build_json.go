@@ -35,20 +35,20 @@ func (b primaries) jsonValue(function string, call nspl.ICallContext) model.Expr
 			path = path.GetChild(0).(antlr.ParserRuleContext)
 		}
 		if text := path.GetStart(); scalar != (nested != nil) && text == path.GetStop() && text.GetTokenType() == nspl.NsplParserQUOTED {
-			b.mark(join(b.path, "path"), path)
-			built.Document, built.Path = b.expr(join(b.path, "document"), arguments[0], b.depth+1), b.unquoted(text)
+			b.build.mark(join(b.path, "path"), path)
+			built.Document, built.Path = b.build.expr(join(b.path, "document"), arguments[0], b.depth+1), b.build.unquoted(text)
 			if scalar {
-				b.mark(join(b.path, "type"), cast.CastType())
-				built.Type.Kind = castTarget(b.source(cast.CastType()))
+				b.build.mark(join(b.path, "type"), cast.CastType())
+				built.Type.Kind = castTarget(b.build.source(cast.CastType()))
 			} else {
-				built.Type = b.nestedType(join(b.path, "type"), nested)
+				built.Type = b.build.nestedType(join(b.path, "type"), nested)
 			}
 			return built
 		}
 	}
 	if nested != nil {
-		b.fault(&failure.InvalidClause{
-			Clause: "AS " + clip(b.words(nested)), Reason: "is no cast, and stands only in JSON_VALUE(doc, 'path' AS type)", Place: b.place(nested),
+		b.build.fault(&failure.InvalidClause{
+			Clause: "AS " + clip(b.build.words(nested)), Reason: "is no cast, and stands only in JSON_VALUE(doc, 'path' AS type)", Place: b.build.place(nested),
 		})
 	}
 	return nil

@@ -177,15 +177,15 @@ func (b *builder) codec(tree nspl.ICreateCodecContext) model.Model {
 
 // codecs builds a codec for each wire format.
 type codecs struct {
-	*builder
-	name string
+	build *builder
+	name  string
 }
 
 func (b codecs) of(wire model.CodecWire, schema nspl.ISchemaRefContext, encode nspl.ICodecEncodeContext) model.Model {
-	result := &model.Codec{Name: b.name, Wire: wire, Schema: b.folded("schema", schema)}
+	result := &model.Codec{Name: b.name, Wire: wire, Schema: b.build.folded("schema", schema)}
 	if encode != nil {
 		for _, rule := range encode.AllEncodeRule() {
-			b.fieldEncoding("", rule.FieldEncoding(), result, func(path string) string { return b.folded(path, rule.Field()) })
+			b.build.fieldEncoding("", rule.FieldEncoding(), result, func(path string) string { return b.build.folded(path, rule.Field()) })
 		}
 	}
 	return result
@@ -193,46 +193,46 @@ func (b codecs) of(wire model.CodecWire, schema nspl.ISchemaRefContext, encode n
 
 func (b codecs) VisitJsonCodec(tree nspl.ICreateCodecContext) model.Model {
 	form := tree.JsonCodec()
-	b.mark("wire", form.JsonWireSchemaRef())
-	wire := &model.WireJSON{Schema: b.folded("wire.schema", form.JsonWireSchemaRef())}
+	b.build.mark("wire", form.JsonWireSchemaRef())
+	wire := &model.WireJSON{Schema: b.build.folded("wire.schema", form.JsonWireSchemaRef())}
 	return b.of(wire, form.SchemaRef(), form.CodecEncode())
 }
 
 func (b codecs) VisitCborCodec(tree nspl.ICreateCodecContext) model.Model {
 	form := tree.CborCodec()
-	b.mark("wire", form.CborWireSchemaRef())
-	wire := &model.WireCBOR{Schema: b.folded("wire.schema", form.CborWireSchemaRef())}
+	b.build.mark("wire", form.CborWireSchemaRef())
+	wire := &model.WireCBOR{Schema: b.build.folded("wire.schema", form.CborWireSchemaRef())}
 	return b.of(wire, form.SchemaRef(), form.CodecEncode())
 }
 
 func (b codecs) VisitAvroCodec(tree nspl.ICreateCodecContext) model.Model {
 	form := tree.AvroCodec()
-	b.mark("wire", form.AvroWireSchemaRef())
-	wire := &model.WireAVRO{Schema: b.folded("wire.schema", form.AvroWireSchemaRef())}
+	b.build.mark("wire", form.AvroWireSchemaRef())
+	wire := &model.WireAVRO{Schema: b.build.folded("wire.schema", form.AvroWireSchemaRef())}
 	return b.of(wire, form.SchemaRef(), form.CodecEncode())
 }
 
 func (b codecs) VisitJaqCodec(tree nspl.ICreateCodecContext) model.Model {
 	form := tree.JaqCodec()
-	b.mark("wire", form)
-	format, _ := model.ParseDocumentFormat(strings.ToUpper(b.tokenText(form.GetStart())))
-	wire := &model.WireNative{Format: format, Transformation: b.transformation(form.CodecJaq())}
+	b.build.mark("wire", form)
+	format, _ := model.ParseDocumentFormat(strings.ToUpper(b.build.tokenText(form.GetStart())))
+	wire := &model.WireNative{Format: format, Transformation: b.build.transformation(form.CodecJaq())}
 	return b.of(wire, form.SchemaRef(), form.CodecEncode())
 }
 
 func (b codecs) VisitProtobufCodec(tree nspl.ICreateCodecContext) model.Model {
 	form := tree.ProtobufCodec()
-	b.mark("wire", form)
-	b.markToken("wire.message", form.QUOTED())
+	b.build.mark("wire", form)
+	b.build.markToken("wire.message", form.QUOTED())
 	wire := &model.WireProtobuf{
-		Resource: b.resource("wire.resource", form.ResourceBinding()), Config: b.config("wire", form.ConfigBlock()),
-		Message: b.unquoted(form.QUOTED().GetSymbol()), Transformation: b.transformation(form.CodecJaq()),
+		Resource: b.build.resource("wire.resource", form.ResourceBinding()), Config: b.build.config("wire", form.ConfigBlock()),
+		Message: b.build.unquoted(form.QUOTED().GetSymbol()), Transformation: b.build.transformation(form.CodecJaq()),
 	}
 	return b.of(wire, form.SchemaRef(), form.CodecEncode())
 }
 
 func (b codecs) VisitSyslogCodec(tree nspl.ICreateCodecContext) model.Model {
-	b.mark("wire", tree.SyslogCodec())
+	b.build.mark("wire", tree.SyslogCodec())
 	return b.of(&model.WireSyslog{}, tree.SyslogCodec().SchemaRef(), nil)
 }
 

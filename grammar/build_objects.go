@@ -16,18 +16,18 @@ type objectSink interface {
 }
 
 func (b rowSinks) VisitParquetSink(sink nspl.IParquetSinkContext) model.Sink {
-	result := &model.ParquetSink{Values: b.values(b.path, sink.ValuesMap()), Retry: b.policy}
-	result.Storage, result.Client = b.objectStorage(b.path, sink.ObjectPlace())
-	of, compression := filled(b.builder, sink.Compression(), &nspl.DefaultParquetCompression)
-	result.Objects = b.objects(b.path, sink, of.compression(b.path, compression))
+	result := &model.ParquetSink{Values: b.build.values(b.path, sink.ValuesMap()), Retry: b.policy}
+	result.Storage, result.Client = b.build.objectStorage(b.path, sink.ObjectPlace())
+	of, compression := filled(b.build, sink.Compression(), &nspl.DefaultParquetCompression)
+	result.Objects = b.build.objects(b.path, sink, of.compression(b.path, compression))
 	return result
 }
 
 func (b codecSinks) VisitLinesSink(sink nspl.ILinesSinkContext) model.Sink {
-	result := &model.LinesSink{Retry: b.requestRetry(b.path, sink.RequestMode())}
-	result.Storage, result.Client = b.objectStorage(b.path, sink.ObjectPlace())
-	of, compression := filled(b.builder, sink.Compression(), &nspl.DefaultLinesCompression)
-	result.Objects = b.objects(b.path, sink, of.compression(b.path, compression))
+	result := &model.LinesSink{Retry: b.build.requestRetry(b.path, sink.RequestMode())}
+	result.Storage, result.Client = b.build.objectStorage(b.path, sink.ObjectPlace())
+	of, compression := filled(b.build, sink.Compression(), &nspl.DefaultLinesCompression)
+	result.Objects = b.build.objects(b.path, sink, of.compression(b.path, compression))
 	return result
 }
 

@@ -11,17 +11,17 @@ func (b *builder) show(tree nspl.IShowStatementContext) statement.Statement {
 }
 
 // shows builds what follows SHOW.
-type shows struct{ *builder }
+type shows struct{ build *builder }
 
 func (b shows) VisitCreate(tree nspl.IShowStatementContext) statement.Statement {
-	return &statement.ShowCreate{Entity: b.entity(tree.ModelRef().IngestorEntity()), Key: b.key("key", tree.ModelRef())}
+	return &statement.ShowCreate{Entity: b.build.entity(tree.ModelRef().IngestorEntity()), Key: b.build.key("key", tree.ModelRef())}
 }
 
 func (b shows) VisitShowCreateDomain(tree nspl.IShowCreateDomainContext) statement.Statement {
 	if tree.DomainRef() == nil {
 		return &statement.ShowCreateDomain{}
 	}
-	return &statement.ShowCreateDomain{Name: b.folded("name", tree.DomainRef())}
+	return &statement.ShowCreateDomain{Name: b.build.folded("name", tree.DomainRef())}
 }
 
 func (shows) VisitModels(nspl.IShowStatementContext) statement.Statement {
@@ -29,19 +29,19 @@ func (shows) VisitModels(nspl.IShowStatementContext) statement.Statement {
 }
 
 func (b shows) VisitGraph(tree nspl.IShowStatementContext) statement.Statement {
-	return &statement.ShowGraph{Format: b.format(tree.FormatSelector())}
+	return &statement.ShowGraph{Format: b.build.format(tree.FormatSelector())}
 }
 
 func (b shows) VisitTraffic(tree nspl.IShowStatementContext) statement.Statement {
-	return &statement.ShowTraffic{Format: b.format(tree.FormatSelector())}
+	return &statement.ShowTraffic{Format: b.build.format(tree.FormatSelector())}
 }
 
 func (b shows) VisitErrors(tree nspl.IShowStatementContext) statement.Statement {
-	return &statement.ShowErrors{Format: b.format(tree.FormatSelector())}
+	return &statement.ShowErrors{Format: b.build.format(tree.FormatSelector())}
 }
 
 func (b shows) VisitClusterStatus(tree nspl.IShowStatementContext) statement.Statement {
-	return &statement.ShowClusterStatus{Format: b.format(tree.FormatSelector())}
+	return &statement.ShowClusterStatus{Format: b.build.format(tree.FormatSelector())}
 }
 
 func (shows) VisitTransactions(nspl.IShowStatementContext) statement.Statement {
@@ -57,7 +57,7 @@ func (shows) VisitUdfs(nspl.IShowStatementContext) statement.Statement {
 }
 
 func (b shows) VisitRelay(tree nspl.IShowStatementContext) statement.Statement {
-	return &statement.ShowState{Relay: b.folded("relay", tree.RelayRef())}
+	return &statement.ShowState{Relay: b.build.folded("relay", tree.RelayRef())}
 }
 
 func (b *builder) describe(tree nspl.IDescribeStatementContext) statement.Statement {
@@ -65,7 +65,7 @@ func (b *builder) describe(tree nspl.IDescribeStatementContext) statement.Statem
 }
 
 // descriptions builds what follows DESCRIBE.
-type descriptions struct{ *builder }
+type descriptions struct{ build *builder }
 
 func (descriptions) VisitDomain(nspl.IDescribeStatementContext) statement.Statement {
 	return &statement.DescribeDomain{}
@@ -73,44 +73,44 @@ func (descriptions) VisitDomain(nspl.IDescribeStatementContext) statement.Statem
 
 func (b descriptions) VisitRelay(tree nspl.IDescribeStatementContext) statement.Statement {
 	return &statement.DescribeModel{
-		Key:      model.Key{Kind: model.KindRelay, Name: b.folded("key.name", tree.RelayRef())},
-		Bindings: b.bindings(tree.BranchBindings()),
+		Key:      model.Key{Kind: model.KindRelay, Name: b.build.folded("key.name", tree.RelayRef())},
+		Bindings: b.build.bindings(tree.BranchBindings()),
 	}
 }
 
 func (b descriptions) VisitDescribedModel(described nspl.IDescribedModelContext) statement.Statement {
-	return &statement.DescribeModel{Entity: b.entity(described.IngestorEntity()), Key: b.key("key", described)}
+	return &statement.DescribeModel{Entity: b.build.entity(described.IngestorEntity()), Key: b.build.key("key", described)}
 }
 
 func (b descriptions) VisitWasmProcessor(tree nspl.IDescribeStatementContext) statement.Statement {
 	return &statement.DescribeModel{
-		Key:    model.Key{Kind: model.KindWasmProcessor, Name: b.folded("key.name", tree.WasmRef())},
-		Format: b.format(tree.FormatSelector()),
+		Key:    model.Key{Kind: model.KindWasmProcessor, Name: b.build.folded("key.name", tree.WasmRef())},
+		Format: b.build.format(tree.FormatSelector()),
 	}
 }
 
 func (b descriptions) VisitResource(tree nspl.IDescribeStatementContext) statement.Statement {
-	result := &statement.DescribeResource{Name: b.folded("name", tree.ResourceRef())}
+	result := &statement.DescribeResource{Name: b.build.folded("name", tree.ResourceRef())}
 	if version := tree.Count(); version != nil {
-		result.Version = b.count("version", version)
+		result.Version = b.build.count("version", version)
 	}
 	return result
 }
 
 func (b descriptions) VisitDescribeTransaction(tree nspl.IDescribeTransactionContext) statement.Statement {
-	return b.describeTransaction(tree)
+	return b.build.describeTransaction(tree)
 }
 
 func (b descriptions) VisitRelocation(tree nspl.IDescribeStatementContext) statement.Statement {
-	return &statement.DescribeRelocation{Relocation: b.relocation(tree.Relocation())}
+	return &statement.DescribeRelocation{Relocation: b.build.relocation(tree.Relocation())}
 }
 
 func (b descriptions) VisitRebalance(tree nspl.IRebalanceContext) statement.Statement {
-	return &statement.DescribeRebalance{Domain: b.rebalanced(tree)}
+	return &statement.DescribeRebalance{Domain: b.build.rebalanced(tree)}
 }
 
 func (b descriptions) VisitBackupQuoted(tree nspl.IDescribeStatementContext) statement.Statement {
-	return &statement.DescribeBackup{Path: b.filled("path", archive, tree.QUOTED()), Format: b.format(tree.FormatSelector())}
+	return &statement.DescribeBackup{Path: b.build.filled("path", archive, tree.QUOTED()), Format: b.build.format(tree.FormatSelector())}
 }
 
 // bindings builds the key of one concrete branch; an empty list is none.

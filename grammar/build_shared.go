@@ -88,9 +88,9 @@ func (b statePolicies) VisitDefault(tree nspl.IStatePolicyContext) model.StatePo
 	result := &model.DefaultState{}
 	for i, set := range tree.AllDefaultSet() {
 		at := list(b.path, "set", i)
-		b.mark(at, set)
+		b.build.mark(at, set)
 		result.Set = append(result.Set, model.DefaultAssignment{
-			Field: b.defaultField(join(at, "field"), set), Value: b.expr(join(at, "value"), set.Expr(), 0),
+			Field: b.build.defaultField(join(at, "field"), set), Value: b.build.expr(join(at, "value"), set.Expr(), 0),
 		})
 	}
 	return result
@@ -223,7 +223,7 @@ func (messageErrors) VisitLog(nspl.IMessageErrorContext) model.MessageError {
 }
 
 func (b messageErrors) VisitSendTo(tree nspl.IMessageErrorContext) model.MessageError {
-	return &model.SendError{Relay: b.folded(join(b.path, "relay"), tree.RelayRef()), Set: b.errorSets(b.path, tree.AllErrorSet())}
+	return &model.SendError{Relay: b.build.folded(join(b.path, "relay"), tree.RelayRef()), Set: b.build.errorSets(b.path, tree.AllErrorSet())}
 }
 
 func (b *builder) errorSets(path string, trees []nspl.IErrorSetContext) (sets []model.Assignment) {

@@ -51,30 +51,30 @@ func (b *builder) emitTarget(result *model.Emitter, tree nspl.IEmitTargetContext
 
 // emitTargets builds the sink of an emitter, and the clauses that only this sink has.
 type emitTargets struct {
-	*builder
+	build  *builder
 	result *model.Emitter
 }
 
 func (b emitTargets) VisitCodecSink(tree nspl.IEmitTargetContext) model.Sink {
-	return b.codecSink("sink", tree.CodecSink())
+	return b.build.codecSink("sink", tree.CodecSink())
 }
 
 func (b emitTargets) VisitRowSink(tree nspl.IEmitTargetContext) model.Sink {
-	sink := b.rowSink("sink", tree.RowSink(), tree.RequestMode())
-	b.result.Construction.Where = b.where("construction.where", tree.WhereClause())
+	sink := b.build.rowSink("sink", tree.RowSink(), tree.RequestMode())
+	b.result.Construction.Where = b.build.where("construction.where", tree.WhereClause())
 	return sink
 }
 
 func (b emitTargets) VisitHttpSinkEmitEncoding(tree nspl.IEmitTargetContext) model.Sink {
-	return b.httpSink("sink", tree.HttpSink())
+	return b.build.httpSink("sink", tree.HttpSink())
 }
 
 func (b emitTargets) VisitHttpSinkWithoutBody(tree nspl.IEmitTargetContext) model.Sink {
-	return b.httpSink("sink", tree.HttpSink())
+	return b.build.httpSink("sink", tree.HttpSink())
 }
 
 func (b emitTargets) VisitClientSink(tree nspl.IEmitTargetContext) model.Sink {
-	return b.clientSink("sink", tree.ClientSink())
+	return b.build.clientSink("sink", tree.ClientSink())
 }
 
 // codecSink builds a sink whose payloads a codec encodes.
@@ -88,71 +88,71 @@ type codecSinks part
 
 func (b codecSinks) VisitKafkaSink(sink nspl.IKafkaSinkContext) model.Sink {
 	return &model.KafkaSink{
-		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Topic: b.external(join(b.path, "topic"), sink.ExternalName()),
-		Mode: b.brokerMode(join(b.path, "mode"), sink.BrokerMode()),
+		Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Topic: b.build.external(join(b.path, "topic"), sink.ExternalName()),
+		Mode: b.build.brokerMode(join(b.path, "mode"), sink.BrokerMode()),
 	}
 }
 
 func (b codecSinks) VisitNatsSink(sink nspl.INatsSinkContext) model.Sink {
 	mode := sink.NatsSinkMode()
 	return &model.NatsSink{
-		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Subject: b.external(join(b.path, "subject"), sink.ExternalName()),
-		Mode: b.sinkMode(join(b.path, "mode"), mode.NoAckMode(), mode.AckMode()),
+		Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Subject: b.build.external(join(b.path, "subject"), sink.ExternalName()),
+		Mode: b.build.sinkMode(join(b.path, "mode"), mode.NoAckMode(), mode.AckMode()),
 	}
 }
 
 func (b codecSinks) VisitPulsarSink(sink nspl.IPulsarSinkContext) model.Sink {
 	return &model.PulsarSink{
-		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Topic: b.external(join(b.path, "topic"), sink.ExternalName()),
-		Mode: b.brokerMode(join(b.path, "mode"), sink.BrokerMode()),
+		Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Topic: b.build.external(join(b.path, "topic"), sink.ExternalName()),
+		Mode: b.build.brokerMode(join(b.path, "mode"), sink.BrokerMode()),
 	}
 }
 
 func (b codecSinks) VisitRabbitmqSink(sink nspl.IRabbitmqSinkContext) model.Sink {
 	return &model.RabbitMQSink{
-		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Queue: b.external(join(b.path, "queue"), sink.ExternalName()),
-		Mode: b.brokerMode(join(b.path, "mode"), sink.BrokerMode()),
+		Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Queue: b.build.external(join(b.path, "queue"), sink.ExternalName()),
+		Mode: b.build.brokerMode(join(b.path, "mode"), sink.BrokerMode()),
 	}
 }
 
 func (b codecSinks) VisitRedisSink(sink nspl.IRedisSinkContext) model.Sink {
 	return &model.RedisSink{
-		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Channel: b.external(join(b.path, "channel"), sink.ExternalName()),
-		Mode: b.noAckMode(join(b.path, "mode"), sink.NoAckMode()),
+		Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Channel: b.build.external(join(b.path, "channel"), sink.ExternalName()),
+		Mode: b.build.noAckMode(join(b.path, "mode"), sink.NoAckMode()),
 	}
 }
 
 func (b codecSinks) VisitRedisStreamSink(sink nspl.IRedisStreamSinkContext) model.Sink {
 	result := &model.RedisStreamSink{
-		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Stream: b.external(join(b.path, "stream"), sink.ExternalName()),
-		Field: b.payloadField(b.path, sink.PayloadField()), Mode: b.brokerMode(join(b.path, "mode"), sink.BrokerMode()),
+		Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Stream: b.build.external(join(b.path, "stream"), sink.ExternalName()),
+		Field: b.build.payloadField(b.path, sink.PayloadField()), Mode: b.build.brokerMode(join(b.path, "mode"), sink.BrokerMode()),
 	}
 	if keep := sink.Count(); keep != nil {
-		result.Keep = new(b.count(join(b.path, "keep"), keep))
+		result.Keep = new(b.build.count(join(b.path, "keep"), keep))
 	}
 	return result
 }
 
 func (b codecSinks) VisitMqttSink(sink nspl.IMqttSinkContext) model.Sink {
-	result := &model.MQTTSink{Client: b.folded(join(b.path, "client"), sink.ClientRef()), Topic: b.external(join(b.path, "topic"), sink.ExternalName())}
-	result.QoS, result.Mode = b.mqttSinkMode(b.path, sink.MqttSinkMode())
+	result := &model.MQTTSink{Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Topic: b.build.external(join(b.path, "topic"), sink.ExternalName())}
+	result.QoS, result.Mode = b.build.mqttSinkMode(b.path, sink.MqttSinkMode())
 	return result
 }
 
 func (b codecSinks) VisitZeromqSink(sink nspl.IZeromqSinkContext) model.Sink {
-	return &model.ZeroMQSink{Client: b.folded(join(b.path, "client"), sink.ClientRef()), Mode: b.noAckMode(join(b.path, "mode"), sink.NoAckMode())}
+	return &model.ZeroMQSink{Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Mode: b.build.noAckMode(join(b.path, "mode"), sink.NoAckMode())}
 }
 
 func (b codecSinks) VisitSqsSink(tree nspl.ISqsSinkContext) model.Sink {
-	return b.sqsSink(b.path, tree)
+	return b.build.sqsSink(b.path, tree)
 }
 
 func (b codecSinks) VisitSentrySink(sink nspl.ISentrySinkContext) model.Sink {
-	return &model.SentrySink{Client: b.folded(join(b.path, "client"), sink.ClientRef()), Retry: b.requestRetry(b.path, sink.RequestMode())}
+	return &model.SentrySink{Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Retry: b.build.requestRetry(b.path, sink.RequestMode())}
 }
 
 func (b codecSinks) VisitSyslogSink(sink nspl.ISyslogSinkContext) model.Sink {
-	return &model.SyslogSink{Client: b.folded(join(b.path, "client"), sink.ClientRef()), Mode: b.noAckMode(join(b.path, "mode"), sink.NoAckMode())}
+	return &model.SyslogSink{Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Mode: b.build.noAckMode(join(b.path, "mode"), sink.NoAckMode())}
 }
 
 // sinkMode builds whichever of the two modes is written.
@@ -249,54 +249,54 @@ type rowSinks struct {
 
 func (b rowSinks) VisitClickhouseSink(sink nspl.IClickhouseSinkContext) model.Sink {
 	return &model.ClickhouseSink{
-		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Table: b.external(join(b.path, "table"), sink.ExternalName()),
-		Values: b.values(b.path, sink.ValuesMap()), MaxBatch: b.maxBatch(b.path, sink.MaxBatch()), Retry: b.policy,
+		Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Table: b.build.external(join(b.path, "table"), sink.ExternalName()),
+		Values: b.build.values(b.path, sink.ValuesMap()), MaxBatch: b.build.maxBatch(b.path, sink.MaxBatch()), Retry: b.policy,
 	}
 }
 
 func (b rowSinks) VisitPostgresSink(sink nspl.IPostgresSinkContext) model.Sink {
-	values := b.values(b.path, sink.ValuesMap())
+	values := b.build.values(b.path, sink.ValuesMap())
 	return &model.PostgresSink{
-		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Table: b.external(join(b.path, "table"), sink.ExternalName()), Values: values,
-		Conflict: b.conflict(join(b.path, "conflict"), sink.ConflictTarget(), sink.ConflictAction(), values),
-		MaxBatch: b.maxBatch(b.path, sink.MaxBatch()), Retry: b.policy,
+		Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Table: b.build.external(join(b.path, "table"), sink.ExternalName()), Values: values,
+		Conflict: b.build.conflict(join(b.path, "conflict"), sink.ConflictTarget(), sink.ConflictAction(), values),
+		MaxBatch: b.build.maxBatch(b.path, sink.MaxBatch()), Retry: b.policy,
 	}
 }
 
 func (b rowSinks) VisitMysqlSink(sink nspl.IMysqlSinkContext) model.Sink {
 	result := &model.MySQLSink{
-		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Table: b.external(join(b.path, "table"), sink.ExternalName()),
-		Values: b.values(b.path, sink.ValuesMap()), MaxBatch: b.maxBatch(b.path, sink.MaxBatch()), Retry: b.policy,
+		Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Table: b.build.external(join(b.path, "table"), sink.ExternalName()),
+		Values: b.build.values(b.path, sink.ValuesMap()), MaxBatch: b.build.maxBatch(b.path, sink.MaxBatch()), Retry: b.policy,
 	}
 	if action := sink.ConflictAction(); action != nil {
-		result.Conflict = b.conflictAction(join(b.path, "conflict"), action)
+		result.Conflict = b.build.conflictAction(join(b.path, "conflict"), action)
 	}
 	return result
 }
 
 func (b rowSinks) VisitMongodbSink(sink nspl.IMongodbSinkContext) model.Sink {
-	values := b.values(b.path, sink.ValuesMap())
+	values := b.build.values(b.path, sink.ValuesMap())
 	if target := sink.ConflictTarget(); target != nil && values != nil {
-		b.mapped(target, values)
+		b.build.mapped(target, values)
 	}
 	return &model.MongoDBSink{
-		Client: b.folded(join(b.path, "client"), sink.ClientRef()), Collection: b.external(join(b.path, "collection"), sink.ExternalName()), Values: values,
-		Conflict: b.conflict(join(b.path, "conflict"), sink.ConflictTarget(), sink.ConflictAction(), values),
-		MaxBatch: b.maxBatch(b.path, sink.MaxBatch()), Retry: b.policy,
+		Client: b.build.folded(join(b.path, "client"), sink.ClientRef()), Collection: b.build.external(join(b.path, "collection"), sink.ExternalName()), Values: values,
+		Conflict: b.build.conflict(join(b.path, "conflict"), sink.ConflictTarget(), sink.ConflictAction(), values),
+		MaxBatch: b.build.maxBatch(b.path, sink.MaxBatch()), Retry: b.policy,
 	}
 }
 
 func (b rowSinks) VisitIcebergSink(sink nspl.IIcebergSinkContext) model.Sink {
-	b.markToken(join(b.path, "location"), sink.QUOTED())
+	b.build.markToken(join(b.path, "location"), sink.QUOTED())
 	result := &model.IcebergSink{
-		Client: b.folded(join(b.path, "client"), sink.ClientRef(0)), Table: b.external(join(b.path, "table"), sink.ExternalName()),
-		Values: b.values(b.path, sink.ValuesMap()), Location: b.unquoted(sink.QUOTED().GetSymbol()),
-		Catalog: b.folded(join(b.path, "catalog"), sink.ClientRef(1)), Commit: b.commitPolicy(join(b.path, "commit"), sink.CommitPolicy()), Retry: b.policy,
+		Client: b.build.folded(join(b.path, "client"), sink.ClientRef(0)), Table: b.build.external(join(b.path, "table"), sink.ExternalName()),
+		Values: b.build.values(b.path, sink.ValuesMap()), Location: b.build.unquoted(sink.QUOTED().GetSymbol()),
+		Catalog: b.build.folded(join(b.path, "catalog"), sink.ClientRef(1)), Commit: b.build.commitPolicy(join(b.path, "commit"), sink.CommitPolicy()), Retry: b.policy,
 	}
 	switch {
-	case b.flag(join(b.path, "storage"), sink.GCS()):
+	case b.build.flag(join(b.path, "storage"), sink.GCS()):
 		result.Storage = model.IcebergStorageGcs
-	case b.flag(join(b.path, "storage"), sink.AZURE_BLOB()):
+	case b.build.flag(join(b.path, "storage"), sink.AZURE_BLOB()):
 		result.Storage = model.IcebergStorageAzureBlob
 	}
 	return result

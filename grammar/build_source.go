@@ -70,15 +70,15 @@ type sources part
 
 func (b sources) VisitKafkaSource(source nspl.IKafkaSourceContext) model.Source {
 	result := &model.KafkaSource{
-		Client: b.folded(join(b.path, "client"), source.ClientRef()), Topic: b.external(join(b.path, "topic"), source.ExternalName()),
-		Instances: b.instances(b.path, source.Instances()), Mode: b.sourceMode(join(b.path, "mode"), source.LogMode()),
+		Client: b.build.folded(join(b.path, "client"), source.ClientRef()), Topic: b.build.external(join(b.path, "topic"), source.ExternalName()),
+		Instances: b.build.instances(b.path, source.Instances()), Mode: b.build.sourceMode(join(b.path, "mode"), source.LogMode()),
 	}
 	if rule := source.TombstoneRule(); rule != nil {
-		b.mark(join(b.path, "tombstones"), rule)
+		b.build.mark(join(b.path, "tombstones"), rule)
 		result.Tombstones, _ = model.ParseTombstones(strings.ToUpper(rule.GetStop().GetText()))
 	}
 	if group := source.KafkaOffset().ExternalName(); group != nil {
-		name := b.external(join(b.path, "consumer_group"), group)
+		name := b.build.external(join(b.path, "consumer_group"), group)
 		result.ConsumerGroup = &name
 	}
 	return result
@@ -86,15 +86,15 @@ func (b sources) VisitKafkaSource(source nspl.IKafkaSourceContext) model.Source 
 
 func (b sources) VisitNatsSource(source nspl.INatsSourceContext) model.Source {
 	return &model.NatsSource{
-		Client:     b.folded(join(b.path, "client"), source.ClientRef()),
-		Subject:    b.external(join(b.path, "subject"), source.ExternalName(0)),
-		QueueGroup: b.external(join(b.path, "queue_group"), source.ExternalName(1)),
-		Instances:  b.instances(b.path, source.Instances()),
+		Client:     b.build.folded(join(b.path, "client"), source.ClientRef()),
+		Subject:    b.build.external(join(b.path, "subject"), source.ExternalName(0)),
+		QueueGroup: b.build.external(join(b.path, "queue_group"), source.ExternalName(1)),
+		Instances:  b.build.instances(b.path, source.Instances()),
 	}
 }
 
 func (b sources) VisitEndpointSource(tree nspl.IEndpointSourceContext) model.Source {
-	return &model.EndpointSource{Endpoint: b.folded(join(b.path, "endpoint"), tree.EndpointRef()), Ack: b.endpointAck(b.path, tree.EndpointMode())}
+	return &model.EndpointSource{Endpoint: b.build.folded(join(b.path, "endpoint"), tree.EndpointRef()), Ack: b.build.endpointAck(b.path, tree.EndpointMode())}
 }
 
 // endpointAck builds the mode of an endpoint; nil for NO_ACK.
@@ -106,17 +106,17 @@ func (b *builder) endpointAck(path string, tree nspl.IEndpointModeContext) *mode
 }
 
 func (b sources) VisitHttpSource(source nspl.IHttpSourceContext) model.Source {
-	result := &model.HTTPSource{Client: b.folded(join(b.path, "client"), source.ClientRef()), Every: b.duration(join(b.path, "every"), source.Duration())}
+	result := &model.HTTPSource{Client: b.build.folded(join(b.path, "client"), source.ClientRef()), Every: b.build.duration(join(b.path, "every"), source.Duration())}
 	if page := source.NextPage(); page != nil {
-		b.mark(join(b.path, "page"), page)
+		b.build.mark(join(b.path, "page"), page)
 		result.Page = &model.NextPage{
-			Program: b.optionalText(join(b.path, "page.program"), page.QUOTED(0)), Parameter: b.optionalText(join(b.path, "page.parameter"), page.QUOTED(1)),
+			Program: b.build.optionalText(join(b.path, "page.program"), page.QUOTED(0)), Parameter: b.build.optionalText(join(b.path, "page.parameter"), page.QUOTED(1)),
 		}
 	}
 	if cursor := source.PollCursor(); cursor != nil {
-		b.mark(join(b.path, "cursor"), cursor)
+		b.build.mark(join(b.path, "cursor"), cursor)
 		result.Cursor = &model.PollCursor{
-			Program: *b.optionalText(join(b.path, "cursor.program"), cursor.QUOTED(0)), Parameter: *b.optionalText(join(b.path, "cursor.parameter"), cursor.QUOTED(1)),
+			Program: *b.build.optionalText(join(b.path, "cursor.program"), cursor.QUOTED(0)), Parameter: *b.build.optionalText(join(b.path, "cursor.parameter"), cursor.QUOTED(1)),
 		}
 	}
 	return result
@@ -133,22 +133,22 @@ func (b *builder) optionalText(path string, quoted antlr.TerminalNode) *string {
 
 func (b sources) VisitJetStreamSource(source nspl.IJetStreamSourceContext) model.Source {
 	result := &model.JetStreamSource{
-		Client: b.folded(join(b.path, "client"), source.ClientRef()),
-		Stream: b.external(join(b.path, "stream"), source.ExternalName(0)), Consumer: b.external(join(b.path, "consumer"), source.ExternalName(1)),
-		Instances: b.instances(b.path, source.Instances()), Mode: b.sourceMode(join(b.path, "mode"), source.LogMode()),
+		Client: b.build.folded(join(b.path, "client"), source.ClientRef()),
+		Stream: b.build.external(join(b.path, "stream"), source.ExternalName(0)), Consumer: b.build.external(join(b.path, "consumer"), source.ExternalName(1)),
+		Instances: b.build.instances(b.path, source.Instances()), Mode: b.build.sourceMode(join(b.path, "mode"), source.LogMode()),
 	}
 	if subject := source.ExternalName(2); subject != nil {
-		result.Subject = new(b.external(join(b.path, "subject"), subject))
+		result.Subject = new(b.build.external(join(b.path, "subject"), subject))
 	}
 	return result
 }
 
 func (b sources) VisitRedisStreamSource(source nspl.IRedisStreamSourceContext) model.Source {
 	return &model.RedisStreamSource{
-		Client: b.folded(join(b.path, "client"), source.ClientRef()),
-		Stream: b.external(join(b.path, "stream"), source.ExternalName(0)), Group: b.external(join(b.path, "group"), source.ExternalName(1)),
-		Field:     b.payloadField(b.path, source.PayloadField()),
-		Instances: b.instances(b.path, source.Instances()), Mode: b.sourceMode(join(b.path, "mode"), source.LogMode()),
+		Client: b.build.folded(join(b.path, "client"), source.ClientRef()),
+		Stream: b.build.external(join(b.path, "stream"), source.ExternalName(0)), Group: b.build.external(join(b.path, "group"), source.ExternalName(1)),
+		Field:     b.build.payloadField(b.path, source.PayloadField()),
+		Instances: b.build.instances(b.path, source.Instances()), Mode: b.build.sourceMode(join(b.path, "mode"), source.LogMode()),
 	}
 }
 
@@ -158,59 +158,59 @@ func (b *builder) payloadField(path string, tree nspl.IPayloadFieldContext) stri
 }
 
 func (b sources) VisitPrometheusSource(source nspl.IPrometheusSourceContext) model.Source {
-	b.markToken(join(b.path, "query"), source.QUOTED())
+	b.build.markToken(join(b.path, "query"), source.QUOTED())
 	return &model.PrometheusSource{
-		Client: b.folded(join(b.path, "client"), source.ClientRef()), Query: b.unquoted(source.QUOTED().GetSymbol()),
-		Every: b.duration(join(b.path, "every"), source.Duration()),
+		Client: b.build.folded(join(b.path, "client"), source.ClientRef()), Query: b.build.unquoted(source.QUOTED().GetSymbol()),
+		Every: b.build.duration(join(b.path, "every"), source.Duration()),
 	}
 }
 
 func (b sources) VisitPulsarSource(source nspl.IPulsarSourceContext) model.Source {
 	return &model.PulsarSource{
-		Client: b.folded(join(b.path, "client"), source.ClientRef()),
-		Topic:  b.external(join(b.path, "topic"), source.ExternalName(0)), Subscription: b.external(join(b.path, "subscription"), source.ExternalName(1)),
-		Instances: b.instances(b.path, source.Instances()), Mode: b.sourceMode(join(b.path, "mode"), source.LogMode()),
+		Client: b.build.folded(join(b.path, "client"), source.ClientRef()),
+		Topic:  b.build.external(join(b.path, "topic"), source.ExternalName(0)), Subscription: b.build.external(join(b.path, "subscription"), source.ExternalName(1)),
+		Instances: b.build.instances(b.path, source.Instances()), Mode: b.build.sourceMode(join(b.path, "mode"), source.LogMode()),
 	}
 }
 
 func (b sources) VisitRabbitmqSource(source nspl.IRabbitmqSourceContext) model.Source {
 	return &model.RabbitMQSource{
-		Client: b.folded(join(b.path, "client"), source.ClientRef()), Queue: b.external(join(b.path, "queue"), source.ExternalName()),
-		Instances: b.instances(b.path, source.Instances()), Mode: *b.ackSequential(join(b.path, "mode"), source.AckSequential()),
+		Client: b.build.folded(join(b.path, "client"), source.ClientRef()), Queue: b.build.external(join(b.path, "queue"), source.ExternalName()),
+		Instances: b.build.instances(b.path, source.Instances()), Mode: *b.build.ackSequential(join(b.path, "mode"), source.AckSequential()),
 	}
 }
 
 func (b sources) VisitSqsSource(source nspl.ISqsSourceContext) model.Source {
 	return &model.SQSSource{
-		Client: b.folded(join(b.path, "client"), source.ClientRef()), Queue: b.external(join(b.path, "queue"), source.ExternalName()),
-		Instances: b.instances(b.path, source.Instances()), Mode: *b.ackSequential(join(b.path, "mode"), source.AckSequential()),
+		Client: b.build.folded(join(b.path, "client"), source.ClientRef()), Queue: b.build.external(join(b.path, "queue"), source.ExternalName()),
+		Instances: b.build.instances(b.path, source.Instances()), Mode: *b.build.ackSequential(join(b.path, "mode"), source.AckSequential()),
 	}
 }
 
 func (b sources) VisitRedisSource(source nspl.IRedisSourceContext) model.Source {
-	return &model.RedisSource{Client: b.folded(join(b.path, "client"), source.ClientRef()), Channel: b.external(join(b.path, "channel"), source.ExternalName())}
+	return &model.RedisSource{Client: b.build.folded(join(b.path, "client"), source.ClientRef()), Channel: b.build.external(join(b.path, "channel"), source.ExternalName())}
 }
 
 func (b sources) VisitMqttSource(source nspl.IMqttSourceContext) model.Source {
 	result := &model.MQTTSource{
-		Client: b.folded(join(b.path, "client"), source.ClientRef()), Topic: b.external(join(b.path, "topic"), source.ExternalName()),
-		Instances: b.instances(b.path, source.Instances()), Persistent: b.flag(join(b.path, "persistent"), source.PERSISTENT()),
+		Client: b.build.folded(join(b.path, "client"), source.ClientRef()), Topic: b.build.external(join(b.path, "topic"), source.ExternalName()),
+		Instances: b.build.instances(b.path, source.Instances()), Persistent: b.build.flag(join(b.path, "persistent"), source.PERSISTENT()),
 		Mode: &model.NoAckSequential{},
 	}
 	if quality := source.Unsigned(); quality != nil {
-		result.QoS, _ = b.quality(join(b.path, "qo_s"), quality, 1)
+		result.QoS, _ = b.build.quality(join(b.path, "qo_s"), quality, 1)
 	}
 	var log nspl.ILogModeContext
-	place, reason := b.place(source), "is the default, and needs QOS 1; with QOS 0 write MODE NO_ACK SEQUENTIAL"
+	place, reason := b.build.place(source), "is the default, and needs QOS 1; with QOS 0 write MODE NO_ACK SEQUENTIAL"
 	if mode := source.MqttMode(); mode != nil {
-		b.mark(join(b.path, "mode"), mode)
-		if log, place, reason = mode.LogMode(), b.place(mode), "needs SESSION PERSISTENT and QOS 1"; log == nil {
+		b.build.mark(join(b.path, "mode"), mode)
+		if log, place, reason = mode.LogMode(), b.build.place(mode), "needs SESSION PERSISTENT and QOS 1"; log == nil {
 			return result
 		}
 	}
-	if result.Mode = b.sourceMode(join(b.path, "mode"), log); log == nil || log.NoAckParallel() == nil {
+	if result.Mode = b.build.sourceMode(join(b.path, "mode"), log); log == nil || log.NoAckParallel() == nil {
 		if source.CLEAN() != nil || source.Unsigned() != nil && result.QoS == 0 {
-			b.fault(&failure.InvalidClause{Clause: "MODE ACK", Reason: reason, Place: place})
+			b.build.fault(&failure.InvalidClause{Clause: "MODE ACK", Reason: reason, Place: place})
 		}
 		result.Persistent, result.QoS = true, 1
 	}
@@ -218,15 +218,15 @@ func (b sources) VisitMqttSource(source nspl.IMqttSourceContext) model.Source {
 }
 
 func (b sources) VisitZeromqSource(tree nspl.IZeromqSourceContext) model.Source {
-	return &model.ZeroMQSource{Client: b.folded(join(b.path, "client"), tree.ClientRef())}
+	return &model.ZeroMQSource{Client: b.build.folded(join(b.path, "client"), tree.ClientRef())}
 }
 
 func (b sources) VisitWebsocketsSource(tree nspl.IWebsocketsSourceContext) model.Source {
-	return &model.WebsocketsSource{Client: b.folded(join(b.path, "client"), tree.ClientRef())}
+	return &model.WebsocketsSource{Client: b.build.folded(join(b.path, "client"), tree.ClientRef())}
 }
 
 func (b sources) VisitSyslogSource(tree nspl.ISyslogSourceContext) model.Source {
-	return &model.SyslogSource{Client: b.folded(join(b.path, "client"), tree.ClientRef())}
+	return &model.SyslogSource{Client: b.build.folded(join(b.path, "client"), tree.ClientRef())}
 }
 
 // instances reads INSTANCES, which is 1 when it is not written.
@@ -272,18 +272,18 @@ func (b *builder) sourceMode(path string, tree nspl.ILogModeContext) model.Sourc
 type logModes part
 
 func (b logModes) VisitAckParallel(mode nspl.IAckParallelContext) model.SourceMode {
-	of, wait := filled(b.builder, mode.BatchTimeout(), &nspl.DefaultBatchTimeout)
+	of, wait := filled(b.build, mode.BatchTimeout(), &nspl.DefaultBatchTimeout)
 	batch := of.duration(join(b.path, "batch_timeout"), wait.Duration())
 	return &model.AckParallel{
-		Max:          b.most(b.path, mode.Parallel()),
+		Max:          b.build.most(b.path, mode.Parallel()),
 		BatchTimeout: &batch,
-		Timeout:      b.ackTimeout(b.path, mode.AckTimeout()),
-		Retry:        b.retry(join(b.path, "retry"), mode.Retry()),
+		Timeout:      b.build.ackTimeout(b.path, mode.AckTimeout()),
+		Retry:        b.build.retry(join(b.path, "retry"), mode.Retry()),
 	}
 }
 
 func (b logModes) VisitAckSequential(tree nspl.IAckSequentialContext) model.SourceMode {
-	return b.ackSequential(b.path, tree)
+	return b.build.ackSequential(b.path, tree)
 }
 
 func (logModes) VisitNoAckParallel(nspl.INoAckParallelContext) model.SourceMode {
@@ -311,7 +311,7 @@ func (quiesceModes) VisitSuspend(nspl.IQuiesceModeContext) model.Quiesce {
 }
 
 func (b quiesceModes) VisitBufferMaxSize(tree nspl.IQuiesceModeContext) model.Quiesce {
-	buffer := &model.QuiesceBuffer{MaxSize: b.byteSize(join(b.path, "max_size"), tree.ByteSize())}
+	buffer := &model.QuiesceBuffer{MaxSize: b.build.byteSize(join(b.path, "max_size"), tree.ByteSize())}
 	switch {
 	case tree.OLDEST() != nil:
 		buffer.Overflow = model.OverflowOldest
@@ -326,7 +326,7 @@ func (quiesceModes) VisitDrop(nspl.IQuiesceModeContext) model.Quiesce {
 }
 
 func (b quiesceModes) VisitRejectRetryAfter(tree nspl.IQuiesceModeContext) model.Quiesce {
-	return &model.QuiesceReject{RetryAfter: b.duration(join(b.path, "retry_after"), tree.Duration())}
+	return &model.QuiesceReject{RetryAfter: b.build.duration(join(b.path, "retry_after"), tree.Duration())}
 }
 
 func (b *builder) reingestor(tree nspl.ICreateReingestorContext, detached bool) model.Model {

@@ -20,30 +20,30 @@ func (b *builder) statement(tree nspl.IStatementContext) statement.Statement {
 }
 
 // statements builds each kind of statement.
-type statements struct{ *builder }
+type statements struct{ build *builder }
 
 func (b statements) VisitCreateStatement(tree nspl.ICreateStatementContext) statement.Statement {
-	return b.create(tree)
+	return b.build.create(tree)
 }
 
 func (b statements) VisitAlterStatement(tree nspl.IAlterStatementContext) statement.Statement {
-	return b.alter(tree)
+	return b.build.alter(tree)
 }
 
 func (b statements) VisitDropStatement(tree nspl.IDropStatementContext) statement.Statement {
-	return b.drop(tree)
+	return b.build.drop(tree)
 }
 
 func (b statements) VisitShowStatement(tree nspl.IShowStatementContext) statement.Statement {
-	return b.show(tree)
+	return b.build.show(tree)
 }
 
 func (b statements) VisitDescribeStatement(tree nspl.IDescribeStatementContext) statement.Statement {
-	return b.describe(tree)
+	return b.build.describe(tree)
 }
 
 func (b statements) VisitStartDomain(tree nspl.IStartDomainContext) statement.Statement {
-	return b.start(tree)
+	return b.build.start(tree)
 }
 
 func (statements) VisitStopDomain(nspl.IStopDomainContext) statement.Statement {
@@ -51,7 +51,7 @@ func (statements) VisitStopDomain(nspl.IStopDomainContext) statement.Statement {
 }
 
 func (b statements) VisitUseDomain(tree nspl.IUseDomainContext) statement.Statement {
-	return &statement.UseDomain{Name: b.folded("name", tree.DomainRef())}
+	return &statement.UseDomain{Name: b.build.folded("name", tree.DomainRef())}
 }
 
 func (statements) VisitListDomains(nspl.IListDomainsContext) statement.Statement {
@@ -71,62 +71,62 @@ func (statements) VisitRevert(nspl.IRevertContext) statement.Statement {
 }
 
 func (b statements) VisitDeleteSubscription(tree nspl.IDeleteSubscriptionContext) statement.Statement {
-	return &statement.DeleteSubscription{Name: b.folded("name", tree.SubscriptionRef())}
+	return &statement.DeleteSubscription{Name: b.build.folded("name", tree.SubscriptionRef())}
 }
 
 func (b statements) VisitAttachTransaction(tree nspl.IAttachTransactionContext) statement.Statement {
 	return &statement.AttachTransaction{
-		Transaction: b.filled("transaction", "a transaction id", tree.QUOTED()),
+		Transaction: b.build.filled("transaction", "a transaction id", tree.QUOTED()),
 	}
 }
 
 func (b statements) VisitUploadResource(upload nspl.IUploadResourceContext) statement.Statement {
 	return &statement.UploadResource{
-		Name:      b.folded("name", upload.ResourceRef()),
-		Directory: b.filled("directory", "a directory", upload.QUOTED()),
+		Name:      b.build.folded("name", upload.ResourceRef()),
+		Directory: b.build.filled("directory", "a directory", upload.QUOTED()),
 	}
 }
 
 func (b statements) VisitRebindResource(tree nspl.IRebindResourceContext) statement.Statement {
-	return b.rebind(tree)
+	return b.build.rebind(tree)
 }
 
 func (b statements) VisitResetWasm(tree nspl.IResetWasmContext) statement.Statement {
-	return b.reset(tree)
+	return b.build.reset(tree)
 }
 
 func (b statements) VisitLookup(tree nspl.ILookupContext) statement.Statement {
 	return &statement.Lookup{
-		HashMap: b.folded("hash_map", tree.HashMapRef()), Key: b.literalValue("key", tree.LiteralValue()),
+		HashMap: b.build.folded("hash_map", tree.HashMapRef()), Key: b.build.literalValue("key", tree.LiteralValue()),
 	}
 }
 
 func (b statements) VisitCordonNode(tree nspl.ICordonNodeContext) statement.Statement {
-	return &statement.CordonNode{Node: b.nodeID("node", tree.NodeRef())}
+	return &statement.CordonNode{Node: b.build.nodeID("node", tree.NodeRef())}
 }
 
 func (b statements) VisitUncordonNode(tree nspl.IUncordonNodeContext) statement.Statement {
-	return &statement.UncordonNode{Node: b.nodeID("node", tree.NodeRef())}
+	return &statement.UncordonNode{Node: b.build.nodeID("node", tree.NodeRef())}
 }
 
 func (b statements) VisitDrainNode(tree nspl.IDrainNodeContext) statement.Statement {
-	return &statement.DrainNode{Node: b.nodeID("node", tree.NodeRef())}
+	return &statement.DrainNode{Node: b.build.nodeID("node", tree.NodeRef())}
 }
 
 func (b statements) VisitRebalance(tree nspl.IRebalanceContext) statement.Statement {
-	return &statement.Rebalance{Domain: b.rebalanced(tree)}
+	return &statement.Rebalance{Domain: b.build.rebalanced(tree)}
 }
 
 func (b statements) VisitRelocate(tree nspl.IRelocateContext) statement.Statement {
-	return &statement.Relocate{Relocation: b.relocation(tree.Relocation())}
+	return &statement.Relocate{Relocation: b.build.relocation(tree.Relocation())}
 }
 
 func (b statements) VisitBackup(tree nspl.IBackupContext) statement.Statement {
-	return b.backup(tree)
+	return b.build.backup(tree)
 }
 
 func (b statements) VisitRestore(tree nspl.IRestoreContext) statement.Statement {
-	return b.restore(tree)
+	return b.build.restore(tree)
 }
 
 // filled reads a string that must not be empty.
@@ -298,7 +298,7 @@ func (b *builder) reset(tree nspl.IResetWasmContext) statement.Statement {
 }
 
 // resetScopes builds the scope of a reset.
-type resetScopes struct{ *builder }
+type resetScopes struct{ build *builder }
 
 func (resetScopes) VisitUnbranched(nspl.IResetWasmContext) statement.ResetScope {
 	return &statement.ResetUnbranched{}
@@ -313,10 +313,10 @@ func (b resetScopes) VisitBranchValues(tree nspl.IResetWasmContext) statement.Re
 	seen := map[string]bool{}
 	for i, value := range tree.AllBranchValue() {
 		at := list("scope", "values", i)
-		b.mark(at, value)
-		field := b.folded(join(at, "field"), value.Field())
-		b.distinct("BRANCH VALUES", seen, field, value)
-		branch.Values = append(branch.Values, statement.BranchBinding{Field: field, Value: b.signedLiteral(join(at, "value"), value.SignedLiteral())})
+		b.build.mark(at, value)
+		field := b.build.folded(join(at, "field"), value.Field())
+		b.build.distinct("BRANCH VALUES", seen, field, value)
+		branch.Values = append(branch.Values, statement.BranchBinding{Field: field, Value: b.build.signedLiteral(join(at, "value"), value.SignedLiteral())})
 	}
 	return branch
 }

@@ -57,5 +57,5 @@ func (b *builder) textFormat(path string, tree nspl.ITextFormatContext) *model.W
 
 func (b codecs) VisitTextCodec(tree nspl.ICreateCodecContext) model.Model {
 	form := tree.TextCodec()
-	return b.of(b.textFormat("wire", form.TextFormat()), form.SchemaRef(), form.CodecEncode())
+	return b.of(b.build.textFormat("wire", form.TextFormat()), form.SchemaRef(), form.CodecEncode())
 }
