@@ -13,7 +13,7 @@ import (
 
 	"nervix/controlplane/archive"
 	"nervix/controlplane/command"
-	"nervix/controlplane/inspect/definition"
+	"nervix/controlplane/inspect"
 	"nervix/generated/failure"
 	"nervix/generated/metric"
 	"nervix/generated/model"
@@ -139,7 +139,7 @@ func (c *cut) describe(places []archive.Place) error {
 	if err := cmp.Or(err, c.view.Complete(c.domain)); err != nil {
 		return err
 	}
-	lines, err := definition.Script(c.view, c.domain, func(m model.Model) model.Model { return m })
+	lines, err := inspect.Script(c.view, c.domain, func(m model.Model) model.Model { return m })
 	if err != nil {
 		return err
 	}

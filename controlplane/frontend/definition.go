@@ -4,6 +4,7 @@ import (
 	"cmp"
 
 	"nervix/controlplane/access"
+	"nervix/controlplane/inspect"
 	"nervix/controlplane/inspect/definition"
 	"nervix/controlplane/state"
 	"nervix/generated/model"
@@ -32,5 +33,5 @@ func (i immediate) VisitShowCreateDomain(s *statement.ShowCreateDomain) answer {
 
 // script returns the lines of SHOW CREATE DOMAIN as the user may see them.
 func (c *conversation) script(view *state.View, domain string) ([]string, error) {
-	return definition.Script(view, domain, func(m model.Model) model.Model { return access.Visible(view, c.peer.User, domain, m) })
+	return inspect.Script(view, domain, func(m model.Model) model.Model { return access.Visible(view, c.peer.User, domain, m) })
 }

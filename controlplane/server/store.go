@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"nervix/controlplane/agent/crashloop"
@@ -75,7 +74,7 @@ func (s *Server) openStores(ctx context.Context) (err error) {
 		s.crashes.Close() // A failing disk is not the fault of what runs.
 		s.program.Fatal(err)
 	}
-	env := &database.Environment{Cache: pebble.NewCache(files.cache), Logger: s.log, Fatal: fatal, Directories: &s.directories}
+	env := &database.Environment{Cache: database.NewCache(files.cache), Logger: s.log, Fatal: fatal, Directories: &s.directories}
 	// The databases hold the cache for as long as they are open.
 	defer env.Cache.Unref()
 	if s.state, err = state.OpenIn(nil, files.state, env); err != nil {

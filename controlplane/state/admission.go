@@ -154,7 +154,7 @@ func (v *View) Due(at int64) bool {
 	if due {
 		return true
 	}
-	v.executions.Scan(func(_ string, e *record.Execution) bool {
+	v.executions.Ascend("", func(_ string, e *record.Execution) bool {
 		due = executionDue(e, v.Settings, v.Fence, at)
 		return !due
 	})

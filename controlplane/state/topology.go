@@ -149,7 +149,7 @@ func (w *work) collect() {
 
 // count derives how often every topology is named.
 func (v *View) count() {
-	v.steps.Scan(func(_ string, s *record.Step) bool {
+	v.steps.Ascend("", func(_ string, s *record.Step) bool {
 		for _, digest := range [2][]byte{s.Before, s.After} {
 			if known, exists := v.topologies.Get(hex.EncodeToString(digest)); exists {
 				known.users++

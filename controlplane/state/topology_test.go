@@ -62,7 +62,7 @@ func shared(t require.TestingT, v *View) {
 		}
 	}
 	nodes, edges := uint64(0), uint64(0)
-	v.topologies.Scan(func(name string, s *sharing) bool {
+	v.topologies.Ascend("", func(name string, s *sharing) bool {
 		require.Equal(t, users[name], s.users)
 		nodes, edges = nodes+s.header.Nodes, edges+s.header.Edges
 		return true

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"sync"
 
-	"github.com/tidwall/btree"
-
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/registry"
 	"nervix/generated/failure"
@@ -37,44 +35,35 @@ type View struct {
 
 	release uint32
 
-	users        *btree.Map[string, *record.User]
-	domains      *btree.Map[string, *Domain]
-	executions   *btree.Map[string, *record.Execution]
-	transactions *btree.Map[string, *record.Transaction]
-	live         *btree.Map[string, *record.Transaction] // without the tombstones, which may be many
-	operations   *btree.Map[string, *record.Operation]
-	appends      *btree.Map[string, *record.Operation] // by reference
-	steps        *btree.Map[string, *record.Step]
-	resources    *btree.Map[string, *record.Resource]
-	engagements  *btree.Map[string, *record.Engagement]
-	copies       *btree.Map[string, *record.Copies]
+	users        table[*record.User]
+	domains      table[*Domain]
+	executions   table[*record.Execution]
+	transactions table[*record.Transaction]
+	live         table[*record.Transaction] // without the tombstones, which may be many
+	operations   table[*record.Operation]
+	appends      table[*record.Operation] // by reference
+	steps        table[*record.Step]
+	resources    table[*record.Resource]
+	engagements  table[*record.Engagement]
+	copies       table[*record.Copies]
 	// topologies, nodes and edges are the affected graphs of steps, by digest.
-	topologies *btree.Map[string, *sharing]
-	nodes      *btree.Map[string, *record.TopologyNode]
-	edges      *btree.Map[string, *record.TopologyEdge]
+	topologies table[*sharing]
+	nodes      table[*record.TopologyNode]
+	edges      table[*record.TopologyEdge]
 }
 
-func newView() *View {
-	return &View{
-		users: new(btree.Map[string, *record.User]), domains: new(btree.Map[string, *Domain]),
-		executions: new(btree.Map[string, *record.Execution]), transactions: new(btree.Map[string, *record.Transaction]),
-		operations: new(btree.Map[string, *record.Operation]), appends: new(btree.Map[string, *record.Operation]),
-		steps: new(btree.Map[string, *record.Step]), resources: new(btree.Map[string, *record.Resource]),
-		live: new(btree.Map[string, *record.Transaction]), engagements: new(btree.Map[string, *record.Engagement]),
-		topologies: new(btree.Map[string, *sharing]), nodes: new(btree.Map[string, *record.TopologyNode]),
-		edges: new(btree.Map[string, *record.TopologyEdge]), copies: new(btree.Map[string, *record.Copies]),
-	}
-}
+func newView() *View { return new(View).fork() }
 
 // fork returns a view that may be changed while the former one is read.
 func (v *View) fork() *View {
 	next := *v
-	next.users, next.domains = v.users.Copy(), v.domains.Copy()
-	next.executions, next.transactions = v.executions.Copy(), v.transactions.Copy()
-	next.operations, next.appends, next.steps = v.operations.Copy(), v.appends.Copy(), v.steps.Copy()
-	next.resources, next.engagements, next.live = v.resources.Copy(), v.engagements.Copy(), v.live.Copy()
-	next.topologies, next.nodes, next.edges = v.topologies.Copy(), v.nodes.Copy(), v.edges.Copy()
-	next.copies = v.copies.Copy()
+	for _, t := range [...]*tree{
+		&next.users.tree, &next.domains.tree, &next.executions.tree, &next.transactions.tree, &next.live.tree,
+		&next.operations.tree, &next.appends.tree, &next.steps.tree, &next.resources.tree, &next.engagements.tree,
+		&next.copies.tree, &next.topologies.tree, &next.nodes.tree, &next.edges.tree,
+	} {
+		*t = copyTree(*t)
+	}
 	return &next
 }
 
@@ -103,7 +92,7 @@ func (v *View) Execution(reference string) (*record.Execution, bool) {
 // Unfinished lists the executions that are admitted or applying, in the order of their references.
 func (v *View) Unfinished() []*record.Execution {
 	var list []*record.Execution
-	v.executions.Scan(func(_ string, e *record.Execution) bool {
+	v.executions.Ascend("", func(_ string, e *record.Execution) bool {
 		if !machine.CommandState(e.State).Terminal() {
 			list = append(list, e)
 		}
@@ -167,7 +156,7 @@ func (v *View) Operations(id string) []*record.Operation { return children(v.ope
 func (v *View) Steps(id string) []*record.Step { return children(v.steps, id) }
 
 // children lists what belongs to a transaction or topology, in order.
-func children[T any](all *btree.Map[string, *T], id string) []*T {
+func children[T any](all table[*T], id string) []*T {
 	var list []*T
 	all.Ascend(childKey(id, 0), func(key string, value *T) bool {
 		if len(key) <= len(id) || key[:len(id)] != id {

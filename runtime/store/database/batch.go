@@ -1,12 +1,16 @@
 package database
 
-import "github.com/cockroachdb/pebble/v2"
+import (
+	"io"
+
+	"github.com/cockroachdb/pebble/v2"
+)
 
 // Batch collects writes that take effect together. Collecting cannot fail: Pebble's errors there
 // belong to indexed batches. A commit empties the batch, and one that is abandoned holds only memory.
 type Batch struct {
 	db     *DB
-	writes *pebble.Batch
+	writes io.Closer // a *pebble.Batch, or nil
 }
 
 // NewBatch returns an empty batch.
@@ -26,34 +30,34 @@ func (db *DB) Delete(key []byte) error {
 	return batch.Commit()
 }
 
-func (b *Batch) open() *pebble.Batch {
+func writesOf(b *Batch) *pebble.Batch {
 	if b.writes == nil {
-		b.writes = b.db.pebble.NewBatch()
+		b.writes = engineOf(b.db).NewBatch()
 	}
-	return b.writes
+	return b.writes.(*pebble.Batch)
 }
 
 // Set stores a copy of a value.
-func (b *Batch) Set(key, value []byte) { _ = b.open().Set(key, value, nil) }
+func (b *Batch) Set(key, value []byte) { _ = writesOf(b).Set(key, value, nil) }
 
 // Delete removes a key.
-func (b *Batch) Delete(key []byte) { _ = b.open().Delete(key, nil) }
+func (b *Batch) Delete(key []byte) { _ = writesOf(b).Delete(key, nil) }
 
 // DeleteRange removes the keys of [from, to).
-func (b *Batch) DeleteRange(from, to []byte) { _ = b.open().DeleteRange(from, to, nil) }
+func (b *Batch) DeleteRange(from, to []byte) { _ = writesOf(b).DeleteRange(from, to, nil) }
 
 // Size returns the bytes collected.
-func (b *Batch) Size() int { return b.open().Len() }
+func (b *Batch) Size() int { return writesOf(b).Len() }
 
 // Commit makes the batch durable, and with it everything committed before. It fails with
 // failure.StoreFailed; the next process then finds all of the batch or nothing.
-func (b *Batch) Commit() error { return b.commit(pebble.Sync) }
+func (b *Batch) Commit() error { return commit(b, pebble.Sync) }
 
 // CommitUnsynced makes the batch visible. A crash before the next Commit may lose it.
-func (b *Batch) CommitUnsynced() error { return b.commit(pebble.NoSync) }
+func (b *Batch) CommitUnsynced() error { return commit(b, pebble.NoSync) }
 
-func (b *Batch) commit(options *pebble.WriteOptions) error {
-	writes := b.open()
+func commit(b *Batch, options *pebble.WriteOptions) error {
+	writes := writesOf(b)
 	b.writes = nil
 	defer writes.Close()
 	if err := b.db.err(); err != nil {

@@ -20,10 +20,16 @@ const (
 	ownCacheSize = 1 << 20
 )
 
+// Cache is a block cache, which NewCache makes. Its maker calls Unref once the databases are open or closed.
+type Cache interface{ Unref() }
+
+// NewCache returns a cache of the given number of bytes.
+func NewCache(size int64) Cache { return pebble.NewCache(size) }
+
 // Environment is what the databases of one process share. Nil is the zero value.
 type Environment struct {
 	// Cache is the block cache. Without one each database has a small one of its own.
-	Cache *pebble.Cache
+	Cache Cache
 	// Logger takes reports of damage, and Pebble's own messages. Nil drops them.
 	Logger *slog.Logger
 	// Fatal gets the failure that ends a database, and ends the process. Without it a failed write of
@@ -58,7 +64,6 @@ type DB struct {
 	Reader
 	config Config
 	env    Environment
-	pebble *pebble.DB
 	whole  bool
 	// fault is set before the failed call returns to Pebble, and never cleared. A commit that finds
 	// it unset afterwards has therefore met no failure.
@@ -84,11 +89,11 @@ func Open(config Config, env *Environment) (*DB, error) {
 	if err := db.verify(); err != nil {
 		return nil, err
 	}
-	opened, err := pebble.Open(config.Dir, db.options())
+	opened, err := pebble.Open(config.Dir, optionsOf(db))
 	if err != nil {
 		return nil, db.refusal(err)
 	}
-	db.pebble, db.Reader = opened, Reader{db, opened}
+	db.Reader = Reader{db, opened}
 	if err := db.stamp(); err != nil {
 		_ = db.Close() // The first failure is the cause.
 		return nil, err
@@ -96,10 +101,13 @@ func Open(config Config, env *Environment) (*DB, error) {
 	return db, nil
 }
 
-func (db *DB) options() *pebble.Options {
+func engineOf(db *DB) *pebble.DB { return db.from.(*pebble.DB) }
+
+func optionsOf(db *DB) *pebble.Options {
+	cache, _ := db.env.Cache.(*pebble.Cache)
 	return &pebble.Options{
 		FS: guardedFS{db.config.FS, db}, Logger: logger{db}, FormatMajorVersion: pebbleFormat,
-		Cache: db.env.Cache, CacheSize: ownCacheSize, MemTableSize: db.config.MemTableSize, MaxOpenFiles: db.config.OpenFiles,
+		Cache: cache, CacheSize: ownCacheSize, MemTableSize: db.config.MemTableSize, MaxOpenFiles: db.config.OpenFiles,
 		EventListener: &pebble.EventListener{
 			// Pebble would repeat a failed flush or compaction at once and without end.
 			BackgroundError: func(err error) { panic(db.fail(err)) },
@@ -113,7 +121,7 @@ func (db *DB) options() *pebble.Options {
 // Close releases the database. No other call may run or follow.
 func (db *DB) Close() error {
 	failed := db.err() != nil
-	if err := db.pebble.Close(); !failed {
+	if err := db.from.Close(); !failed {
 		return errors.Join(err, db.err())
 	}
 	return nil

@@ -22,6 +22,9 @@
 //
 // # Types
 //
+// No field or method signature names a type of package pebble. Go would otherwise compile Pebble's generic types
+// again in every package that can reach a DB.
+//
 //   - DB is an open database; Config and Format describe it.
 //   - Environment is what the databases of one process share.
 //   - Reader, Snapshot and Batch read and write.

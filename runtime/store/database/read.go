@@ -2,6 +2,7 @@ package database
 
 import (
 	"errors"
+	"io"
 
 	"github.com/cockroachdb/pebble/v2"
 )
@@ -10,7 +11,7 @@ import (
 // once the database has ended, because its memory may hold a batch that its disk does not.
 type Reader struct {
 	db   *DB
-	from pebble.Reader
+	from io.Closer // a pebble.Reader
 }
 
 // Get returns a copy of the value of a key; nil when there is none.
@@ -18,7 +19,7 @@ func (r Reader) Get(key []byte) ([]byte, error) {
 	if err := r.db.err(); err != nil {
 		return nil, r.db.unread(err)
 	}
-	value, closer, err := r.from.Get(key)
+	value, closer, err := r.from.(pebble.Reader).Get(key)
 	if errors.Is(err, pebble.ErrNotFound) {
 		return nil, nil
 	}
@@ -35,7 +36,7 @@ func (r Reader) Scan(from, to []byte, visit func(key, value []byte) bool) error 
 	if err := r.db.err(); err != nil {
 		return r.db.unread(err)
 	}
-	iterator, err := r.from.NewIter(&pebble.IterOptions{LowerBound: from, UpperBound: to})
+	iterator, err := r.from.(pebble.Reader).NewIter(&pebble.IterOptions{LowerBound: from, UpperBound: to})
 	if err != nil {
 		return r.db.unread(err)
 	}
@@ -52,7 +53,7 @@ func (r Reader) Scan(from, to []byte, visit func(key, value []byte) bool) error 
 type Snapshot struct{ Reader }
 
 // Snapshot opens a view of the present content.
-func (db *DB) Snapshot() Snapshot { return Snapshot{Reader{db, db.pebble.NewSnapshot()}} }
+func (db *DB) Snapshot() Snapshot { return Snapshot{Reader{db, engineOf(db).NewSnapshot()}} }
 
 // Close releases the view.
 func (s Snapshot) Close() error { return s.from.Close() }

@@ -52,7 +52,7 @@ func Exists(dir string) bool {
 
 // verifyContent reads the format and every table.
 func (db *DB) verifyContent() error {
-	options := db.options()
+	options := optionsOf(db)
 	options.ReadOnly = true
 	opened, err := pebble.Open(db.config.Dir, options)
 	if err != nil {

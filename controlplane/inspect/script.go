@@ -1,21 +1,16 @@
-package definition
+package inspect
 
 import (
-	"encoding/hex"
 	"maps"
-	"path"
 	"slices"
-	"strings"
 
+	"nervix/controlplane/inspect/definition"
 	"nervix/controlplane/state"
 	"nervix/generated/model"
 	"nervix/generated/record"
 	"nervix/generated/statement"
 	"nervix/grammar"
 )
-
-// contentFolder is where the uploads of a script look for their files.
-const contentFolder = "resources/"
 
 // Script returns the statements that make a domain on an empty server, one a line. Visible gives each model as the
 // reader may see it. It fails with failure.UnknownDomain.
@@ -35,7 +30,7 @@ func Script(view *state.View, name string, visible func(model.Model) model.Model
 		add(&statement.CreateResource{Name: resource})
 		declared, _ := view.Resource(name, resource)
 		for _, version := range declared.Versions {
-			add(&statement.UploadResource{Name: resource, Directory: Directory(resource, version.Root)})
+			add(&statement.UploadResource{Name: resource, Directory: definition.Directory(resource, version.Root)})
 		}
 	}
 	for models := range slices.Chunk(graph.Ordered(), max(1, int(view.Settings.TransactionStatements))) {
@@ -46,30 +41,15 @@ func Script(view *state.View, name string, visible func(model.Model) model.Model
 		add(&statement.Commit{})
 	}
 	if d.Running() {
-		add(start(d.Record.Clock))
+		add(startAtRate(d.Record.Clock))
 	}
 	return lines, nil
 }
 
-// start returns the START that gives a clock its present rate.
-func start(clock *record.DomainClock) *statement.StartDomain {
+// startAtRate returns the START that gives a clock its present rate.
+func startAtRate(clock *record.DomainClock) *statement.StartDomain {
 	if clock == nil || clock.Rate == 1 {
 		return &statement.StartDomain{}
 	}
 	return &statement.StartDomain{At: &statement.StartPoint{Now: true, Rate: clock.Rate}}
-}
-
-// Directory returns the folder from which a script uploads a content. A script cannot hold files, so it names them by
-// their root checksum.
-func Directory(resource string, root []byte) string {
-	return contentFolder + resource + "/" + hex.EncodeToString(root)
-}
-
-// Root returns the checksum that a folder of Directory names; nil for any other folder.
-func Root(directory string) []byte {
-	root, err := hex.DecodeString(path.Base(directory))
-	if err != nil || len(root) != 32 || !strings.HasPrefix(directory, contentFolder) {
-		return nil
-	}
-	return root
 }
