@@ -1,7 +1,6 @@
 package main
 
 import (
-	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -65,7 +64,7 @@ func main() {
 	}
 	flag.Parse()
 	if *release > 0 {
-		if err := errors.Join(record.Keep(*root, *release), frame.Keep(*root, *release), operation.Keep(*root, *release), function.Keep(*root, *release)); err != nil {
+		if err := keep(*root, *release); err != nil {
 			fmt.Fprintln(os.Stderr, err)
 			os.Exit(1)
 		}
@@ -92,7 +91,10 @@ func run(root string, selected []string) error {
 			return fmt.Errorf("%s:\n%w", family.name, err)
 		}
 	}
-	return nil
+	if len(selected) > 0 {
+		return nil
+	}
+	return checkBuildRelease(root)
 }
 
 func names() []string {

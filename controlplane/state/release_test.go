@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"os"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -28,9 +29,11 @@ func (l *log) join(ids ...consensus.MemberID) {
 	require.NoError(l.t, err)
 }
 
-func TestTheReleaseOfTheBuildFollowsTheLastKeptOne(t *testing.T) {
+func TestTheReleaseOfTheBuildIsThatOfTheSpec(t *testing.T) {
+	named, err := os.ReadFile("../../spec/released/build")
+	require.NoError(t, err)
+	require.Equal(t, fmt.Sprintln(ReleaseOfBuild), string(named))
 	require.FileExists(t, fmt.Sprintf("../../spec/released/%d.wire", ReleaseOfBuild-1))
-	require.NoFileExists(t, fmt.Sprintf("../../spec/released/%d.wire", ReleaseOfBuild))
 }
 
 func TestARaiseCoversEveryMemberAndIsKept(t *testing.T) {

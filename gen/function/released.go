@@ -23,7 +23,7 @@ func Keep(root string, number int) error {
 			text += function.line(signature) + "\n"
 		}
 	}
-	return spec.Create(filepath.Join(root, "spec", "released", strconv.Itoa(number)+".functions"), []byte(text))
+	return spec.Create(filepath.Join(root, spec.ReleasedFolder, strconv.Itoa(number)+".functions"), []byte(text))
 }
 
 func (f *parsed) line(s signature) string {
@@ -35,15 +35,11 @@ func (f *parsed) line(s signature) string {
 
 // markUnreleased marks the signatures that the last release lacks.
 func (c *catalogue) markUnreleased(root string) error {
-	paths, err := filepath.Glob(filepath.Join(root, "spec", "released", "*.functions"))
-	if err != nil || len(paths) == 0 {
+	path, err := spec.FormerRelease(root, ".functions")
+	if path == "" {
 		return err
 	}
-	number := func(path string) int {
-		n, _ := strconv.Atoi(strings.TrimSuffix(filepath.Base(path), ".functions"))
-		return n
-	}
-	text, err := os.ReadFile(slices.MaxFunc(paths, func(a, b string) int { return number(a) - number(b) }))
+	text, err := os.ReadFile(path)
 	released := strings.Split(string(text), "\n")
 	for _, function := range c.all() {
 		for i, signature := range function.signatures {

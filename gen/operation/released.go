@@ -55,7 +55,7 @@ func Keep(root string, number int) error {
 	if err != nil {
 		return err
 	}
-	return spec.Create(filepath.Join(root, "spec", "released", strconv.Itoa(number)+".wire"), []byte(releaseText(number, digest, file.Content)))
+	return spec.Create(filepath.Join(root, spec.ReleasedFolder, strconv.Itoa(number)+".wire"), []byte(releaseText(number, digest, file.Content)))
 }
 
 func releaseText(number int, fingerprint string, c contract) string {
@@ -63,17 +63,12 @@ func releaseText(number int, fingerprint string, c contract) string {
 		number, fingerprint, strings.Join(c.terms(), "\n"))
 }
 
-// lastRelease reads the kept contract with the highest number. Only neighbouring releases run in one cluster.
+// lastRelease reads the contract of the release before that of this build.
 func lastRelease(root string) (release, error) {
-	paths, err := filepath.Glob(filepath.Join(root, "spec", "released", "*.wire"))
-	if err != nil || len(paths) == 0 {
+	path, err := spec.FormerRelease(root, ".wire")
+	if path == "" {
 		return release{}, err
 	}
-	number := func(path string) int {
-		n, _ := strconv.Atoi(strings.TrimSuffix(filepath.Base(path), ".wire"))
-		return n
-	}
-	path := slices.MaxFunc(paths, func(a, b string) int { return number(a) - number(b) })
 	text, err := os.ReadFile(path)
 	return parseRelease(filepath.Base(path), string(text)), err
 }

@@ -13,9 +13,9 @@ func emitFingerprint(p *pkg) *jen.File {
 	if !p.stored {
 		return file
 	}
-	if p.exchanged && len(p.releases) > 0 {
+	if p.exchanged && p.former != "" {
 		file.Add(emit.Doc("Released is the Fingerprint of the last release."))
-		file.Const().Id("Released").Op("=").Lit(p.releases[len(p.releases)-1])
+		file.Const().Id("Released").Op("=").Lit(p.former)
 	}
 	file.Var().Id("releases").Op("=").Index(jen.Op("...")).String().ValuesFunc(func(group *jen.Group) {
 		for _, fingerprint := range p.releases {

@@ -36,8 +36,14 @@ func generate(root string, compile func([]*pkg) (map[string][]byte, error)) erro
 	if err := errors.Join(grow(packages, releases)...); err != nil {
 		return err
 	}
-	if len(releases) > 0 {
-		noteGrowth(packages, releases[len(releases)-1])
+	former, err := spec.FormerRelease(root, ".shapes")
+	if err != nil {
+		return err
+	}
+	for _, r := range releases {
+		if filepath.Base(former) == r.name+".shapes" {
+			noteGrowth(packages, r)
+		}
 	}
 	compiled, err := compile(packages)
 	if err != nil {

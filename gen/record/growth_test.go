@@ -108,7 +108,7 @@ func TestStoredShapesOnlyGrow(t *testing.T) {
 func TestReleasesAreKeptOnce(t *testing.T) {
 	root := t.TempDir()
 	require.NoError(t, os.CopyFS(filepath.Join(root, "spec"), os.DirFS(filepath.Join("testdata", "spec"))))
-	require.NoError(t, os.MkdirAll(filepath.Join(root, releasedFolder), 0o755))
+	require.NoError(t, os.MkdirAll(filepath.Join(root, "spec/released"), 0o755))
 	require.NoError(t, Keep(root, 1))
 	releases, err := loadReleases(root)
 	require.NoError(t, err)

@@ -32,12 +32,9 @@ type declaration struct {
 	members []string
 }
 
-// releasedFolder holds a file for each release; see its README.
-const releasedFolder = "spec/released"
-
 // loadReleases reads the kept shapes, the oldest release first.
 func loadReleases(root string) ([]release, error) {
-	paths, err := filepath.Glob(filepath.Join(root, releasedFolder, "*.shapes"))
+	paths, err := filepath.Glob(filepath.Join(root, spec.ReleasedFolder, "*.shapes"))
 	if err != nil {
 		return nil, err
 	}
@@ -156,5 +153,5 @@ func Keep(root string, release int) error {
 	for _, p := range packages {
 		text += "\n" + p.shapeText()
 	}
-	return spec.Create(filepath.Join(root, releasedFolder, strconv.Itoa(release)+".shapes"), []byte(text))
+	return spec.Create(filepath.Join(root, spec.ReleasedFolder, strconv.Itoa(release)+".shapes"), []byte(text))
 }

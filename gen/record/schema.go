@@ -152,11 +152,13 @@ type pkg struct {
 	uses []*pkg
 	// releases are the fingerprints under which releases stored records of the package.
 	releases []string
-	bounds   []boundSpec
-	enums    []*enumDef
-	structs  []*structDef
-	unions   []*unionDef
-	shapes   map[string]shape
+	// former is the fingerprint of an exchanged package in the release before that of this build.
+	former  string
+	bounds  []boundSpec
+	enums   []*enumDef
+	structs []*structDef
+	unions  []*unionDef
+	shapes  map[string]shape
 }
 
 type enumDef struct {

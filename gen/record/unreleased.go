@@ -34,6 +34,7 @@ func noteGrowth(packages []*pkg, last release) {
 		if released == nil || !p.isExchanged(packages) {
 			continue
 		}
+		p.former = released.fingerprint
 		p.growth = map[string]*growth{}
 		note := func(name string, members int) {
 			if before, known := released.declarations[name]; known {

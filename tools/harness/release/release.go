@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 )
 
@@ -69,16 +70,24 @@ func (t *Tree) unpack(ctx context.Context, repository, folder string) error {
 	return os.Rename(files, t.Source)
 }
 
+var tagsLine = regexp.MustCompile(`(?m)^(?:TAGS := |-tags=)(\S+)`)
+
 // Build builds programs of one module of the tree, as the product is shipped.
 func (t *Tree) Build(ctx context.Context, module string, packages ...string) error {
-	makefile, err := os.ReadFile(filepath.Join(t.Source, "Makefile"))
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
+	var tags string
+	// The releases up to the third have their tags in the Makefile.
+	for _, name := range []string{"Makefile", "tools/gate/goflags"} {
+		text, err := os.ReadFile(filepath.Join(t.Source, name))
+		if err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
+		found := tagsLine.FindSubmatch(text)
+		if found != nil {
+			tags = string(found[1])
+		}
 	}
-	_, tags, _ := strings.Cut(string(makefile), "\nTAGS := ")
-	tags, _, _ = strings.Cut(tags, "\n")
 	arguments := append([]string{"build", "-buildvcs=false", "-tags=" + tags, "-o", t.Programs + string(filepath.Separator)}, packages...)
-	_, err = run(ctx, filepath.Join(t.Source, module), "go", arguments...)
+	_, err := run(ctx, filepath.Join(t.Source, module), "go", arguments...)
 	return err
 }
 

@@ -19,14 +19,14 @@ type comparison struct {
 	released, today *release.Tree
 }
 
-func compare(ctx context.Context, r *report, commit string, today *release.Tree) error {
-	released, err := build(ctx, commit, today)
+// programs builds the release, and compares what its programs and packages offer.
+func (c *comparison) programs(ctx context.Context) (err error) {
+	c.released, err = build(ctx, c.commit, c.today)
 	if err != nil {
 		return err
 	}
-	c := &comparison{report: r, commit: commit, released: released, today: today}
 	var failed error // what cannot be compared hides no difference elsewhere
-	for _, part := range []func(context.Context) error{c.sessions, c.flags, c.metrics, c.exports, c.stores} {
+	for _, part := range []func(context.Context) error{c.sessions, c.flags, c.metrics, c.exports} {
 		failed = errors.Join(failed, part(ctx))
 	}
 	return failed
@@ -104,19 +104,24 @@ func (c *comparison) exports(ctx context.Context) error {
 	return nil
 }
 
-// stores opens what the release wrote: the store of a single server, and those of a cluster if it had one.
+// stores opens what the release wrote, in each way for which a file KIND-expected.txt exists. The kind "single" starts
+// from the store of a single server, and every other kind from the stores of a cluster.
 func (c *comparison) stores(ctx context.Context) error {
 	folder, err := filepath.Abs(filepath.Join(c.today.Source, "tools", "test", "compat", "testdata", c.commit))
 	if err != nil {
 		return err
 	}
-	archives, _ := filepath.Glob(filepath.Join(folder, "*.tar.gz")) // the pattern is sound
-	if len(archives) == 0 {
+	expected, _ := filepath.Glob(filepath.Join(folder, "*-expected.txt")) // the pattern is sound
+	if len(expected) == 0 {
 		return fmt.Errorf("a release keeps the stores that it wrote, and %s has none", folder)
 	}
-	for _, archive := range archives {
-		kind := strings.TrimSuffix(filepath.Base(archive), ".tar.gz")
-		want, err := os.ReadFile(filepath.Join(folder, kind+"-expected.txt"))
+	for _, path := range expected {
+		kind := strings.TrimSuffix(filepath.Base(path), "-expected.txt")
+		archive := filepath.Join(folder, "cluster.tar.gz")
+		if kind == "single" {
+			archive = filepath.Join(folder, "single.tar.gz")
+		}
+		want, err := os.ReadFile(path)
 		if err != nil {
 			return err
 		}

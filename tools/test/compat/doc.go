@@ -2,6 +2,8 @@
 // flags, routes, metrics or stores goes on with the product of today.
 //
 //	make compat                       every release of releases.txt
+//	make compat BUILT=1               build only the latest release, and open the stores of all
+//	make stores                       build no release, and open the stores of all
 //	compat -bin DIR -store ARCHIVE    open a copy of the first release's store, and print what is in it
 //
 // It builds each release from its commit, in a cache below the folder of the programs, and compares:

@@ -3,11 +3,14 @@ package main
 import (
 	"context"
 	_ "embed"
+	"errors"
 	"flag"
 	"fmt"
+	"math"
 	"os"
 	"os/signal"
 	"path/filepath"
+	"slices"
 	"strings"
 	"syscall"
 
@@ -22,13 +25,14 @@ func main() {
 	programs := flag.String("bin", "bin", "folder with the nervix-server, nervix-cli and customer of today")
 	checkout := flag.String("checkout", ".", "folder of the repository")
 	archive := flag.String("store", "", "only open this packed store, and print what is in it")
+	built := flag.Int("built", math.MaxInt, "build only so many of the latest releases; of the others only the stores are opened")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	var err error
 	if *archive != "" {
 		err = store.Check(ctx, *programs, *archive, os.Stdout)
 	} else {
-		err = compareAll(ctx, *programs, *checkout)
+		err = compareAll(ctx, *programs, *checkout, *built)
 	}
 	stop()
 	if err != nil {
@@ -38,7 +42,7 @@ func main() {
 }
 
 // compareAll compares every release with the product of today.
-func compareAll(ctx context.Context, programs, checkout string) error {
+func compareAll(ctx context.Context, programs, checkout string, built int) error {
 	r, err := newReport(os.Stdout)
 	if err != nil {
 		return err
@@ -47,13 +51,20 @@ func compareAll(ctx context.Context, programs, checkout string) error {
 		return err
 	}
 	today := &release.Tree{Source: checkout, Programs: programs}
-	for _, commit := range lines(releases) {
-		if commit == "" || strings.HasPrefix(commit, "#") {
-			continue
+	commits := slices.DeleteFunc(lines(releases), func(line string) bool { return line == "" || strings.HasPrefix(line, "#") })
+	for i, commit := range commits {
+		c := &comparison{report: r, commit: commit, today: today}
+		err = c.stores(ctx)
+		if len(commits)-i <= built {
+			err = errors.Join(err, c.programs(ctx))
 		}
-		if err := compare(ctx, r, commit, today); err != nil {
+		if err != nil {
 			return err
 		}
+	}
+	if built < len(commits) {
+		// A correction may be about a release that was not built.
+		r.corrections = nil
 	}
 	return r.end()
 }
