@@ -171,7 +171,6 @@ require (
 )
 
 tool (
-	capnproto.org/go/capnp/v3/capnpc-go
 	golang.org/x/exp/cmd/apidiff
 	honnef.co/go/tools/cmd/staticcheck
 	mvdan.cc/gofumpt

@@ -13,6 +13,7 @@ import (
 	"nervix/controlplane/archive"
 	"nervix/controlplane/fileset"
 	"nervix/controlplane/registry"
+	"nervix/controlplane/resource"
 	"nervix/controlplane/scheduler"
 	"nervix/generated/failure"
 	"nervix/generated/model"
@@ -158,7 +159,7 @@ func (p *Plan) add(ctx context.Context, from *archive.Domain, name string) error
 // version verifies a content in the archive, or else on this node.
 func (p *Plan) version(ctx context.Context, v archive.Version, subject string) (version record.ResourceVersion, err error) {
 	p.holds = append(p.holds, p.config.Resources.Hold(v.Root))
-	var manifest *record.Manifest
+	var manifest *fileset.Manifest
 	switch {
 	case p.archive.Has(v.Root):
 		manifest, err = fileset.Unpack(interruptible{ctx, p.archive.Content(p.file, v.Root)}, v.Root, func(_ string, content io.Reader) error {
@@ -174,7 +175,7 @@ func (p *Plan) version(ctx context.Context, v archive.Version, subject string) (
 		err = &failure.ArchiveUnfit{Reason: "the content of " + subject + " is neither in the archive nor in this cluster", Advice: "upload the same files into any domain first"}
 	}
 	if err == nil {
-		version, err = fileset.Describe(manifest)
+		version, err = resource.Describe(manifest)
 	}
 	version.Node, version.Created = v.Node, v.Created
 	return version, err

@@ -11,8 +11,14 @@ import (
 	"unicode/utf8"
 
 	"nervix/generated/failure"
-	"nervix/generated/record"
+	"nervix/generated/manifest"
 )
+
+// Manifest lists the files of a resource version, in the order of their paths.
+type Manifest = manifest.Manifest
+
+// ManifestFile is one of those files.
+type ManifestFile = manifest.ManifestFile
 
 // maximumPath bounds the bytes of one path.
 const maximumPath = 1024
@@ -29,7 +35,7 @@ type Limits struct {
 // Check reports whether a manifest describes a directory that may be stored: at least one file, clean
 // relative paths in order without repetition or a file where another one needs a directory, whole
 // digests, and no more than the limits. It fails with failure.UploadRefused or failure.UploadTooLarge.
-func (l Limits) Check(m *record.Manifest) error {
+func (l Limits) Check(m *Manifest) error {
 	if len(m.Files) == 0 {
 		return Refused("it holds no file")
 	}
@@ -113,7 +119,7 @@ func ComparePaths(a, b string) int {
 
 // Root returns the digest that names the content of a manifest: SHA-256 over the path, size and digest
 // of every file, each text preceded by its length.
-func Root(m *record.Manifest) []byte {
+func Root(m *Manifest) []byte {
 	h := sha256.New()
 	number := func(n uint64) { _, _ = h.Write(binary.BigEndian.AppendUint64(nil, n)) }
 	number(uint64(len(m.Files)))
@@ -125,19 +131,4 @@ func Root(m *record.Manifest) []byte {
 		_, _ = h.Write(file.SHA256)
 	}
 	return h.Sum(nil)
-}
-
-// Describe returns what is recorded of a version with the content of a manifest; node and instant are
-// left to the caller.
-func Describe(m *record.Manifest) (record.ResourceVersion, error) {
-	encoded, err := m.Encode()
-	if err != nil {
-		return record.ResourceVersion{}, err
-	}
-	digest := sha256.Sum256(encoded)
-	version := record.ResourceVersion{Root: Root(m), Manifest: digest[:], Files: uint64(len(m.Files))}
-	for i := range m.Files {
-		version.Bytes += m.Files[i].Size
-	}
-	return version, nil
 }

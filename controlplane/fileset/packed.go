@@ -8,7 +8,7 @@ import (
 	"math"
 
 	"nervix/generated/failure"
-	"nervix/generated/record"
+	"nervix/generated/manifest"
 )
 
 // A packed content is one stream: the length of its manifest in eight bytes, the manifest, and the bytes of all files.
@@ -20,8 +20,8 @@ const MaximumManifest = 16 << 20
 var unlimited = Limits{Files: math.MaxUint64, Bytes: math.MaxInt64}
 
 // DecodeManifest reads that of a root. It fails with failure.CorruptRecord.
-func DecodeManifest(data, root []byte) (*record.Manifest, error) {
-	m, err := record.DecodeManifest(data)
+func DecodeManifest(data, root []byte) (*Manifest, error) {
+	m, err := manifest.DecodeManifest(data)
 	if err != nil {
 		return nil, new(failure.CorruptRecord{Record: "manifest", Reason: "it does not decode"}).WithCause(err)
 	}
@@ -32,7 +32,7 @@ func DecodeManifest(data, root []byte) (*record.Manifest, error) {
 }
 
 // ReadManifest reads the beginning of a packed content. It fails like DecodeManifest, Limits.Check or the stream.
-func ReadManifest(from io.Reader, root []byte) (*record.Manifest, error) {
+func ReadManifest(from io.Reader, root []byte) (*Manifest, error) {
 	var length uint64
 	if err := binary.Read(from, binary.BigEndian, &length); err != nil {
 		return nil, err
@@ -53,7 +53,7 @@ func ReadManifest(from io.Reader, root []byte) (*record.Manifest, error) {
 
 // Unpack verifies a packed content, and gives each file to take, which must read all of it. What take has got counts only
 // if Unpack succeeds. It fails like ReadManifest or take.
-func Unpack(from io.Reader, root []byte, take func(path string, content io.Reader) error) (*record.Manifest, error) {
+func Unpack(from io.Reader, root []byte, take func(path string, content io.Reader) error) (*Manifest, error) {
 	m, err := ReadManifest(from, root)
 	if err != nil {
 		return nil, err

@@ -11,13 +11,12 @@ import (
 	"slices"
 
 	"nervix/generated/failure"
-	"nervix/generated/record"
 )
 
 // Directory is a local directory that is to be uploaded.
 type Directory struct {
 	root     *os.Root
-	Manifest record.Manifest
+	Manifest Manifest
 }
 
 // Scan reads a local directory: every regular file below it, by path. What is neither a file nor a
@@ -58,19 +57,19 @@ func (d *Directory) walk(limits Limits) error {
 	if err != nil {
 		return err
 	}
-	slices.SortFunc(d.Manifest.Files, func(a, b record.ManifestFile) int { return ComparePaths(a.Path, b.Path) })
+	slices.SortFunc(d.Manifest.Files, func(a, b ManifestFile) int { return ComparePaths(a.Path, b.Path) })
 	return limits.Check(&d.Manifest)
 }
 
-func (d *Directory) describe(path string) (record.ManifestFile, error) {
+func (d *Directory) describe(path string) (ManifestFile, error) {
 	file, err := d.root.Open(filepath.FromSlash(path))
 	if err != nil {
-		return record.ManifestFile{}, err
+		return ManifestFile{}, err
 	}
 	defer file.Close()
 	h := sha256.New()
 	size, err := io.Copy(h, file)
-	return record.ManifestFile{Path: path, Size: uint64(size), SHA256: h.Sum(nil)}, err
+	return ManifestFile{Path: path, Size: uint64(size), SHA256: h.Sum(nil)}, err
 }
 
 // Each yields the bytes of all files in the order of the manifest, in parts of at most size bytes; the
@@ -96,7 +95,7 @@ func (d *Directory) Each(size int, take func(part []byte) error) error {
 }
 
 // each fills parts with the bytes of one file and returns the one that is not full yet.
-func each(file io.Reader, entry *record.ManifestFile, buffer []byte, take func(part []byte) error) ([]byte, error) {
+func each(file io.Reader, entry *ManifestFile, buffer []byte, take func(part []byte) error) ([]byte, error) {
 	for left := entry.Size; left > 0; {
 		space := buffer[len(buffer):cap(buffer)]
 		got, err := io.ReadFull(file, space[:min(uint64(len(space)), left)])

@@ -22,10 +22,10 @@ type upload struct {
 // answered at once; content that is on the node already is not asked for again.
 func (c *conversation) BeginUpload(ctx context.Context, begin wire.BeginUpload) (wire.Result, error) {
 	c.giveUp()
-	manifest := &record.Manifest{}
+	manifest := &fileset.Manifest{}
 	for i := range begin.Files {
 		file := &begin.Files[i]
-		manifest.Files = append(manifest.Files, record.ManifestFile{Path: file.Path, Size: file.Size, SHA256: file.Sha256})
+		manifest.Files = append(manifest.Files, fileset.ManifestFile{Path: file.Path, Size: file.Size, SHA256: file.Sha256})
 	}
 	result := wire.Result{Transaction: c.binding()}
 	if err := c.valid(); err != nil {
@@ -35,7 +35,7 @@ func (c *conversation) BeginUpload(ctx context.Context, begin wire.BeginUpload) 
 	if err := store.Limits().Check(manifest); err != nil {
 		return result, err
 	}
-	version, err := fileset.Describe(manifest)
+	version, err := resource.Describe(manifest)
 	if err != nil {
 		return result, err
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"nervix/controlplane/fileset"
 	"nervix/controlplane/resource/distribution"
 	"nervix/generated/failure"
 	"nervix/generated/record"
@@ -14,7 +15,7 @@ import (
 // Contents gives the description of what a node keeps of a resource version.
 type Contents interface {
 	// Manifest reads the files of a content by its root.
-	Manifest(root []byte) (*record.Manifest, error)
+	Manifest(root []byte) (*fileset.Manifest, error)
 	// Has reports whether all of those files are there.
 	Has(root []byte) bool
 }
@@ -85,7 +86,7 @@ func replicaLines(replicas []distribution.Replica, index int) []string {
 	return append([]string{fmt.Sprint("ready: ", ready), "replicas:"}, lines...)
 }
 
-func entryLines(manifest *record.Manifest) []string {
+func entryLines(manifest *fileset.Manifest) []string {
 	lines := []string{"entries:"}
 	for i := range manifest.Files {
 		file := &manifest.Files[i]

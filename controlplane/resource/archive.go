@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 
 	"nervix/controlplane/fileset"
-	"nervix/generated/record"
 )
 
 // restorePart is the bytes of an archive that are in memory at a time.
@@ -38,7 +37,7 @@ func (s *Store) Archive(root []byte) (io.ReadCloser, int64, error) {
 // archive reads the parts of a content in order, with one open file at most.
 type archive struct {
 	directory string
-	files     []record.ManifestFile // not yet opened
+	files     []fileset.ManifestFile // not yet opened
 	part      io.ReadCloser
 }
 

@@ -13,7 +13,6 @@ import (
 
 	"nervix/controlplane/fileset"
 	"nervix/generated/failure"
-	"nervix/generated/record"
 )
 
 const idle = 2 * time.Minute
@@ -25,10 +24,10 @@ func openDefault(t *testing.T) *Store {
 }
 
 // zeros returns the manifest of files of zeros, each below folders of its own.
-func zeros(files, depth, size int) *record.Manifest {
-	m, digest := &record.Manifest{}, sha256.Sum256(make([]byte, size))
+func zeros(files, depth, size int) *fileset.Manifest {
+	m, digest := &fileset.Manifest{}, sha256.Sum256(make([]byte, size))
 	for i := range files {
-		m.Files = append(m.Files, record.ManifestFile{Path: fmt.Sprintf("%05d", i) + strings.Repeat("/d", depth), Size: uint64(size), SHA256: digest[:]})
+		m.Files = append(m.Files, fileset.ManifestFile{Path: fmt.Sprintf("%05d", i) + strings.Repeat("/d", depth), Size: uint64(size), SHA256: digest[:]})
 	}
 	return m
 }

@@ -183,24 +183,24 @@ func TestUploadsAreBounded(t *testing.T) {
 	third.Close()
 }
 
-func manifest(paths ...string) *record.Manifest {
-	m := &record.Manifest{}
+func manifest(paths ...string) *fileset.Manifest {
+	m := &fileset.Manifest{}
 	for _, path := range paths {
-		m.Files = append(m.Files, record.ManifestFile{Path: path, SHA256: make([]byte, sha256.Size)})
+		m.Files = append(m.Files, fileset.ManifestFile{Path: path, SHA256: make([]byte, sha256.Size)})
 	}
 	return m
 }
 
 func TestManifestsAreJudged(t *testing.T) {
-	for _, accepted := range []*record.Manifest{manifest("a"), manifest("a-b", "a.b", "b"), manifest("a/b", "a-b"), manifest("ä/ö")} {
-		slices.SortFunc(accepted.Files, func(a, b record.ManifestFile) int { return fileset.ComparePaths(a.Path, b.Path) })
+	for _, accepted := range []*fileset.Manifest{manifest("a"), manifest("a-b", "a.b", "b"), manifest("a/b", "a-b"), manifest("ä/ö")} {
+		slices.SortFunc(accepted.Files, func(a, b fileset.ManifestFile) int { return fileset.ComparePaths(a.Path, b.Path) })
 		require.NoError(t, bounds.Check(accepted), accepted.Files)
 	}
-	for _, refused := range []*record.Manifest{
+	for _, refused := range []*fileset.Manifest{
 		manifest(), manifest(""), manifest("."), manifest(".."), manifest("../a"), manifest("a/../b"), manifest("/a"), manifest("a/"),
 		manifest("a//b"), manifest("a\\b"), manifest("a\x00"), manifest("a\nb"), manifest("\xff"), manifest(strings.Repeat("a", 1025)),
 		manifest("b", "a"), manifest("a", "a"), manifest("a", "a/b"),
-		{Files: []record.ManifestFile{{Path: "a", SHA256: []byte("short")}}},
+		{Files: []fileset.ManifestFile{{Path: "a", SHA256: []byte("short")}}},
 	} {
 		require.ErrorIs(t, bounds.Check(refused), failure.CodeUploadRefused, refused.Files)
 	}

@@ -15,7 +15,6 @@ import (
 
 	"nervix/controlplane/fileset"
 	"nervix/generated/failure"
-	"nervix/generated/record"
 	"nervix/runtime/store/database"
 )
 
@@ -100,7 +99,7 @@ func hasDigest(path string, digest []byte) bool {
 
 // Manifest reads the description of a content. It fails with failure.StoreRead or
 // failure.CorruptRecord; a missing content is one that errors.Is finds as fs.ErrNotExist.
-func (s *Store) Manifest(root []byte) (*record.Manifest, error) {
+func (s *Store) Manifest(root []byte) (*fileset.Manifest, error) {
 	path := filepath.Join(s.place(root), manifestName)
 	info, err := os.Stat(path)
 	if err == nil && info.Size() > fileset.MaximumManifest {

@@ -21,7 +21,7 @@ import (
 // must be closed. The store ends it earlier when it stalls or loses its place.
 type Upload struct {
 	store    *Store
-	manifest *record.Manifest
+	manifest *fileset.Manifest
 	root     []byte
 	owner    string
 
@@ -39,7 +39,7 @@ type Upload struct {
 
 // Begin opens an upload of a user. It fails like fileset.Limits.Check, and with failure.UploadBusy or
 // failure.StoreWrite.
-func (s *Store) Begin(ctx context.Context, owner string, manifest *record.Manifest) (*Upload, error) {
+func (s *Store) Begin(ctx context.Context, owner string, manifest *fileset.Manifest) (*Upload, error) {
 	if err := s.limits.Check(manifest); err != nil {
 		return nil, err
 	}
@@ -182,7 +182,7 @@ func (u *Upload) Complete(ctx context.Context) (record.ResourceVersion, error) {
 	if u.next < len(u.manifest.Files) {
 		return record.ResourceVersion{}, fileset.Refused("it ends inside %q", u.manifest.Files[u.next].Path)
 	}
-	version, err := fileset.Describe(u.manifest)
+	version, err := Describe(u.manifest)
 	if err != nil {
 		return record.ResourceVersion{}, err
 	}

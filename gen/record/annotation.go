@@ -13,7 +13,7 @@ const nested = "NESTED"
 
 // methods are the names of the generated methods of a struct, which no field may have.
 func (s *structDef) methods() []string {
-	names := []string{"Encode", "Digest", "Equal", "Clone", "ToWire", "FromWire", "WireSize"}
+	names := []string{"Encode", "Digest", "Equal", "Clone", "WireSize"}
 	if s.Kind != "" {
 		names = append(names, "ModelKind", "ModelName", "ModelKey")
 	}

@@ -11,7 +11,6 @@ import (
 
 	"nervix/generated/canonical"
 	"nervix/generated/model"
-	"nervix/generated/model/modelwire"
 	"nervix/generated/statement"
 )
 
@@ -25,14 +24,13 @@ func fail(t *testing.T, err error, record, path string, reason canonical.Reason)
 	require.Equal(t, reason, fault.Reason, "%v", err)
 }
 
-// forge builds the wire form of a relay by hand.
-func forge(t *testing.T, fill func(modelwire.Relay)) []byte {
+// nest makes a struct behind a pointer of another one.
+func nest(t *testing.T, outer capnp.Struct, pointer uint16, size canonical.Size) capnp.Struct {
 	t.Helper()
-	_, segment := capnp.NewSingleSegmentMessage(nil)
-	relay, err := modelwire.NewRootRelay(segment)
+	inner, err := capnp.NewStruct(outer.Segment(), size)
 	require.NoError(t, err)
-	fill(relay)
-	return segment.Data()
+	require.NoError(t, outer.SetPtr(pointer, inner.ToPtr()))
+	return inner
 }
 
 func TestDecodeRefusals(t *testing.T) {
@@ -58,24 +56,24 @@ func TestDecodeRefusals(t *testing.T) {
 		fail(t, err, "Relay", "", canonical.TooLarge)
 	})
 	t.Run("fields out of order", func(t *testing.T) {
-		_, err := model.DecodeRelay(forge(t, func(w modelwire.Relay) {
-			require.NoError(t, w.SetSchema("s"))
-			require.NoError(t, w.SetName("r"))
-			_, err := w.NewBranching()
-			require.NoError(t, err)
-		}))
+		relay := func(first, second uint16) []byte {
+			return forge(t, 2, 3, func(relay capnp.Struct) {
+				require.NoError(t, relay.SetText(first, "x"))
+				require.NoError(t, relay.SetText(second, "x"))
+				nest(t, relay, 2, canonical.SizeOf(0, 1))
+			})
+		}
+		_, err := model.DecodeRelay(relay(0, 1))
+		require.NoError(t, err)
+		_, err = model.DecodeRelay(relay(1, 0))
 		fail(t, err, "Relay", "", canonical.NotCanonical)
 	})
 	t.Run("text", func(t *testing.T) {
-		_, err := model.DecodeRelay(forge(t, func(w modelwire.Relay) { require.NoError(t, w.SetName("\xff")) }))
+		_, err := model.DecodeRelay(forge(t, 2, 3, func(relay capnp.Struct) { require.NoError(t, relay.SetText(0, "\xff")) }))
 		fail(t, err, "Relay", "name", canonical.InvalidText)
 	})
 	t.Run("enum", func(t *testing.T) {
-		_, segment := capnp.NewSingleSegmentMessage(nil)
-		key, err := modelwire.NewRootKey(segment)
-		require.NoError(t, err)
-		key.SetKind(0x100)
-		_, err = model.DecodeKey(segment.Data())
+		_, err := model.DecodeKey(forge(t, 1, 1, func(key capnp.Struct) { key.SetUint16(0, 0x100) }))
 		fail(t, err, "Key", "kind", canonical.UnknownEnum)
 	})
 	t.Run("variant", func(t *testing.T) {
@@ -88,38 +86,32 @@ func TestDecodeRefusals(t *testing.T) {
 		fail(t, err, "Expression", "", canonical.MissingVariant)
 	})
 	t.Run("list", func(t *testing.T) {
-		_, segment := capnp.NewSingleSegmentMessage(nil)
-		vhost, err := modelwire.NewRootVhost(segment)
-		require.NoError(t, err)
-		_, err = vhost.NewHosts(canonical.MaxElements + 1)
-		require.NoError(t, err)
-		_, err = model.DecodeVhost(segment.Data())
+		_, err := model.DecodeVhost(forge(t, 0, 3, func(vhost capnp.Struct) {
+			hosts, err := capnp.NewTextList(vhost.Segment(), canonical.MaxElements+1)
+			require.NoError(t, err)
+			require.NoError(t, vhost.SetPtr(1, hosts.ToPtr()))
+		}))
 		fail(t, err, "Vhost", "hosts", canonical.TooLong)
 	})
 	t.Run("list of nothing", func(t *testing.T) {
 		// A few bytes that claim 2^28 records of no size must not be believed.
-		data := forge(t, func(modelwire.Relay) {})
-		_, segment := capnp.NewSingleSegmentMessage(nil)
-		schema, err := modelwire.NewRootSchema(segment)
-		require.NoError(t, err)
-		list, err := capnp.NewCompositeList(segment, capnp.ObjectSize{}, 1<<28)
-		require.NoError(t, err)
-		require.NoError(t, capnp.Struct(schema).SetPtr(1, list.ToPtr()))
-		require.Less(t, len(segment.Data()), 64+len(data))
-		_, err = model.DecodeSchema(segment.Data())
+		data := forge(t, 0, 2, func(schema capnp.Struct) {
+			list, err := capnp.NewCompositeList(schema.Segment(), capnp.ObjectSize{}, 1<<28)
+			require.NoError(t, err)
+			require.NoError(t, schema.SetPtr(1, list.ToPtr()))
+		})
+		require.Less(t, len(data), 64)
+		_, err := model.DecodeSchema(data)
 		fail(t, err, "Schema", "fields", canonical.Malformed)
 	})
 	t.Run("depth", func(t *testing.T) {
-		_, segment := capnp.NewSingleSegmentMessage(nil)
-		expression, err := modelwire.NewRootExpression(segment)
-		require.NoError(t, err)
-		for range canonical.MaxDepth + 1 {
-			unary, err := expression.NewUnary()
-			require.NoError(t, err)
-			expression, err = unary.NewOperand()
-			require.NoError(t, err)
-		}
-		_, err = model.DecodeExpression(segment.Data())
+		const unary = 7 // the number of that variant
+		_, err := model.DecodeExpression(forge(t, 1, 1, func(expression capnp.Struct) {
+			for range canonical.MaxDepth + 1 {
+				expression.SetUint16(0, unary)
+				expression = nest(t, nest(t, expression, 0, canonical.SizeOf(1, 1)), 0, canonical.UnionSize())
+			}
+		}))
 		fail(t, err, "Expression", strings.Repeat("operand.", 32)+"…", canonical.TooDeep)
 	})
 	t.Run("cycle", func(t *testing.T) {
@@ -135,8 +127,8 @@ func TestDecodeRefusals(t *testing.T) {
 }
 
 func TestEncodeRefusals(t *testing.T) {
-	_, err := (&model.Junction{Routes: []model.Route{{Flush: &model.FlushImmediate{}}}}).Encode()
-	fail(t, err, "Junction", "routes[0].message_error", canonical.MissingVariant)
+	_, err := model.EncodeModel(&model.Junction{Routes: []model.Route{{Flush: &model.FlushImmediate{}}}})
+	fail(t, err, "Model", "routes[0].message_error", canonical.MissingVariant)
 	_, err = (&model.Key{Kind: 200}).Encode()
 	fail(t, err, "Key", "kind", canonical.UnknownEnum)
 	_, err = (&model.Vhost{Hosts: []string{"a", "\xff"}}).Encode()
@@ -160,9 +152,9 @@ func TestEncodeRefusals(t *testing.T) {
 }
 
 func TestDigest(t *testing.T) {
-	one, err := (&model.FloatLiteral{Value: math.Copysign(0, -1)}).Digest()
+	one, err := model.DigestExpression(&model.FloatLiteral{Value: math.Copysign(0, -1)})
 	require.NoError(t, err)
-	other, err := (&model.FloatLiteral{}).Digest()
+	other, err := model.DigestExpression(&model.FloatLiteral{})
 	require.NoError(t, err)
 	require.NotEqual(t, one, other)
 

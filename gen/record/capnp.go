@@ -33,11 +33,9 @@ func wireSchema(p *pkg) []byte {
 	text := &schemaText{}
 	text.line("# %s", spec.Header)
 	text.doc("", "Wire form of the records of package "+p.name+". "+p.doc)
-	text.line("@0x%016x;\n", fileID(p))
-	text.line("using Go = import \"/go.capnp\";")
-	text.line("$Go.package(%q);\n$Go.import(%q);", p.wirePackage(), p.wirePath())
-	for _, name := range p.imports {
-		text.line("using %s = import \"/%s/%swire/%s.capnp\";", emit.Camel(name), name, name, name)
+	text.line("@0x%016x;", fileID(p))
+	for _, used := range p.uses {
+		text.line("using %s = import \"/%s\";", emit.Camel(used.name), used.schemaPath())
 	}
 	for _, def := range p.enums {
 		text.line("\nenum %s {", def.Name)
@@ -69,11 +67,7 @@ func (t *schemaText) wireStruct(p *pkg, def *structDef) {
 	t.doc("  ", def.Doc)
 	ordinal := 0
 	member := func(name, form, doc string) {
-		rename := ""
-		if plain := strings.ToUpper(name[:1]) + name[1:]; accessor(name) != plain {
-			rename = fmt.Sprintf(" $Go.name(%q)", accessor(name))
-		}
-		t.line("  %s @%d :%s%s;", name, ordinal, form, rename)
+		t.line("  %s @%d :%s;", name, ordinal, form)
 		t.doc("  ", doc)
 		ordinal++
 	}

@@ -1,6 +1,8 @@
 package record
 
 import (
+	"slices"
+
 	"github.com/dave/jennifer/jen"
 
 	"nervix/gen/emit"
@@ -39,7 +41,7 @@ func (f *fieldDef) clone(group *jen.Group) {
 	ref := f.resolved
 	source, target := jen.Id("v").Dot(f.Name), jen.Id("c").Dot(f.Name)
 	if ref.list {
-		group.Add(target.Clone().Op("=").Qual("slices", "Clone").Call(source))
+		group.Add(target.Clone().Op("=").Add(cloneSlice(source)))
 		if ref.plain() {
 			return
 		}
@@ -63,6 +65,11 @@ func (f *fieldDef) clone(group *jen.Group) {
 
 // plain reports whether assignment already copies the element deeply.
 func (r typeRef) plain() bool {
+	if r.shape == structShape {
+		return !slices.ContainsFunc(r.home.structNamed(r.name).fields, func(f *fieldDef) bool {
+			return f.resolved.list || f.resolved.optional || !f.resolved.plain()
+		})
+	}
 	return r.shape == enumShape || r.shape == scalarShape && r.name != "bytes"
 }
 
@@ -73,5 +80,11 @@ func (r typeRef) cloneElement(source *jen.Statement) *jen.Statement {
 	case unionShape:
 		return r.function("Clone").Call(source)
 	}
-	return jen.Qual("slices", "Clone").Call(source)
+	return cloneSlice(source)
+}
+
+// cloneSlice copies a slice and keeps nil. The generic slices.Clone would be compiled once for every
+// type of element, here and in the packages that inline a method Clone.
+func cloneSlice(source *jen.Statement) *jen.Statement {
+	return jen.Append(source.Clone().Index(jen.Empty(), jen.Lit(0), jen.Lit(0)), source.Clone().Op("..."))
 }

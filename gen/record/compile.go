@@ -2,74 +2,95 @@ package record
 
 import (
 	"bytes"
-	"errors"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
+	"strconv"
 	"strings"
 )
 
-// toolchain is the module that holds the Go plug-in of the Cap'n Proto compiler and go.capnp.
-const toolchain = "capnproto.org/go/capnp/v3"
-
-// compileSchemas turns the schemas of all packages into Go and returns the result by package name.
-func compileSchemas(packages []*pkg) (map[string][]byte, error) {
+// checkLayout has the Cap'n Proto compiler read the schemas of all packages. It fails unless the
+// compiler places every member where the generated code reads and writes it.
+func checkLayout(packages []*pkg) error {
 	work, err := os.MkdirTemp("", "schemas")
 	if err != nil {
-		return nil, err
+		return err
 	}
 	defer os.RemoveAll(work)
-	standard, err := output("", "go", "list", "-m", "-f", "{{.Dir}}", toolchain)
-	if err != nil {
-		return nil, err
-	}
-	plugin := filepath.Join(work, "capnpc-go")
-	if _, err := output("", "go", "build", "-o", plugin, toolchain+"/capnpc-go"); err != nil {
-		return nil, err
-	}
-	var files []string
 	for _, p := range packages {
-		name := filepath.Join(p.name, p.wirePackage(), p.name+".capnp")
-		if err := os.MkdirAll(filepath.Join(work, filepath.Dir(name)), 0o755); err != nil {
-			return nil, err
-		}
-		if err := os.WriteFile(filepath.Join(work, name), wireSchema(p), 0o644); err != nil {
-			return nil, err
-		}
-		files = append(files, name)
-	}
-	arguments := []string{"compile", "-o-", "--no-standard-import", "-I", ".", "-I", filepath.Join(strings.TrimSpace(string(standard)), "std")}
-	request, err := output(work, "capnp", append(arguments, files...)...)
-	if err != nil {
-		return nil, err
-	}
-	// Promises and reflection serve remote calls, which records have none of.
-	command := exec.Command(plugin, "-promises=false", "-schemas=false", "-structstrings=false")
-	command.Dir, command.Stdin = work, bytes.NewReader(request)
-	if _, err := run(command); err != nil {
-		return nil, err
-	}
-	compiled := map[string][]byte{}
-	for i, p := range packages {
-		if compiled[p.name], err = os.ReadFile(filepath.Join(work, files[i]+".go")); err != nil {
-			return nil, err
+		err = p.writeSchema(filepath.Join(work, p.schemaPath()))
+		if err != nil {
+			return err
 		}
 	}
-	return compiled, nil
+	for _, p := range packages {
+		var complaints bytes.Buffer
+		command := exec.Command("capnp", "compile", "-ocapnp", "--no-standard-import", "-I", ".", p.schemaPath())
+		command.Dir, command.Stderr = work, &complaints
+		report, err := command.Output()
+		if err != nil {
+			return fmt.Errorf("capnp: %w\n%s", err, &complaints)
+		}
+		err = p.compareLayout(string(report))
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
-func output(directory, name string, arguments ...string) ([]byte, error) {
-	command := exec.Command(name, arguments...)
-	command.Dir = directory
-	return run(command)
+// The compiler repeats a schema with the size of each struct and the place of each member as comments.
+var (
+	reportedStruct = regexp.MustCompile(`^struct (\w+) .*# (\d+ bytes, \d+ ptrs)`)
+	reportedMember = regexp.MustCompile(`^ +(\w+) [@{].*# (.+)$`)
+)
+
+// compareLayout finds the first struct or member that the compiler's report has in another place.
+func (p *pkg) compareLayout(report string) error {
+	reported := map[string]string{}
+	var current string
+	for _, line := range strings.Split(report, "\n") {
+		head, member := reportedStruct.FindStringSubmatch(line), reportedMember.FindStringSubmatch(line)
+		switch {
+		case head != nil:
+			current = head[1]
+			reported[current] = head[2]
+		case member != nil:
+			reported[current+"."+member[1]] = member[2]
+		}
+	}
+	var fault error
+	expect := func(name, place string) {
+		if fault == nil && !strings.HasPrefix(reported[name]+",", place+",") {
+			fault = fmt.Errorf("%s: capnp reports %q for %s, but the generated code has %q", p.schemaPath(), reported[name], name, place)
+		}
+	}
+	for _, def := range p.structs {
+		size := extentOf(def.fields...)
+		expect(def.Name, fmt.Sprintf("%d bytes, %d ptrs", 8*size.words, size.pointers))
+		for _, field := range def.fields {
+			if field.flagged() {
+				expect(def.Name+"."+field.present(), field.flag.reported())
+			}
+			expect(def.Name+"."+field.wireName(), field.slot.reported())
+		}
+	}
+	for _, union := range p.unions {
+		expect(union.Name, "8 bytes, 1 ptrs")
+		expect(union.Name+".union", "tag bits [0, 16)")
+		for i, variant := range union.variants {
+			expect(union.Name+"."+variant.variantName(), "ptr[0], union tag = "+strconv.Itoa(i+1))
+		}
+	}
+	return fault
 }
 
-func run(command *exec.Cmd) ([]byte, error) {
-	text, err := command.Output()
-	var exit *exec.ExitError
-	if errors.As(err, &exit) {
-		return nil, fmt.Errorf("%s: %w\n%s", filepath.Base(command.Path), err, exit.Stderr)
+// reported is how the compiler starts to describe the slot.
+func (s slot) reported() string {
+	if s.pointer {
+		return fmt.Sprintf("ptr[%d]", s.at)
 	}
-	return text, err
+	return fmt.Sprintf("bits[%d", s.at)
 }

@@ -78,6 +78,11 @@ func emitStructDiff(file *jen.File, p *pkg, def *structDef) {
 	file.Line()
 }
 
+// comparable reports whether == is deep equality of the element.
+func (r typeRef) comparable() bool {
+	return r.shape == enumShape || r.shape == scalarShape && r.name != "bytes" && r.name != "f64"
+}
+
 // differs is the condition that the field is not equal in a and b.
 func (f *fieldDef) differs() *jen.Statement {
 	ref := f.resolved

@@ -9,6 +9,6 @@
 // are the bounds of the numbers in statements. It knows no particular record.
 //
 // A new form of field is added in schema.go (its resolution), then where the compiler or the
-// golden test points: equal.go, clone.go, capnp.go, wire.go and testkit.go. The parts of the
-// generated code that no spec changes are the texts under canonical and canonicaltest.
+// golden test points: equal.go, clone.go, capnp.go, layout.go, wire.go and testkit.go. The parts
+// of the generated code that no spec changes are the texts under canonical and canonicaltest.
 package record

@@ -42,6 +42,7 @@ func emitEqual(p *pkg) *jen.File {
 			jen.Return(jen.Id("a").Op("==").Nil().Op("&&").Id("b").Op("==").Nil()),
 		)
 	}
+	emitEqualLists(file, p)
 	return file
 }
 
@@ -52,18 +53,38 @@ func (f *fieldDef) equal() *jen.Statement {
 	if !ref.list {
 		return ref.equal(left, right, ref.optional)
 	}
-	if ref.comparable() {
-		return jen.Qual("slices", "Equal").Call(left, right)
-	}
-	element := ref.element()
-	return jen.Qual("slices", "EqualFunc").Call(left, right, jen.Func().Params(jen.List(jen.Id("x"), jen.Id("y")).Add(element)).Bool().Block(
-		jen.Return(ref.equal(jen.Id("x"), jen.Id("y"), false)),
-	))
+	return jen.Id(ref.equalLists()).Call(left, right)
 }
 
-// comparable reports whether == is deep equality of the element.
-func (r typeRef) comparable() bool {
-	return r.shape == enumShape || r.shape == scalarShape && r.name != "bytes" && r.name != "f64"
+// equalLists names the function that compares two lists of the type.
+func (r typeRef) equalLists() string {
+	if r.home == nil {
+		return "equal" + scalarMethods[r.name] + "Lists"
+	}
+	return "equal" + emit.Camel(r.home.name) + r.name + "Lists"
+}
+
+// emitEqualLists writes one such function for each type of list in the package. The generic functions of
+// package slices would be compiled again for every field, and would copy each element.
+func emitEqualLists(file *jen.File, p *pkg) {
+	written := map[string]bool{}
+	for _, def := range p.structs {
+		for _, field := range def.fields {
+			ref := field.resolved
+			if !ref.list || written[ref.equalLists()] {
+				continue
+			}
+			written[ref.equalLists()] = true
+			a, b := jen.Id("a"), jen.Id("b")
+			file.Line().Comment("//go:noinline")
+			file.Func().Id(ref.equalLists()).Params(jen.List(a, b).Add(ref.goType())).Bool().Block(
+				jen.Id("same").Op(":=").Len(a).Op("==").Len(b),
+				jen.For(jen.Id("i").Op(":=").Lit(0), jen.Id("same").Op("&&").Id("i").Op("<").Len(a), jen.Id("i").Op("++")).Block(
+					jen.Id("same").Op("=").Add(ref.equal(a.Clone().Index(jen.Id("i")), b.Clone().Index(jen.Id("i")), false))),
+				jen.Return(jen.Id("same")),
+			)
+		}
+	}
 }
 
 func (r typeRef) equal(left, right *jen.Statement, optional bool) *jen.Statement {

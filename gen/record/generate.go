@@ -21,10 +21,10 @@ import (
 var shared embed.FS
 
 // Generate writes every record package below root. It needs the Cap'n Proto compiler.
-func Generate(root string) error { return generate(root, compileSchemas) }
+func Generate(root string) error { return generate(root, checkLayout) }
 
-// generate is Generate with the compiler of schemas as a parameter.
-func generate(root string, compile func([]*pkg) (map[string][]byte, error)) error {
+// generate is Generate with the check by that compiler as a parameter.
+func generate(root string, check func([]*pkg) error) error {
 	packages, limits, err := load(directories(root)...)
 	if err != nil {
 		return err
@@ -45,7 +45,7 @@ func generate(root string, compile func([]*pkg) (map[string][]byte, error)) erro
 			noteGrowth(packages, r)
 		}
 	}
-	compiled, err := compile(packages)
+	err = check(packages)
 	if err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func generate(root string, compile func([]*pkg) (map[string][]byte, error)) erro
 		if err := p.write(filepath.Join(tree, p.name)); err != nil {
 			return err
 		}
-		if err := p.writeWire(filepath.Join(tree, p.name, p.wirePackage()), compiled[p.name]); err != nil {
+		if err := p.writeSchema(filepath.Join(tree, p.schemaPath())); err != nil {
 			return err
 		}
 		if p.models() != nil {
@@ -127,8 +127,10 @@ func (p *pkg) write(directory string) error {
 		{"clone.go", emitClone},
 		{"wire.go", emitWire},
 		{"codec.go", emitCodec},
-		{"fingerprint.go", emitFingerprint},
 		{"codec_test.go", emitTests},
+	}
+	if p.partOf == "" {
+		parts = append(parts, part{"fingerprint.go", emitFingerprint})
 	}
 	if slices.ContainsFunc(p.structs, func(s *structDef) bool { return s.guarded }) {
 		parts = append(parts, part{"redact.go", emitRedaction})
@@ -147,21 +149,14 @@ func (p *pkg) write(directory string) error {
 	return output.Write(".go")
 }
 
-// writeWire writes the Cap'n Proto schema and the Go code compiled from it.
-func (p *pkg) writeWire(directory string, compiled []byte) error {
-	output := &spec.Output{Directory: directory}
-	doc := emitComment(p.wirePackage(), "Package "+p.wirePackage()+" holds the Cap'n Proto form of package "+p.name+
-		". It is compiled from "+p.name+".capnp, which is written for client authors too; Go programs use package "+p.name+".")
-	if err := emit.AddGo(output, "doc.go", doc); err != nil {
+// writeSchema writes the Cap'n Proto schema, which is for the authors of clients.
+func (p *pkg) writeSchema(path string) error {
+	output := &spec.Output{Directory: filepath.Dir(path)}
+	err := output.Add(filepath.Base(path), wireSchema(p))
+	if err != nil {
 		return err
 	}
-	if err := output.Add(p.name+".capnp", wireSchema(p)); err != nil {
-		return err
-	}
-	if err := output.Add(p.name+".capnp.go", compiled); err != nil {
-		return err
-	}
-	return output.Write(".go", ".capnp")
+	return output.Write(".capnp")
 }
 
 func emitDoc(p *pkg) *jen.File {
@@ -191,7 +186,6 @@ func emitComment(name string, paragraphs ...string) *jen.File {
 func (p *pkg) newFile() *jen.File {
 	file := emit.NewFile(p.name)
 	file.ImportName(canonicalPath, "canonical")
-	file.ImportName(p.wirePath(), p.wirePackage())
 	for _, name := range p.imports {
 		file.ImportName("nervix/generated/"+name, name)
 	}

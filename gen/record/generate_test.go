@@ -12,13 +12,7 @@ import (
 )
 
 // uncompiled stands for the Cap'n Proto compiler, which this test does not need.
-func uncompiled(packages []*pkg) (map[string][]byte, error) {
-	compiled := map[string][]byte{}
-	for _, p := range packages {
-		compiled[p.name] = []byte("package " + p.wirePackage() + "\n")
-	}
-	return compiled, nil
-}
+func uncompiled([]*pkg) error { return nil }
 
 func TestGolden(t *testing.T) {
 	golden.Check(t, func(root string) error {
@@ -27,7 +21,7 @@ func TestGolden(t *testing.T) {
 		}
 		// Only the limits depend on the spec.
 		shared := filepath.Join(root, "generated", "canonical")
-		for _, name := range []string{"doc.go", "fault.go", "encode.go", "decode.go", "grow.go", "canonicaltest"} {
+		for _, name := range []string{"doc.go", "fault.go", "encode.go", "decode.go", "size.go", "canonicaltest"} {
 			if err := os.RemoveAll(filepath.Join(shared, name)); err != nil {
 				return err
 			}
@@ -79,14 +73,17 @@ func TestFaults(t *testing.T) {
 			"package: shape\nunions:\n  - {name: Tree, doc: t, variants: [Oak]}\n",
 			"spec/model/shape.yaml:3:12: variant Oak of union Tree is not a struct of package shape",
 		},
-		"empty enum":     {"package: shape\nenums: [{name: Color, doc: c}]\n", "spec/model/shape.yaml:2:16: enum Color has no values"},
-		"declared twice": {head + "      - {name: X, type: u8}\n      - {name: X, type: u8}\n", "spec/model/shape.yaml:9:16: field All.X is declared twice"},
-		"list of bool":   {head + "      - {name: X, type: \"[]bool\"}\n", "spec/model/shape.yaml:8:16: lists of bool are not supported"},
-		"endless record": {head + "      - {name: X, type: All}\n", "spec/model/shape.yaml:5:11: struct All has no finite value"},
-		"private field":  {head + "      - {name: x, type: u8}\n", "spec/model/shape.yaml:8:16: field All.x is no exported Go name"},
-		"taken name":     {head + "      - {name: Digest, type: bytes}\n", "spec/model/shape.yaml:8:16: field All.Digest has the name of a generated method"},
-		"sensitive list": {head + "      - {name: X, type: \"[]string\", sensitive: true}\n", "spec/model/shape.yaml:8:16: sensitive field All.X is neither string nor bytes"},
-		"pattern":        {head + "      - {name: X, type: string, pattern: \"[\"}\n", "spec/model/shape.yaml:8:16: pattern of All.X does not fit a string"},
+		"unknown root":           {"package: shape\nroots: [Oak]\n", "spec/model/shape.yaml:1:10: root Oak is no struct or union of package shape"},
+		"part of nothing":        {"package: shape\npart_of: forest\n", "package shape is part of forest, which is no whole package of the spec"},
+		"part with a taken name": {"package: shape\npart_of: entity\nstructs: [{name: Door, doc: d}]\n", "type Door is declared twice in package entity"},
+		"empty enum":             {"package: shape\nenums: [{name: Color, doc: c}]\n", "spec/model/shape.yaml:2:16: enum Color has no values"},
+		"declared twice":         {head + "      - {name: X, type: u8}\n      - {name: X, type: u8}\n", "spec/model/shape.yaml:9:16: field All.X is declared twice"},
+		"list of bool":           {head + "      - {name: X, type: \"[]bool\"}\n", "spec/model/shape.yaml:8:16: lists of bool are not supported"},
+		"endless record":         {head + "      - {name: X, type: All}\n", "spec/model/shape.yaml:5:11: struct All has no finite value"},
+		"private field":          {head + "      - {name: x, type: u8}\n", "spec/model/shape.yaml:8:16: field All.x is no exported Go name"},
+		"taken name":             {head + "      - {name: Digest, type: bytes}\n", "spec/model/shape.yaml:8:16: field All.Digest has the name of a generated method"},
+		"sensitive list":         {head + "      - {name: X, type: \"[]string\", sensitive: true}\n", "spec/model/shape.yaml:8:16: sensitive field All.X is neither string nor bytes"},
+		"pattern":                {head + "      - {name: X, type: string, pattern: \"[\"}\n", "spec/model/shape.yaml:8:16: pattern of All.X does not fit a string"},
 		"samples": {
 			head + "      - {name: X, type: u8}\n    samples: [{X: wide}]\n",
 			"spec/model/shape.yaml:5:11: samples of All do not fit its field X",
@@ -107,6 +104,21 @@ func TestFaults(t *testing.T) {
 		"twice the limit": {"limits: {bytes: 8, depth: 1, elements: 1}\npackage: shape\n", "spec/wire/limits.yaml:1:9: limits are declared twice"},
 	} {
 		t.Run(name, func(t *testing.T) { require.Contains(t, fault(t, test.content), test.want) })
+	}
+}
+
+func TestLayoutIsComparedWithTheCompiler(t *testing.T) {
+	p := &pkg{name: "shape", structs: []*structDef{{structSpec: structSpec{Name: "Leaf"}, fields: []*fieldDef{
+		{fieldSpec: fieldSpec{Name: "Young"}, resolved: typeRef{name: "bool"}},
+		{fieldSpec: fieldSpec{Name: "Width"}, resolved: typeRef{name: "u8"}},
+		{fieldSpec: fieldSpec{Name: "Name"}, resolved: typeRef{name: "string"}},
+	}}}}
+	p.layOut()
+	const report = "struct Leaf @0x9a {  # 8 bytes, 1 ptrs\n" +
+		"  young @0 :Bool;  # bits[0, 1)\n  width @1 :UInt8;  # bits[8, 16)\n  name @2 :Text;  # ptr[0]\n}\n"
+	require.NoError(t, p.compareLayout(report))
+	for right, wrong := range map[string]string{"8 bytes": "16 bytes", "bits[8, 16)": "bits[80, 88)", "ptr[0]": "ptr[1]", "young": "old"} {
+		require.Error(t, p.compareLayout(strings.Replace(report, right, wrong, 1)), wrong)
 	}
 }
 
@@ -151,6 +163,7 @@ func TestNothingIsUnused(t *testing.T) {
 		"statement":  {"Statement", "Class"},
 		"revision":   {"ExecutionRevision", "ExecutionDelta"},
 		"checkpoint": {"Header", "Section", "Offsets", "Series", "Sessions"},
+		"manifest":   {"Manifest"},
 		"sample":     {"Tree"}, // of the tests of growing shapes
 		"message": {
 			"Hello", "Welcome", "Reconnect", "Refusal", "GossipAnswer", "RaftMessages", "RaftRoute", "Chunk", "Receipt", "ContentQuestion", "ContentAnswer",

@@ -30,7 +30,7 @@ func grow(packages []*pkg, releases []release) (faults []error) {
 			if !slices.Contains(p.releases, released.fingerprint) {
 				p.releases = append(p.releases, released.fingerprint)
 			}
-			for _, def := range p.structs {
+			for _, def := range p.structsWithParts() {
 				first, known := released.declarations[def.Name]
 				if known && def.first < 0 && starts(def.members(), first.members) && !slices.ContainsFunc(def.fields[len(first.members):], (*fieldDef).mandatory) {
 					def.first = len(first.members)
@@ -74,7 +74,7 @@ func (p *pkg) outlives(release string, released *releasedPackage) (faults []erro
 	for _, def := range p.enums {
 		check("enum", def.Name, def.members(), func(int) spec.Position { return def.at })
 	}
-	for _, def := range p.structs {
+	for _, def := range p.structsWithParts() {
 		before, known := gone[def.Name]
 		check("struct", def.Name, def.members(), func(i int) spec.Position {
 			if i < 0 {
@@ -116,24 +116,14 @@ func (s *structDef) later() []*fieldDef {
 // grown reports whether the length of the struct depends on its value.
 func (s *structDef) grown() bool { return len(s.later()) > 0 }
 
-// grownStruct reports whether the type is such a struct.
-func (r typeRef) grownStruct() bool {
-	return r.shape == structShape && r.home.structNamed(r.name).grown()
-}
-
 // emitSize writes how long the wire form of a grown struct is.
 func (s *structDef) emitSize(file *jen.File) {
-	var placed layout
-	for _, field := range s.fields[:s.first] {
-		placed.place(field)
-	}
 	file.Add(emit.Doc("WireSize is that of the first release of the record, and larger only where a later field has a value."))
 	file.Func().Params(jen.Id("v").Op("*").Id(s.Name)).Id("WireSize").Params().Add(canonical("Size")).BlockFunc(func(group *jen.Group) {
-		group.Id("size").Op(":=").Add(canonical("SizeOf")).Call(jen.Lit(placed.size.words), jen.Lit(placed.size.pointers))
+		group.Id("size").Op(":=").Add(extentOf(s.fields[:s.first]...).code())
 		for _, field := range s.later() {
-			reach := placed.place(field)
 			group.If(field.hasValue(jen.Id("v").Dot(field.Name))).Block(
-				jen.Id("size").Op("=").Add(canonical("Reach")).Call(jen.Id("size"), canonical("SizeOf").Call(jen.Lit(reach.words), jen.Lit(reach.pointers))))
+				jen.Id("size").Op("=").Add(canonical("Reach")).Call(jen.Id("size"), extentOf(field).code()))
 		}
 		group.Return(jen.Id("size"))
 	})

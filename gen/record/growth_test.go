@@ -1,7 +1,6 @@
 package record
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -9,27 +8,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 )
-
-// The places that layout computes are those of the Cap'n Proto compiler, for every record that there is.
-func TestLayoutIsThatOfTheCompiler(t *testing.T) {
-	root := filepath.Join("..", "..")
-	packages, _, err := load(directories(root)...)
-	require.NoError(t, err)
-	for _, p := range packages {
-		compiled, err := os.ReadFile(filepath.Join(root, "generated", p.name, p.wirePackage(), p.name+".capnp.go"))
-		require.NoError(t, err)
-		for _, def := range p.structs {
-			var placed layout
-			for _, field := range def.fields {
-				placed.place(field)
-			}
-			_, after, found := strings.Cut(string(compiled), fmt.Sprintf("func New%s(s *capnp.Segment)", def.Name))
-			require.True(t, found, def.Name)
-			want := fmt.Sprintf("capnp.ObjectSize{DataSize: %d, PointerCount: %d}", 8*placed.size.words, placed.size.pointers)
-			require.Equal(t, want, after[strings.Index(after, "capnp.ObjectSize"):][:len(want)], "%s.%s", p.name, def.Name)
-		}
-	}
-}
 
 func TestUnreleasedMembersAreFoundAtAnyDepth(t *testing.T) {
 	root := t.TempDir()

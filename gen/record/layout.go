@@ -22,14 +22,29 @@ type layout struct {
 	holes [6]int
 }
 
+// slot is where a member lies: behind a pointer, or in the data section from a bit on.
+type slot struct {
+	pointer bool
+	// at is the number of the pointer or of the bit.
+	at int
+}
+
+// reach is how far a struct must reach to hold the member.
+func (s slot) reach() extent {
+	if s.pointer {
+		return extent{pointers: s.at + 1}
+	}
+	return extent{words: s.at/64 + 1}
+}
+
 // pointer places a member behind a pointer.
-func (l *layout) pointer() extent {
+func (l *layout) pointer() slot {
 	l.size.pointers++
-	return extent{pointers: l.size.pointers}
+	return slot{pointer: true, at: l.size.pointers - 1}
 }
 
 // data places a scalar of 1<<width bits.
-func (l *layout) data(width int) extent {
+func (l *layout) data(width int) slot {
 	at, found := l.hole(width)
 	if !found {
 		at = l.size.words << (6 - width)
@@ -38,7 +53,7 @@ func (l *layout) data(width int) extent {
 			l.holes[w] = next
 		}
 	}
-	return extent{words: at<<width/64 + 1}
+	return slot{at: at << width}
 }
 
 // hole takes a free place, from a wider one if need be.
@@ -57,20 +72,41 @@ func (l *layout) hole(width int) (at int, found bool) {
 	return at, found
 }
 
-// place returns how far the struct must reach to hold a field.
-func (l *layout) place(f *fieldDef) extent {
-	var flag extent
+// place gives a field its slots.
+func (l *layout) place(f *fieldDef) {
 	if f.flagged() {
-		flag = l.data(bits["bool"])
+		f.flag = l.data(bits["bool"])
 	}
-	width, inData := bits[f.resolved.name]
+	ref := f.resolved
+	width, inData := bits[ref.name]
 	switch {
-	case f.resolved.list || f.resolved.home != nil && f.resolved.shape != enumShape:
-		return l.pointer()
-	case f.resolved.shape == enumShape:
-		return flag.larger(l.data(enumBits))
-	case inData:
-		return flag.larger(l.data(width))
+	case ref.shape == enumShape && !ref.list:
+		f.slot = l.data(enumBits)
+	case inData && !ref.list:
+		f.slot = l.data(width)
+	default:
+		f.slot = l.pointer()
 	}
-	return flag.larger(l.pointer())
+}
+
+// layOut places the fields of all structs of the package.
+func (p *pkg) layOut() {
+	for _, def := range p.structs {
+		var placed layout
+		for _, field := range def.fields {
+			placed.place(field)
+		}
+	}
+}
+
+// extentOf is how far a struct must reach to hold the fields.
+func extentOf(fields ...*fieldDef) extent {
+	var size extent
+	for _, field := range fields {
+		size = size.larger(field.slot.reach())
+		if field.flagged() {
+			size = size.larger(field.flag.reach())
+		}
+	}
+	return size
 }

@@ -49,29 +49,11 @@ func (f *fieldDef) flagged() bool {
 	return f.resolved.optional && (f.resolved.shape == scalarShape || f.resolved.shape == enumShape)
 }
 
-// accessor is the Go name of a wire member.
-func accessor(wireName string) string {
-	name := strings.ToUpper(wireName[:1]) + wireName[1:]
-	if taken[name] {
-		return name + "Field"
-	}
-	return name
-}
-
-// taken are the method names that every wire struct has already.
-var taken = map[string]bool{
-	"Which": true, "IsValid": true, "Message": true, "Segment": true, "ToPtr": true,
-	"EncodeAsPtr": true, "DecodeFromPtr": true, "String": true,
-}
-
 // variantName is a union variant's name in the Cap'n Proto schema.
 func (s *structDef) variantName() string { return lowerCamel(snake(s.Name)) }
 
-// wirePackage is the Go package of p's wire form.
-func (p *pkg) wirePackage() string { return p.name + "wire" }
+// schemaPath is the Cap'n Proto schema of p, below the folder of generated files.
+func (p *pkg) schemaPath() string { return p.name + "/" + p.name + "wire/" + p.name + ".capnp" }
 
 // importPath is the Go import path of p.
 func (p *pkg) importPath() string { return "nervix/generated/" + p.name }
-
-// wirePath is the Go import path of p's wire form.
-func (p *pkg) wirePath() string { return p.importPath() + "/" + p.wirePackage() }

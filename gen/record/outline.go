@@ -3,7 +3,8 @@ package record
 // Outline is what other generators may know of a record package.
 type Outline struct {
 	Fingerprint string
-	Structs     []string
+	// Structs are those that are roots.
+	Structs []string
 }
 
 // Outlines returns the record packages of the spec below root by name.
@@ -16,7 +17,9 @@ func Outlines(root string) (map[string]Outline, error) {
 	for _, p := range packages {
 		outline := Outline{Fingerprint: p.fingerprint()}
 		for _, def := range p.structs {
-			outline.Structs = append(outline.Structs, def.Name)
+			if p.isRoot(def.Name) {
+				outline.Structs = append(outline.Structs, def.Name)
+			}
 		}
 		outlines[p.name] = outline
 	}

@@ -95,7 +95,7 @@ func (p *pkg) shapeText() string {
 	for _, def := range p.enums {
 		lines = append(lines, "enum "+def.Name+joined(def.members()))
 	}
-	for _, def := range p.structs {
+	for _, def := range p.structsWithParts() {
 		lines = append(lines, "struct "+def.Name+joined(def.members()))
 	}
 	for _, union := range p.unions {
@@ -151,7 +151,9 @@ func Keep(root string, release int) error {
 	text := fmt.Sprintf("# Shapes of release %d: what it stored opens in every later one. Never edit this file.\n", release)
 	text += fmt.Sprintf("# Bounds: %d bytes, depth %d, %d elements.\n", limits.Bytes, limits.Depth, limits.Elements)
 	for _, p := range packages {
-		text += "\n" + p.shapeText()
+		if p.partOf == "" {
+			text += "\n" + p.shapeText()
+		}
 	}
 	return spec.Create(filepath.Join(root, spec.ReleasedFolder, strconv.Itoa(release)+".shapes"), []byte(text))
 }

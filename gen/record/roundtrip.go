@@ -14,9 +14,19 @@ func emitTests(p *pkg) *jen.File {
 	file.ImportName(p.importPath(), p.name)
 	file.ImportName(canonicalTestPath, "canonicaltest")
 	file.ImportName(p.importPath()+"/"+p.testPackage(), p.testPackage())
+	file.ImportName(canonicalPath, "canonical")
 	codec := func(form *jen.Statement, name string, function func(string) *jen.Statement) *jen.Statement {
+		draw := jen.Qual(p.importPath()+"/"+p.testPackage(), name).Call()
+		if !p.isRoot(name) {
+			parts := jen.List(jen.Qual(p.importPath(), name+"ToWire"), jen.Qual(p.importPath(), name+"FromWire"), function("Equal"), function("Clone"))
+			def := p.structNamed(name)
+			if def == nil {
+				return jen.Qual(canonicalTestPath, "Union").Call(draw, parts)
+			}
+			return jen.Qual(canonicalTestPath, "Struct").Call(draw, extentOf(def.fields...).code(), parts)
+		}
 		return jen.Qual(canonicalTestPath, "Codec").Types(form).Values(jen.Dict{
-			jen.Id("Draw"):   jen.Qual(p.importPath()+"/"+p.testPackage(), name).Call(),
+			jen.Id("Draw"):   draw,
 			jen.Id("Encode"): function("Encode"),
 			jen.Id("Decode"): jen.Qual(p.importPath(), "Decode"+name),
 			jen.Id("Equal"):  function("Equal"),

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"cmp"
 	"errors"
 	"path/filepath"
 	"slices"
@@ -14,6 +15,9 @@ type document struct {
 	Package string   `yaml:"package"`
 	Doc     string   `yaml:"doc"`
 	Imports []string `yaml:"imports"`
+	// PartOf names the package whose shape and fingerprint include the structs of this one. They get a Go
+	// package of their own, so that their users need not compile the rest.
+	PartOf string `yaml:"part_of"`
 	// Stored packages are read from stores that earlier releases wrote.
 	Stored bool `yaml:"stored"`
 	// Exchanged packages are sent to nodes of the last release.
@@ -21,6 +25,8 @@ type document struct {
 	Enums     []enumSpec   `yaml:"enums"`
 	Structs   []structSpec `yaml:"structs"`
 	Unions    []unionSpec  `yaml:"unions"`
+	// Roots are the structs and unions that are encoded by themselves. Only they get Encode, Decode and Digest.
+	Roots []string `yaml:"roots"`
 	// Bounds are those of the numbers in the records of the package, and in all that these hold.
 	Bounds []boundSpec `yaml:"bounds"`
 	// Limits bound the encoding of all records; exactly one file declares them.
@@ -148,12 +154,16 @@ type pkg struct {
 	exchanged bool
 	// growth has the exchanged types that the last release knows, by name.
 	growth map[string]*growth
+	partOf string
+	// parts are the packages that are part of this one.
+	parts []*pkg
 	// uses are the imported packages.
 	uses []*pkg
 	// releases are the fingerprints under which releases stored records of the package.
 	releases []string
 	// former is the fingerprint of an exchanged package in the release before that of this build.
 	former  string
+	roots   []string
 	bounds  []boundSpec
 	enums   []*enumDef
 	structs []*structDef
@@ -185,6 +195,8 @@ type fieldDef struct {
 	fieldSpec
 	at       spec.Position
 	resolved typeRef
+	// slot is where the value lies on the wire, and flag is where a flagged field tells that it has one.
+	slot, flag slot
 }
 
 type unionDef struct {
@@ -239,6 +251,7 @@ func load(directories ...string) ([]*pkg, *limitsSpec, error) {
 	if len(faults) == 0 {
 		guard(order)
 		for _, home := range order {
+			home.layOut()
 			faults = append(faults, home.annotate()...)
 			faults = append(faults, home.checkBounds()...)
 		}
@@ -256,6 +269,8 @@ func (p *pkg) add(file spec.File[document]) (faults []error) {
 	if content.Doc != "" {
 		p.doc = content.Doc
 	}
+	p.partOf = cmp.Or(content.PartOf, p.partOf)
+	p.roots = append(p.roots, content.Roots...)
 	p.bounds = append(p.bounds, content.Bounds...)
 	p.stored, p.exchanged = p.stored || content.Stored, p.exchanged || content.Exchanged
 	for _, name := range content.Imports {
@@ -297,6 +312,9 @@ func (p *pkg) add(file spec.File[document]) (faults []error) {
 
 // resolve binds the type names of fields and the variants of unions.
 func (p *pkg) resolve(packages map[string]*pkg) (faults []error) {
+	if p.partOf != "" {
+		faults = append(faults, p.join(packages[p.partOf])...)
+	}
 	for _, name := range p.imports {
 		if used := packages[name]; used != nil {
 			p.uses = append(p.uses, used)
@@ -328,6 +346,11 @@ func (p *pkg) resolve(packages map[string]*pkg) (faults []error) {
 			}
 			union.variants = append(union.variants, variant)
 			variant.unions = append(variant.unions, union)
+		}
+	}
+	for _, name := range p.roots {
+		if p.structNamed(name) == nil && p.unionNamed(name) == nil {
+			faults = append(faults, p.at.Errorf("root %s is no struct or union of package %s", name, p.name))
 		}
 	}
 	return faults
@@ -365,6 +388,8 @@ func (p *pkg) resolveType(field *fieldDef, packages map[string]*pkg) (typeRef, e
 	ref.name, ref.home, ref.shape = text, home, form
 	return ref, nil
 }
+
+func (p *pkg) isRoot(name string) bool { return slices.Contains(p.roots, name) }
 
 func (s *structDef) fieldNamed(name string) *fieldDef {
 	for _, field := range s.fields {

@@ -8,11 +8,10 @@ import (
 
 	"nervix/generated/canonical"
 	"nervix/generated/sample"
-	"nervix/generated/sample/samplewire"
 )
 
-// old builds a record as its first release wrote it.
-func old(t *testing.T, words, pointers int, fill func(capnp.Struct)) []byte {
+// forge builds the wire form of a record by hand.
+func forge(t *testing.T, words, pointers int, fill func(capnp.Struct)) []byte {
 	t.Helper()
 	_, segment := capnp.NewSingleSegmentMessage(nil)
 	root, err := capnp.NewRootStruct(segment, canonical.SizeOf(words, pointers))
@@ -24,7 +23,7 @@ func old(t *testing.T, words, pointers int, fill func(capnp.Struct)) []byte {
 // What an earlier release wrote reads as it was, keeps its bytes and its digest, and takes values of
 // later fields.
 func TestStoredRecordsOutliveReleases(t *testing.T) {
-	stored := old(t, 1, 4, func(tree capnp.Struct) {
+	stored := forge(t, 1, 4, func(tree capnp.Struct) {
 		require.NoError(t, tree.SetText(0, "oak"))
 		tree.SetBit(0, true)
 		leaf, err := capnp.NewStruct(tree.Segment(), canonical.SizeOf(1, 0))
@@ -38,7 +37,7 @@ func TestStoredRecordsOutliveReleases(t *testing.T) {
 		part, err := capnp.NewStruct(tree.Segment(), canonical.SizeOf(1, 1))
 		require.NoError(t, err)
 		require.NoError(t, tree.SetPtr(3, part.ToPtr()))
-		part.SetUint16(0, uint16(samplewire.Part_Which_leaf))
+		part.SetUint16(0, 1) // the first variant, a leaf
 		inner, err := capnp.NewStruct(tree.Segment(), canonical.SizeOf(1, 0))
 		require.NoError(t, err)
 		require.NoError(t, part.SetPtr(0, inner.ToPtr()))
@@ -68,7 +67,7 @@ func TestStoredRecordsOutliveReleases(t *testing.T) {
 
 // A record that had no fields reads from its old bytes too.
 func TestEmptyRecordsGrow(t *testing.T) {
-	stored := old(t, 0, 0, func(capnp.Struct) {})
+	stored := forge(t, 0, 0, func(capnp.Struct) {})
 	twig, err := sample.DecodeTwig(stored)
 	require.NoError(t, err)
 	require.Equal(t, &sample.Twig{}, twig)

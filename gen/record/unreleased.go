@@ -23,14 +23,14 @@ type growth struct {
 // isExchanged reports whether nodes send records of the package, by themselves or in those of another one.
 func (p *pkg) isExchanged(packages []*pkg) bool {
 	return p.exchanged || slices.ContainsFunc(packages, func(user *pkg) bool {
-		return slices.Contains(user.uses, p) && user.isExchanged(packages)
+		return (slices.Contains(user.uses, p) || slices.Contains(user.parts, p)) && user.isExchanged(packages)
 	})
 }
 
 // noteGrowth fills pkg.growth. A type that the release lacks has no entry: only a later member leads to it.
 func noteGrowth(packages []*pkg, last release) {
 	for _, p := range packages {
-		released := last.packages[p.name]
+		released := last.packages[cmp.Or(p.partOf, p.name)]
 		if released == nil || !p.isExchanged(packages) {
 			continue
 		}

@@ -11,5 +11,9 @@
 // first release only where a later field has a value. Whether bytes may be decoded is told before, by the
 // Fingerprint of the record's package: peers have the same one, stores one that is Readable.
 //
+// Generated code calls the methods of Encoder and Decoder thousands of times, so that they are neither generic
+// nor inlined. It takes the two in functions only, never in methods of records: Go would compile the generic
+// types of the Cap'n Proto library again in every package that names such a record.
+//
 // The package never panics on outside bytes and holds no record of its own.
 package canonical

@@ -5,6 +5,8 @@ package canonical
 import (
 	"strconv"
 	"strings"
+
+	"capnproto.org/go/capnp/v3"
 )
 
 // Reason tells why a record could not be encoded or decoded.
@@ -74,16 +76,21 @@ func (e *Error) Unwrap() error { return e.Cause }
 type step struct {
 	field string
 	index int
+	// outer is the struct that has the field, and list is the value of a field that is a list.
+	outer capnp.Struct
+	list  capnp.List
 }
 
 // longestPath is how many steps of a path an Error names.
 const longestPath = 32
 
-// walk is what encoding and decoding share: the current path, the nesting and the first fault.
+// walk is what encoding and decoding share: the current struct, the path to it and the first fault.
 type walk struct {
-	path  []step
-	depth int
-	fault *Error
+	name string
+	// record is the null struct after a fault, in which every field reads as zero.
+	record capnp.Struct
+	path   []step
+	fault  *Error
 }
 
 // enter descends into a field and tells whether the walk is still whole and within MaxDepth.
@@ -91,25 +98,43 @@ func (w *walk) enter(field string) bool {
 	if w.fault != nil {
 		return false
 	}
-	w.path = append(w.path, step{field: field, index: -1})
-	w.depth++
-	if w.depth > MaxDepth {
+	w.path = append(w.path, step{field: field, index: -1, outer: w.record})
+	if len(w.path) > MaxDepth {
 		w.fail(TooDeep, nil)
 		return false
 	}
 	return true
 }
 
-func (w *walk) leave() {
+// last is the field that was entered last.
+func (w *walk) last() *step { return &w.path[len(w.path)-1] }
+
+// Leave returns to the struct that has the field which was entered last.
+//
+//go:noinline
+func (w *walk) Leave() {
 	if w.fault != nil {
 		return
 	}
+	w.record = w.last().outer
 	w.path = w.path[:len(w.path)-1]
-	w.depth--
 }
 
-// at moves to an element of the list that was entered.
-func (w *walk) at(index int) { w.path[len(w.path)-1].index = index }
+// Element moves to an element of the list that was entered, and tells whether there is one. Behind the
+// last one it leaves the list.
+func (w *walk) Element(index int) bool {
+	if w.fault != nil {
+		return false
+	}
+	place := w.last()
+	if index >= place.list.Len() {
+		w.Leave()
+		return false
+	}
+	place.index = index
+	w.record = place.list.Struct(index)
+	return true
+}
 
 // failed tells whether err or an earlier fault ends the walk.
 func (w *walk) failed(err error) bool {
@@ -147,5 +172,6 @@ func (w *walk) fail(reason Reason, cause error) {
 			path.WriteString("[" + strconv.Itoa(step.index) + "]")
 		}
 	}
-	w.fault = &Error{Path: path.String(), Reason: reason, Cause: cause}
+	w.record = capnp.Struct{}
+	w.fault = &Error{Record: w.name, Path: path.String(), Reason: reason, Cause: cause}
 }

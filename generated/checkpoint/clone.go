@@ -2,19 +2,14 @@
 
 package checkpoint
 
-import "slices"
-
 // Clone copies the record deeply; nil gives nil.
 func (v *Offsets) Clone() *Offsets {
 	if v == nil {
 		return nil
 	}
 	c := *v
-	c.TopicID = slices.Clone(v.TopicID)
-	c.Partitions = slices.Clone(v.Partitions)
-	for i := range c.Partitions {
-		c.Partitions[i] = *v.Partitions[i].Clone()
-	}
+	c.TopicID = append(v.TopicID[:0:0], v.TopicID...)
+	c.Partitions = append(v.Partitions[:0:0], v.Partitions...)
 	return &c
 }
 
@@ -24,7 +19,7 @@ func (v *Sessions) Clone() *Sessions {
 		return nil
 	}
 	c := *v
-	c.List = slices.Clone(v.List)
+	c.List = append(v.List[:0:0], v.List...)
 	for i := range c.List {
 		c.List[i] = *v.List[i].Clone()
 	}
@@ -37,7 +32,7 @@ func (v *Session) Clone() *Session {
 		return nil
 	}
 	c := *v
-	c.Filters = slices.Clone(v.Filters)
+	c.Filters = append(v.Filters[:0:0], v.Filters...)
 	return &c
 }
 
@@ -56,7 +51,7 @@ func (v *Header) Clone() *Header {
 		return nil
 	}
 	c := *v
-	c.Fingerprint = slices.Clone(v.Fingerprint)
+	c.Fingerprint = append(v.Fingerprint[:0:0], v.Fingerprint...)
 	return &c
 }
 
@@ -66,9 +61,9 @@ func (v *Section) Clone() *Section {
 		return nil
 	}
 	c := *v
-	c.Gone = slices.Clone(v.Gone)
-	c.Rows = slices.Clone(v.Rows)
-	c.Departed = slices.Clone(v.Departed)
+	c.Gone = append(v.Gone[:0:0], v.Gone...)
+	c.Rows = append(v.Rows[:0:0], v.Rows...)
+	c.Departed = append(v.Departed[:0:0], v.Departed...)
 	return &c
 }
 
@@ -89,15 +84,15 @@ func (v *Flow) Clone() *Flow {
 		return nil
 	}
 	c := *v
-	c.Bases = slices.Clone(v.Bases)
+	c.Bases = append(v.Bases[:0:0], v.Bases...)
 	c.Messages = *v.Messages.Clone()
 	c.Batches = *v.Batches.Clone()
 	c.Bytes = *v.Bytes.Clone()
-	c.PerBatch = slices.Clone(v.PerBatch)
+	c.PerBatch = append(v.PerBatch[:0:0], v.PerBatch...)
 	for i := range c.PerBatch {
 		c.PerBatch[i] = *v.PerBatch[i].Clone()
 	}
-	c.Latency = slices.Clone(v.Latency)
+	c.Latency = append(v.Latency[:0:0], v.Latency...)
 	for i := range c.Latency {
 		c.Latency[i] = *v.Latency[i].Clone()
 	}
@@ -110,7 +105,7 @@ func (v *Counter) Clone() *Counter {
 		return nil
 	}
 	c := *v
-	c.Sums = slices.Clone(v.Sums)
+	c.Sums = append(v.Sums[:0:0], v.Sums...)
 	return &c
 }
 
@@ -120,8 +115,8 @@ func (v *Distribution) Clone() *Distribution {
 		return nil
 	}
 	c := *v
-	c.Bases = slices.Clone(v.Bases)
-	c.Buckets = slices.Clone(v.Buckets)
+	c.Bases = append(v.Bases[:0:0], v.Bases...)
+	c.Buckets = append(v.Buckets[:0:0], v.Buckets...)
 	for i := range c.Buckets {
 		c.Buckets[i] = *v.Buckets[i].Clone()
 	}
@@ -134,6 +129,6 @@ func (v *Bucket) Clone() *Bucket {
 		return nil
 	}
 	c := *v
-	c.Weights = slices.Clone(v.Weights)
+	c.Weights = append(v.Weights[:0:0], v.Weights...)
 	return &c
 }

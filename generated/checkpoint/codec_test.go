@@ -3,6 +3,7 @@
 package checkpoint_test
 
 import (
+	"nervix/generated/canonical"
 	"nervix/generated/canonical/canonicaltest"
 	"nervix/generated/checkpoint"
 	"nervix/generated/checkpoint/checkpointtest"
@@ -29,22 +30,10 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Session", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*checkpoint.Session]{
-			Clone:  (*checkpoint.Session).Clone,
-			Decode: checkpoint.DecodeSession,
-			Draw:   checkpointtest.Session(),
-			Encode: (*checkpoint.Session).Encode,
-			Equal:  (*checkpoint.Session).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.Session(), canonical.SizeOf(1, 5), checkpoint.SessionToWire, checkpoint.SessionFromWire, (*checkpoint.Session).Equal, (*checkpoint.Session).Clone))
 	})
 	t.Run("PartitionOffset", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*checkpoint.PartitionOffset]{
-			Clone:  (*checkpoint.PartitionOffset).Clone,
-			Decode: checkpoint.DecodePartitionOffset,
-			Draw:   checkpointtest.PartitionOffset(),
-			Encode: (*checkpoint.PartitionOffset).Encode,
-			Equal:  (*checkpoint.PartitionOffset).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.PartitionOffset(), canonical.SizeOf(2, 0), checkpoint.PartitionOffsetToWire, checkpoint.PartitionOffsetFromWire, (*checkpoint.PartitionOffset).Equal, (*checkpoint.PartitionOffset).Clone))
 	})
 	t.Run("Header", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*checkpoint.Header]{
@@ -83,31 +72,13 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Counter", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*checkpoint.Counter]{
-			Clone:  (*checkpoint.Counter).Clone,
-			Decode: checkpoint.DecodeCounter,
-			Draw:   checkpointtest.Counter(),
-			Encode: (*checkpoint.Counter).Encode,
-			Equal:  (*checkpoint.Counter).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.Counter(), canonical.SizeOf(1, 1), checkpoint.CounterToWire, checkpoint.CounterFromWire, (*checkpoint.Counter).Equal, (*checkpoint.Counter).Clone))
 	})
 	t.Run("Distribution", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*checkpoint.Distribution]{
-			Clone:  (*checkpoint.Distribution).Clone,
-			Decode: checkpoint.DecodeDistribution,
-			Draw:   checkpointtest.Distribution(),
-			Encode: (*checkpoint.Distribution).Encode,
-			Equal:  (*checkpoint.Distribution).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.Distribution(), canonical.SizeOf(1, 2), checkpoint.DistributionToWire, checkpoint.DistributionFromWire, (*checkpoint.Distribution).Equal, (*checkpoint.Distribution).Clone))
 	})
 	t.Run("Bucket", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*checkpoint.Bucket]{
-			Clone:  (*checkpoint.Bucket).Clone,
-			Decode: checkpoint.DecodeBucket,
-			Draw:   checkpointtest.Bucket(),
-			Encode: (*checkpoint.Bucket).Encode,
-			Equal:  (*checkpoint.Bucket).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(checkpointtest.Bucket(), canonical.SizeOf(1, 1), checkpoint.BucketToWire, checkpoint.BucketFromWire, (*checkpoint.Bucket).Equal, (*checkpoint.Bucket).Clone))
 	})
 }
 func FuzzDecodeOffsets(f *testing.F) {

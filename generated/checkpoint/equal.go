@@ -5,7 +5,6 @@ package checkpoint
 import (
 	"bytes"
 	"math"
-	"slices"
 )
 
 // Equal compares all fields deeply.
@@ -18,9 +17,7 @@ func (a *Offsets) Equal(b *Offsets) bool {
 		a.Origin == b.Origin &&
 		a.Epoch == b.Epoch &&
 		a.Consumers == b.Consumers &&
-		slices.EqualFunc(a.Partitions, b.Partitions, func(x, y PartitionOffset) bool {
-			return x.Equal(&y)
-		}) &&
+		equalCheckpointPartitionOffsetLists(a.Partitions, b.Partitions) &&
 		a.Cursor == b.Cursor
 }
 
@@ -29,9 +26,7 @@ func (a *Sessions) Equal(b *Sessions) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.List, b.List, func(x, y Session) bool {
-		return x.Equal(&y)
-	})
+	return equalCheckpointSessionLists(a.List, b.List)
 }
 
 // Equal compares all fields deeply.
@@ -43,7 +38,7 @@ func (a *Session) Equal(b *Session) bool {
 		a.Address == b.Address &&
 		a.ID == b.ID &&
 		a.Template == b.Template &&
-		slices.Equal(a.Filters, b.Filters) &&
+		equalTextLists(a.Filters, b.Filters) &&
 		a.Retained == b.Retained
 }
 
@@ -75,7 +70,7 @@ func (a *Section) Equal(b *Section) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.Equal(a.Gone, b.Gone) &&
+	return equalUint64Lists(a.Gone, b.Gone) &&
 		bytes.Equal(a.Rows, b.Rows) &&
 		bytes.Equal(a.Departed, b.Departed) &&
 		a.Table == b.Table &&
@@ -103,16 +98,12 @@ func (a *Flow) Equal(b *Flow) bool {
 	return a.Started == b.Started &&
 		a.First == b.First &&
 		a.Last == b.Last &&
-		slices.Equal(a.Bases, b.Bases) &&
+		equalInt64Lists(a.Bases, b.Bases) &&
 		a.Messages.Equal(&b.Messages) &&
 		a.Batches.Equal(&b.Batches) &&
 		a.Bytes.Equal(&b.Bytes) &&
-		slices.EqualFunc(a.PerBatch, b.PerBatch, func(x, y Bucket) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Latency, b.Latency, func(x, y Bucket) bool {
-			return x.Equal(&y)
-		})
+		equalCheckpointBucketLists(a.PerBatch, b.PerBatch) &&
+		equalCheckpointBucketLists(a.Latency, b.Latency)
 }
 
 // Equal compares all fields deeply.
@@ -121,9 +112,7 @@ func (a *Counter) Equal(b *Counter) bool {
 		return a == b
 	}
 	return a.Total == b.Total &&
-		slices.EqualFunc(a.Sums, b.Sums, func(x, y float64) bool {
-			return math.Float64bits(x) == math.Float64bits(y)
-		})
+		equalFloat64Lists(a.Sums, b.Sums)
 }
 
 // Equal compares all fields deeply.
@@ -132,10 +121,8 @@ func (a *Distribution) Equal(b *Distribution) bool {
 		return a == b
 	}
 	return a.Count == b.Count &&
-		slices.Equal(a.Bases, b.Bases) &&
-		slices.EqualFunc(a.Buckets, b.Buckets, func(x, y Bucket) bool {
-			return x.Equal(&y)
-		})
+		equalInt64Lists(a.Bases, b.Bases) &&
+		equalCheckpointBucketLists(a.Buckets, b.Buckets)
 }
 
 // Equal compares all fields deeply.
@@ -144,7 +131,68 @@ func (a *Bucket) Equal(b *Bucket) bool {
 		return a == b
 	}
 	return a.Index == b.Index &&
-		slices.EqualFunc(a.Weights, b.Weights, func(x, y float64) bool {
-			return math.Float64bits(x) == math.Float64bits(y)
-		})
+		equalFloat64Lists(a.Weights, b.Weights)
+}
+
+//go:noinline
+func equalCheckpointPartitionOffsetLists(a, b []PartitionOffset) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalCheckpointSessionLists(a, b []Session) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalTextLists(a, b []string) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalUint64Lists(a, b []uint64) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalInt64Lists(a, b []int64) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalCheckpointBucketLists(a, b []Bucket) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalFloat64Lists(a, b []float64) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = math.Float64bits(a[i]) == math.Float64bits(b[i])
+	}
+	return same
 }

@@ -2,221 +2,269 @@
 
 package checkpoint
 
-import (
-	"nervix/generated/canonical"
-	"nervix/generated/checkpoint/checkpointwire"
-)
+import "nervix/generated/canonical"
 
-// ToWire fills the wire form of the record.
-func (v *Offsets) ToWire(w checkpointwire.Offsets, e *canonical.Encoder) {
-	e.Text("topic", v.Topic, w.SetTopic)
-	e.Bytes("topic_id", v.TopicID, w.SetTopicId)
-	w.SetOrigin(v.Origin)
-	w.SetEpoch(v.Epoch)
-	w.SetConsumers(v.Consumers)
-	canonical.PutStructs(e, "partitions", v.Partitions, w.NewPartitions, (*PartitionOffset).ToWire)
-	if v.Cursor != "" {
-		e.Text("cursor", v.Cursor, w.SetCursor)
+// OffsetsToWire fills the wire form of the record.
+func OffsetsToWire(e *canonical.Encoder, v *Offsets) {
+	e.Text("topic", 0, v.Topic)
+	e.Bytes("topic_id", 1, v.TopicID)
+	e.Uint64(0, v.Origin)
+	e.Uint64(8, v.Epoch)
+	e.Uint64(16, v.Consumers)
+	if e.List("partitions", 2, len(v.Partitions), canonical.SizeOf(2, 0)) {
+		for i := 0; e.Element(i); i++ {
+			PartitionOffsetToWire(e, &v.Partitions[i])
+		}
+	}
+	e.Text("cursor", 3, v.Cursor)
+}
+
+// OffsetsFromWire reads the wire form of the record.
+func OffsetsFromWire(d *canonical.Decoder, v *Offsets) {
+	v.Topic = d.Text("topic", 0)
+	v.TopicID = d.Bytes("topic_id", 1)
+	v.Origin = d.Uint64(0)
+	v.Epoch = d.Uint64(8)
+	v.Consumers = d.Uint64(16)
+	if n := d.List("partitions", 2); n > 0 {
+		v.Partitions = make([]PartitionOffset, n)
+		for i := 0; d.Element(i); i++ {
+			PartitionOffsetFromWire(d, &v.Partitions[i])
+		}
+	}
+	v.Cursor = d.Text("cursor", 3)
+}
+
+// SessionsToWire fills the wire form of the record.
+func SessionsToWire(e *canonical.Encoder, v *Sessions) {
+	if e.List("list", 0, len(v.List), canonical.SizeOf(1, 5)) {
+		for i := 0; e.Element(i); i++ {
+			SessionToWire(e, &v.List[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Offsets) FromWire(w checkpointwire.Offsets, d *canonical.Decoder) {
-	v.Topic = d.Text("topic", w.Topic)
-	v.TopicID = d.Bytes("topic_id", w.TopicId)
-	v.Origin = w.Origin()
-	v.Epoch = w.Epoch()
-	v.Consumers = w.Consumers()
-	v.Partitions = canonical.Structs(d, "partitions", w.Partitions, (*PartitionOffset).FromWire)
-	v.Cursor = d.Text("cursor", w.Cursor)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Sessions) ToWire(w checkpointwire.Sessions, e *canonical.Encoder) {
-	canonical.PutStructs(e, "list", v.List, w.NewList, (*Session).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Sessions) FromWire(w checkpointwire.Sessions, d *canonical.Decoder) {
-	v.List = canonical.Structs(d, "list", w.List, (*Session).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Session) ToWire(w checkpointwire.Session, e *canonical.Encoder) {
-	e.Text("ingestor", v.Ingestor, w.SetIngestor)
-	e.Text("address", v.Address, w.SetAddress)
-	e.Text("id", v.ID, w.SetId)
-	e.Text("template", v.Template, w.SetTemplate)
-	canonical.PutTexts(e, "filters", v.Filters, w.NewFilters)
-	w.SetRetained(v.Retained)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Session) FromWire(w checkpointwire.Session, d *canonical.Decoder) {
-	v.Ingestor = d.Text("ingestor", w.Ingestor)
-	v.Address = d.Text("address", w.Address)
-	v.ID = d.Text("id", w.Id)
-	v.Template = d.Text("template", w.Template)
-	v.Filters = canonical.Texts(d, "filters", w.Filters)
-	v.Retained = w.Retained()
-}
-
-// ToWire fills the wire form of the record.
-func (v *PartitionOffset) ToWire(w checkpointwire.PartitionOffset, e *canonical.Encoder) {
-	w.SetPartition(v.Partition)
-	w.SetNext(v.Next)
-}
-
-// FromWire reads the wire form of the record.
-func (v *PartitionOffset) FromWire(w checkpointwire.PartitionOffset, d *canonical.Decoder) {
-	v.Partition = w.Partition()
-	v.Next = w.Next()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Header) ToWire(w checkpointwire.Header, e *canonical.Encoder) {
-	e.Bytes("fingerprint", v.Fingerprint, w.SetFingerprint)
-	w.SetSections(v.Sections)
-	if v.First != 0 {
-		w.SetFirst(v.First)
-	}
-	if v.Reign != 0 {
-		w.SetReign(v.Reign)
-	}
-	if v.Write != 0 {
-		w.SetWrite(v.Write)
-	}
-	if v.Doubted {
-		w.SetDoubted(v.Doubted)
-	}
-	if v.Rewound {
-		w.SetRewound(v.Rewound)
+// SessionsFromWire reads the wire form of the record.
+func SessionsFromWire(d *canonical.Decoder, v *Sessions) {
+	if n := d.List("list", 0); n > 0 {
+		v.List = make([]Session, n)
+		for i := 0; d.Element(i); i++ {
+			SessionFromWire(d, &v.List[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Header) FromWire(w checkpointwire.Header, d *canonical.Decoder) {
-	v.Fingerprint = d.Bytes("fingerprint", w.Fingerprint)
-	v.Sections = w.Sections()
-	v.First = w.First()
-	v.Reign = w.Reign()
-	v.Write = w.Write()
-	v.Doubted = w.Doubted()
-	v.Rewound = w.Rewound()
+// SessionToWire fills the wire form of the record.
+func SessionToWire(e *canonical.Encoder, v *Session) {
+	e.Text("ingestor", 0, v.Ingestor)
+	e.Text("address", 1, v.Address)
+	e.Text("id", 2, v.ID)
+	e.Text("template", 3, v.Template)
+	e.TextList("filters", 4, v.Filters)
+	e.Bool(0, v.Retained)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Section) ToWire(w checkpointwire.Section, e *canonical.Encoder) {
-	canonical.PutScalars(e, "gone", v.Gone, w.NewGone)
-	e.Bytes("rows", v.Rows, w.SetRows)
-	e.Bytes("departed", v.Departed, w.SetDeparted)
-	if v.Table != "" {
-		e.Text("table", v.Table, w.SetTable)
+// SessionFromWire reads the wire form of the record.
+func SessionFromWire(d *canonical.Decoder, v *Session) {
+	v.Ingestor = d.Text("ingestor", 0)
+	v.Address = d.Text("address", 1)
+	v.ID = d.Text("id", 2)
+	v.Template = d.Text("template", 3)
+	v.Filters = d.TextList("filters", 4)
+	v.Retained = d.Bool(0)
+}
+
+// PartitionOffsetToWire fills the wire form of the record.
+func PartitionOffsetToWire(e *canonical.Encoder, v *PartitionOffset) {
+	e.Int32(0, v.Partition)
+	e.Int64(8, v.Next)
+}
+
+// PartitionOffsetFromWire reads the wire form of the record.
+func PartitionOffsetFromWire(d *canonical.Decoder, v *PartitionOffset) {
+	v.Partition = d.Int32(0)
+	v.Next = d.Int64(8)
+}
+
+// HeaderToWire fills the wire form of the record.
+func HeaderToWire(e *canonical.Encoder, v *Header) {
+	e.Bytes("fingerprint", 0, v.Fingerprint)
+	e.Uint64(0, v.Sections)
+	e.Uint64(8, v.First)
+	e.Uint64(16, v.Reign)
+	e.Uint64(24, v.Write)
+	e.Bool(256, v.Doubted)
+	e.Bool(257, v.Rewound)
+}
+
+// HeaderFromWire reads the wire form of the record.
+func HeaderFromWire(d *canonical.Decoder, v *Header) {
+	v.Fingerprint = d.Bytes("fingerprint", 0)
+	v.Sections = d.Uint64(0)
+	v.First = d.Uint64(8)
+	v.Reign = d.Uint64(16)
+	v.Write = d.Uint64(24)
+	v.Doubted = d.Bool(256)
+	v.Rewound = d.Bool(257)
+}
+
+// SectionToWire fills the wire form of the record.
+func SectionToWire(e *canonical.Encoder, v *Section) {
+	e.Uint64List("gone", 0, v.Gone)
+	e.Bytes("rows", 1, v.Rows)
+	e.Bytes("departed", 2, v.Departed)
+	e.Text("table", 3, v.Table)
+	e.Bool(0, v.Continued)
+}
+
+// SectionFromWire reads the wire form of the record.
+func SectionFromWire(d *canonical.Decoder, v *Section) {
+	v.Gone = d.Uint64List("gone", 0)
+	v.Rows = d.Bytes("rows", 1)
+	v.Departed = d.Bytes("departed", 2)
+	v.Table = d.Text("table", 3)
+	v.Continued = d.Bool(0)
+}
+
+// SeriesToWire fills the wire form of the record.
+func SeriesToWire(e *canonical.Encoder, v *Series) {
+	e.Text("kind", 0, v.Kind)
+	e.Text("name", 1, v.Name)
+	e.Text("relay", 2, v.Relay)
+	e.Bool(0, v.Sent)
+	if v.Flow != nil && e.Enter("flow", 3, canonical.SizeOf(3, 6)) {
+		FlowToWire(e, v.Flow)
+		e.Leave()
 	}
-	if v.Continued {
-		w.SetContinued(v.Continued)
+	if v.Depth != nil && e.Enter("depth", 4, canonical.SizeOf(1, 2)) {
+		DistributionToWire(e, v.Depth)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Section) FromWire(w checkpointwire.Section, d *canonical.Decoder) {
-	v.Gone = canonical.Scalars[uint64](d, "gone", w.Gone)
-	v.Rows = d.Bytes("rows", w.Rows)
-	v.Departed = d.Bytes("departed", w.Departed)
-	v.Table = d.Text("table", w.Table)
-	v.Continued = w.Continued()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Series) ToWire(w checkpointwire.Series, e *canonical.Encoder) {
-	e.Text("kind", v.Kind, w.SetKind)
-	e.Text("name", v.Name, w.SetName)
-	e.Text("relay", v.Relay, w.SetRelay)
-	w.SetSent(v.Sent)
-	if v.Flow != nil {
-		canonical.PutStruct(e, "flow", w.NewFlow, v.Flow.ToWire)
-	}
-	if v.Depth != nil {
-		canonical.PutStruct(e, "depth", w.NewDepth, v.Depth.ToWire)
-	}
-}
-
-// FromWire reads the wire form of the record.
-func (v *Series) FromWire(w checkpointwire.Series, d *canonical.Decoder) {
-	v.Kind = d.Text("kind", w.Kind)
-	v.Name = d.Text("name", w.Name)
-	v.Relay = d.Text("relay", w.Relay)
-	v.Sent = w.Sent()
-	if w.HasFlow() {
+// SeriesFromWire reads the wire form of the record.
+func SeriesFromWire(d *canonical.Decoder, v *Series) {
+	v.Kind = d.Text("kind", 0)
+	v.Name = d.Text("name", 1)
+	v.Relay = d.Text("relay", 2)
+	v.Sent = d.Bool(0)
+	if d.Has(3) && d.Enter("flow", 3) {
 		v.Flow = new(Flow)
-		canonical.Struct(d, "flow", w.Flow, v.Flow.FromWire)
+		FlowFromWire(d, v.Flow)
+		d.Leave()
 	}
-	if w.HasDepth() {
+	if d.Has(4) && d.Enter("depth", 4) {
 		v.Depth = new(Distribution)
-		canonical.Struct(d, "depth", w.Depth, v.Depth.FromWire)
+		DistributionFromWire(d, v.Depth)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Flow) ToWire(w checkpointwire.Flow, e *canonical.Encoder) {
-	w.SetStarted(v.Started)
-	w.SetFirst(v.First)
-	w.SetLast(v.Last)
-	canonical.PutScalars(e, "bases", v.Bases, w.NewBases)
-	canonical.PutStruct(e, "messages", w.NewMessages, v.Messages.ToWire)
-	canonical.PutStruct(e, "batches", w.NewBatches, v.Batches.ToWire)
-	canonical.PutStruct(e, "bytes", w.NewBytes, v.Bytes.ToWire)
-	canonical.PutStructs(e, "per_batch", v.PerBatch, w.NewPerBatch, (*Bucket).ToWire)
-	canonical.PutStructs(e, "latency", v.Latency, w.NewLatency, (*Bucket).ToWire)
+// FlowToWire fills the wire form of the record.
+func FlowToWire(e *canonical.Encoder, v *Flow) {
+	e.Int64(0, v.Started)
+	e.Int64(8, v.First)
+	e.Int64(16, v.Last)
+	e.Int64List("bases", 0, v.Bases)
+	if e.Enter("messages", 1, canonical.SizeOf(1, 1)) {
+		CounterToWire(e, &v.Messages)
+		e.Leave()
+	}
+	if e.Enter("batches", 2, canonical.SizeOf(1, 1)) {
+		CounterToWire(e, &v.Batches)
+		e.Leave()
+	}
+	if e.Enter("bytes", 3, canonical.SizeOf(1, 1)) {
+		CounterToWire(e, &v.Bytes)
+		e.Leave()
+	}
+	if e.List("per_batch", 4, len(v.PerBatch), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			BucketToWire(e, &v.PerBatch[i])
+		}
+	}
+	if e.List("latency", 5, len(v.Latency), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			BucketToWire(e, &v.Latency[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Flow) FromWire(w checkpointwire.Flow, d *canonical.Decoder) {
-	v.Started = w.Started()
-	v.First = w.First()
-	v.Last = w.Last()
-	v.Bases = canonical.Scalars[int64](d, "bases", w.Bases)
-	canonical.Struct(d, "messages", w.Messages, v.Messages.FromWire)
-	canonical.Struct(d, "batches", w.Batches, v.Batches.FromWire)
-	canonical.Struct(d, "bytes", w.Bytes, v.Bytes.FromWire)
-	v.PerBatch = canonical.Structs(d, "per_batch", w.PerBatch, (*Bucket).FromWire)
-	v.Latency = canonical.Structs(d, "latency", w.Latency, (*Bucket).FromWire)
+// FlowFromWire reads the wire form of the record.
+func FlowFromWire(d *canonical.Decoder, v *Flow) {
+	v.Started = d.Int64(0)
+	v.First = d.Int64(8)
+	v.Last = d.Int64(16)
+	v.Bases = d.Int64List("bases", 0)
+	if d.Enter("messages", 1) {
+		CounterFromWire(d, &v.Messages)
+		d.Leave()
+	}
+	if d.Enter("batches", 2) {
+		CounterFromWire(d, &v.Batches)
+		d.Leave()
+	}
+	if d.Enter("bytes", 3) {
+		CounterFromWire(d, &v.Bytes)
+		d.Leave()
+	}
+	if n := d.List("per_batch", 4); n > 0 {
+		v.PerBatch = make([]Bucket, n)
+		for i := 0; d.Element(i); i++ {
+			BucketFromWire(d, &v.PerBatch[i])
+		}
+	}
+	if n := d.List("latency", 5); n > 0 {
+		v.Latency = make([]Bucket, n)
+		for i := 0; d.Element(i); i++ {
+			BucketFromWire(d, &v.Latency[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Counter) ToWire(w checkpointwire.Counter, e *canonical.Encoder) {
-	w.SetTotal(v.Total)
-	canonical.PutScalars(e, "sums", v.Sums, w.NewSums)
+// CounterToWire fills the wire form of the record.
+func CounterToWire(e *canonical.Encoder, v *Counter) {
+	e.Uint64(0, v.Total)
+	e.Float64List("sums", 0, v.Sums)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Counter) FromWire(w checkpointwire.Counter, d *canonical.Decoder) {
-	v.Total = w.Total()
-	v.Sums = canonical.Scalars[float64](d, "sums", w.Sums)
+// CounterFromWire reads the wire form of the record.
+func CounterFromWire(d *canonical.Decoder, v *Counter) {
+	v.Total = d.Uint64(0)
+	v.Sums = d.Float64List("sums", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Distribution) ToWire(w checkpointwire.Distribution, e *canonical.Encoder) {
-	w.SetCount(v.Count)
-	canonical.PutScalars(e, "bases", v.Bases, w.NewBases)
-	canonical.PutStructs(e, "buckets", v.Buckets, w.NewBuckets, (*Bucket).ToWire)
+// DistributionToWire fills the wire form of the record.
+func DistributionToWire(e *canonical.Encoder, v *Distribution) {
+	e.Uint64(0, v.Count)
+	e.Int64List("bases", 0, v.Bases)
+	if e.List("buckets", 1, len(v.Buckets), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			BucketToWire(e, &v.Buckets[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Distribution) FromWire(w checkpointwire.Distribution, d *canonical.Decoder) {
-	v.Count = w.Count()
-	v.Bases = canonical.Scalars[int64](d, "bases", w.Bases)
-	v.Buckets = canonical.Structs(d, "buckets", w.Buckets, (*Bucket).FromWire)
+// DistributionFromWire reads the wire form of the record.
+func DistributionFromWire(d *canonical.Decoder, v *Distribution) {
+	v.Count = d.Uint64(0)
+	v.Bases = d.Int64List("bases", 0)
+	if n := d.List("buckets", 1); n > 0 {
+		v.Buckets = make([]Bucket, n)
+		for i := 0; d.Element(i); i++ {
+			BucketFromWire(d, &v.Buckets[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Bucket) ToWire(w checkpointwire.Bucket, e *canonical.Encoder) {
-	w.SetIndex(v.Index)
-	canonical.PutScalars(e, "weights", v.Weights, w.NewWeights)
+// BucketToWire fills the wire form of the record.
+func BucketToWire(e *canonical.Encoder, v *Bucket) {
+	e.Int32(0, v.Index)
+	e.Float64List("weights", 0, v.Weights)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Bucket) FromWire(w checkpointwire.Bucket, d *canonical.Decoder) {
-	v.Index = w.Index()
-	v.Weights = canonical.Scalars[float64](d, "weights", w.Weights)
+// BucketFromWire reads the wire form of the record.
+func BucketFromWire(d *canonical.Decoder, v *Bucket) {
+	v.Index = d.Int32(0)
+	v.Weights = d.Float64List("weights", 0)
 }

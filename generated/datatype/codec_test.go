@@ -3,6 +3,7 @@
 package datatype_test
 
 import (
+	"nervix/generated/canonical"
 	"nervix/generated/canonical/canonicaltest"
 	"nervix/generated/datatype"
 	"nervix/generated/datatype/datatypetest"
@@ -11,21 +12,9 @@ import (
 
 func TestRoundTrip(t *testing.T) {
 	t.Run("Type", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*datatype.Type]{
-			Clone:  (*datatype.Type).Clone,
-			Decode: datatype.DecodeType,
-			Draw:   datatypetest.Type(),
-			Encode: (*datatype.Type).Encode,
-			Equal:  (*datatype.Type).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(datatypetest.Type(), canonical.SizeOf(1, 1), datatype.TypeToWire, datatype.TypeFromWire, (*datatype.Type).Equal, (*datatype.Type).Clone))
 	})
 }
 func FuzzDecodeType(f *testing.F) {
-	canonicaltest.Fuzz(f, canonicaltest.Codec[*datatype.Type]{
-		Clone:  (*datatype.Type).Clone,
-		Decode: datatype.DecodeType,
-		Draw:   datatypetest.Type(),
-		Encode: (*datatype.Type).Encode,
-		Equal:  (*datatype.Type).Equal,
-	})
+	canonicaltest.Fuzz(f, canonicaltest.Struct(datatypetest.Type(), canonical.SizeOf(1, 1), datatype.TypeToWire, datatype.TypeFromWire, (*datatype.Type).Equal, (*datatype.Type).Clone))
 }

@@ -2,26 +2,25 @@
 
 package datatype
 
-import (
-	"nervix/generated/canonical"
-	"nervix/generated/datatype/datatypewire"
-)
+import "nervix/generated/canonical"
 
-// ToWire fills the wire form of the record.
-func (v *Type) ToWire(w datatypewire.Type, e *canonical.Encoder) {
-	canonical.PutEnum(e, "kind", v.Kind, w.SetKind)
-	if v.Element != nil {
-		canonical.PutStruct(e, "element", w.NewElement, v.Element.ToWire)
+// TypeToWire fills the wire form of the record.
+func TypeToWire(e *canonical.Encoder, v *Type) {
+	e.Enum("kind", 0, uint8(v.Kind), 16)
+	if v.Element != nil && e.Enter("element", 0, canonical.SizeOf(1, 1)) {
+		TypeToWire(e, v.Element)
+		e.Leave()
 	}
-	w.SetLength(v.Length)
+	e.Uint32(4, v.Length)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Type) FromWire(w datatypewire.Type, d *canonical.Decoder) {
-	v.Kind = canonical.Enum[Kind](d, "kind", w.Kind())
-	if w.HasElement() {
+// TypeFromWire reads the wire form of the record.
+func TypeFromWire(d *canonical.Decoder, v *Type) {
+	v.Kind = Kind(d.Enum("kind", 0, 16))
+	if d.Has(0) && d.Enter("element", 0) {
 		v.Element = new(Type)
-		canonical.Struct(d, "element", w.Element, v.Element.FromWire)
+		TypeFromWire(d, v.Element)
+		d.Leave()
 	}
-	v.Length = w.Length()
+	v.Length = d.Uint32(4)
 }

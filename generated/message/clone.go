@@ -2,8 +2,6 @@
 
 package message
 
-import "slices"
-
 // Clone copies the record deeply; nil gives nil.
 func (v *Hello) Clone() *Hello {
 	if v == nil {
@@ -55,7 +53,6 @@ func (v *GossipSummary) Clone() *GossipSummary {
 		return nil
 	}
 	c := *v
-	c.Of = *v.Of.Clone()
 	return &c
 }
 
@@ -74,11 +71,7 @@ func (v *GossipDelta) Clone() *GossipDelta {
 		return nil
 	}
 	c := *v
-	c.Known = *v.Known.Clone()
-	c.Entries = slices.Clone(v.Entries)
-	for i := range c.Entries {
-		c.Entries[i] = *v.Entries[i].Clone()
-	}
+	c.Entries = append(v.Entries[:0:0], v.Entries...)
 	return &c
 }
 
@@ -88,11 +81,8 @@ func (v *Gossip) Clone() *Gossip {
 		return nil
 	}
 	c := *v
-	c.Summaries = slices.Clone(v.Summaries)
-	for i := range c.Summaries {
-		c.Summaries[i] = *v.Summaries[i].Clone()
-	}
-	c.Deltas = slices.Clone(v.Deltas)
+	c.Summaries = append(v.Summaries[:0:0], v.Summaries...)
+	c.Deltas = append(v.Deltas[:0:0], v.Deltas...)
 	for i := range c.Deltas {
 		c.Deltas[i] = *v.Deltas[i].Clone()
 	}
@@ -115,7 +105,7 @@ func (v *RaftMessage) Clone() *RaftMessage {
 		return nil
 	}
 	c := *v
-	c.Encoded = slices.Clone(v.Encoded)
+	c.Encoded = append(v.Encoded[:0:0], v.Encoded...)
 	return &c
 }
 
@@ -125,7 +115,7 @@ func (v *RaftMessages) Clone() *RaftMessages {
 		return nil
 	}
 	c := *v
-	c.Messages = slices.Clone(v.Messages)
+	c.Messages = append(v.Messages[:0:0], v.Messages...)
 	for i := range c.Messages {
 		c.Messages[i] = *v.Messages[i].Clone()
 	}
@@ -147,7 +137,7 @@ func (v *Chunk) Clone() *Chunk {
 		return nil
 	}
 	c := *v
-	c.Bytes = slices.Clone(v.Bytes)
+	c.Bytes = append(v.Bytes[:0:0], v.Bytes...)
 	return &c
 }
 
@@ -166,7 +156,7 @@ func (v *Content) Clone() *Content {
 		return nil
 	}
 	c := *v
-	c.Root = slices.Clone(v.Root)
+	c.Root = append(v.Root[:0:0], v.Root...)
 	return &c
 }
 
@@ -176,7 +166,7 @@ func (v *ContentQuestion) Clone() *ContentQuestion {
 		return nil
 	}
 	c := *v
-	c.Contents = slices.Clone(v.Contents)
+	c.Contents = append(v.Contents[:0:0], v.Contents...)
 	for i := range c.Contents {
 		c.Contents[i] = *v.Contents[i].Clone()
 	}
@@ -198,10 +188,7 @@ func (v *ContentAnswer) Clone() *ContentAnswer {
 		return nil
 	}
 	c := *v
-	c.Contents = slices.Clone(v.Contents)
-	for i := range c.Contents {
-		c.Contents[i] = *v.Contents[i].Clone()
-	}
+	c.Contents = append(v.Contents[:0:0], v.Contents...)
 	return &c
 }
 
@@ -220,7 +207,7 @@ func (v *Stamp) Clone() *Stamp {
 		return nil
 	}
 	c := *v
-	c.Source = slices.Clone(v.Source)
+	c.Source = append(v.Source[:0:0], v.Source...)
 	return &c
 }
 
@@ -239,12 +226,8 @@ func (v *Offer) Clone() *Offer {
 		return nil
 	}
 	c := *v
-	c.Channel = *v.Channel.Clone()
 	c.Stamp = *v.Stamp.Clone()
-	c.Logs = slices.Clone(v.Logs)
-	for i := range c.Logs {
-		c.Logs[i] = *v.Logs[i].Clone()
-	}
+	c.Logs = append(v.Logs[:0:0], v.Logs...)
 	return &c
 }
 
@@ -254,11 +237,8 @@ func (v *Fault) Clone() *Fault {
 		return nil
 	}
 	c := *v
-	c.Fields = slices.Clone(v.Fields)
-	for i := range c.Fields {
-		c.Fields[i] = *v.Fields[i].Clone()
-	}
-	c.Causes = slices.Clone(v.Causes)
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
+	c.Causes = append(v.Causes[:0:0], v.Causes...)
 	for i := range c.Causes {
 		c.Causes[i] = *v.Causes[i].Clone()
 	}
@@ -291,7 +271,7 @@ func (v *FailedRows) Clone() *FailedRows {
 	}
 	c := *v
 	c.Fault = *v.Fault.Clone()
-	c.Rows = slices.Clone(v.Rows)
+	c.Rows = append(v.Rows[:0:0], v.Rows...)
 	return &c
 }
 
@@ -301,8 +281,8 @@ func (v *Outcomes) Clone() *Outcomes {
 		return nil
 	}
 	c := *v
-	c.Succeeded = slices.Clone(v.Succeeded)
-	c.Failed = slices.Clone(v.Failed)
+	c.Succeeded = append(v.Succeeded[:0:0], v.Succeeded...)
+	c.Failed = append(v.Failed[:0:0], v.Failed...)
 	for i := range c.Failed {
 		c.Failed[i] = *v.Failed[i].Clone()
 	}
@@ -315,11 +295,11 @@ func (v *Report) Clone() *Report {
 		return nil
 	}
 	c := *v
-	c.Outcomes = slices.Clone(v.Outcomes)
+	c.Outcomes = append(v.Outcomes[:0:0], v.Outcomes...)
 	for i := range c.Outcomes {
 		c.Outcomes[i] = *v.Outcomes[i].Clone()
 	}
-	c.Held = slices.Clone(v.Held)
+	c.Held = append(v.Held[:0:0], v.Held...)
 	return &c
 }
 
@@ -329,7 +309,7 @@ func (v *AbandonedRows) Clone() *AbandonedRows {
 		return nil
 	}
 	c := *v
-	c.Rows = slices.Clone(v.Rows)
+	c.Rows = append(v.Rows[:0:0], v.Rows...)
 	return &c
 }
 
@@ -339,7 +319,7 @@ func (v *ReportAnswer) Clone() *ReportAnswer {
 		return nil
 	}
 	c := *v
-	c.Abandoned = slices.Clone(v.Abandoned)
+	c.Abandoned = append(v.Abandoned[:0:0], v.Abandoned...)
 	for i := range c.Abandoned {
 		c.Abandoned[i] = *v.Abandoned[i].Clone()
 	}
@@ -352,10 +332,7 @@ func (v *Interests) Clone() *Interests {
 		return nil
 	}
 	c := *v
-	c.Channels = slices.Clone(v.Channels)
-	for i := range c.Channels {
-		c.Channels[i] = *v.Channels[i].Clone()
-	}
+	c.Channels = append(v.Channels[:0:0], v.Channels...)
 	return &c
 }
 
@@ -365,7 +342,6 @@ func (v *Passage) Clone() *Passage {
 		return nil
 	}
 	c := *v
-	c.Channel = *v.Channel.Clone()
 	return &c
 }
 
@@ -384,14 +360,8 @@ func (v *Barrier) Clone() *Barrier {
 		return nil
 	}
 	c := *v
-	c.Listeners = slices.Clone(v.Listeners)
-	for i := range c.Listeners {
-		c.Listeners[i] = *v.Listeners[i].Clone()
-	}
-	c.Passed = slices.Clone(v.Passed)
-	for i := range c.Passed {
-		c.Passed[i] = *v.Passed[i].Clone()
-	}
+	c.Listeners = append(v.Listeners[:0:0], v.Listeners...)
+	c.Passed = append(v.Passed[:0:0], v.Passed...)
 	return &c
 }
 
@@ -401,7 +371,6 @@ func (v *Probe) Clone() *Probe {
 		return nil
 	}
 	c := *v
-	c.Channel = *v.Channel.Clone()
 	c.Barrier = *v.Barrier.Clone()
 	return &c
 }
@@ -431,10 +400,7 @@ func (v *Progresses) Clone() *Progresses {
 		return nil
 	}
 	c := *v
-	c.Sources = slices.Clone(v.Sources)
-	for i := range c.Sources {
-		c.Sources[i] = *v.Sources[i].Clone()
-	}
+	c.Sources = append(v.Sources[:0:0], v.Sources...)
 	return &c
 }
 
@@ -444,7 +410,7 @@ func (v *BranchQuestion) Clone() *BranchQuestion {
 		return nil
 	}
 	c := *v
-	c.Keys = slices.Clone(v.Keys)
+	c.Keys = append(v.Keys[:0:0], v.Keys...)
 	for i := range c.Keys {
 		c.Keys[i] = *v.Keys[i].Clone()
 	}
@@ -457,7 +423,7 @@ func (v *BranchAnswer) Clone() *BranchAnswer {
 		return nil
 	}
 	c := *v
-	c.Times = slices.Clone(v.Times)
+	c.Times = append(v.Times[:0:0], v.Times...)
 	return &c
 }
 
@@ -494,7 +460,7 @@ func (v *Attendance) Clone() *Attendance {
 		return nil
 	}
 	c := *v
-	c.Stuck = slices.Clone(v.Stuck)
+	c.Stuck = append(v.Stuck[:0:0], v.Stuck...)
 	return &c
 }
 
@@ -513,10 +479,7 @@ func (v *ClockProgress) Clone() *ClockProgress {
 		return nil
 	}
 	c := *v
-	c.Frontiers = slices.Clone(v.Frontiers)
-	for i := range c.Frontiers {
-		c.Frontiers[i] = *v.Frontiers[i].Clone()
-	}
+	c.Frontiers = append(v.Frontiers[:0:0], v.Frontiers...)
 	return &c
 }
 
@@ -535,9 +498,9 @@ func (v *Pause) Clone() *Pause {
 		return nil
 	}
 	c := *v
-	c.Relays = slices.Clone(v.Relays)
-	c.Entities = slices.Clone(v.Entities)
-	c.Forced = slices.Clone(v.Forced)
+	c.Relays = append(v.Relays[:0:0], v.Relays...)
+	c.Entities = append(v.Entities[:0:0], v.Entities...)
+	c.Forced = append(v.Forced[:0:0], v.Forced...)
 	return &c
 }
 
@@ -566,11 +529,8 @@ func (v *Compliance) Clone() *Compliance {
 		return nil
 	}
 	c := *v
-	c.Outcome = slices.Clone(v.Outcome)
-	c.Handovers = slices.Clone(v.Handovers)
-	for i := range c.Handovers {
-		c.Handovers[i] = *v.Handovers[i].Clone()
-	}
+	c.Outcome = append(v.Outcome[:0:0], v.Outcome...)
+	c.Handovers = append(v.Handovers[:0:0], v.Handovers...)
 	return &c
 }
 
@@ -589,7 +549,7 @@ func (v *DepartureStatus) Clone() *DepartureStatus {
 		return nil
 	}
 	c := *v
-	c.Account = slices.Clone(v.Account)
+	c.Account = append(v.Account[:0:0], v.Account...)
 	return &c
 }
 
@@ -599,7 +559,7 @@ func (v *Question) Clone() *Question {
 		return nil
 	}
 	c := *v
-	c.Statement = slices.Clone(v.Statement)
+	c.Statement = append(v.Statement[:0:0], v.Statement...)
 	return &c
 }
 
@@ -609,7 +569,7 @@ func (v *EdgeReading) Clone() *EdgeReading {
 		return nil
 	}
 	c := *v
-	c.Flow = slices.Clone(v.Flow)
+	c.Flow = append(v.Flow[:0:0], v.Flow...)
 	return &c
 }
 
@@ -619,7 +579,7 @@ func (v *NodeReading) Clone() *NodeReading {
 		return nil
 	}
 	c := *v
-	c.Edges = slices.Clone(v.Edges)
+	c.Edges = append(v.Edges[:0:0], v.Edges...)
 	for i := range c.Edges {
 		c.Edges[i] = *v.Edges[i].Clone()
 	}
@@ -633,7 +593,6 @@ func (v *Wait) Clone() *Wait {
 		return nil
 	}
 	c := *v
-	c.Channel = *v.Channel.Clone()
 	return &c
 }
 
@@ -661,27 +620,15 @@ func (v *Readings) Clone() *Readings {
 		return nil
 	}
 	c := *v
-	c.Nodes = slices.Clone(v.Nodes)
+	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
 	}
-	c.Waits = slices.Clone(v.Waits)
-	for i := range c.Waits {
-		c.Waits[i] = *v.Waits[i].Clone()
-	}
-	c.Viewers = slices.Clone(v.Viewers)
-	for i := range c.Viewers {
-		c.Viewers[i] = *v.Viewers[i].Clone()
-	}
-	c.Troubles = slices.Clone(v.Troubles)
-	for i := range c.Troubles {
-		c.Troubles[i] = *v.Troubles[i].Clone()
-	}
-	c.Branches = slices.Clone(v.Branches)
-	for i := range c.Branches {
-		c.Branches[i] = *v.Branches[i].Clone()
-	}
-	c.Errors = slices.Clone(v.Errors)
+	c.Waits = append(v.Waits[:0:0], v.Waits...)
+	c.Viewers = append(v.Viewers[:0:0], v.Viewers...)
+	c.Troubles = append(v.Troubles[:0:0], v.Troubles...)
+	c.Branches = append(v.Branches[:0:0], v.Branches...)
+	c.Errors = append(v.Errors[:0:0], v.Errors...)
 	for i := range c.Errors {
 		c.Errors[i] = *v.Errors[i].Clone()
 	}
@@ -704,10 +651,7 @@ func (v *Notices) Clone() *Notices {
 		return nil
 	}
 	c := *v
-	c.Notices = slices.Clone(v.Notices)
-	for i := range c.Notices {
-		c.Notices[i] = *v.Notices[i].Clone()
-	}
+	c.Notices = append(v.Notices[:0:0], v.Notices...)
 	return &c
 }
 
@@ -717,7 +661,7 @@ func (v *PipeOpening) Clone() *PipeOpening {
 		return nil
 	}
 	c := *v
-	c.Replaces = slices.Clone(v.Replaces)
+	c.Replaces = append(v.Replaces[:0:0], v.Replaces...)
 	return &c
 }
 
@@ -727,7 +671,7 @@ func (v *PipePiece) Clone() *PipePiece {
 		return nil
 	}
 	c := *v
-	c.Bytes = slices.Clone(v.Bytes)
+	c.Bytes = append(v.Bytes[:0:0], v.Bytes...)
 	return &c
 }
 
@@ -747,7 +691,7 @@ func (v *ClientFrame) Clone() *ClientFrame {
 	}
 	c := *v
 	c.Word = CloneClientWord(v.Word)
-	c.Bytes = slices.Clone(v.Bytes)
+	c.Bytes = append(v.Bytes[:0:0], v.Bytes...)
 	return &c
 }
 
@@ -767,7 +711,7 @@ func (v *HandleGrant) Clone() *HandleGrant {
 		return nil
 	}
 	c := *v
-	c.Contract = slices.Clone(v.Contract)
+	c.Contract = append(v.Contract[:0:0], v.Contract...)
 	return &c
 }
 
@@ -787,11 +731,11 @@ func (v *HandleTerms) Clone() *HandleTerms {
 		return nil
 	}
 	c := *v
-	c.Fields = slices.Clone(v.Fields)
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
 	for i := range c.Fields {
 		c.Fields[i] = *v.Fields[i].Clone()
 	}
-	c.Contract = slices.Clone(v.Contract)
+	c.Contract = append(v.Contract[:0:0], v.Contract...)
 	return &c
 }
 
@@ -838,7 +782,7 @@ func (v *HandleOutcome) Clone() *HandleOutcome {
 	}
 	c := *v
 	c.Fault = v.Fault.Clone()
-	c.Failed = slices.Clone(v.Failed)
+	c.Failed = append(v.Failed[:0:0], v.Failed...)
 	return &c
 }
 
@@ -848,7 +792,7 @@ func (v *HandleOutput) Clone() *HandleOutput {
 		return nil
 	}
 	c := *v
-	c.Branch = slices.Clone(v.Branch)
+	c.Branch = append(v.Branch[:0:0], v.Branch...)
 	return &c
 }
 
@@ -913,10 +857,9 @@ func (v *StatePiece) Clone() *StatePiece {
 		return nil
 	}
 	c := *v
-	c.Fingerprint = slices.Clone(v.Fingerprint)
-	c.At = *v.At.Clone()
+	c.Fingerprint = append(v.Fingerprint[:0:0], v.Fingerprint...)
 	c.After = v.After.Clone()
-	c.Sections = slices.Clone(v.Sections)
+	c.Sections = append(v.Sections[:0:0], v.Sections...)
 	for i := range c.Sections {
 		c.Sections[i] = *v.Sections[i].Clone()
 	}
@@ -929,7 +872,6 @@ func (v *StateWrite) Clone() *StateWrite {
 		return nil
 	}
 	c := *v
-	c.Place = *v.Place.Clone()
 	c.Piece = *v.Piece.Clone()
 	return &c
 }
@@ -940,7 +882,6 @@ func (v *StateQuestion) Clone() *StateQuestion {
 		return nil
 	}
 	c := *v
-	c.Place = *v.Place.Clone()
 	return &c
 }
 
@@ -969,16 +910,10 @@ func (v *Activity) Clone() *Activity {
 		return nil
 	}
 	c := *v
-	c.Times = slices.Clone(v.Times)
-	for i := range c.Times {
-		c.Times[i] = *v.Times[i].Clone()
-	}
-	c.Queues = slices.Clone(v.Queues)
-	for i := range c.Queues {
-		c.Queues[i] = *v.Queues[i].Clone()
-	}
-	c.Holds = slices.Clone(v.Holds)
-	c.Lacks = slices.Clone(v.Lacks)
+	c.Times = append(v.Times[:0:0], v.Times...)
+	c.Queues = append(v.Queues[:0:0], v.Queues...)
+	c.Holds = append(v.Holds[:0:0], v.Holds...)
+	c.Lacks = append(v.Lacks[:0:0], v.Lacks...)
 	c.Connection = v.Connection.Clone()
 	return &c
 }
@@ -1049,10 +984,7 @@ func (v *CutOrder) Clone() *CutOrder {
 		return nil
 	}
 	c := *v
-	c.Places = slices.Clone(v.Places)
-	for i := range c.Places {
-		c.Places[i] = *v.Places[i].Clone()
-	}
+	c.Places = append(v.Places[:0:0], v.Places...)
 	return &c
 }
 
@@ -1062,10 +994,7 @@ func (v *CutReport) Clone() *CutReport {
 		return nil
 	}
 	c := *v
-	c.Offsets = slices.Clone(v.Offsets)
-	for i := range c.Offsets {
-		c.Offsets[i] = *v.Offsets[i].Clone()
-	}
+	c.Offsets = append(v.Offsets[:0:0], v.Offsets...)
 	return &c
 }
 
@@ -1084,7 +1013,6 @@ func (v *CutQuestion) Clone() *CutQuestion {
 		return nil
 	}
 	c := *v
-	c.Place = *v.Place.Clone()
 	return &c
 }
 

@@ -2,21 +2,22 @@
 
 package message
 
-import (
-	"nervix/generated/canonical"
-	"nervix/generated/message/messagewire"
-)
+import "nervix/generated/canonical"
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Hello) Encode() ([]byte, error) {
-	return canonical.Encode("Hello", messagewire.NewRootHello, v.ToWire)
+	e := canonical.NewEncoder("Hello", canonical.SizeOf(2, 2))
+	HelloToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeHello reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeHello(data []byte) (*Hello, error) {
+	d := canonical.NewDecoder("Hello", data)
 	v := new(Hello)
-	if err := canonical.Decode("Hello", data, messagewire.ReadRootHello, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	HelloFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -28,14 +29,18 @@ func (v *Hello) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Welcome) Encode() ([]byte, error) {
-	return canonical.Encode("Welcome", messagewire.NewRootWelcome, v.ToWire)
+	e := canonical.NewEncoder("Welcome", canonical.SizeOf(1, 0))
+	WelcomeToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeWelcome reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeWelcome(data []byte) (*Welcome, error) {
+	d := canonical.NewDecoder("Welcome", data)
 	v := new(Welcome)
-	if err := canonical.Decode("Welcome", data, messagewire.ReadRootWelcome, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	WelcomeFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -47,14 +52,18 @@ func (v *Welcome) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Reconnect) Encode() ([]byte, error) {
-	return canonical.Encode("Reconnect", messagewire.NewRootReconnect, v.ToWire)
+	e := canonical.NewEncoder("Reconnect", canonical.SizeOf(1, 0))
+	ReconnectToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeReconnect reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeReconnect(data []byte) (*Reconnect, error) {
+	d := canonical.NewDecoder("Reconnect", data)
 	v := new(Reconnect)
-	if err := canonical.Decode("Reconnect", data, messagewire.ReadRootReconnect, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ReconnectFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -66,14 +75,18 @@ func (v *Reconnect) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Refusal) Encode() ([]byte, error) {
-	return canonical.Encode("Refusal", messagewire.NewRootRefusal, v.ToWire)
+	e := canonical.NewEncoder("Refusal", canonical.SizeOf(1, 2))
+	RefusalToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeRefusal reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeRefusal(data []byte) (*Refusal, error) {
+	d := canonical.NewDecoder("Refusal", data)
 	v := new(Refusal)
-	if err := canonical.Decode("Refusal", data, messagewire.ReadRootRefusal, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	RefusalFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -85,14 +98,18 @@ func (v *Refusal) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Process) Encode() ([]byte, error) {
-	return canonical.Encode("Process", messagewire.NewRootProcess, v.ToWire)
+	e := canonical.NewEncoder("Process", canonical.SizeOf(1, 1))
+	ProcessToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeProcess reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeProcess(data []byte) (*Process, error) {
+	d := canonical.NewDecoder("Process", data)
 	v := new(Process)
-	if err := canonical.Decode("Process", data, messagewire.ReadRootProcess, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ProcessFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -103,72 +120,19 @@ func (v *Process) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *GossipSummary) Encode() ([]byte, error) {
-	return canonical.Encode("GossipSummary", messagewire.NewRootGossipSummary, v.ToWire)
-}
-
-// DecodeGossipSummary reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeGossipSummary(data []byte) (*GossipSummary, error) {
-	v := new(GossipSummary)
-	if err := canonical.Decode("GossipSummary", data, messagewire.ReadRootGossipSummary, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *GossipSummary) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *GossipEntry) Encode() ([]byte, error) {
-	return canonical.Encode("GossipEntry", messagewire.NewRootGossipEntry, v.ToWire)
-}
-
-// DecodeGossipEntry reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeGossipEntry(data []byte) (*GossipEntry, error) {
-	v := new(GossipEntry)
-	if err := canonical.Decode("GossipEntry", data, messagewire.ReadRootGossipEntry, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *GossipEntry) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *GossipDelta) Encode() ([]byte, error) {
-	return canonical.Encode("GossipDelta", messagewire.NewRootGossipDelta, v.ToWire)
-}
-
-// DecodeGossipDelta reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeGossipDelta(data []byte) (*GossipDelta, error) {
-	v := new(GossipDelta)
-	if err := canonical.Decode("GossipDelta", data, messagewire.ReadRootGossipDelta, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *GossipDelta) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Gossip) Encode() ([]byte, error) {
-	return canonical.Encode("Gossip", messagewire.NewRootGossip, v.ToWire)
+	e := canonical.NewEncoder("Gossip", canonical.SizeOf(1, 2))
+	GossipToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeGossip reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeGossip(data []byte) (*Gossip, error) {
+	d := canonical.NewDecoder("Gossip", data)
 	v := new(Gossip)
-	if err := canonical.Decode("Gossip", data, messagewire.ReadRootGossip, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	GossipFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -180,14 +144,18 @@ func (v *Gossip) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *GossipAnswer) Encode() ([]byte, error) {
-	return canonical.Encode("GossipAnswer", messagewire.NewRootGossipAnswer, v.ToWire)
+	e := canonical.NewEncoder("GossipAnswer", canonical.SizeOf(1, 1))
+	GossipAnswerToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeGossipAnswer reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeGossipAnswer(data []byte) (*GossipAnswer, error) {
+	d := canonical.NewDecoder("GossipAnswer", data)
 	v := new(GossipAnswer)
-	if err := canonical.Decode("GossipAnswer", data, messagewire.ReadRootGossipAnswer, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	GossipAnswerFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -199,14 +167,18 @@ func (v *GossipAnswer) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *RaftMessage) Encode() ([]byte, error) {
-	return canonical.Encode("RaftMessage", messagewire.NewRootRaftMessage, v.ToWire)
+	e := canonical.NewEncoder("RaftMessage", canonical.SizeOf(0, 1))
+	RaftMessageToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeRaftMessage reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeRaftMessage(data []byte) (*RaftMessage, error) {
+	d := canonical.NewDecoder("RaftMessage", data)
 	v := new(RaftMessage)
-	if err := canonical.Decode("RaftMessage", data, messagewire.ReadRootRaftMessage, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	RaftMessageFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -218,14 +190,18 @@ func (v *RaftMessage) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *RaftMessages) Encode() ([]byte, error) {
-	return canonical.Encode("RaftMessages", messagewire.NewRootRaftMessages, v.ToWire)
+	e := canonical.NewEncoder("RaftMessages", canonical.SizeOf(0, 1))
+	RaftMessagesToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeRaftMessages reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeRaftMessages(data []byte) (*RaftMessages, error) {
+	d := canonical.NewDecoder("RaftMessages", data)
 	v := new(RaftMessages)
-	if err := canonical.Decode("RaftMessages", data, messagewire.ReadRootRaftMessages, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	RaftMessagesFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -237,14 +213,18 @@ func (v *RaftMessages) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *RaftRoute) Encode() ([]byte, error) {
-	return canonical.Encode("RaftRoute", messagewire.NewRootRaftRoute, v.ToWire)
+	e := canonical.NewEncoder("RaftRoute", canonical.SizeOf(2, 0))
+	RaftRouteToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeRaftRoute reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeRaftRoute(data []byte) (*RaftRoute, error) {
+	d := canonical.NewDecoder("RaftRoute", data)
 	v := new(RaftRoute)
-	if err := canonical.Decode("RaftRoute", data, messagewire.ReadRootRaftRoute, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	RaftRouteFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -256,14 +236,18 @@ func (v *RaftRoute) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Chunk) Encode() ([]byte, error) {
-	return canonical.Encode("Chunk", messagewire.NewRootChunk, v.ToWire)
+	e := canonical.NewEncoder("Chunk", canonical.SizeOf(0, 1))
+	ChunkToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeChunk reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeChunk(data []byte) (*Chunk, error) {
+	d := canonical.NewDecoder("Chunk", data)
 	v := new(Chunk)
-	if err := canonical.Decode("Chunk", data, messagewire.ReadRootChunk, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ChunkFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -275,14 +259,18 @@ func (v *Chunk) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Receipt) Encode() ([]byte, error) {
-	return canonical.Encode("Receipt", messagewire.NewRootReceipt, v.ToWire)
+	e := canonical.NewEncoder("Receipt", canonical.SizeOf(1, 0))
+	ReceiptToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeReceipt reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeReceipt(data []byte) (*Receipt, error) {
+	d := canonical.NewDecoder("Receipt", data)
 	v := new(Receipt)
-	if err := canonical.Decode("Receipt", data, messagewire.ReadRootReceipt, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ReceiptFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -294,14 +282,18 @@ func (v *Receipt) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Content) Encode() ([]byte, error) {
-	return canonical.Encode("Content", messagewire.NewRootContent, v.ToWire)
+	e := canonical.NewEncoder("Content", canonical.SizeOf(0, 1))
+	ContentToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeContent reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeContent(data []byte) (*Content, error) {
+	d := canonical.NewDecoder("Content", data)
 	v := new(Content)
-	if err := canonical.Decode("Content", data, messagewire.ReadRootContent, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ContentFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -313,14 +305,18 @@ func (v *Content) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ContentQuestion) Encode() ([]byte, error) {
-	return canonical.Encode("ContentQuestion", messagewire.NewRootContentQuestion, v.ToWire)
+	e := canonical.NewEncoder("ContentQuestion", canonical.SizeOf(1, 1))
+	ContentQuestionToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeContentQuestion reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeContentQuestion(data []byte) (*ContentQuestion, error) {
+	d := canonical.NewDecoder("ContentQuestion", data)
 	v := new(ContentQuestion)
-	if err := canonical.Decode("ContentQuestion", data, messagewire.ReadRootContentQuestion, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ContentQuestionFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -331,78 +327,25 @@ func (v *ContentQuestion) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *ContentStatus) Encode() ([]byte, error) {
-	return canonical.Encode("ContentStatus", messagewire.NewRootContentStatus, v.ToWire)
-}
-
-// DecodeContentStatus reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeContentStatus(data []byte) (*ContentStatus, error) {
-	v := new(ContentStatus)
-	if err := canonical.Decode("ContentStatus", data, messagewire.ReadRootContentStatus, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *ContentStatus) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ContentAnswer) Encode() ([]byte, error) {
-	return canonical.Encode("ContentAnswer", messagewire.NewRootContentAnswer, v.ToWire)
+	e := canonical.NewEncoder("ContentAnswer", canonical.SizeOf(0, 1))
+	ContentAnswerToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeContentAnswer reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeContentAnswer(data []byte) (*ContentAnswer, error) {
+	d := canonical.NewDecoder("ContentAnswer", data)
 	v := new(ContentAnswer)
-	if err := canonical.Decode("ContentAnswer", data, messagewire.ReadRootContentAnswer, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ContentAnswerFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *ContentAnswer) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Channel) Encode() ([]byte, error) {
-	return canonical.Encode("Channel", messagewire.NewRootChannel, v.ToWire)
-}
-
-// DecodeChannel reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeChannel(data []byte) (*Channel, error) {
-	v := new(Channel)
-	if err := canonical.Decode("Channel", data, messagewire.ReadRootChannel, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Channel) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Stamp) Encode() ([]byte, error) {
-	return canonical.Encode("Stamp", messagewire.NewRootStamp, v.ToWire)
-}
-
-// DecodeStamp reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeStamp(data []byte) (*Stamp, error) {
-	v := new(Stamp)
-	if err := canonical.Decode("Stamp", data, messagewire.ReadRootStamp, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Stamp) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
@@ -417,34 +360,19 @@ func (v *SourceLog) WireSize() canonical.Size {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *SourceLog) Encode() ([]byte, error) {
-	return canonical.Encode("SourceLog", canonical.Root[messagewire.SourceLog](v.WireSize()), v.ToWire)
-}
-
-// DecodeSourceLog reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeSourceLog(data []byte) (*SourceLog, error) {
-	v := new(SourceLog)
-	if err := canonical.Decode("SourceLog", data, messagewire.ReadRootSourceLog, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *SourceLog) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Offer) Encode() ([]byte, error) {
-	return canonical.Encode("Offer", messagewire.NewRootOffer, v.ToWire)
+	e := canonical.NewEncoder("Offer", canonical.SizeOf(4, 3))
+	OfferToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeOffer reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeOffer(data []byte) (*Offer, error) {
+	d := canonical.NewDecoder("Offer", data)
 	v := new(Offer)
-	if err := canonical.Decode("Offer", data, messagewire.ReadRootOffer, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	OfferFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -471,53 +399,19 @@ func (v *Fault) WireSize() canonical.Size {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Fault) Encode() ([]byte, error) {
-	return canonical.Encode("Fault", canonical.Root[messagewire.Fault](v.WireSize()), v.ToWire)
-}
-
-// DecodeFault reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeFault(data []byte) (*Fault, error) {
-	v := new(Fault)
-	if err := canonical.Decode("Fault", data, messagewire.ReadRootFault, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Fault) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *FaultField) Encode() ([]byte, error) {
-	return canonical.Encode("FaultField", messagewire.NewRootFaultField, v.ToWire)
-}
-
-// DecodeFaultField reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeFaultField(data []byte) (*FaultField, error) {
-	v := new(FaultField)
-	if err := canonical.Decode("FaultField", data, messagewire.ReadRootFaultField, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *FaultField) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Verdict) Encode() ([]byte, error) {
-	return canonical.Encode("Verdict", messagewire.NewRootVerdict, v.ToWire)
+	e := canonical.NewEncoder("Verdict", canonical.SizeOf(3, 1))
+	VerdictToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeVerdict reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeVerdict(data []byte) (*Verdict, error) {
+	d := canonical.NewDecoder("Verdict", data)
 	v := new(Verdict)
-	if err := canonical.Decode("Verdict", data, messagewire.ReadRootVerdict, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	VerdictFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -528,53 +422,19 @@ func (v *Verdict) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *FailedRows) Encode() ([]byte, error) {
-	return canonical.Encode("FailedRows", messagewire.NewRootFailedRows, v.ToWire)
-}
-
-// DecodeFailedRows reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeFailedRows(data []byte) (*FailedRows, error) {
-	v := new(FailedRows)
-	if err := canonical.Decode("FailedRows", data, messagewire.ReadRootFailedRows, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *FailedRows) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Outcomes) Encode() ([]byte, error) {
-	return canonical.Encode("Outcomes", messagewire.NewRootOutcomes, v.ToWire)
-}
-
-// DecodeOutcomes reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeOutcomes(data []byte) (*Outcomes, error) {
-	v := new(Outcomes)
-	if err := canonical.Decode("Outcomes", data, messagewire.ReadRootOutcomes, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Outcomes) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Report) Encode() ([]byte, error) {
-	return canonical.Encode("Report", messagewire.NewRootReport, v.ToWire)
+	e := canonical.NewEncoder("Report", canonical.SizeOf(1, 2))
+	ReportToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeReport reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeReport(data []byte) (*Report, error) {
+	d := canonical.NewDecoder("Report", data)
 	v := new(Report)
-	if err := canonical.Decode("Report", data, messagewire.ReadRootReport, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ReportFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -585,34 +445,19 @@ func (v *Report) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *AbandonedRows) Encode() ([]byte, error) {
-	return canonical.Encode("AbandonedRows", messagewire.NewRootAbandonedRows, v.ToWire)
-}
-
-// DecodeAbandonedRows reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeAbandonedRows(data []byte) (*AbandonedRows, error) {
-	v := new(AbandonedRows)
-	if err := canonical.Decode("AbandonedRows", data, messagewire.ReadRootAbandonedRows, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *AbandonedRows) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ReportAnswer) Encode() ([]byte, error) {
-	return canonical.Encode("ReportAnswer", messagewire.NewRootReportAnswer, v.ToWire)
+	e := canonical.NewEncoder("ReportAnswer", canonical.SizeOf(0, 1))
+	ReportAnswerToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeReportAnswer reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeReportAnswer(data []byte) (*ReportAnswer, error) {
+	d := canonical.NewDecoder("ReportAnswer", data)
 	v := new(ReportAnswer)
-	if err := canonical.Decode("ReportAnswer", data, messagewire.ReadRootReportAnswer, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ReportAnswerFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -624,14 +469,18 @@ func (v *ReportAnswer) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Interests) Encode() ([]byte, error) {
-	return canonical.Encode("Interests", messagewire.NewRootInterests, v.ToWire)
+	e := canonical.NewEncoder("Interests", canonical.SizeOf(1, 1))
+	InterestsToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeInterests reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeInterests(data []byte) (*Interests, error) {
+	d := canonical.NewDecoder("Interests", data)
 	v := new(Interests)
-	if err := canonical.Decode("Interests", data, messagewire.ReadRootInterests, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	InterestsFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -642,72 +491,19 @@ func (v *Interests) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Passage) Encode() ([]byte, error) {
-	return canonical.Encode("Passage", messagewire.NewRootPassage, v.ToWire)
-}
-
-// DecodePassage reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodePassage(data []byte) (*Passage, error) {
-	v := new(Passage)
-	if err := canonical.Decode("Passage", data, messagewire.ReadRootPassage, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Passage) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *ListenerReading) Encode() ([]byte, error) {
-	return canonical.Encode("ListenerReading", messagewire.NewRootListenerReading, v.ToWire)
-}
-
-// DecodeListenerReading reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeListenerReading(data []byte) (*ListenerReading, error) {
-	v := new(ListenerReading)
-	if err := canonical.Decode("ListenerReading", data, messagewire.ReadRootListenerReading, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *ListenerReading) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Barrier) Encode() ([]byte, error) {
-	return canonical.Encode("Barrier", messagewire.NewRootBarrier, v.ToWire)
-}
-
-// DecodeBarrier reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeBarrier(data []byte) (*Barrier, error) {
-	v := new(Barrier)
-	if err := canonical.Decode("Barrier", data, messagewire.ReadRootBarrier, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Barrier) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Probe) Encode() ([]byte, error) {
-	return canonical.Encode("Probe", messagewire.NewRootProbe, v.ToWire)
+	e := canonical.NewEncoder("Probe", canonical.SizeOf(1, 2))
+	ProbeToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeProbe reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeProbe(data []byte) (*Probe, error) {
+	d := canonical.NewDecoder("Probe", data)
 	v := new(Probe)
-	if err := canonical.Decode("Probe", data, messagewire.ReadRootProbe, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ProbeFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -719,14 +515,18 @@ func (v *Probe) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ProbeAnswer) Encode() ([]byte, error) {
-	return canonical.Encode("ProbeAnswer", messagewire.NewRootProbeAnswer, v.ToWire)
+	e := canonical.NewEncoder("ProbeAnswer", canonical.SizeOf(0, 1))
+	ProbeAnswerToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeProbeAnswer reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeProbeAnswer(data []byte) (*ProbeAnswer, error) {
+	d := canonical.NewDecoder("ProbeAnswer", data)
 	v := new(ProbeAnswer)
-	if err := canonical.Decode("ProbeAnswer", data, messagewire.ReadRootProbeAnswer, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ProbeAnswerFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -737,34 +537,19 @@ func (v *ProbeAnswer) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *SourceProgress) Encode() ([]byte, error) {
-	return canonical.Encode("SourceProgress", messagewire.NewRootSourceProgress, v.ToWire)
-}
-
-// DecodeSourceProgress reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeSourceProgress(data []byte) (*SourceProgress, error) {
-	v := new(SourceProgress)
-	if err := canonical.Decode("SourceProgress", data, messagewire.ReadRootSourceProgress, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *SourceProgress) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Progresses) Encode() ([]byte, error) {
-	return canonical.Encode("Progresses", messagewire.NewRootProgresses, v.ToWire)
+	e := canonical.NewEncoder("Progresses", canonical.SizeOf(0, 2))
+	ProgressesToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeProgresses reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeProgresses(data []byte) (*Progresses, error) {
+	d := canonical.NewDecoder("Progresses", data)
 	v := new(Progresses)
-	if err := canonical.Decode("Progresses", data, messagewire.ReadRootProgresses, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ProgressesFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -776,14 +561,18 @@ func (v *Progresses) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *BranchQuestion) Encode() ([]byte, error) {
-	return canonical.Encode("BranchQuestion", messagewire.NewRootBranchQuestion, v.ToWire)
+	e := canonical.NewEncoder("BranchQuestion", canonical.SizeOf(0, 3))
+	BranchQuestionToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeBranchQuestion reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeBranchQuestion(data []byte) (*BranchQuestion, error) {
+	d := canonical.NewDecoder("BranchQuestion", data)
 	v := new(BranchQuestion)
-	if err := canonical.Decode("BranchQuestion", data, messagewire.ReadRootBranchQuestion, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	BranchQuestionFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -795,14 +584,18 @@ func (v *BranchQuestion) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *BranchAnswer) Encode() ([]byte, error) {
-	return canonical.Encode("BranchAnswer", messagewire.NewRootBranchAnswer, v.ToWire)
+	e := canonical.NewEncoder("BranchAnswer", canonical.SizeOf(0, 1))
+	BranchAnswerToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeBranchAnswer reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeBranchAnswer(data []byte) (*BranchAnswer, error) {
+	d := canonical.NewDecoder("BranchAnswer", data)
 	v := new(BranchAnswer)
-	if err := canonical.Decode("BranchAnswer", data, messagewire.ReadRootBranchAnswer, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	BranchAnswerFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -824,14 +617,18 @@ func (v *Subject) WireSize() canonical.Size {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Subject) Encode() ([]byte, error) {
-	return canonical.Encode("Subject", canonical.Root[messagewire.Subject](v.WireSize()), v.ToWire)
+	e := canonical.NewEncoder("Subject", v.WireSize())
+	SubjectToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeSubject reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeSubject(data []byte) (*Subject, error) {
+	d := canonical.NewDecoder("Subject", data)
 	v := new(Subject)
-	if err := canonical.Decode("Subject", data, messagewire.ReadRootSubject, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	SubjectFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -843,14 +640,18 @@ func (v *Subject) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Moves) Encode() ([]byte, error) {
-	return canonical.Encode("Moves", messagewire.NewRootMoves, v.ToWire)
+	e := canonical.NewEncoder("Moves", canonical.SizeOf(1, 0))
+	MovesToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeMoves reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeMoves(data []byte) (*Moves, error) {
+	d := canonical.NewDecoder("Moves", data)
 	v := new(Moves)
-	if err := canonical.Decode("Moves", data, messagewire.ReadRootMoves, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	MovesFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -862,14 +663,18 @@ func (v *Moves) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Roll) Encode() ([]byte, error) {
-	return canonical.Encode("Roll", messagewire.NewRootRoll, v.ToWire)
+	e := canonical.NewEncoder("Roll", canonical.SizeOf(2, 0))
+	RollToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeRoll reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeRoll(data []byte) (*Roll, error) {
+	d := canonical.NewDecoder("Roll", data)
 	v := new(Roll)
-	if err := canonical.Decode("Roll", data, messagewire.ReadRootRoll, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	RollFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -891,14 +696,18 @@ func (v *Attendance) WireSize() canonical.Size {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Attendance) Encode() ([]byte, error) {
-	return canonical.Encode("Attendance", canonical.Root[messagewire.Attendance](v.WireSize()), v.ToWire)
+	e := canonical.NewEncoder("Attendance", v.WireSize())
+	AttendanceToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeAttendance reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeAttendance(data []byte) (*Attendance, error) {
+	d := canonical.NewDecoder("Attendance", data)
 	v := new(Attendance)
-	if err := canonical.Decode("Attendance", data, messagewire.ReadRootAttendance, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	AttendanceFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -909,34 +718,19 @@ func (v *Attendance) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Frontier) Encode() ([]byte, error) {
-	return canonical.Encode("Frontier", messagewire.NewRootFrontier, v.ToWire)
-}
-
-// DecodeFrontier reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeFrontier(data []byte) (*Frontier, error) {
-	v := new(Frontier)
-	if err := canonical.Decode("Frontier", data, messagewire.ReadRootFrontier, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Frontier) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ClockProgress) Encode() ([]byte, error) {
-	return canonical.Encode("ClockProgress", messagewire.NewRootClockProgress, v.ToWire)
+	e := canonical.NewEncoder("ClockProgress", canonical.SizeOf(1, 1))
+	ClockProgressToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeClockProgress reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeClockProgress(data []byte) (*ClockProgress, error) {
+	d := canonical.NewDecoder("ClockProgress", data)
 	v := new(ClockProgress)
-	if err := canonical.Decode("ClockProgress", data, messagewire.ReadRootClockProgress, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ClockProgressFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -948,14 +742,18 @@ func (v *ClockProgress) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ClockReceipt) Encode() ([]byte, error) {
-	return canonical.Encode("ClockReceipt", messagewire.NewRootClockReceipt, v.ToWire)
+	e := canonical.NewEncoder("ClockReceipt", canonical.SizeOf(1, 0))
+	ClockReceiptToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeClockReceipt reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeClockReceipt(data []byte) (*ClockReceipt, error) {
+	d := canonical.NewDecoder("ClockReceipt", data)
 	v := new(ClockReceipt)
-	if err := canonical.Decode("ClockReceipt", data, messagewire.ReadRootClockReceipt, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ClockReceiptFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -978,25 +776,6 @@ func (v *Pause) WireSize() canonical.Size {
 	return size
 }
 
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Pause) Encode() ([]byte, error) {
-	return canonical.Encode("Pause", canonical.Root[messagewire.Pause](v.WireSize()), v.ToWire)
-}
-
-// DecodePause reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodePause(data []byte) (*Pause, error) {
-	v := new(Pause)
-	if err := canonical.Decode("Pause", data, messagewire.ReadRootPause, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Pause) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
 func (v *Order) WireSize() canonical.Size {
@@ -1009,39 +788,24 @@ func (v *Order) WireSize() canonical.Size {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Order) Encode() ([]byte, error) {
-	return canonical.Encode("Order", canonical.Root[messagewire.Order](v.WireSize()), v.ToWire)
+	e := canonical.NewEncoder("Order", v.WireSize())
+	OrderToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeOrder reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeOrder(data []byte) (*Order, error) {
+	d := canonical.NewDecoder("Order", data)
 	v := new(Order)
-	if err := canonical.Decode("Order", data, messagewire.ReadRootOrder, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	OrderFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
 
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Order) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Handover) Encode() ([]byte, error) {
-	return canonical.Encode("Handover", messagewire.NewRootHandover, v.ToWire)
-}
-
-// DecodeHandover reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandover(data []byte) (*Handover, error) {
-	v := new(Handover)
-	if err := canonical.Decode("Handover", data, messagewire.ReadRootHandover, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Handover) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
 }
 
@@ -1057,14 +821,18 @@ func (v *Compliance) WireSize() canonical.Size {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Compliance) Encode() ([]byte, error) {
-	return canonical.Encode("Compliance", canonical.Root[messagewire.Compliance](v.WireSize()), v.ToWire)
+	e := canonical.NewEncoder("Compliance", v.WireSize())
+	ComplianceToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeCompliance reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeCompliance(data []byte) (*Compliance, error) {
+	d := canonical.NewDecoder("Compliance", data)
 	v := new(Compliance)
-	if err := canonical.Decode("Compliance", data, messagewire.ReadRootCompliance, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ComplianceFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1076,14 +844,18 @@ func (v *Compliance) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Departure) Encode() ([]byte, error) {
-	return canonical.Encode("Departure", messagewire.NewRootDeparture, v.ToWire)
+	e := canonical.NewEncoder("Departure", canonical.SizeOf(1, 0))
+	DepartureToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeDeparture reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeDeparture(data []byte) (*Departure, error) {
+	d := canonical.NewDecoder("Departure", data)
 	v := new(Departure)
-	if err := canonical.Decode("Departure", data, messagewire.ReadRootDeparture, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	DepartureFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1095,14 +867,18 @@ func (v *Departure) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *DepartureStatus) Encode() ([]byte, error) {
-	return canonical.Encode("DepartureStatus", messagewire.NewRootDepartureStatus, v.ToWire)
+	e := canonical.NewEncoder("DepartureStatus", canonical.SizeOf(1, 1))
+	DepartureStatusToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeDepartureStatus reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeDepartureStatus(data []byte) (*DepartureStatus, error) {
+	d := canonical.NewDecoder("DepartureStatus", data)
 	v := new(DepartureStatus)
-	if err := canonical.Decode("DepartureStatus", data, messagewire.ReadRootDepartureStatus, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	DepartureStatusFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1114,14 +890,18 @@ func (v *DepartureStatus) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Question) Encode() ([]byte, error) {
-	return canonical.Encode("Question", messagewire.NewRootQuestion, v.ToWire)
+	e := canonical.NewEncoder("Question", canonical.SizeOf(0, 2))
+	QuestionToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeQuestion reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeQuestion(data []byte) (*Question, error) {
+	d := canonical.NewDecoder("Question", data)
 	v := new(Question)
-	if err := canonical.Decode("Question", data, messagewire.ReadRootQuestion, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	QuestionFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1144,25 +924,6 @@ func (v *EdgeReading) WireSize() canonical.Size {
 	return size
 }
 
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *EdgeReading) Encode() ([]byte, error) {
-	return canonical.Encode("EdgeReading", canonical.Root[messagewire.EdgeReading](v.WireSize()), v.ToWire)
-}
-
-// DecodeEdgeReading reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeEdgeReading(data []byte) (*EdgeReading, error) {
-	v := new(EdgeReading)
-	if err := canonical.Decode("EdgeReading", data, messagewire.ReadRootEdgeReading, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *EdgeReading) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
 // WireSize is that of the first release of the record, and larger only where a later field has a
 // value.
 func (v *NodeReading) WireSize() canonical.Size {
@@ -1177,82 +938,6 @@ func (v *NodeReading) WireSize() canonical.Size {
 		size = canonical.Reach(size, canonical.SizeOf(6, 0))
 	}
 	return size
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *NodeReading) Encode() ([]byte, error) {
-	return canonical.Encode("NodeReading", canonical.Root[messagewire.NodeReading](v.WireSize()), v.ToWire)
-}
-
-// DecodeNodeReading reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeNodeReading(data []byte) (*NodeReading, error) {
-	v := new(NodeReading)
-	if err := canonical.Decode("NodeReading", data, messagewire.ReadRootNodeReading, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *NodeReading) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Wait) Encode() ([]byte, error) {
-	return canonical.Encode("Wait", messagewire.NewRootWait, v.ToWire)
-}
-
-// DecodeWait reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeWait(data []byte) (*Wait, error) {
-	v := new(Wait)
-	if err := canonical.Decode("Wait", data, messagewire.ReadRootWait, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Wait) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Viewer) Encode() ([]byte, error) {
-	return canonical.Encode("Viewer", messagewire.NewRootViewer, v.ToWire)
-}
-
-// DecodeViewer reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeViewer(data []byte) (*Viewer, error) {
-	v := new(Viewer)
-	if err := canonical.Decode("Viewer", data, messagewire.ReadRootViewer, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Viewer) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Trouble) Encode() ([]byte, error) {
-	return canonical.Encode("Trouble", messagewire.NewRootTrouble, v.ToWire)
-}
-
-// DecodeTrouble reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeTrouble(data []byte) (*Trouble, error) {
-	v := new(Trouble)
-	if err := canonical.Decode("Trouble", data, messagewire.ReadRootTrouble, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Trouble) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
 }
 
 // WireSize is that of the first release of the record, and larger only where a later field has a
@@ -1276,14 +961,18 @@ func (v *Readings) WireSize() canonical.Size {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Readings) Encode() ([]byte, error) {
-	return canonical.Encode("Readings", canonical.Root[messagewire.Readings](v.WireSize()), v.ToWire)
+	e := canonical.NewEncoder("Readings", v.WireSize())
+	ReadingsToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeReadings reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeReadings(data []byte) (*Readings, error) {
+	d := canonical.NewDecoder("Readings", data)
 	v := new(Readings)
-	if err := canonical.Decode("Readings", data, messagewire.ReadRootReadings, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ReadingsFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1294,34 +983,19 @@ func (v *Readings) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Notice) Encode() ([]byte, error) {
-	return canonical.Encode("Notice", messagewire.NewRootNotice, v.ToWire)
-}
-
-// DecodeNotice reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeNotice(data []byte) (*Notice, error) {
-	v := new(Notice)
-	if err := canonical.Decode("Notice", data, messagewire.ReadRootNotice, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Notice) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Notices) Encode() ([]byte, error) {
-	return canonical.Encode("Notices", messagewire.NewRootNotices, v.ToWire)
+	e := canonical.NewEncoder("Notices", canonical.SizeOf(0, 1))
+	NoticesToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeNotices reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeNotices(data []byte) (*Notices, error) {
+	d := canonical.NewDecoder("Notices", data)
 	v := new(Notices)
-	if err := canonical.Decode("Notices", data, messagewire.ReadRootNotices, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	NoticesFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1333,14 +1007,18 @@ func (v *Notices) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *PipeOpening) Encode() ([]byte, error) {
-	return canonical.Encode("PipeOpening", messagewire.NewRootPipeOpening, v.ToWire)
+	e := canonical.NewEncoder("PipeOpening", canonical.SizeOf(1, 2))
+	PipeOpeningToWire(e, v)
+	return e.Finish()
 }
 
 // DecodePipeOpening reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodePipeOpening(data []byte) (*PipeOpening, error) {
+	d := canonical.NewDecoder("PipeOpening", data)
 	v := new(PipeOpening)
-	if err := canonical.Decode("PipeOpening", data, messagewire.ReadRootPipeOpening, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	PipeOpeningFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1352,14 +1030,18 @@ func (v *PipeOpening) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *PipePiece) Encode() ([]byte, error) {
-	return canonical.Encode("PipePiece", messagewire.NewRootPipePiece, v.ToWire)
+	e := canonical.NewEncoder("PipePiece", canonical.SizeOf(2, 1))
+	PipePieceToWire(e, v)
+	return e.Finish()
 }
 
 // DecodePipePiece reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodePipePiece(data []byte) (*PipePiece, error) {
+	d := canonical.NewDecoder("PipePiece", data)
 	v := new(PipePiece)
-	if err := canonical.Decode("PipePiece", data, messagewire.ReadRootPipePiece, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	PipePieceFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1371,14 +1053,18 @@ func (v *PipePiece) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ClientOpening) Encode() ([]byte, error) {
-	return canonical.Encode("ClientOpening", messagewire.NewRootClientOpening, v.ToWire)
+	e := canonical.NewEncoder("ClientOpening", canonical.SizeOf(0, 1))
+	ClientOpeningToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeClientOpening reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeClientOpening(data []byte) (*ClientOpening, error) {
+	d := canonical.NewDecoder("ClientOpening", data)
 	v := new(ClientOpening)
-	if err := canonical.Decode("ClientOpening", data, messagewire.ReadRootClientOpening, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ClientOpeningFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1390,14 +1076,18 @@ func (v *ClientOpening) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *ClientFrame) Encode() ([]byte, error) {
-	return canonical.Encode("ClientFrame", messagewire.NewRootClientFrame, v.ToWire)
+	e := canonical.NewEncoder("ClientFrame", canonical.SizeOf(2, 2))
+	ClientFrameToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeClientFrame reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeClientFrame(data []byte) (*ClientFrame, error) {
+	d := canonical.NewDecoder("ClientFrame", data)
 	v := new(ClientFrame)
-	if err := canonical.Decode("ClientFrame", data, messagewire.ReadRootClientFrame, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	ClientFrameFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1408,319 +1098,19 @@ func (v *ClientFrame) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *HandleOpen) Encode() ([]byte, error) {
-	return canonical.Encode("HandleOpen", messagewire.NewRootHandleOpen, v.ToWire)
-}
-
-// DecodeHandleOpen reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandleOpen(data []byte) (*HandleOpen, error) {
-	v := new(HandleOpen)
-	if err := canonical.Decode("HandleOpen", data, messagewire.ReadRootHandleOpen, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *HandleOpen) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *HandleGrant) Encode() ([]byte, error) {
-	return canonical.Encode("HandleGrant", messagewire.NewRootHandleGrant, v.ToWire)
-}
-
-// DecodeHandleGrant reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandleGrant(data []byte) (*HandleGrant, error) {
-	v := new(HandleGrant)
-	if err := canonical.Decode("HandleGrant", data, messagewire.ReadRootHandleGrant, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *HandleGrant) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *HandleField) Encode() ([]byte, error) {
-	return canonical.Encode("HandleField", messagewire.NewRootHandleField, v.ToWire)
-}
-
-// DecodeHandleField reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandleField(data []byte) (*HandleField, error) {
-	v := new(HandleField)
-	if err := canonical.Decode("HandleField", data, messagewire.ReadRootHandleField, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *HandleField) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *HandleTerms) Encode() ([]byte, error) {
-	return canonical.Encode("HandleTerms", messagewire.NewRootHandleTerms, v.ToWire)
-}
-
-// DecodeHandleTerms reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandleTerms(data []byte) (*HandleTerms, error) {
-	v := new(HandleTerms)
-	if err := canonical.Decode("HandleTerms", data, messagewire.ReadRootHandleTerms, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *HandleTerms) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *HandleAdmission) Encode() ([]byte, error) {
-	return canonical.Encode("HandleAdmission", messagewire.NewRootHandleAdmission, v.ToWire)
-}
-
-// DecodeHandleAdmission reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandleAdmission(data []byte) (*HandleAdmission, error) {
-	v := new(HandleAdmission)
-	if err := canonical.Decode("HandleAdmission", data, messagewire.ReadRootHandleAdmission, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *HandleAdmission) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *HandleSubmit) Encode() ([]byte, error) {
-	return canonical.Encode("HandleSubmit", messagewire.NewRootHandleSubmit, v.ToWire)
-}
-
-// DecodeHandleSubmit reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandleSubmit(data []byte) (*HandleSubmit, error) {
-	v := new(HandleSubmit)
-	if err := canonical.Decode("HandleSubmit", data, messagewire.ReadRootHandleSubmit, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *HandleSubmit) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *HandleAdmitting) Encode() ([]byte, error) {
-	return canonical.Encode("HandleAdmitting", messagewire.NewRootHandleAdmitting, v.ToWire)
-}
-
-// DecodeHandleAdmitting reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandleAdmitting(data []byte) (*HandleAdmitting, error) {
-	v := new(HandleAdmitting)
-	if err := canonical.Decode("HandleAdmitting", data, messagewire.ReadRootHandleAdmitting, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *HandleAdmitting) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *HandleClear) Encode() ([]byte, error) {
-	return canonical.Encode("HandleClear", messagewire.NewRootHandleClear, v.ToWire)
-}
-
-// DecodeHandleClear reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandleClear(data []byte) (*HandleClear, error) {
-	v := new(HandleClear)
-	if err := canonical.Decode("HandleClear", data, messagewire.ReadRootHandleClear, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *HandleClear) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *HandleOutcome) Encode() ([]byte, error) {
-	return canonical.Encode("HandleOutcome", messagewire.NewRootHandleOutcome, v.ToWire)
-}
-
-// DecodeHandleOutcome reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandleOutcome(data []byte) (*HandleOutcome, error) {
-	v := new(HandleOutcome)
-	if err := canonical.Decode("HandleOutcome", data, messagewire.ReadRootHandleOutcome, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *HandleOutcome) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *HandleOutput) Encode() ([]byte, error) {
-	return canonical.Encode("HandleOutput", messagewire.NewRootHandleOutput, v.ToWire)
-}
-
-// DecodeHandleOutput reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandleOutput(data []byte) (*HandleOutput, error) {
-	v := new(HandleOutput)
-	if err := canonical.Decode("HandleOutput", data, messagewire.ReadRootHandleOutput, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *HandleOutput) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *HandleSettle) Encode() ([]byte, error) {
-	return canonical.Encode("HandleSettle", messagewire.NewRootHandleSettle, v.ToWire)
-}
-
-// DecodeHandleSettle reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandleSettle(data []byte) (*HandleSettle, error) {
-	v := new(HandleSettle)
-	if err := canonical.Decode("HandleSettle", data, messagewire.ReadRootHandleSettle, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *HandleSettle) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *HandleSettled) Encode() ([]byte, error) {
-	return canonical.Encode("HandleSettled", messagewire.NewRootHandleSettled, v.ToWire)
-}
-
-// DecodeHandleSettled reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandleSettled(data []byte) (*HandleSettled, error) {
-	v := new(HandleSettled)
-	if err := canonical.Decode("HandleSettled", data, messagewire.ReadRootHandleSettled, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *HandleSettled) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *HandleClose) Encode() ([]byte, error) {
-	return canonical.Encode("HandleClose", messagewire.NewRootHandleClose, v.ToWire)
-}
-
-// DecodeHandleClose reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandleClose(data []byte) (*HandleClose, error) {
-	v := new(HandleClose)
-	if err := canonical.Decode("HandleClose", data, messagewire.ReadRootHandleClose, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *HandleClose) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *HandleEnded) Encode() ([]byte, error) {
-	return canonical.Encode("HandleEnded", messagewire.NewRootHandleEnded, v.ToWire)
-}
-
-// DecodeHandleEnded reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeHandleEnded(data []byte) (*HandleEnded, error) {
-	v := new(HandleEnded)
-	if err := canonical.Decode("HandleEnded", data, messagewire.ReadRootHandleEnded, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *HandleEnded) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *StatePlace) Encode() ([]byte, error) {
-	return canonical.Encode("StatePlace", messagewire.NewRootStatePlace, v.ToWire)
-}
-
-// DecodeStatePlace reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeStatePlace(data []byte) (*StatePlace, error) {
-	v := new(StatePlace)
-	if err := canonical.Decode("StatePlace", data, messagewire.ReadRootStatePlace, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *StatePlace) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *StatePosition) Encode() ([]byte, error) {
-	return canonical.Encode("StatePosition", messagewire.NewRootStatePosition, v.ToWire)
-}
-
-// DecodeStatePosition reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeStatePosition(data []byte) (*StatePosition, error) {
-	v := new(StatePosition)
-	if err := canonical.Decode("StatePosition", data, messagewire.ReadRootStatePosition, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *StatePosition) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *StatePiece) Encode() ([]byte, error) {
-	return canonical.Encode("StatePiece", messagewire.NewRootStatePiece, v.ToWire)
+	e := canonical.NewEncoder("StatePiece", canonical.SizeOf(2, 4))
+	StatePieceToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeStatePiece reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeStatePiece(data []byte) (*StatePiece, error) {
+	d := canonical.NewDecoder("StatePiece", data)
 	v := new(StatePiece)
-	if err := canonical.Decode("StatePiece", data, messagewire.ReadRootStatePiece, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	StatePieceFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1732,14 +1122,18 @@ func (v *StatePiece) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *StateWrite) Encode() ([]byte, error) {
-	return canonical.Encode("StateWrite", messagewire.NewRootStateWrite, v.ToWire)
+	e := canonical.NewEncoder("StateWrite", canonical.SizeOf(1, 2))
+	StateWriteToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeStateWrite reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeStateWrite(data []byte) (*StateWrite, error) {
+	d := canonical.NewDecoder("StateWrite", data)
 	v := new(StateWrite)
-	if err := canonical.Decode("StateWrite", data, messagewire.ReadRootStateWrite, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	StateWriteFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1751,14 +1145,18 @@ func (v *StateWrite) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *StateQuestion) Encode() ([]byte, error) {
-	return canonical.Encode("StateQuestion", messagewire.NewRootStateQuestion, v.ToWire)
+	e := canonical.NewEncoder("StateQuestion", canonical.SizeOf(2, 1))
+	StateQuestionToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeStateQuestion reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeStateQuestion(data []byte) (*StateQuestion, error) {
+	d := canonical.NewDecoder("StateQuestion", data)
 	v := new(StateQuestion)
-	if err := canonical.Decode("StateQuestion", data, messagewire.ReadRootStateQuestion, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	StateQuestionFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1770,14 +1168,18 @@ func (v *StateQuestion) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *StateAnswer) Encode() ([]byte, error) {
-	return canonical.Encode("StateAnswer", messagewire.NewRootStateAnswer, v.ToWire)
+	e := canonical.NewEncoder("StateAnswer", canonical.SizeOf(1, 1))
+	StateAnswerToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeStateAnswer reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeStateAnswer(data []byte) (*StateAnswer, error) {
+	d := canonical.NewDecoder("StateAnswer", data)
 	v := new(StateAnswer)
-	if err := canonical.Decode("StateAnswer", data, messagewire.ReadRootStateAnswer, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	StateAnswerFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1789,14 +1191,18 @@ func (v *StateAnswer) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Applied) Encode() ([]byte, error) {
-	return canonical.Encode("Applied", messagewire.NewRootApplied, v.ToWire)
+	e := canonical.NewEncoder("Applied", canonical.SizeOf(1, 0))
+	AppliedToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeApplied reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeApplied(data []byte) (*Applied, error) {
+	d := canonical.NewDecoder("Applied", data)
 	v := new(Applied)
-	if err := canonical.Decode("Applied", data, messagewire.ReadRootApplied, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	AppliedFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1807,148 +1213,19 @@ func (v *Applied) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Activity) Encode() ([]byte, error) {
-	return canonical.Encode("Activity", messagewire.NewRootActivity, v.ToWire)
-}
-
-// DecodeActivity reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeActivity(data []byte) (*Activity, error) {
-	v := new(Activity)
-	if err := canonical.Decode("Activity", data, messagewire.ReadRootActivity, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Activity) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *TimeReading) Encode() ([]byte, error) {
-	return canonical.Encode("TimeReading", messagewire.NewRootTimeReading, v.ToWire)
-}
-
-// DecodeTimeReading reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeTimeReading(data []byte) (*TimeReading, error) {
-	v := new(TimeReading)
-	if err := canonical.Decode("TimeReading", data, messagewire.ReadRootTimeReading, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *TimeReading) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *QueueReading) Encode() ([]byte, error) {
-	return canonical.Encode("QueueReading", messagewire.NewRootQueueReading, v.ToWire)
-}
-
-// DecodeQueueReading reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeQueueReading(data []byte) (*QueueReading, error) {
-	v := new(QueueReading)
-	if err := canonical.Decode("QueueReading", data, messagewire.ReadRootQueueReading, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *QueueReading) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *ConnectionReading) Encode() ([]byte, error) {
-	return canonical.Encode("ConnectionReading", messagewire.NewRootConnectionReading, v.ToWire)
-}
-
-// DecodeConnectionReading reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeConnectionReading(data []byte) (*ConnectionReading, error) {
-	v := new(ConnectionReading)
-	if err := canonical.Decode("ConnectionReading", data, messagewire.ReadRootConnectionReading, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *ConnectionReading) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *BranchReading) Encode() ([]byte, error) {
-	return canonical.Encode("BranchReading", messagewire.NewRootBranchReading, v.ToWire)
-}
-
-// DecodeBranchReading reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeBranchReading(data []byte) (*BranchReading, error) {
-	v := new(BranchReading)
-	if err := canonical.Decode("BranchReading", data, messagewire.ReadRootBranchReading, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *BranchReading) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *ErrorReading) Encode() ([]byte, error) {
-	return canonical.Encode("ErrorReading", messagewire.NewRootErrorReading, v.ToWire)
-}
-
-// DecodeErrorReading reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeErrorReading(data []byte) (*ErrorReading, error) {
-	v := new(ErrorReading)
-	if err := canonical.Decode("ErrorReading", data, messagewire.ReadRootErrorReading, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *ErrorReading) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Vitals) Encode() ([]byte, error) {
-	return canonical.Encode("Vitals", messagewire.NewRootVitals, v.ToWire)
-}
-
-// DecodeVitals reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeVitals(data []byte) (*Vitals, error) {
-	v := new(Vitals)
-	if err := canonical.Decode("Vitals", data, messagewire.ReadRootVitals, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Vitals) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *CutOrder) Encode() ([]byte, error) {
-	return canonical.Encode("CutOrder", messagewire.NewRootCutOrder, v.ToWire)
+	e := canonical.NewEncoder("CutOrder", canonical.SizeOf(1, 3))
+	CutOrderToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeCutOrder reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeCutOrder(data []byte) (*CutOrder, error) {
+	d := canonical.NewDecoder("CutOrder", data)
 	v := new(CutOrder)
-	if err := canonical.Decode("CutOrder", data, messagewire.ReadRootCutOrder, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	CutOrderFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1960,14 +1237,18 @@ func (v *CutOrder) Digest() ([32]byte, error) {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *CutReport) Encode() ([]byte, error) {
-	return canonical.Encode("CutReport", messagewire.NewRootCutReport, v.ToWire)
+	e := canonical.NewEncoder("CutReport", canonical.SizeOf(3, 2))
+	CutReportToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeCutReport reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeCutReport(data []byte) (*CutReport, error) {
+	d := canonical.NewDecoder("CutReport", data)
 	v := new(CutReport)
-	if err := canonical.Decode("CutReport", data, messagewire.ReadRootCutReport, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	CutReportFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -1978,34 +1259,19 @@ func (v *CutReport) Digest() ([32]byte, error) {
 }
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *GroupOffset) Encode() ([]byte, error) {
-	return canonical.Encode("GroupOffset", messagewire.NewRootGroupOffset, v.ToWire)
-}
-
-// DecodeGroupOffset reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeGroupOffset(data []byte) (*GroupOffset, error) {
-	v := new(GroupOffset)
-	if err := canonical.Decode("GroupOffset", data, messagewire.ReadRootGroupOffset, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *GroupOffset) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *CutQuestion) Encode() ([]byte, error) {
-	return canonical.Encode("CutQuestion", messagewire.NewRootCutQuestion, v.ToWire)
+	e := canonical.NewEncoder("CutQuestion", canonical.SizeOf(1, 2))
+	CutQuestionToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeCutQuestion reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeCutQuestion(data []byte) (*CutQuestion, error) {
+	d := canonical.NewDecoder("CutQuestion", data)
 	v := new(CutQuestion)
-	if err := canonical.Decode("CutQuestion", data, messagewire.ReadRootCutQuestion, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	CutQuestionFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -2013,31 +1279,4 @@ func DecodeCutQuestion(data []byte) (*CutQuestion, error) {
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *CutQuestion) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
-}
-
-// EncodeClientWord gives the canonical bytes; it fails for values that the spec does not admit.
-func EncodeClientWord(value ClientWord) ([]byte, error) {
-	return canonical.Encode("ClientWord", messagewire.NewRootClientWord, func(w messagewire.ClientWord, e *canonical.Encoder) {
-		ClientWordToWire(value, w, e)
-	})
-}
-
-// DecodeClientWord reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeClientWord(data []byte) (ClientWord, error) {
-	var value ClientWord
-	err := canonical.Decode("ClientWord", data, messagewire.ReadRootClientWord, func(w messagewire.ClientWord, d *canonical.Decoder) {
-		value = ClientWordFromWire(w, d)
-	}, func() ([]byte, error) {
-		return EncodeClientWord(value)
-	})
-	if err != nil {
-		return nil, err
-	}
-	return value, nil
-}
-
-// DigestClientWord gives the BLAKE3 digest of the canonical bytes; it fails when EncodeClientWord
-// does.
-func DigestClientWord(value ClientWord) ([32]byte, error) {
-	return canonical.Digest(EncodeClientWord(value))
 }

@@ -3,6 +3,7 @@
 package message_test
 
 import (
+	"nervix/generated/canonical"
 	"nervix/generated/canonical/canonicaltest"
 	"nervix/generated/message"
 	"nervix/generated/message/messagetest"
@@ -56,31 +57,13 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("GossipSummary", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.GossipSummary]{
-			Clone:  (*message.GossipSummary).Clone,
-			Decode: message.DecodeGossipSummary,
-			Draw:   messagetest.GossipSummary(),
-			Encode: (*message.GossipSummary).Encode,
-			Equal:  (*message.GossipSummary).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.GossipSummary(), canonical.SizeOf(3, 1), message.GossipSummaryToWire, message.GossipSummaryFromWire, (*message.GossipSummary).Equal, (*message.GossipSummary).Clone))
 	})
 	t.Run("GossipEntry", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.GossipEntry]{
-			Clone:  (*message.GossipEntry).Clone,
-			Decode: message.DecodeGossipEntry,
-			Draw:   messagetest.GossipEntry(),
-			Encode: (*message.GossipEntry).Encode,
-			Equal:  (*message.GossipEntry).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.GossipEntry(), canonical.SizeOf(2, 2), message.GossipEntryToWire, message.GossipEntryFromWire, (*message.GossipEntry).Equal, (*message.GossipEntry).Clone))
 	})
 	t.Run("GossipDelta", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.GossipDelta]{
-			Clone:  (*message.GossipDelta).Clone,
-			Decode: message.DecodeGossipDelta,
-			Draw:   messagetest.GossipDelta(),
-			Encode: (*message.GossipDelta).Encode,
-			Equal:  (*message.GossipDelta).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.GossipDelta(), canonical.SizeOf(2, 2), message.GossipDeltaToWire, message.GossipDeltaFromWire, (*message.GossipDelta).Equal, (*message.GossipDelta).Clone))
 	})
 	t.Run("Gossip", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Gossip]{
@@ -164,13 +147,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("ContentStatus", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ContentStatus]{
-			Clone:  (*message.ContentStatus).Clone,
-			Decode: message.DecodeContentStatus,
-			Draw:   messagetest.ContentStatus(),
-			Encode: (*message.ContentStatus).Encode,
-			Equal:  (*message.ContentStatus).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.ContentStatus(), canonical.SizeOf(1, 1), message.ContentStatusToWire, message.ContentStatusFromWire, (*message.ContentStatus).Equal, (*message.ContentStatus).Clone))
 	})
 	t.Run("ContentAnswer", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ContentAnswer]{
@@ -182,31 +159,13 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Channel", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Channel]{
-			Clone:  (*message.Channel).Clone,
-			Decode: message.DecodeChannel,
-			Draw:   messagetest.Channel(),
-			Encode: (*message.Channel).Encode,
-			Equal:  (*message.Channel).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Channel(), canonical.SizeOf(1, 2), message.ChannelToWire, message.ChannelFromWire, (*message.Channel).Equal, (*message.Channel).Clone))
 	})
 	t.Run("Stamp", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Stamp]{
-			Clone:  (*message.Stamp).Clone,
-			Decode: message.DecodeStamp,
-			Draw:   messagetest.Stamp(),
-			Encode: (*message.Stamp).Encode,
-			Equal:  (*message.Stamp).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Stamp(), canonical.SizeOf(1, 1), message.StampToWire, message.StampFromWire, (*message.Stamp).Equal, (*message.Stamp).Clone))
 	})
 	t.Run("SourceLog", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.SourceLog]{
-			Clone:  (*message.SourceLog).Clone,
-			Decode: message.DecodeSourceLog,
-			Draw:   messagetest.SourceLog(),
-			Encode: (*message.SourceLog).Encode,
-			Equal:  (*message.SourceLog).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.SourceLog(), canonical.SizeOf(3, 0), message.SourceLogToWire, message.SourceLogFromWire, (*message.SourceLog).Equal, (*message.SourceLog).Clone))
 	})
 	t.Run("Offer", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Offer]{
@@ -218,22 +177,10 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Fault", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Fault]{
-			Clone:  (*message.Fault).Clone,
-			Decode: message.DecodeFault,
-			Draw:   messagetest.Fault(),
-			Encode: (*message.Fault).Encode,
-			Equal:  (*message.Fault).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Fault(), canonical.SizeOf(0, 6), message.FaultToWire, message.FaultFromWire, (*message.Fault).Equal, (*message.Fault).Clone))
 	})
 	t.Run("FaultField", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.FaultField]{
-			Clone:  (*message.FaultField).Clone,
-			Decode: message.DecodeFaultField,
-			Draw:   messagetest.FaultField(),
-			Encode: (*message.FaultField).Encode,
-			Equal:  (*message.FaultField).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.FaultField(), canonical.SizeOf(0, 2), message.FaultFieldToWire, message.FaultFieldFromWire, (*message.FaultField).Equal, (*message.FaultField).Clone))
 	})
 	t.Run("Verdict", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Verdict]{
@@ -245,22 +192,10 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("FailedRows", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.FailedRows]{
-			Clone:  (*message.FailedRows).Clone,
-			Decode: message.DecodeFailedRows,
-			Draw:   messagetest.FailedRows(),
-			Encode: (*message.FailedRows).Encode,
-			Equal:  (*message.FailedRows).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.FailedRows(), canonical.SizeOf(0, 2), message.FailedRowsToWire, message.FailedRowsFromWire, (*message.FailedRows).Equal, (*message.FailedRows).Clone))
 	})
 	t.Run("Outcomes", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Outcomes]{
-			Clone:  (*message.Outcomes).Clone,
-			Decode: message.DecodeOutcomes,
-			Draw:   messagetest.Outcomes(),
-			Encode: (*message.Outcomes).Encode,
-			Equal:  (*message.Outcomes).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Outcomes(), canonical.SizeOf(1, 2), message.OutcomesToWire, message.OutcomesFromWire, (*message.Outcomes).Equal, (*message.Outcomes).Clone))
 	})
 	t.Run("Report", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Report]{
@@ -272,13 +207,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("AbandonedRows", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.AbandonedRows]{
-			Clone:  (*message.AbandonedRows).Clone,
-			Decode: message.DecodeAbandonedRows,
-			Draw:   messagetest.AbandonedRows(),
-			Encode: (*message.AbandonedRows).Encode,
-			Equal:  (*message.AbandonedRows).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.AbandonedRows(), canonical.SizeOf(1, 1), message.AbandonedRowsToWire, message.AbandonedRowsFromWire, (*message.AbandonedRows).Equal, (*message.AbandonedRows).Clone))
 	})
 	t.Run("ReportAnswer", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ReportAnswer]{
@@ -299,31 +228,13 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Passage", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Passage]{
-			Clone:  (*message.Passage).Clone,
-			Decode: message.DecodePassage,
-			Draw:   messagetest.Passage(),
-			Encode: (*message.Passage).Encode,
-			Equal:  (*message.Passage).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Passage(), canonical.SizeOf(0, 3), message.PassageToWire, message.PassageFromWire, (*message.Passage).Equal, (*message.Passage).Clone))
 	})
 	t.Run("ListenerReading", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ListenerReading]{
-			Clone:  (*message.ListenerReading).Clone,
-			Decode: message.DecodeListenerReading,
-			Draw:   messagetest.ListenerReading(),
-			Encode: (*message.ListenerReading).Encode,
-			Equal:  (*message.ListenerReading).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.ListenerReading(), canonical.SizeOf(3, 2), message.ListenerReadingToWire, message.ListenerReadingFromWire, (*message.ListenerReading).Equal, (*message.ListenerReading).Clone))
 	})
 	t.Run("Barrier", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Barrier]{
-			Clone:  (*message.Barrier).Clone,
-			Decode: message.DecodeBarrier,
-			Draw:   messagetest.Barrier(),
-			Encode: (*message.Barrier).Encode,
-			Equal:  (*message.Barrier).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Barrier(), canonical.SizeOf(4, 3), message.BarrierToWire, message.BarrierFromWire, (*message.Barrier).Equal, (*message.Barrier).Clone))
 	})
 	t.Run("Probe", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Probe]{
@@ -344,13 +255,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("SourceProgress", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.SourceProgress]{
-			Clone:  (*message.SourceProgress).Clone,
-			Decode: message.DecodeSourceProgress,
-			Draw:   messagetest.SourceProgress(),
-			Encode: (*message.SourceProgress).Encode,
-			Equal:  (*message.SourceProgress).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.SourceProgress(), canonical.SizeOf(4, 1), message.SourceProgressToWire, message.SourceProgressFromWire, (*message.SourceProgress).Equal, (*message.SourceProgress).Clone))
 	})
 	t.Run("Progresses", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Progresses]{
@@ -416,13 +321,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Frontier", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Frontier]{
-			Clone:  (*message.Frontier).Clone,
-			Decode: message.DecodeFrontier,
-			Draw:   messagetest.Frontier(),
-			Encode: (*message.Frontier).Encode,
-			Equal:  (*message.Frontier).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Frontier(), canonical.SizeOf(2, 1), message.FrontierToWire, message.FrontierFromWire, (*message.Frontier).Equal, (*message.Frontier).Clone))
 	})
 	t.Run("ClockProgress", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ClockProgress]{
@@ -443,13 +342,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Pause", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Pause]{
-			Clone:  (*message.Pause).Clone,
-			Decode: message.DecodePause,
-			Draw:   messagetest.Pause(),
-			Encode: (*message.Pause).Encode,
-			Equal:  (*message.Pause).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Pause(), canonical.SizeOf(3, 3), message.PauseToWire, message.PauseFromWire, (*message.Pause).Equal, (*message.Pause).Clone))
 	})
 	t.Run("Order", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Order]{
@@ -461,13 +354,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Handover", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Handover]{
-			Clone:  (*message.Handover).Clone,
-			Decode: message.DecodeHandover,
-			Draw:   messagetest.Handover(),
-			Encode: (*message.Handover).Encode,
-			Equal:  (*message.Handover).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Handover(), canonical.SizeOf(6, 1), message.HandoverToWire, message.HandoverFromWire, (*message.Handover).Equal, (*message.Handover).Clone))
 	})
 	t.Run("Compliance", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Compliance]{
@@ -506,49 +393,19 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("EdgeReading", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.EdgeReading]{
-			Clone:  (*message.EdgeReading).Clone,
-			Decode: message.DecodeEdgeReading,
-			Draw:   messagetest.EdgeReading(),
-			Encode: (*message.EdgeReading).Encode,
-			Equal:  (*message.EdgeReading).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.EdgeReading(), canonical.SizeOf(3, 2), message.EdgeReadingToWire, message.EdgeReadingFromWire, (*message.EdgeReading).Equal, (*message.EdgeReading).Clone))
 	})
 	t.Run("NodeReading", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.NodeReading]{
-			Clone:  (*message.NodeReading).Clone,
-			Decode: message.DecodeNodeReading,
-			Draw:   messagetest.NodeReading(),
-			Encode: (*message.NodeReading).Encode,
-			Equal:  (*message.NodeReading).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.NodeReading(), canonical.SizeOf(6, 3), message.NodeReadingToWire, message.NodeReadingFromWire, (*message.NodeReading).Equal, (*message.NodeReading).Clone))
 	})
 	t.Run("Wait", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Wait]{
-			Clone:  (*message.Wait).Clone,
-			Decode: message.DecodeWait,
-			Draw:   messagetest.Wait(),
-			Encode: (*message.Wait).Encode,
-			Equal:  (*message.Wait).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Wait(), canonical.SizeOf(1, 5), message.WaitToWire, message.WaitFromWire, (*message.Wait).Equal, (*message.Wait).Clone))
 	})
 	t.Run("Viewer", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Viewer]{
-			Clone:  (*message.Viewer).Clone,
-			Decode: message.DecodeViewer,
-			Draw:   messagetest.Viewer(),
-			Encode: (*message.Viewer).Encode,
-			Equal:  (*message.Viewer).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Viewer(), canonical.SizeOf(1, 4), message.ViewerToWire, message.ViewerFromWire, (*message.Viewer).Equal, (*message.Viewer).Clone))
 	})
 	t.Run("Trouble", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Trouble]{
-			Clone:  (*message.Trouble).Clone,
-			Decode: message.DecodeTrouble,
-			Draw:   messagetest.Trouble(),
-			Encode: (*message.Trouble).Encode,
-			Equal:  (*message.Trouble).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Trouble(), canonical.SizeOf(0, 2), message.TroubleToWire, message.TroubleFromWire, (*message.Trouble).Equal, (*message.Trouble).Clone))
 	})
 	t.Run("Readings", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Readings]{
@@ -560,13 +417,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Notice", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Notice]{
-			Clone:  (*message.Notice).Clone,
-			Decode: message.DecodeNotice,
-			Draw:   messagetest.Notice(),
-			Encode: (*message.Notice).Encode,
-			Equal:  (*message.Notice).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Notice(), canonical.SizeOf(3, 3), message.NoticeToWire, message.NoticeFromWire, (*message.Notice).Equal, (*message.Notice).Clone))
 	})
 	t.Run("Notices", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Notices]{
@@ -614,148 +465,52 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("HandleOpen", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleOpen]{
-			Clone:  (*message.HandleOpen).Clone,
-			Decode: message.DecodeHandleOpen,
-			Draw:   messagetest.HandleOpen(),
-			Encode: (*message.HandleOpen).Encode,
-			Equal:  (*message.HandleOpen).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.HandleOpen(), canonical.SizeOf(1, 5), message.HandleOpenToWire, message.HandleOpenFromWire, (*message.HandleOpen).Equal, (*message.HandleOpen).Clone))
 	})
 	t.Run("HandleGrant", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleGrant]{
-			Clone:  (*message.HandleGrant).Clone,
-			Decode: message.DecodeHandleGrant,
-			Draw:   messagetest.HandleGrant(),
-			Encode: (*message.HandleGrant).Encode,
-			Equal:  (*message.HandleGrant).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.HandleGrant(), canonical.SizeOf(2, 1), message.HandleGrantToWire, message.HandleGrantFromWire, (*message.HandleGrant).Equal, (*message.HandleGrant).Clone))
 	})
 	t.Run("HandleField", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleField]{
-			Clone:  (*message.HandleField).Clone,
-			Decode: message.DecodeHandleField,
-			Draw:   messagetest.HandleField(),
-			Encode: (*message.HandleField).Encode,
-			Equal:  (*message.HandleField).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.HandleField(), canonical.SizeOf(1, 3), message.HandleFieldToWire, message.HandleFieldFromWire, (*message.HandleField).Equal, (*message.HandleField).Clone))
 	})
 	t.Run("HandleTerms", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleTerms]{
-			Clone:  (*message.HandleTerms).Clone,
-			Decode: message.DecodeHandleTerms,
-			Draw:   messagetest.HandleTerms(),
-			Encode: (*message.HandleTerms).Encode,
-			Equal:  (*message.HandleTerms).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.HandleTerms(), canonical.SizeOf(8, 2), message.HandleTermsToWire, message.HandleTermsFromWire, (*message.HandleTerms).Equal, (*message.HandleTerms).Clone))
 	})
 	t.Run("HandleAdmission", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleAdmission]{
-			Clone:  (*message.HandleAdmission).Clone,
-			Decode: message.DecodeHandleAdmission,
-			Draw:   messagetest.HandleAdmission(),
-			Encode: (*message.HandleAdmission).Encode,
-			Equal:  (*message.HandleAdmission).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.HandleAdmission(), canonical.SizeOf(1, 0), message.HandleAdmissionToWire, message.HandleAdmissionFromWire, (*message.HandleAdmission).Equal, (*message.HandleAdmission).Clone))
 	})
 	t.Run("HandleSubmit", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleSubmit]{
-			Clone:  (*message.HandleSubmit).Clone,
-			Decode: message.DecodeHandleSubmit,
-			Draw:   messagetest.HandleSubmit(),
-			Encode: (*message.HandleSubmit).Encode,
-			Equal:  (*message.HandleSubmit).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.HandleSubmit(), canonical.SizeOf(4, 0), message.HandleSubmitToWire, message.HandleSubmitFromWire, (*message.HandleSubmit).Equal, (*message.HandleSubmit).Clone))
 	})
 	t.Run("HandleAdmitting", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleAdmitting]{
-			Clone:  (*message.HandleAdmitting).Clone,
-			Decode: message.DecodeHandleAdmitting,
-			Draw:   messagetest.HandleAdmitting(),
-			Encode: (*message.HandleAdmitting).Encode,
-			Equal:  (*message.HandleAdmitting).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.HandleAdmitting(), canonical.SizeOf(1, 0), message.HandleAdmittingToWire, message.HandleAdmittingFromWire, (*message.HandleAdmitting).Equal, (*message.HandleAdmitting).Clone))
 	})
 	t.Run("HandleClear", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleClear]{
-			Clone:  (*message.HandleClear).Clone,
-			Decode: message.DecodeHandleClear,
-			Draw:   messagetest.HandleClear(),
-			Encode: (*message.HandleClear).Encode,
-			Equal:  (*message.HandleClear).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.HandleClear(), canonical.SizeOf(1, 0), message.HandleClearToWire, message.HandleClearFromWire, (*message.HandleClear).Equal, (*message.HandleClear).Clone))
 	})
 	t.Run("HandleOutcome", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleOutcome]{
-			Clone:  (*message.HandleOutcome).Clone,
-			Decode: message.DecodeHandleOutcome,
-			Draw:   messagetest.HandleOutcome(),
-			Encode: (*message.HandleOutcome).Encode,
-			Equal:  (*message.HandleOutcome).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.HandleOutcome(), canonical.SizeOf(2, 2), message.HandleOutcomeToWire, message.HandleOutcomeFromWire, (*message.HandleOutcome).Equal, (*message.HandleOutcome).Clone))
 	})
 	t.Run("HandleOutput", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleOutput]{
-			Clone:  (*message.HandleOutput).Clone,
-			Decode: message.DecodeHandleOutput,
-			Draw:   messagetest.HandleOutput(),
-			Encode: (*message.HandleOutput).Encode,
-			Equal:  (*message.HandleOutput).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.HandleOutput(), canonical.SizeOf(4, 2), message.HandleOutputToWire, message.HandleOutputFromWire, (*message.HandleOutput).Equal, (*message.HandleOutput).Clone))
 	})
 	t.Run("HandleSettle", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleSettle]{
-			Clone:  (*message.HandleSettle).Clone,
-			Decode: message.DecodeHandleSettle,
-			Draw:   messagetest.HandleSettle(),
-			Encode: (*message.HandleSettle).Encode,
-			Equal:  (*message.HandleSettle).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.HandleSettle(), canonical.SizeOf(3, 1), message.HandleSettleToWire, message.HandleSettleFromWire, (*message.HandleSettle).Equal, (*message.HandleSettle).Clone))
 	})
 	t.Run("HandleSettled", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleSettled]{
-			Clone:  (*message.HandleSettled).Clone,
-			Decode: message.DecodeHandleSettled,
-			Draw:   messagetest.HandleSettled(),
-			Encode: (*message.HandleSettled).Encode,
-			Equal:  (*message.HandleSettled).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.HandleSettled(), canonical.SizeOf(2, 0), message.HandleSettledToWire, message.HandleSettledFromWire, (*message.HandleSettled).Equal, (*message.HandleSettled).Clone))
 	})
 	t.Run("HandleClose", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleClose]{
-			Clone:  (*message.HandleClose).Clone,
-			Decode: message.DecodeHandleClose,
-			Draw:   messagetest.HandleClose(),
-			Encode: (*message.HandleClose).Encode,
-			Equal:  (*message.HandleClose).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.HandleClose(), canonical.SizeOf(1, 0), message.HandleCloseToWire, message.HandleCloseFromWire, (*message.HandleClose).Equal, (*message.HandleClose).Clone))
 	})
 	t.Run("HandleEnded", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.HandleEnded]{
-			Clone:  (*message.HandleEnded).Clone,
-			Decode: message.DecodeHandleEnded,
-			Draw:   messagetest.HandleEnded(),
-			Encode: (*message.HandleEnded).Encode,
-			Equal:  (*message.HandleEnded).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.HandleEnded(), canonical.SizeOf(1, 1), message.HandleEndedToWire, message.HandleEndedFromWire, (*message.HandleEnded).Equal, (*message.HandleEnded).Clone))
 	})
 	t.Run("StatePlace", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.StatePlace]{
-			Clone:  (*message.StatePlace).Clone,
-			Decode: message.DecodeStatePlace,
-			Draw:   messagetest.StatePlace(),
-			Encode: (*message.StatePlace).Encode,
-			Equal:  (*message.StatePlace).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.StatePlace(), canonical.SizeOf(0, 3), message.StatePlaceToWire, message.StatePlaceFromWire, (*message.StatePlace).Equal, (*message.StatePlace).Clone))
 	})
 	t.Run("StatePosition", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.StatePosition]{
-			Clone:  (*message.StatePosition).Clone,
-			Decode: message.DecodeStatePosition,
-			Draw:   messagetest.StatePosition(),
-			Encode: (*message.StatePosition).Encode,
-			Equal:  (*message.StatePosition).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.StatePosition(), canonical.SizeOf(2, 0), message.StatePositionToWire, message.StatePositionFromWire, (*message.StatePosition).Equal, (*message.StatePosition).Clone))
 	})
 	t.Run("StatePiece", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.StatePiece]{
@@ -803,67 +558,25 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Activity", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Activity]{
-			Clone:  (*message.Activity).Clone,
-			Decode: message.DecodeActivity,
-			Draw:   messagetest.Activity(),
-			Encode: (*message.Activity).Encode,
-			Equal:  (*message.Activity).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Activity(), canonical.SizeOf(2, 6), message.ActivityToWire, message.ActivityFromWire, (*message.Activity).Equal, (*message.Activity).Clone))
 	})
 	t.Run("TimeReading", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.TimeReading]{
-			Clone:  (*message.TimeReading).Clone,
-			Decode: message.DecodeTimeReading,
-			Draw:   messagetest.TimeReading(),
-			Encode: (*message.TimeReading).Encode,
-			Equal:  (*message.TimeReading).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.TimeReading(), canonical.SizeOf(3, 1), message.TimeReadingToWire, message.TimeReadingFromWire, (*message.TimeReading).Equal, (*message.TimeReading).Clone))
 	})
 	t.Run("QueueReading", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.QueueReading]{
-			Clone:  (*message.QueueReading).Clone,
-			Decode: message.DecodeQueueReading,
-			Draw:   messagetest.QueueReading(),
-			Encode: (*message.QueueReading).Encode,
-			Equal:  (*message.QueueReading).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.QueueReading(), canonical.SizeOf(1, 1), message.QueueReadingToWire, message.QueueReadingFromWire, (*message.QueueReading).Equal, (*message.QueueReading).Clone))
 	})
 	t.Run("ConnectionReading", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ConnectionReading]{
-			Clone:  (*message.ConnectionReading).Clone,
-			Decode: message.DecodeConnectionReading,
-			Draw:   messagetest.ConnectionReading(),
-			Encode: (*message.ConnectionReading).Encode,
-			Equal:  (*message.ConnectionReading).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.ConnectionReading(), canonical.SizeOf(2, 1), message.ConnectionReadingToWire, message.ConnectionReadingFromWire, (*message.ConnectionReading).Equal, (*message.ConnectionReading).Clone))
 	})
 	t.Run("BranchReading", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.BranchReading]{
-			Clone:  (*message.BranchReading).Clone,
-			Decode: message.DecodeBranchReading,
-			Draw:   messagetest.BranchReading(),
-			Encode: (*message.BranchReading).Encode,
-			Equal:  (*message.BranchReading).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.BranchReading(), canonical.SizeOf(1, 1), message.BranchReadingToWire, message.BranchReadingFromWire, (*message.BranchReading).Equal, (*message.BranchReading).Clone))
 	})
 	t.Run("ErrorReading", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.ErrorReading]{
-			Clone:  (*message.ErrorReading).Clone,
-			Decode: message.DecodeErrorReading,
-			Draw:   messagetest.ErrorReading(),
-			Encode: (*message.ErrorReading).Encode,
-			Equal:  (*message.ErrorReading).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.ErrorReading(), canonical.SizeOf(5, 4), message.ErrorReadingToWire, message.ErrorReadingFromWire, (*message.ErrorReading).Equal, (*message.ErrorReading).Clone))
 	})
 	t.Run("Vitals", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.Vitals]{
-			Clone:  (*message.Vitals).Clone,
-			Decode: message.DecodeVitals,
-			Draw:   messagetest.Vitals(),
-			Encode: (*message.Vitals).Encode,
-			Equal:  (*message.Vitals).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.Vitals(), canonical.SizeOf(3, 1), message.VitalsToWire, message.VitalsFromWire, (*message.Vitals).Equal, (*message.Vitals).Clone))
 	})
 	t.Run("CutOrder", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.CutOrder]{
@@ -884,13 +597,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("GroupOffset", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.GroupOffset]{
-			Clone:  (*message.GroupOffset).Clone,
-			Decode: message.DecodeGroupOffset,
-			Draw:   messagetest.GroupOffset(),
-			Encode: (*message.GroupOffset).Encode,
-			Equal:  (*message.GroupOffset).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(messagetest.GroupOffset(), canonical.SizeOf(2, 1), message.GroupOffsetToWire, message.GroupOffsetFromWire, (*message.GroupOffset).Equal, (*message.GroupOffset).Clone))
 	})
 	t.Run("CutQuestion", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*message.CutQuestion]{
@@ -902,13 +609,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("ClientWord", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[message.ClientWord]{
-			Clone:  message.CloneClientWord,
-			Decode: message.DecodeClientWord,
-			Draw:   messagetest.ClientWord(),
-			Encode: message.EncodeClientWord,
-			Equal:  message.EqualClientWord,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(messagetest.ClientWord(), message.ClientWordToWire, message.ClientWordFromWire, message.EqualClientWord, message.CloneClientWord))
 	})
 }
 func FuzzDecodeHello(f *testing.F) {

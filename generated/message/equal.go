@@ -2,10 +2,7 @@
 
 package message
 
-import (
-	"bytes"
-	"slices"
-)
+import "bytes"
 
 // Equal compares all fields deeply.
 func (a *Hello) Equal(b *Hello) bool {
@@ -83,9 +80,7 @@ func (a *GossipDelta) Equal(b *GossipDelta) bool {
 	return a.Known.Equal(&b.Known) &&
 		a.After == b.After &&
 		a.Through == b.Through &&
-		slices.EqualFunc(a.Entries, b.Entries, func(x, y GossipEntry) bool {
-			return x.Equal(&y)
-		})
+		equalMessageGossipEntryLists(a.Entries, b.Entries)
 }
 
 // Equal compares all fields deeply.
@@ -93,12 +88,8 @@ func (a *Gossip) Equal(b *Gossip) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Summaries, b.Summaries, func(x, y GossipSummary) bool {
-		return x.Equal(&y)
-	}) &&
-		slices.EqualFunc(a.Deltas, b.Deltas, func(x, y GossipDelta) bool {
-			return x.Equal(&y)
-		}) &&
+	return equalMessageGossipSummaryLists(a.Summaries, b.Summaries) &&
+		equalMessageGossipDeltaLists(a.Deltas, b.Deltas) &&
 		a.Birth == b.Birth
 }
 
@@ -124,9 +115,7 @@ func (a *RaftMessages) Equal(b *RaftMessages) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Messages, b.Messages, func(x, y RaftMessage) bool {
-		return x.Equal(&y)
-	})
+	return equalMessageRaftMessageLists(a.Messages, b.Messages)
 }
 
 // Equal compares all fields deeply.
@@ -167,9 +156,7 @@ func (a *ContentQuestion) Equal(b *ContentQuestion) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Contents, b.Contents, func(x, y Content) bool {
-		return x.Equal(&y)
-	}) &&
+	return equalMessageContentLists(a.Contents, b.Contents) &&
 		a.Awaited == b.Awaited
 }
 
@@ -187,9 +174,7 @@ func (a *ContentAnswer) Equal(b *ContentAnswer) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Contents, b.Contents, func(x, y ContentStatus) bool {
-		return x.Equal(&y)
-	})
+	return equalMessageContentStatusLists(a.Contents, b.Contents)
 }
 
 // Equal compares all fields deeply.
@@ -232,9 +217,7 @@ func (a *Offer) Equal(b *Offer) bool {
 		a.Sequence == b.Sequence &&
 		a.Receiver == b.Receiver &&
 		a.Registration == b.Registration &&
-		slices.EqualFunc(a.Logs, b.Logs, func(x, y SourceLog) bool {
-			return x.Equal(&y)
-		})
+		equalMessageSourceLogLists(a.Logs, b.Logs)
 }
 
 // Equal compares all fields deeply.
@@ -246,12 +229,8 @@ func (a *Fault) Equal(b *Fault) bool {
 		a.Class == b.Class &&
 		a.Message == b.Message &&
 		a.Hint == b.Hint &&
-		slices.EqualFunc(a.Fields, b.Fields, func(x, y FaultField) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Causes, b.Causes, func(x, y Fault) bool {
-			return x.Equal(&y)
-		})
+		equalMessageFaultFieldLists(a.Fields, b.Fields) &&
+		equalMessageFaultLists(a.Causes, b.Causes)
 }
 
 // Equal compares all fields deeply.
@@ -290,9 +269,7 @@ func (a *Outcomes) Equal(b *Outcomes) bool {
 	}
 	return a.Registration == b.Registration &&
 		bytes.Equal(a.Succeeded, b.Succeeded) &&
-		slices.EqualFunc(a.Failed, b.Failed, func(x, y FailedRows) bool {
-			return x.Equal(&y)
-		})
+		equalMessageFailedRowsLists(a.Failed, b.Failed)
 }
 
 // Equal compares all fields deeply.
@@ -301,10 +278,8 @@ func (a *Report) Equal(b *Report) bool {
 		return a == b
 	}
 	return a.Epoch == b.Epoch &&
-		slices.EqualFunc(a.Outcomes, b.Outcomes, func(x, y Outcomes) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.Equal(a.Held, b.Held)
+		equalMessageOutcomesLists(a.Outcomes, b.Outcomes) &&
+		equalUint64Lists(a.Held, b.Held)
 }
 
 // Equal compares all fields deeply.
@@ -321,9 +296,7 @@ func (a *ReportAnswer) Equal(b *ReportAnswer) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Abandoned, b.Abandoned, func(x, y AbandonedRows) bool {
-		return x.Equal(&y)
-	})
+	return equalMessageAbandonedRowsLists(a.Abandoned, b.Abandoned)
 }
 
 // Equal compares all fields deeply.
@@ -332,9 +305,7 @@ func (a *Interests) Equal(b *Interests) bool {
 		return a == b
 	}
 	return a.Version == b.Version &&
-		slices.EqualFunc(a.Channels, b.Channels, func(x, y Channel) bool {
-			return x.Equal(&y)
-		})
+		equalMessageChannelLists(a.Channels, b.Channels)
 }
 
 // Equal compares all fields deeply.
@@ -369,12 +340,8 @@ func (a *Barrier) Equal(b *Barrier) bool {
 		a.Mark == b.Mark &&
 		a.Held == b.Held &&
 		a.Floor == b.Floor &&
-		slices.EqualFunc(a.Listeners, b.Listeners, func(x, y ListenerReading) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Passed, b.Passed, func(x, y Passage) bool {
-			return x.Equal(&y)
-		})
+		equalMessageListenerReadingLists(a.Listeners, b.Listeners) &&
+		equalMessagePassageLists(a.Passed, b.Passed)
 }
 
 // Equal compares all fields deeply.
@@ -413,9 +380,7 @@ func (a *Progresses) Equal(b *Progresses) bool {
 		return a == b
 	}
 	return a.Domain == b.Domain &&
-		slices.EqualFunc(a.Sources, b.Sources, func(x, y SourceProgress) bool {
-			return x.Equal(&y)
-		})
+		equalMessageSourceProgressLists(a.Sources, b.Sources)
 }
 
 // Equal compares all fields deeply.
@@ -425,9 +390,7 @@ func (a *BranchQuestion) Equal(b *BranchQuestion) bool {
 	}
 	return a.Domain == b.Domain &&
 		a.Branch == b.Branch &&
-		slices.EqualFunc(a.Keys, b.Keys, func(x, y Chunk) bool {
-			return x.Equal(&y)
-		})
+		equalMessageChunkLists(a.Keys, b.Keys)
 }
 
 // Equal compares all fields deeply.
@@ -435,7 +398,7 @@ func (a *BranchAnswer) Equal(b *BranchAnswer) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.Equal(a.Times, b.Times)
+	return equalInt64Lists(a.Times, b.Times)
 }
 
 // Equal compares all fields deeply.
@@ -471,7 +434,7 @@ func (a *Attendance) Equal(b *Attendance) bool {
 	}
 	return a.Run == b.Run &&
 		a.Arrivals == b.Arrivals &&
-		slices.Equal(a.Stuck, b.Stuck)
+		equalTextLists(a.Stuck, b.Stuck)
 }
 
 // Equal compares all fields deeply.
@@ -490,9 +453,7 @@ func (a *ClockProgress) Equal(b *ClockProgress) bool {
 		return a == b
 	}
 	return a.Term == b.Term &&
-		slices.EqualFunc(a.Frontiers, b.Frontiers, func(x, y Frontier) bool {
-			return x.Equal(&y)
-		})
+		equalMessageFrontierLists(a.Frontiers, b.Frontiers)
 }
 
 // Equal compares all fields deeply.
@@ -510,9 +471,9 @@ func (a *Pause) Equal(b *Pause) bool {
 	}
 	return a.Number == b.Number &&
 		a.Whole == b.Whole &&
-		slices.Equal(a.Relays, b.Relays) &&
-		slices.Equal(a.Entities, b.Entities) &&
-		slices.Equal(a.Forced, b.Forced) &&
+		equalTextLists(a.Relays, b.Relays) &&
+		equalTextLists(a.Entities, b.Entities) &&
+		equalTextLists(a.Forced, b.Forced) &&
 		a.Handoff == b.Handoff &&
 		a.Limit == b.Limit
 }
@@ -561,9 +522,7 @@ func (a *Compliance) Equal(b *Compliance) bool {
 		a.Widened == b.Widened &&
 		bytes.Equal(a.Outcome, b.Outcome) &&
 		a.State == b.State &&
-		slices.EqualFunc(a.Handovers, b.Handovers, func(x, y Handover) bool {
-			return x.Equal(&y)
-		}) &&
+		equalMessageHandoverLists(a.Handovers, b.Handovers) &&
 		a.Phase == b.Phase
 }
 
@@ -582,7 +541,7 @@ func (a *DepartureStatus) Equal(b *DepartureStatus) bool {
 	}
 	return a.Done == b.Done &&
 		a.Failed == b.Failed &&
-		slices.Equal(a.Account, b.Account)
+		equalTextLists(a.Account, b.Account)
 }
 
 // Equal compares all fields deeply.
@@ -617,9 +576,7 @@ func (a *NodeReading) Equal(b *NodeReading) bool {
 		a.GeneralErrors == b.GeneralErrors &&
 		a.Retained == b.Retained &&
 		a.Pressed == b.Pressed &&
-		slices.EqualFunc(a.Edges, b.Edges, func(x, y EdgeReading) bool {
-			return x.Equal(&y)
-		}) &&
+		equalMessageEdgeReadingLists(a.Edges, b.Edges) &&
 		a.Waiting == b.Waiting &&
 		a.Activity.Equal(b.Activity) &&
 		a.Late == b.Late
@@ -664,26 +621,14 @@ func (a *Readings) Equal(b *Readings) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Nodes, b.Nodes, func(x, y NodeReading) bool {
-		return x.Equal(&y)
-	}) &&
-		slices.EqualFunc(a.Waits, b.Waits, func(x, y Wait) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Viewers, b.Viewers, func(x, y Viewer) bool {
-			return x.Equal(&y)
-		}) &&
+	return equalMessageNodeReadingLists(a.Nodes, b.Nodes) &&
+		equalMessageWaitLists(a.Waits, b.Waits) &&
+		equalMessageViewerLists(a.Viewers, b.Viewers) &&
 		a.Absent == b.Absent &&
-		slices.EqualFunc(a.Troubles, b.Troubles, func(x, y Trouble) bool {
-			return x.Equal(&y)
-		}) &&
+		equalMessageTroubleLists(a.Troubles, b.Troubles) &&
 		a.Topic == b.Topic &&
-		slices.EqualFunc(a.Branches, b.Branches, func(x, y BranchReading) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Errors, b.Errors, func(x, y ErrorReading) bool {
-			return x.Equal(&y)
-		}) &&
+		equalMessageBranchReadingLists(a.Branches, b.Branches) &&
+		equalMessageErrorReadingLists(a.Errors, b.Errors) &&
 		a.Vitals.Equal(b.Vitals)
 }
 
@@ -705,9 +650,7 @@ func (a *Notices) Equal(b *Notices) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Notices, b.Notices, func(x, y Notice) bool {
-		return x.Equal(&y)
-	})
+	return equalMessageNoticeLists(a.Notices, b.Notices)
 }
 
 // Equal compares all fields deeply.
@@ -716,7 +659,7 @@ func (a *PipeOpening) Equal(b *PipeOpening) bool {
 		return a == b
 	}
 	return a.Address == b.Address &&
-		slices.Equal(a.Replaces, b.Replaces) &&
+		equalTextLists(a.Replaces, b.Replaces) &&
 		a.OneRun == b.OneRun
 }
 
@@ -790,9 +733,7 @@ func (a *HandleTerms) Equal(b *HandleTerms) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Fields, b.Fields, func(x, y HandleField) bool {
-		return x.Equal(&y)
-	}) &&
+	return equalMessageHandleFieldLists(a.Fields, b.Fields) &&
 		bytes.Equal(a.Contract, b.Contract) &&
 		a.Window == b.Window &&
 		a.AckTimeout == b.AckTimeout &&
@@ -930,9 +871,7 @@ func (a *StatePiece) Equal(b *StatePiece) bool {
 		a.At.Equal(&b.At) &&
 		a.After.Equal(b.After) &&
 		a.Offset == b.Offset &&
-		slices.EqualFunc(a.Sections, b.Sections, func(x, y Chunk) bool {
-			return x.Equal(&y)
-		}) &&
+		equalMessageChunkLists(a.Sections, b.Sections) &&
 		a.More == b.More &&
 		a.Rewound == b.Rewound
 }
@@ -980,14 +919,10 @@ func (a *Activity) Equal(b *Activity) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Times, b.Times, func(x, y TimeReading) bool {
-		return x.Equal(&y)
-	}) &&
-		slices.EqualFunc(a.Queues, b.Queues, func(x, y QueueReading) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.Equal(a.Holds, b.Holds) &&
-		slices.Equal(a.Lacks, b.Lacks) &&
+	return equalMessageTimeReadingLists(a.Times, b.Times) &&
+		equalMessageQueueReadingLists(a.Queues, b.Queues) &&
+		equalTextLists(a.Holds, b.Holds) &&
+		equalTextLists(a.Lacks, b.Lacks) &&
 		a.Connection.Equal(b.Connection) &&
 		a.Unattended == b.Unattended &&
 		a.Stalled == b.Stalled &&
@@ -1067,9 +1002,7 @@ func (a *CutOrder) Equal(b *CutOrder) bool {
 	}
 	return a.Cut == b.Cut &&
 		a.Domain == b.Domain &&
-		slices.EqualFunc(a.Places, b.Places, func(x, y StatePlace) bool {
-			return x.Equal(&y)
-		}) &&
+		equalMessageStatePlaceLists(a.Places, b.Places) &&
 		a.Pin == b.Pin &&
 		a.End == b.End
 }
@@ -1082,9 +1015,7 @@ func (a *CutReport) Equal(b *CutReport) bool {
 	return a.Fault == b.Fault &&
 		a.Dropped == b.Dropped &&
 		a.Rejected == b.Rejected &&
-		slices.EqualFunc(a.Offsets, b.Offsets, func(x, y GroupOffset) bool {
-			return x.Equal(&y)
-		}) &&
+		equalMessageGroupOffsetLists(a.Offsets, b.Offsets) &&
 		a.Waiting == b.Waiting
 }
 
@@ -1149,4 +1080,319 @@ func EqualClientWord(a, b ClientWord) bool {
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
+}
+
+//go:noinline
+func equalMessageGossipEntryLists(a, b []GossipEntry) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageGossipSummaryLists(a, b []GossipSummary) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageGossipDeltaLists(a, b []GossipDelta) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageRaftMessageLists(a, b []RaftMessage) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageContentLists(a, b []Content) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageContentStatusLists(a, b []ContentStatus) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageSourceLogLists(a, b []SourceLog) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageFaultFieldLists(a, b []FaultField) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageFaultLists(a, b []Fault) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageFailedRowsLists(a, b []FailedRows) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageOutcomesLists(a, b []Outcomes) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalUint64Lists(a, b []uint64) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageAbandonedRowsLists(a, b []AbandonedRows) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageChannelLists(a, b []Channel) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageListenerReadingLists(a, b []ListenerReading) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessagePassageLists(a, b []Passage) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageSourceProgressLists(a, b []SourceProgress) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageChunkLists(a, b []Chunk) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalInt64Lists(a, b []int64) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalTextLists(a, b []string) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageFrontierLists(a, b []Frontier) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageHandoverLists(a, b []Handover) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageEdgeReadingLists(a, b []EdgeReading) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageNodeReadingLists(a, b []NodeReading) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageWaitLists(a, b []Wait) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageViewerLists(a, b []Viewer) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageTroubleLists(a, b []Trouble) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageBranchReadingLists(a, b []BranchReading) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageErrorReadingLists(a, b []ErrorReading) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageNoticeLists(a, b []Notice) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageHandleFieldLists(a, b []HandleField) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageTimeReadingLists(a, b []TimeReading) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageQueueReadingLists(a, b []QueueReading) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageStatePlaceLists(a, b []StatePlace) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalMessageGroupOffsetLists(a, b []GroupOffset) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
 }

@@ -4,1658 +4,2073 @@ package message
 
 import (
 	"nervix/generated/canonical"
-	"nervix/generated/message/messagewire"
+	"nervix/generated/datatype"
 )
 
-// ToWire fills the wire form of the record.
-func (v *Hello) ToWire(w messagewire.Hello, e *canonical.Encoder) {
-	e.Text("node", v.Node, w.SetNode)
-	w.SetClass(v.Class)
-	e.Text("endpoint", v.Endpoint, w.SetEndpoint)
-	w.SetEpoch(v.Epoch)
+// HelloToWire fills the wire form of the record.
+func HelloToWire(e *canonical.Encoder, v *Hello) {
+	e.Text("node", 0, v.Node)
+	e.Uint8(0, v.Class)
+	e.Text("endpoint", 1, v.Endpoint)
+	e.Uint64(8, v.Epoch)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Hello) FromWire(w messagewire.Hello, d *canonical.Decoder) {
-	v.Node = d.Text("node", w.Node)
-	v.Class = w.Class()
-	v.Endpoint = d.Text("endpoint", w.Endpoint)
-	v.Epoch = w.Epoch()
+// HelloFromWire reads the wire form of the record.
+func HelloFromWire(d *canonical.Decoder, v *Hello) {
+	v.Node = d.Text("node", 0)
+	v.Class = d.Uint8(0)
+	v.Endpoint = d.Text("endpoint", 1)
+	v.Epoch = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Welcome) ToWire(w messagewire.Welcome, e *canonical.Encoder) {
-	w.SetEpoch(v.Epoch)
+// WelcomeToWire fills the wire form of the record.
+func WelcomeToWire(e *canonical.Encoder, v *Welcome) {
+	e.Uint64(0, v.Epoch)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Welcome) FromWire(w messagewire.Welcome, d *canonical.Decoder) {
-	v.Epoch = w.Epoch()
+// WelcomeFromWire reads the wire form of the record.
+func WelcomeFromWire(d *canonical.Decoder, v *Welcome) {
+	v.Epoch = d.Uint64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Reconnect) ToWire(w messagewire.Reconnect, e *canonical.Encoder) {
-	w.SetGeneration(v.Generation)
+// ReconnectToWire fills the wire form of the record.
+func ReconnectToWire(e *canonical.Encoder, v *Reconnect) {
+	e.Uint64(0, v.Generation)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Reconnect) FromWire(w messagewire.Reconnect, d *canonical.Decoder) {
-	v.Generation = w.Generation()
+// ReconnectFromWire reads the wire form of the record.
+func ReconnectFromWire(d *canonical.Decoder, v *Reconnect) {
+	v.Generation = d.Uint64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Refusal) ToWire(w messagewire.Refusal, e *canonical.Encoder) {
-	canonical.PutEnum(e, "ground", v.Ground, w.SetGround)
-	e.Text("subject", v.Subject, w.SetSubject)
-	e.Text("reason", v.Reason, w.SetReason)
+// RefusalToWire fills the wire form of the record.
+func RefusalToWire(e *canonical.Encoder, v *Refusal) {
+	e.Enum("ground", 0, uint8(v.Ground), 7)
+	e.Text("subject", 0, v.Subject)
+	e.Text("reason", 1, v.Reason)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Refusal) FromWire(w messagewire.Refusal, d *canonical.Decoder) {
-	v.Ground = canonical.Enum[Ground](d, "ground", w.Ground())
-	v.Subject = d.Text("subject", w.Subject)
-	v.Reason = d.Text("reason", w.Reason)
+// RefusalFromWire reads the wire form of the record.
+func RefusalFromWire(d *canonical.Decoder, v *Refusal) {
+	v.Ground = Ground(d.Enum("ground", 0, 7))
+	v.Subject = d.Text("subject", 0)
+	v.Reason = d.Text("reason", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Process) ToWire(w messagewire.Process, e *canonical.Encoder) {
-	e.Text("node", v.Node, w.SetNode)
-	w.SetIncarnation(v.Incarnation)
+// ProcessToWire fills the wire form of the record.
+func ProcessToWire(e *canonical.Encoder, v *Process) {
+	e.Text("node", 0, v.Node)
+	e.Uint64(0, v.Incarnation)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Process) FromWire(w messagewire.Process, d *canonical.Decoder) {
-	v.Node = d.Text("node", w.Node)
-	v.Incarnation = w.Incarnation()
+// ProcessFromWire reads the wire form of the record.
+func ProcessFromWire(d *canonical.Decoder, v *Process) {
+	v.Node = d.Text("node", 0)
+	v.Incarnation = d.Uint64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *GossipSummary) ToWire(w messagewire.GossipSummary, e *canonical.Encoder) {
-	canonical.PutStruct(e, "of", w.NewOf, v.Of.ToWire)
-	w.SetHeartbeat(v.Heartbeat)
-	w.SetVersion(v.Version)
-	w.SetFloor(v.Floor)
+// GossipSummaryToWire fills the wire form of the record.
+func GossipSummaryToWire(e *canonical.Encoder, v *GossipSummary) {
+	if e.Enter("of", 0, canonical.SizeOf(1, 1)) {
+		ProcessToWire(e, &v.Of)
+		e.Leave()
+	}
+	e.Uint64(0, v.Heartbeat)
+	e.Uint64(8, v.Version)
+	e.Uint64(16, v.Floor)
 }
 
-// FromWire reads the wire form of the record.
-func (v *GossipSummary) FromWire(w messagewire.GossipSummary, d *canonical.Decoder) {
-	canonical.Struct(d, "of", w.Of, v.Of.FromWire)
-	v.Heartbeat = w.Heartbeat()
-	v.Version = w.Version()
-	v.Floor = w.Floor()
+// GossipSummaryFromWire reads the wire form of the record.
+func GossipSummaryFromWire(d *canonical.Decoder, v *GossipSummary) {
+	if d.Enter("of", 0) {
+		ProcessFromWire(d, &v.Of)
+		d.Leave()
+	}
+	v.Heartbeat = d.Uint64(0)
+	v.Version = d.Uint64(8)
+	v.Floor = d.Uint64(16)
 }
 
-// ToWire fills the wire form of the record.
-func (v *GossipEntry) ToWire(w messagewire.GossipEntry, e *canonical.Encoder) {
-	e.Text("key", v.Key, w.SetKey)
-	e.Text("value", v.Value, w.SetValue)
-	w.SetVersion(v.Version)
-	w.SetDeleted(v.Deleted)
+// GossipEntryToWire fills the wire form of the record.
+func GossipEntryToWire(e *canonical.Encoder, v *GossipEntry) {
+	e.Text("key", 0, v.Key)
+	e.Text("value", 1, v.Value)
+	e.Uint64(0, v.Version)
+	e.Bool(64, v.Deleted)
 }
 
-// FromWire reads the wire form of the record.
-func (v *GossipEntry) FromWire(w messagewire.GossipEntry, d *canonical.Decoder) {
-	v.Key = d.Text("key", w.Key)
-	v.Value = d.Text("value", w.Value)
-	v.Version = w.Version()
-	v.Deleted = w.Deleted()
+// GossipEntryFromWire reads the wire form of the record.
+func GossipEntryFromWire(d *canonical.Decoder, v *GossipEntry) {
+	v.Key = d.Text("key", 0)
+	v.Value = d.Text("value", 1)
+	v.Version = d.Uint64(0)
+	v.Deleted = d.Bool(64)
 }
 
-// ToWire fills the wire form of the record.
-func (v *GossipDelta) ToWire(w messagewire.GossipDelta, e *canonical.Encoder) {
-	canonical.PutStruct(e, "known", w.NewKnown, v.Known.ToWire)
-	w.SetAfter(v.After)
-	w.SetThrough(v.Through)
-	canonical.PutStructs(e, "entries", v.Entries, w.NewEntries, (*GossipEntry).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *GossipDelta) FromWire(w messagewire.GossipDelta, d *canonical.Decoder) {
-	canonical.Struct(d, "known", w.Known, v.Known.FromWire)
-	v.After = w.After()
-	v.Through = w.Through()
-	v.Entries = canonical.Structs(d, "entries", w.Entries, (*GossipEntry).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Gossip) ToWire(w messagewire.Gossip, e *canonical.Encoder) {
-	canonical.PutStructs(e, "summaries", v.Summaries, w.NewSummaries, (*GossipSummary).ToWire)
-	canonical.PutStructs(e, "deltas", v.Deltas, w.NewDeltas, (*GossipDelta).ToWire)
-	w.SetBirth(v.Birth)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Gossip) FromWire(w messagewire.Gossip, d *canonical.Decoder) {
-	v.Summaries = canonical.Structs(d, "summaries", w.Summaries, (*GossipSummary).FromWire)
-	v.Deltas = canonical.Structs(d, "deltas", w.Deltas, (*GossipDelta).FromWire)
-	v.Birth = w.Birth()
-}
-
-// ToWire fills the wire form of the record.
-func (v *GossipAnswer) ToWire(w messagewire.GossipAnswer, e *canonical.Encoder) {
-	canonical.PutEnum(e, "verdict", v.Verdict, w.SetVerdict)
-	canonical.PutStruct(e, "gossip", w.NewGossip, v.Gossip.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *GossipAnswer) FromWire(w messagewire.GossipAnswer, d *canonical.Decoder) {
-	v.Verdict = canonical.Enum[GossipVerdict](d, "verdict", w.Verdict())
-	canonical.Struct(d, "gossip", w.Gossip, v.Gossip.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *RaftMessage) ToWire(w messagewire.RaftMessage, e *canonical.Encoder) {
-	e.Bytes("encoded", v.Encoded, w.SetEncoded)
-}
-
-// FromWire reads the wire form of the record.
-func (v *RaftMessage) FromWire(w messagewire.RaftMessage, d *canonical.Decoder) {
-	v.Encoded = d.Bytes("encoded", w.Encoded)
-}
-
-// ToWire fills the wire form of the record.
-func (v *RaftMessages) ToWire(w messagewire.RaftMessages, e *canonical.Encoder) {
-	canonical.PutStructs(e, "messages", v.Messages, w.NewMessages, (*RaftMessage).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *RaftMessages) FromWire(w messagewire.RaftMessages, d *canonical.Decoder) {
-	v.Messages = canonical.Structs(d, "messages", w.Messages, (*RaftMessage).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *RaftRoute) ToWire(w messagewire.RaftRoute, e *canonical.Encoder) {
-	w.SetLeader(v.Leader)
-	w.SetFollower(v.Follower)
-}
-
-// FromWire reads the wire form of the record.
-func (v *RaftRoute) FromWire(w messagewire.RaftRoute, d *canonical.Decoder) {
-	v.Leader = w.Leader()
-	v.Follower = w.Follower()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Chunk) ToWire(w messagewire.Chunk, e *canonical.Encoder) {
-	e.Bytes("bytes", v.Bytes, w.SetBytes)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Chunk) FromWire(w messagewire.Chunk, d *canonical.Decoder) {
-	v.Bytes = d.Bytes("bytes", w.Bytes)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Receipt) ToWire(w messagewire.Receipt, e *canonical.Encoder) {
-	w.SetLength(v.Length)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Receipt) FromWire(w messagewire.Receipt, d *canonical.Decoder) {
-	v.Length = w.Length()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Content) ToWire(w messagewire.Content, e *canonical.Encoder) {
-	e.Bytes("root", v.Root, w.SetRoot)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Content) FromWire(w messagewire.Content, d *canonical.Decoder) {
-	v.Root = d.Bytes("root", w.Root)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ContentQuestion) ToWire(w messagewire.ContentQuestion, e *canonical.Encoder) {
-	canonical.PutStructs(e, "contents", v.Contents, w.NewContents, (*Content).ToWire)
-	w.SetAwaited(v.Awaited)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ContentQuestion) FromWire(w messagewire.ContentQuestion, d *canonical.Decoder) {
-	v.Contents = canonical.Structs(d, "contents", w.Contents, (*Content).FromWire)
-	v.Awaited = w.Awaited()
-}
-
-// ToWire fills the wire form of the record.
-func (v *ContentStatus) ToWire(w messagewire.ContentStatus, e *canonical.Encoder) {
-	w.SetReady(v.Ready)
-	e.Text("fault", v.Fault, w.SetFault)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ContentStatus) FromWire(w messagewire.ContentStatus, d *canonical.Decoder) {
-	v.Ready = w.Ready()
-	v.Fault = d.Text("fault", w.Fault)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ContentAnswer) ToWire(w messagewire.ContentAnswer, e *canonical.Encoder) {
-	canonical.PutStructs(e, "contents", v.Contents, w.NewContents, (*ContentStatus).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ContentAnswer) FromWire(w messagewire.ContentAnswer, d *canonical.Decoder) {
-	v.Contents = canonical.Structs(d, "contents", w.Contents, (*ContentStatus).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Channel) ToWire(w messagewire.Channel, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	e.Text("relay", v.Relay, w.SetRelay)
-	canonical.PutEnum(e, "role", v.Role, w.SetRole)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Channel) FromWire(w messagewire.Channel, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Relay = d.Text("relay", w.Relay)
-	v.Role = canonical.Enum[Role](d, "role", w.Role())
-}
-
-// ToWire fills the wire form of the record.
-func (v *Stamp) ToWire(w messagewire.Stamp, e *canonical.Encoder) {
-	e.Bytes("source", v.Source, w.SetSource)
-	w.SetRevision(v.Revision)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Stamp) FromWire(w messagewire.Stamp, d *canonical.Decoder) {
-	v.Source = d.Bytes("source", w.Source)
-	v.Revision = w.Revision()
-}
-
-// ToWire fills the wire form of the record.
-func (v *SourceLog) ToWire(w messagewire.SourceLog, e *canonical.Encoder) {
-	w.SetId(v.ID)
-	w.SetCommitted(v.Committed)
-	if v.Opened != 0 {
-		w.SetOpened(v.Opened)
+// GossipDeltaToWire fills the wire form of the record.
+func GossipDeltaToWire(e *canonical.Encoder, v *GossipDelta) {
+	if e.Enter("known", 0, canonical.SizeOf(3, 1)) {
+		GossipSummaryToWire(e, &v.Known)
+		e.Leave()
+	}
+	e.Uint64(0, v.After)
+	e.Uint64(8, v.Through)
+	if e.List("entries", 1, len(v.Entries), canonical.SizeOf(2, 2)) {
+		for i := 0; e.Element(i); i++ {
+			GossipEntryToWire(e, &v.Entries[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SourceLog) FromWire(w messagewire.SourceLog, d *canonical.Decoder) {
-	v.ID = w.Id()
-	v.Committed = w.Committed()
-	v.Opened = w.Opened()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Offer) ToWire(w messagewire.Offer, e *canonical.Encoder) {
-	canonical.PutStruct(e, "channel", w.NewChannel, v.Channel.ToWire)
-	canonical.PutStruct(e, "stamp", w.NewStamp, v.Stamp.ToWire)
-	w.SetSender(v.Sender)
-	w.SetSequence(v.Sequence)
-	w.SetReceiver(v.Receiver)
-	w.SetRegistration(v.Registration)
-	canonical.PutStructs(e, "logs", v.Logs, canonical.SizedList(w.Segment(), v.Logs, (*SourceLog).WireSize, w.SetLogs), (*SourceLog).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Offer) FromWire(w messagewire.Offer, d *canonical.Decoder) {
-	canonical.Struct(d, "channel", w.Channel, v.Channel.FromWire)
-	canonical.Struct(d, "stamp", w.Stamp, v.Stamp.FromWire)
-	v.Sender = w.Sender()
-	v.Sequence = w.Sequence()
-	v.Receiver = w.Receiver()
-	v.Registration = w.Registration()
-	v.Logs = canonical.Structs(d, "logs", w.Logs, (*SourceLog).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Fault) ToWire(w messagewire.Fault, e *canonical.Encoder) {
-	e.Text("code", v.Code, w.SetCode)
-	e.Text("class", v.Class, w.SetClass)
-	e.Text("message", v.Message, w.SetMessageField)
-	if v.Hint != "" {
-		e.Text("hint", v.Hint, w.SetHint)
+// GossipDeltaFromWire reads the wire form of the record.
+func GossipDeltaFromWire(d *canonical.Decoder, v *GossipDelta) {
+	if d.Enter("known", 0) {
+		GossipSummaryFromWire(d, &v.Known)
+		d.Leave()
 	}
-	canonical.PutStructs(e, "fields", v.Fields, w.NewFields, (*FaultField).ToWire)
-	canonical.PutStructs(e, "causes", v.Causes, canonical.SizedList(w.Segment(), v.Causes, (*Fault).WireSize, w.SetCauses), (*Fault).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Fault) FromWire(w messagewire.Fault, d *canonical.Decoder) {
-	v.Code = d.Text("code", w.Code)
-	v.Class = d.Text("class", w.Class)
-	v.Message = d.Text("message", w.MessageField)
-	v.Hint = d.Text("hint", w.Hint)
-	v.Fields = canonical.Structs(d, "fields", w.Fields, (*FaultField).FromWire)
-	v.Causes = canonical.Structs(d, "causes", w.Causes, (*Fault).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *FaultField) ToWire(w messagewire.FaultField, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("value", v.Value, w.SetValue)
-}
-
-// FromWire reads the wire form of the record.
-func (v *FaultField) FromWire(w messagewire.FaultField, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Value = d.Text("value", w.Value)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Verdict) ToWire(w messagewire.Verdict, e *canonical.Encoder) {
-	canonical.PutEnum(e, "standing", v.Standing, w.SetStanding)
-	w.SetReceiver(v.Receiver)
-	w.SetEpoch(v.Epoch)
-	if v.Fault != nil {
-		canonical.PutStruct(e, "fault", canonical.Sized(w.Segment(), v.Fault.WireSize(), w.SetFault), v.Fault.ToWire)
+	v.After = d.Uint64(0)
+	v.Through = d.Uint64(8)
+	if n := d.List("entries", 1); n > 0 {
+		v.Entries = make([]GossipEntry, n)
+		for i := 0; d.Element(i); i++ {
+			GossipEntryFromWire(d, &v.Entries[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Verdict) FromWire(w messagewire.Verdict, d *canonical.Decoder) {
-	v.Standing = canonical.Enum[Standing](d, "standing", w.Standing())
-	v.Receiver = w.Receiver()
-	v.Epoch = w.Epoch()
-	if w.HasFault() {
+// GossipToWire fills the wire form of the record.
+func GossipToWire(e *canonical.Encoder, v *Gossip) {
+	if e.List("summaries", 0, len(v.Summaries), canonical.SizeOf(3, 1)) {
+		for i := 0; e.Element(i); i++ {
+			GossipSummaryToWire(e, &v.Summaries[i])
+		}
+	}
+	if e.List("deltas", 1, len(v.Deltas), canonical.SizeOf(2, 2)) {
+		for i := 0; e.Element(i); i++ {
+			GossipDeltaToWire(e, &v.Deltas[i])
+		}
+	}
+	e.Uint64(0, v.Birth)
+}
+
+// GossipFromWire reads the wire form of the record.
+func GossipFromWire(d *canonical.Decoder, v *Gossip) {
+	if n := d.List("summaries", 0); n > 0 {
+		v.Summaries = make([]GossipSummary, n)
+		for i := 0; d.Element(i); i++ {
+			GossipSummaryFromWire(d, &v.Summaries[i])
+		}
+	}
+	if n := d.List("deltas", 1); n > 0 {
+		v.Deltas = make([]GossipDelta, n)
+		for i := 0; d.Element(i); i++ {
+			GossipDeltaFromWire(d, &v.Deltas[i])
+		}
+	}
+	v.Birth = d.Uint64(0)
+}
+
+// GossipAnswerToWire fills the wire form of the record.
+func GossipAnswerToWire(e *canonical.Encoder, v *GossipAnswer) {
+	e.Enum("verdict", 0, uint8(v.Verdict), 5)
+	if e.Enter("gossip", 0, canonical.SizeOf(1, 2)) {
+		GossipToWire(e, &v.Gossip)
+		e.Leave()
+	}
+}
+
+// GossipAnswerFromWire reads the wire form of the record.
+func GossipAnswerFromWire(d *canonical.Decoder, v *GossipAnswer) {
+	v.Verdict = GossipVerdict(d.Enum("verdict", 0, 5))
+	if d.Enter("gossip", 0) {
+		GossipFromWire(d, &v.Gossip)
+		d.Leave()
+	}
+}
+
+// RaftMessageToWire fills the wire form of the record.
+func RaftMessageToWire(e *canonical.Encoder, v *RaftMessage) {
+	e.Bytes("encoded", 0, v.Encoded)
+}
+
+// RaftMessageFromWire reads the wire form of the record.
+func RaftMessageFromWire(d *canonical.Decoder, v *RaftMessage) {
+	v.Encoded = d.Bytes("encoded", 0)
+}
+
+// RaftMessagesToWire fills the wire form of the record.
+func RaftMessagesToWire(e *canonical.Encoder, v *RaftMessages) {
+	if e.List("messages", 0, len(v.Messages), canonical.SizeOf(0, 1)) {
+		for i := 0; e.Element(i); i++ {
+			RaftMessageToWire(e, &v.Messages[i])
+		}
+	}
+}
+
+// RaftMessagesFromWire reads the wire form of the record.
+func RaftMessagesFromWire(d *canonical.Decoder, v *RaftMessages) {
+	if n := d.List("messages", 0); n > 0 {
+		v.Messages = make([]RaftMessage, n)
+		for i := 0; d.Element(i); i++ {
+			RaftMessageFromWire(d, &v.Messages[i])
+		}
+	}
+}
+
+// RaftRouteToWire fills the wire form of the record.
+func RaftRouteToWire(e *canonical.Encoder, v *RaftRoute) {
+	e.Uint64(0, v.Leader)
+	e.Uint64(8, v.Follower)
+}
+
+// RaftRouteFromWire reads the wire form of the record.
+func RaftRouteFromWire(d *canonical.Decoder, v *RaftRoute) {
+	v.Leader = d.Uint64(0)
+	v.Follower = d.Uint64(8)
+}
+
+// ChunkToWire fills the wire form of the record.
+func ChunkToWire(e *canonical.Encoder, v *Chunk) {
+	e.Bytes("bytes", 0, v.Bytes)
+}
+
+// ChunkFromWire reads the wire form of the record.
+func ChunkFromWire(d *canonical.Decoder, v *Chunk) {
+	v.Bytes = d.Bytes("bytes", 0)
+}
+
+// ReceiptToWire fills the wire form of the record.
+func ReceiptToWire(e *canonical.Encoder, v *Receipt) {
+	e.Uint64(0, v.Length)
+}
+
+// ReceiptFromWire reads the wire form of the record.
+func ReceiptFromWire(d *canonical.Decoder, v *Receipt) {
+	v.Length = d.Uint64(0)
+}
+
+// ContentToWire fills the wire form of the record.
+func ContentToWire(e *canonical.Encoder, v *Content) {
+	e.Bytes("root", 0, v.Root)
+}
+
+// ContentFromWire reads the wire form of the record.
+func ContentFromWire(d *canonical.Decoder, v *Content) {
+	v.Root = d.Bytes("root", 0)
+}
+
+// ContentQuestionToWire fills the wire form of the record.
+func ContentQuestionToWire(e *canonical.Encoder, v *ContentQuestion) {
+	if e.List("contents", 0, len(v.Contents), canonical.SizeOf(0, 1)) {
+		for i := 0; e.Element(i); i++ {
+			ContentToWire(e, &v.Contents[i])
+		}
+	}
+	e.Uint64(0, v.Awaited)
+}
+
+// ContentQuestionFromWire reads the wire form of the record.
+func ContentQuestionFromWire(d *canonical.Decoder, v *ContentQuestion) {
+	if n := d.List("contents", 0); n > 0 {
+		v.Contents = make([]Content, n)
+		for i := 0; d.Element(i); i++ {
+			ContentFromWire(d, &v.Contents[i])
+		}
+	}
+	v.Awaited = d.Uint64(0)
+}
+
+// ContentStatusToWire fills the wire form of the record.
+func ContentStatusToWire(e *canonical.Encoder, v *ContentStatus) {
+	e.Bool(0, v.Ready)
+	e.Text("fault", 0, v.Fault)
+}
+
+// ContentStatusFromWire reads the wire form of the record.
+func ContentStatusFromWire(d *canonical.Decoder, v *ContentStatus) {
+	v.Ready = d.Bool(0)
+	v.Fault = d.Text("fault", 0)
+}
+
+// ContentAnswerToWire fills the wire form of the record.
+func ContentAnswerToWire(e *canonical.Encoder, v *ContentAnswer) {
+	if e.List("contents", 0, len(v.Contents), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			ContentStatusToWire(e, &v.Contents[i])
+		}
+	}
+}
+
+// ContentAnswerFromWire reads the wire form of the record.
+func ContentAnswerFromWire(d *canonical.Decoder, v *ContentAnswer) {
+	if n := d.List("contents", 0); n > 0 {
+		v.Contents = make([]ContentStatus, n)
+		for i := 0; d.Element(i); i++ {
+			ContentStatusFromWire(d, &v.Contents[i])
+		}
+	}
+}
+
+// ChannelToWire fills the wire form of the record.
+func ChannelToWire(e *canonical.Encoder, v *Channel) {
+	e.Text("domain", 0, v.Domain)
+	e.Text("relay", 1, v.Relay)
+	e.Enum("role", 0, uint8(v.Role), 3)
+}
+
+// ChannelFromWire reads the wire form of the record.
+func ChannelFromWire(d *canonical.Decoder, v *Channel) {
+	v.Domain = d.Text("domain", 0)
+	v.Relay = d.Text("relay", 1)
+	v.Role = Role(d.Enum("role", 0, 3))
+}
+
+// StampToWire fills the wire form of the record.
+func StampToWire(e *canonical.Encoder, v *Stamp) {
+	e.Bytes("source", 0, v.Source)
+	e.Uint64(0, v.Revision)
+}
+
+// StampFromWire reads the wire form of the record.
+func StampFromWire(d *canonical.Decoder, v *Stamp) {
+	v.Source = d.Bytes("source", 0)
+	v.Revision = d.Uint64(0)
+}
+
+// SourceLogToWire fills the wire form of the record.
+func SourceLogToWire(e *canonical.Encoder, v *SourceLog) {
+	e.Uint64(0, v.ID)
+	e.Int64(8, v.Committed)
+	e.Int64(16, v.Opened)
+}
+
+// SourceLogFromWire reads the wire form of the record.
+func SourceLogFromWire(d *canonical.Decoder, v *SourceLog) {
+	v.ID = d.Uint64(0)
+	v.Committed = d.Int64(8)
+	v.Opened = d.Int64(16)
+}
+
+// OfferToWire fills the wire form of the record.
+func OfferToWire(e *canonical.Encoder, v *Offer) {
+	if e.Enter("channel", 0, canonical.SizeOf(1, 2)) {
+		ChannelToWire(e, &v.Channel)
+		e.Leave()
+	}
+	if e.Enter("stamp", 1, canonical.SizeOf(1, 1)) {
+		StampToWire(e, &v.Stamp)
+		e.Leave()
+	}
+	e.Uint64(0, v.Sender)
+	e.Uint64(8, v.Sequence)
+	e.Uint64(16, v.Receiver)
+	e.Uint64(24, v.Registration)
+	if e.List("logs", 2, len(v.Logs), canonical.Longest(v.Logs, (*SourceLog).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			SourceLogToWire(e, &v.Logs[i])
+		}
+	}
+}
+
+// OfferFromWire reads the wire form of the record.
+func OfferFromWire(d *canonical.Decoder, v *Offer) {
+	if d.Enter("channel", 0) {
+		ChannelFromWire(d, &v.Channel)
+		d.Leave()
+	}
+	if d.Enter("stamp", 1) {
+		StampFromWire(d, &v.Stamp)
+		d.Leave()
+	}
+	v.Sender = d.Uint64(0)
+	v.Sequence = d.Uint64(8)
+	v.Receiver = d.Uint64(16)
+	v.Registration = d.Uint64(24)
+	if n := d.List("logs", 2); n > 0 {
+		v.Logs = make([]SourceLog, n)
+		for i := 0; d.Element(i); i++ {
+			SourceLogFromWire(d, &v.Logs[i])
+		}
+	}
+}
+
+// FaultToWire fills the wire form of the record.
+func FaultToWire(e *canonical.Encoder, v *Fault) {
+	e.Text("code", 0, v.Code)
+	e.Text("class", 1, v.Class)
+	e.Text("message", 2, v.Message)
+	e.Text("hint", 3, v.Hint)
+	if e.List("fields", 4, len(v.Fields), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			FaultFieldToWire(e, &v.Fields[i])
+		}
+	}
+	if e.List("causes", 5, len(v.Causes), canonical.Longest(v.Causes, (*Fault).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			FaultToWire(e, &v.Causes[i])
+		}
+	}
+}
+
+// FaultFromWire reads the wire form of the record.
+func FaultFromWire(d *canonical.Decoder, v *Fault) {
+	v.Code = d.Text("code", 0)
+	v.Class = d.Text("class", 1)
+	v.Message = d.Text("message", 2)
+	v.Hint = d.Text("hint", 3)
+	if n := d.List("fields", 4); n > 0 {
+		v.Fields = make([]FaultField, n)
+		for i := 0; d.Element(i); i++ {
+			FaultFieldFromWire(d, &v.Fields[i])
+		}
+	}
+	if n := d.List("causes", 5); n > 0 {
+		v.Causes = make([]Fault, n)
+		for i := 0; d.Element(i); i++ {
+			FaultFromWire(d, &v.Causes[i])
+		}
+	}
+}
+
+// FaultFieldToWire fills the wire form of the record.
+func FaultFieldToWire(e *canonical.Encoder, v *FaultField) {
+	e.Text("name", 0, v.Name)
+	e.Text("value", 1, v.Value)
+}
+
+// FaultFieldFromWire reads the wire form of the record.
+func FaultFieldFromWire(d *canonical.Decoder, v *FaultField) {
+	v.Name = d.Text("name", 0)
+	v.Value = d.Text("value", 1)
+}
+
+// VerdictToWire fills the wire form of the record.
+func VerdictToWire(e *canonical.Encoder, v *Verdict) {
+	e.Enum("standing", 0, uint8(v.Standing), 5)
+	e.Uint64(8, v.Receiver)
+	e.Uint64(16, v.Epoch)
+	if v.Fault != nil && e.Enter("fault", 0, v.Fault.WireSize()) {
+		FaultToWire(e, v.Fault)
+		e.Leave()
+	}
+}
+
+// VerdictFromWire reads the wire form of the record.
+func VerdictFromWire(d *canonical.Decoder, v *Verdict) {
+	v.Standing = Standing(d.Enum("standing", 0, 5))
+	v.Receiver = d.Uint64(8)
+	v.Epoch = d.Uint64(16)
+	if d.Has(0) && d.Enter("fault", 0) {
 		v.Fault = new(Fault)
-		canonical.Struct(d, "fault", w.Fault, v.Fault.FromWire)
+		FaultFromWire(d, v.Fault)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *FailedRows) ToWire(w messagewire.FailedRows, e *canonical.Encoder) {
-	canonical.PutStruct(e, "fault", canonical.Sized(w.Segment(), v.Fault.WireSize(), w.SetFault), v.Fault.ToWire)
-	e.Bytes("rows", v.Rows, w.SetRows)
+// FailedRowsToWire fills the wire form of the record.
+func FailedRowsToWire(e *canonical.Encoder, v *FailedRows) {
+	if e.Enter("fault", 0, v.Fault.WireSize()) {
+		FaultToWire(e, &v.Fault)
+		e.Leave()
+	}
+	e.Bytes("rows", 1, v.Rows)
 }
 
-// FromWire reads the wire form of the record.
-func (v *FailedRows) FromWire(w messagewire.FailedRows, d *canonical.Decoder) {
-	canonical.Struct(d, "fault", w.Fault, v.Fault.FromWire)
-	v.Rows = d.Bytes("rows", w.Rows)
+// FailedRowsFromWire reads the wire form of the record.
+func FailedRowsFromWire(d *canonical.Decoder, v *FailedRows) {
+	if d.Enter("fault", 0) {
+		FaultFromWire(d, &v.Fault)
+		d.Leave()
+	}
+	v.Rows = d.Bytes("rows", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Outcomes) ToWire(w messagewire.Outcomes, e *canonical.Encoder) {
-	w.SetRegistration(v.Registration)
-	e.Bytes("succeeded", v.Succeeded, w.SetSucceeded)
-	canonical.PutStructs(e, "failed", v.Failed, w.NewFailed, (*FailedRows).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Outcomes) FromWire(w messagewire.Outcomes, d *canonical.Decoder) {
-	v.Registration = w.Registration()
-	v.Succeeded = d.Bytes("succeeded", w.Succeeded)
-	v.Failed = canonical.Structs(d, "failed", w.Failed, (*FailedRows).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Report) ToWire(w messagewire.Report, e *canonical.Encoder) {
-	w.SetEpoch(v.Epoch)
-	canonical.PutStructs(e, "outcomes", v.Outcomes, w.NewOutcomes, (*Outcomes).ToWire)
-	canonical.PutScalars(e, "held", v.Held, w.NewHeld)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Report) FromWire(w messagewire.Report, d *canonical.Decoder) {
-	v.Epoch = w.Epoch()
-	v.Outcomes = canonical.Structs(d, "outcomes", w.Outcomes, (*Outcomes).FromWire)
-	v.Held = canonical.Scalars[uint64](d, "held", w.Held)
-}
-
-// ToWire fills the wire form of the record.
-func (v *AbandonedRows) ToWire(w messagewire.AbandonedRows, e *canonical.Encoder) {
-	w.SetRegistration(v.Registration)
-	e.Bytes("rows", v.Rows, w.SetRows)
-}
-
-// FromWire reads the wire form of the record.
-func (v *AbandonedRows) FromWire(w messagewire.AbandonedRows, d *canonical.Decoder) {
-	v.Registration = w.Registration()
-	v.Rows = d.Bytes("rows", w.Rows)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ReportAnswer) ToWire(w messagewire.ReportAnswer, e *canonical.Encoder) {
-	canonical.PutStructs(e, "abandoned", v.Abandoned, w.NewAbandoned, (*AbandonedRows).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ReportAnswer) FromWire(w messagewire.ReportAnswer, d *canonical.Decoder) {
-	v.Abandoned = canonical.Structs(d, "abandoned", w.Abandoned, (*AbandonedRows).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Interests) ToWire(w messagewire.Interests, e *canonical.Encoder) {
-	w.SetVersion(v.Version)
-	canonical.PutStructs(e, "channels", v.Channels, w.NewChannels, (*Channel).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Interests) FromWire(w messagewire.Interests, d *canonical.Decoder) {
-	v.Version = w.Version()
-	v.Channels = canonical.Structs(d, "channels", w.Channels, (*Channel).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Passage) ToWire(w messagewire.Passage, e *canonical.Encoder) {
-	canonical.PutStruct(e, "channel", w.NewChannel, v.Channel.ToWire)
-	e.Text("from", v.From, w.SetFrom)
-	e.Text("to", v.To, w.SetTo)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Passage) FromWire(w messagewire.Passage, d *canonical.Decoder) {
-	canonical.Struct(d, "channel", w.Channel, v.Channel.FromWire)
-	v.From = d.Text("from", w.From)
-	v.To = d.Text("to", w.To)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ListenerReading) ToWire(w messagewire.ListenerReading, e *canonical.Encoder) {
-	e.Text("ingestor", v.Ingestor, w.SetIngestor)
-	e.Text("node", v.Node, w.SetNode)
-	w.SetLatest(v.Latest)
-	w.SetMark(v.Mark)
-	w.SetBusy(v.Busy)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ListenerReading) FromWire(w messagewire.ListenerReading, d *canonical.Decoder) {
-	v.Ingestor = d.Text("ingestor", w.Ingestor)
-	v.Node = d.Text("node", w.Node)
-	v.Latest = w.Latest()
-	v.Mark = w.Mark()
-	v.Busy = w.Busy()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Barrier) ToWire(w messagewire.Barrier, e *canonical.Encoder) {
-	e.Text("window", v.Window, w.SetWindow)
-	w.SetAligned(v.Aligned)
-	w.SetMark(v.Mark)
-	w.SetHeld(v.Held)
-	w.SetFloor(v.Floor)
-	canonical.PutStructs(e, "listeners", v.Listeners, w.NewListeners, (*ListenerReading).ToWire)
-	canonical.PutStructs(e, "passed", v.Passed, w.NewPassed, (*Passage).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Barrier) FromWire(w messagewire.Barrier, d *canonical.Decoder) {
-	v.Window = d.Text("window", w.Window)
-	v.Aligned = w.Aligned()
-	v.Mark = w.Mark()
-	v.Held = w.Held()
-	v.Floor = w.Floor()
-	v.Listeners = canonical.Structs(d, "listeners", w.Listeners, (*ListenerReading).FromWire)
-	v.Passed = canonical.Structs(d, "passed", w.Passed, (*Passage).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Probe) ToWire(w messagewire.Probe, e *canonical.Encoder) {
-	canonical.PutStruct(e, "channel", w.NewChannel, v.Channel.ToWire)
-	w.SetNumber(v.Number)
-	canonical.PutStruct(e, "barrier", w.NewBarrier, v.Barrier.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Probe) FromWire(w messagewire.Probe, d *canonical.Decoder) {
-	canonical.Struct(d, "channel", w.Channel, v.Channel.FromWire)
-	v.Number = w.Number()
-	canonical.Struct(d, "barrier", w.Barrier, v.Barrier.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ProbeAnswer) ToWire(w messagewire.ProbeAnswer, e *canonical.Encoder) {
-	if v.Barrier != nil {
-		canonical.PutStruct(e, "barrier", w.NewBarrier, v.Barrier.ToWire)
+// OutcomesToWire fills the wire form of the record.
+func OutcomesToWire(e *canonical.Encoder, v *Outcomes) {
+	e.Uint64(0, v.Registration)
+	e.Bytes("succeeded", 0, v.Succeeded)
+	if e.List("failed", 1, len(v.Failed), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			FailedRowsToWire(e, &v.Failed[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *ProbeAnswer) FromWire(w messagewire.ProbeAnswer, d *canonical.Decoder) {
-	if w.HasBarrier() {
+// OutcomesFromWire reads the wire form of the record.
+func OutcomesFromWire(d *canonical.Decoder, v *Outcomes) {
+	v.Registration = d.Uint64(0)
+	v.Succeeded = d.Bytes("succeeded", 0)
+	if n := d.List("failed", 1); n > 0 {
+		v.Failed = make([]FailedRows, n)
+		for i := 0; d.Element(i); i++ {
+			FailedRowsFromWire(d, &v.Failed[i])
+		}
+	}
+}
+
+// ReportToWire fills the wire form of the record.
+func ReportToWire(e *canonical.Encoder, v *Report) {
+	e.Uint64(0, v.Epoch)
+	if e.List("outcomes", 0, len(v.Outcomes), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			OutcomesToWire(e, &v.Outcomes[i])
+		}
+	}
+	e.Uint64List("held", 1, v.Held)
+}
+
+// ReportFromWire reads the wire form of the record.
+func ReportFromWire(d *canonical.Decoder, v *Report) {
+	v.Epoch = d.Uint64(0)
+	if n := d.List("outcomes", 0); n > 0 {
+		v.Outcomes = make([]Outcomes, n)
+		for i := 0; d.Element(i); i++ {
+			OutcomesFromWire(d, &v.Outcomes[i])
+		}
+	}
+	v.Held = d.Uint64List("held", 1)
+}
+
+// AbandonedRowsToWire fills the wire form of the record.
+func AbandonedRowsToWire(e *canonical.Encoder, v *AbandonedRows) {
+	e.Uint64(0, v.Registration)
+	e.Bytes("rows", 0, v.Rows)
+}
+
+// AbandonedRowsFromWire reads the wire form of the record.
+func AbandonedRowsFromWire(d *canonical.Decoder, v *AbandonedRows) {
+	v.Registration = d.Uint64(0)
+	v.Rows = d.Bytes("rows", 0)
+}
+
+// ReportAnswerToWire fills the wire form of the record.
+func ReportAnswerToWire(e *canonical.Encoder, v *ReportAnswer) {
+	if e.List("abandoned", 0, len(v.Abandoned), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			AbandonedRowsToWire(e, &v.Abandoned[i])
+		}
+	}
+}
+
+// ReportAnswerFromWire reads the wire form of the record.
+func ReportAnswerFromWire(d *canonical.Decoder, v *ReportAnswer) {
+	if n := d.List("abandoned", 0); n > 0 {
+		v.Abandoned = make([]AbandonedRows, n)
+		for i := 0; d.Element(i); i++ {
+			AbandonedRowsFromWire(d, &v.Abandoned[i])
+		}
+	}
+}
+
+// InterestsToWire fills the wire form of the record.
+func InterestsToWire(e *canonical.Encoder, v *Interests) {
+	e.Uint64(0, v.Version)
+	if e.List("channels", 0, len(v.Channels), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ChannelToWire(e, &v.Channels[i])
+		}
+	}
+}
+
+// InterestsFromWire reads the wire form of the record.
+func InterestsFromWire(d *canonical.Decoder, v *Interests) {
+	v.Version = d.Uint64(0)
+	if n := d.List("channels", 0); n > 0 {
+		v.Channels = make([]Channel, n)
+		for i := 0; d.Element(i); i++ {
+			ChannelFromWire(d, &v.Channels[i])
+		}
+	}
+}
+
+// PassageToWire fills the wire form of the record.
+func PassageToWire(e *canonical.Encoder, v *Passage) {
+	if e.Enter("channel", 0, canonical.SizeOf(1, 2)) {
+		ChannelToWire(e, &v.Channel)
+		e.Leave()
+	}
+	e.Text("from", 1, v.From)
+	e.Text("to", 2, v.To)
+}
+
+// PassageFromWire reads the wire form of the record.
+func PassageFromWire(d *canonical.Decoder, v *Passage) {
+	if d.Enter("channel", 0) {
+		ChannelFromWire(d, &v.Channel)
+		d.Leave()
+	}
+	v.From = d.Text("from", 1)
+	v.To = d.Text("to", 2)
+}
+
+// ListenerReadingToWire fills the wire form of the record.
+func ListenerReadingToWire(e *canonical.Encoder, v *ListenerReading) {
+	e.Text("ingestor", 0, v.Ingestor)
+	e.Text("node", 1, v.Node)
+	e.Int64(0, v.Latest)
+	e.Int64(8, v.Mark)
+	e.Bool(128, v.Busy)
+}
+
+// ListenerReadingFromWire reads the wire form of the record.
+func ListenerReadingFromWire(d *canonical.Decoder, v *ListenerReading) {
+	v.Ingestor = d.Text("ingestor", 0)
+	v.Node = d.Text("node", 1)
+	v.Latest = d.Int64(0)
+	v.Mark = d.Int64(8)
+	v.Busy = d.Bool(128)
+}
+
+// BarrierToWire fills the wire form of the record.
+func BarrierToWire(e *canonical.Encoder, v *Barrier) {
+	e.Text("window", 0, v.Window)
+	e.Bool(0, v.Aligned)
+	e.Int64(8, v.Mark)
+	e.Int64(16, v.Held)
+	e.Int64(24, v.Floor)
+	if e.List("listeners", 1, len(v.Listeners), canonical.SizeOf(3, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ListenerReadingToWire(e, &v.Listeners[i])
+		}
+	}
+	if e.List("passed", 2, len(v.Passed), canonical.SizeOf(0, 3)) {
+		for i := 0; e.Element(i); i++ {
+			PassageToWire(e, &v.Passed[i])
+		}
+	}
+}
+
+// BarrierFromWire reads the wire form of the record.
+func BarrierFromWire(d *canonical.Decoder, v *Barrier) {
+	v.Window = d.Text("window", 0)
+	v.Aligned = d.Bool(0)
+	v.Mark = d.Int64(8)
+	v.Held = d.Int64(16)
+	v.Floor = d.Int64(24)
+	if n := d.List("listeners", 1); n > 0 {
+		v.Listeners = make([]ListenerReading, n)
+		for i := 0; d.Element(i); i++ {
+			ListenerReadingFromWire(d, &v.Listeners[i])
+		}
+	}
+	if n := d.List("passed", 2); n > 0 {
+		v.Passed = make([]Passage, n)
+		for i := 0; d.Element(i); i++ {
+			PassageFromWire(d, &v.Passed[i])
+		}
+	}
+}
+
+// ProbeToWire fills the wire form of the record.
+func ProbeToWire(e *canonical.Encoder, v *Probe) {
+	if e.Enter("channel", 0, canonical.SizeOf(1, 2)) {
+		ChannelToWire(e, &v.Channel)
+		e.Leave()
+	}
+	e.Uint64(0, v.Number)
+	if e.Enter("barrier", 1, canonical.SizeOf(4, 3)) {
+		BarrierToWire(e, &v.Barrier)
+		e.Leave()
+	}
+}
+
+// ProbeFromWire reads the wire form of the record.
+func ProbeFromWire(d *canonical.Decoder, v *Probe) {
+	if d.Enter("channel", 0) {
+		ChannelFromWire(d, &v.Channel)
+		d.Leave()
+	}
+	v.Number = d.Uint64(0)
+	if d.Enter("barrier", 1) {
+		BarrierFromWire(d, &v.Barrier)
+		d.Leave()
+	}
+}
+
+// ProbeAnswerToWire fills the wire form of the record.
+func ProbeAnswerToWire(e *canonical.Encoder, v *ProbeAnswer) {
+	if v.Barrier != nil && e.Enter("barrier", 0, canonical.SizeOf(4, 3)) {
+		BarrierToWire(e, v.Barrier)
+		e.Leave()
+	}
+}
+
+// ProbeAnswerFromWire reads the wire form of the record.
+func ProbeAnswerFromWire(d *canonical.Decoder, v *ProbeAnswer) {
+	if d.Has(0) && d.Enter("barrier", 0) {
 		v.Barrier = new(Barrier)
-		canonical.Struct(d, "barrier", w.Barrier, v.Barrier.FromWire)
+		BarrierFromWire(d, v.Barrier)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *SourceProgress) ToWire(w messagewire.SourceProgress, e *canonical.Encoder) {
-	e.Text("ingestor", v.Ingestor, w.SetIngestor)
-	w.SetRun(v.Run)
-	w.SetStarted(v.Started)
-	w.SetStalled(v.Stalled)
-	w.SetLatest(v.Latest)
+// SourceProgressToWire fills the wire form of the record.
+func SourceProgressToWire(e *canonical.Encoder, v *SourceProgress) {
+	e.Text("ingestor", 0, v.Ingestor)
+	e.Uint64(0, v.Run)
+	e.Bool(64, v.Started)
+	e.Int64(16, v.Stalled)
+	e.Int64(24, v.Latest)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SourceProgress) FromWire(w messagewire.SourceProgress, d *canonical.Decoder) {
-	v.Ingestor = d.Text("ingestor", w.Ingestor)
-	v.Run = w.Run()
-	v.Started = w.Started()
-	v.Stalled = w.Stalled()
-	v.Latest = w.Latest()
+// SourceProgressFromWire reads the wire form of the record.
+func SourceProgressFromWire(d *canonical.Decoder, v *SourceProgress) {
+	v.Ingestor = d.Text("ingestor", 0)
+	v.Run = d.Uint64(0)
+	v.Started = d.Bool(64)
+	v.Stalled = d.Int64(16)
+	v.Latest = d.Int64(24)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Progresses) ToWire(w messagewire.Progresses, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	canonical.PutStructs(e, "sources", v.Sources, w.NewSources, (*SourceProgress).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Progresses) FromWire(w messagewire.Progresses, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Sources = canonical.Structs(d, "sources", w.Sources, (*SourceProgress).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *BranchQuestion) ToWire(w messagewire.BranchQuestion, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	e.Text("branch", v.Branch, w.SetBranch)
-	canonical.PutStructs(e, "keys", v.Keys, w.NewKeys, (*Chunk).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *BranchQuestion) FromWire(w messagewire.BranchQuestion, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Branch = d.Text("branch", w.Branch)
-	v.Keys = canonical.Structs(d, "keys", w.Keys, (*Chunk).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *BranchAnswer) ToWire(w messagewire.BranchAnswer, e *canonical.Encoder) {
-	canonical.PutScalars(e, "times", v.Times, w.NewTimes)
-}
-
-// FromWire reads the wire form of the record.
-func (v *BranchAnswer) FromWire(w messagewire.BranchAnswer, d *canonical.Decoder) {
-	v.Times = canonical.Scalars[int64](d, "times", w.Times)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Subject) ToWire(w messagewire.Subject, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	if v.Topic != 0 {
-		canonical.PutEnum(e, "topic", v.Topic, w.SetTopic)
+// ProgressesToWire fills the wire form of the record.
+func ProgressesToWire(e *canonical.Encoder, v *Progresses) {
+	e.Text("domain", 0, v.Domain)
+	if e.List("sources", 1, len(v.Sources), canonical.SizeOf(4, 1)) {
+		for i := 0; e.Element(i); i++ {
+			SourceProgressToWire(e, &v.Sources[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Subject) FromWire(w messagewire.Subject, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Topic = canonical.Enum[Topic](d, "topic", w.Topic())
-}
-
-// ToWire fills the wire form of the record.
-func (v *Moves) ToWire(w messagewire.Moves, e *canonical.Encoder) {
-	w.SetCount(v.Count)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Moves) FromWire(w messagewire.Moves, d *canonical.Decoder) {
-	v.Count = w.Count()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Roll) ToWire(w messagewire.Roll, e *canonical.Encoder) {
-	w.SetTerm(v.Term)
-	w.SetCurrent(v.Current)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Roll) FromWire(w messagewire.Roll, d *canonical.Decoder) {
-	v.Term = w.Term()
-	v.Current = w.Current()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Attendance) ToWire(w messagewire.Attendance, e *canonical.Encoder) {
-	w.SetRun(v.Run)
-	w.SetArrivals(v.Arrivals)
-	canonical.PutTexts(e, "stuck", v.Stuck, w.NewStuck)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Attendance) FromWire(w messagewire.Attendance, d *canonical.Decoder) {
-	v.Run = w.Run()
-	v.Arrivals = w.Arrivals()
-	v.Stuck = canonical.Texts(d, "stuck", w.Stuck)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Frontier) ToWire(w messagewire.Frontier, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	w.SetStarted(v.Started)
-	w.SetElapsed(v.Elapsed)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Frontier) FromWire(w messagewire.Frontier, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Started = w.Started()
-	v.Elapsed = w.Elapsed()
-}
-
-// ToWire fills the wire form of the record.
-func (v *ClockProgress) ToWire(w messagewire.ClockProgress, e *canonical.Encoder) {
-	w.SetTerm(v.Term)
-	canonical.PutStructs(e, "frontiers", v.Frontiers, w.NewFrontiers, (*Frontier).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ClockProgress) FromWire(w messagewire.ClockProgress, d *canonical.Decoder) {
-	v.Term = w.Term()
-	v.Frontiers = canonical.Structs(d, "frontiers", w.Frontiers, (*Frontier).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ClockReceipt) ToWire(w messagewire.ClockReceipt, e *canonical.Encoder) {
-	w.SetFollowed(v.Followed)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ClockReceipt) FromWire(w messagewire.ClockReceipt, d *canonical.Decoder) {
-	v.Followed = w.Followed()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Pause) ToWire(w messagewire.Pause, e *canonical.Encoder) {
-	w.SetNumber(v.Number)
-	w.SetWhole(v.Whole)
-	canonical.PutTexts(e, "relays", v.Relays, w.NewRelays)
-	canonical.PutTexts(e, "entities", v.Entities, w.NewEntities)
-	canonical.PutTexts(e, "forced", v.Forced, w.NewForced)
-	if v.Handoff {
-		w.SetHandoff(v.Handoff)
-	}
-	if v.Limit != 0 {
-		w.SetLimit(v.Limit)
+// ProgressesFromWire reads the wire form of the record.
+func ProgressesFromWire(d *canonical.Decoder, v *Progresses) {
+	v.Domain = d.Text("domain", 0)
+	if n := d.List("sources", 1); n > 0 {
+		v.Sources = make([]SourceProgress, n)
+		for i := 0; d.Element(i); i++ {
+			SourceProgressFromWire(d, &v.Sources[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Pause) FromWire(w messagewire.Pause, d *canonical.Decoder) {
-	v.Number = w.Number()
-	v.Whole = w.Whole()
-	v.Relays = canonical.Texts(d, "relays", w.Relays)
-	v.Entities = canonical.Texts(d, "entities", w.Entities)
-	v.Forced = canonical.Texts(d, "forced", w.Forced)
-	v.Handoff = w.Handoff()
-	v.Limit = w.Limit()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Order) ToWire(w messagewire.Order, e *canonical.Encoder) {
-	w.SetTerm(v.Term)
-	w.SetNumber(v.Number)
-	canonical.PutEnum(e, "duty", v.Duty, w.SetDuty)
-	e.Text("domain", v.Domain, w.SetDomain)
-	w.SetIndex(v.Index)
-	w.SetBase(v.Base)
-	canonical.PutStruct(e, "pause", canonical.Sized(w.Segment(), v.Pause.WireSize(), w.SetPause), v.Pause.ToWire)
-	w.SetMet(v.Met)
-	w.SetBusy(v.Busy)
-	if v.Detach {
-		w.SetDetach(v.Detach)
+// BranchQuestionToWire fills the wire form of the record.
+func BranchQuestionToWire(e *canonical.Encoder, v *BranchQuestion) {
+	e.Text("domain", 0, v.Domain)
+	e.Text("branch", 1, v.Branch)
+	if e.List("keys", 2, len(v.Keys), canonical.SizeOf(0, 1)) {
+		for i := 0; e.Element(i); i++ {
+			ChunkToWire(e, &v.Keys[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Order) FromWire(w messagewire.Order, d *canonical.Decoder) {
-	v.Term = w.Term()
-	v.Number = w.Number()
-	v.Duty = canonical.Enum[Duty](d, "duty", w.Duty())
-	v.Domain = d.Text("domain", w.Domain)
-	v.Index = w.Index()
-	v.Base = w.Base()
-	canonical.Struct(d, "pause", w.Pause, v.Pause.FromWire)
-	v.Met = w.Met()
-	v.Busy = w.Busy()
-	v.Detach = w.Detach()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Handover) ToWire(w messagewire.Handover, e *canonical.Encoder) {
-	e.Text("emitter", v.Emitter, w.SetEmitter)
-	w.SetRows(v.Rows)
-	w.SetUnconfirmed(v.Unconfirmed)
-	w.SetFrom(v.From)
-	w.SetTo(v.To)
-	w.SetDropped(v.Dropped)
-	w.SetUndelivered(v.Undelivered)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Handover) FromWire(w messagewire.Handover, d *canonical.Decoder) {
-	v.Emitter = d.Text("emitter", w.Emitter)
-	v.Rows = w.Rows()
-	v.Unconfirmed = w.Unconfirmed()
-	v.From = w.From()
-	v.To = w.To()
-	v.Dropped = w.Dropped()
-	v.Undelivered = w.Undelivered()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Compliance) ToWire(w messagewire.Compliance, e *canonical.Encoder) {
-	w.SetRun(v.Run)
-	canonical.PutEnum(e, "stage", v.Stage, w.SetStage)
-	w.SetMeeting(v.Meeting)
-	w.SetBusy(v.Busy)
-	w.SetWaited(v.Waited)
-	w.SetWidened(v.Widened)
-	e.Bytes("outcome", v.Outcome, w.SetOutcome)
-	w.SetState(v.State)
-	canonical.PutStructs(e, "handovers", v.Handovers, w.NewHandovers, (*Handover).ToWire)
-	if v.Phase != "" {
-		e.Text("phase", v.Phase, w.SetPhase)
+// BranchQuestionFromWire reads the wire form of the record.
+func BranchQuestionFromWire(d *canonical.Decoder, v *BranchQuestion) {
+	v.Domain = d.Text("domain", 0)
+	v.Branch = d.Text("branch", 1)
+	if n := d.List("keys", 2); n > 0 {
+		v.Keys = make([]Chunk, n)
+		for i := 0; d.Element(i); i++ {
+			ChunkFromWire(d, &v.Keys[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Compliance) FromWire(w messagewire.Compliance, d *canonical.Decoder) {
-	v.Run = w.Run()
-	v.Stage = canonical.Enum[Stage](d, "stage", w.Stage())
-	v.Meeting = w.Meeting()
-	v.Busy = w.Busy()
-	v.Waited = w.Waited()
-	v.Widened = w.Widened()
-	v.Outcome = d.Bytes("outcome", w.Outcome)
-	v.State = w.State()
-	v.Handovers = canonical.Structs(d, "handovers", w.Handovers, (*Handover).FromWire)
-	v.Phase = d.Text("phase", w.Phase)
+// BranchAnswerToWire fills the wire form of the record.
+func BranchAnswerToWire(e *canonical.Encoder, v *BranchAnswer) {
+	e.Int64List("times", 0, v.Times)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Departure) ToWire(w messagewire.Departure, e *canonical.Encoder) {
-	w.SetBudget(v.Budget)
+// BranchAnswerFromWire reads the wire form of the record.
+func BranchAnswerFromWire(d *canonical.Decoder, v *BranchAnswer) {
+	v.Times = d.Int64List("times", 0)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Departure) FromWire(w messagewire.Departure, d *canonical.Decoder) {
-	v.Budget = w.Budget()
+// SubjectToWire fills the wire form of the record.
+func SubjectToWire(e *canonical.Encoder, v *Subject) {
+	e.Text("domain", 0, v.Domain)
+	e.Enum("topic", 0, uint8(v.Topic), 4)
 }
 
-// ToWire fills the wire form of the record.
-func (v *DepartureStatus) ToWire(w messagewire.DepartureStatus, e *canonical.Encoder) {
-	w.SetDone(v.Done)
-	w.SetFailed(v.Failed)
-	canonical.PutTexts(e, "account", v.Account, w.NewAccount)
+// SubjectFromWire reads the wire form of the record.
+func SubjectFromWire(d *canonical.Decoder, v *Subject) {
+	v.Domain = d.Text("domain", 0)
+	v.Topic = Topic(d.Enum("topic", 0, 4))
 }
 
-// FromWire reads the wire form of the record.
-func (v *DepartureStatus) FromWire(w messagewire.DepartureStatus, d *canonical.Decoder) {
-	v.Done = w.Done()
-	v.Failed = w.Failed()
-	v.Account = canonical.Texts(d, "account", w.Account)
+// MovesToWire fills the wire form of the record.
+func MovesToWire(e *canonical.Encoder, v *Moves) {
+	e.Uint64(0, v.Count)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Question) ToWire(w messagewire.Question, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	e.Bytes("statement", v.Statement, w.SetStatement)
+// MovesFromWire reads the wire form of the record.
+func MovesFromWire(d *canonical.Decoder, v *Moves) {
+	v.Count = d.Uint64(0)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Question) FromWire(w messagewire.Question, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Statement = d.Bytes("statement", w.Statement)
+// RollToWire fills the wire form of the record.
+func RollToWire(e *canonical.Encoder, v *Roll) {
+	e.Uint64(0, v.Term)
+	e.Uint64(8, v.Current)
 }
 
-// ToWire fills the wire form of the record.
-func (v *EdgeReading) ToWire(w messagewire.EdgeReading, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	w.SetSent(v.Sent)
-	e.Bytes("flow", v.Flow, w.SetFlow)
-	if v.Rows != 0 {
-		w.SetRows(v.Rows)
-	}
-	if v.Bytes != 0 {
-		w.SetBytes(v.Bytes)
-	}
+// RollFromWire reads the wire form of the record.
+func RollFromWire(d *canonical.Decoder, v *Roll) {
+	v.Term = d.Uint64(0)
+	v.Current = d.Uint64(8)
 }
 
-// FromWire reads the wire form of the record.
-func (v *EdgeReading) FromWire(w messagewire.EdgeReading, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	v.Sent = w.Sent()
-	v.Flow = d.Bytes("flow", w.Flow)
-	v.Rows = w.Rows()
-	v.Bytes = w.Bytes()
+// AttendanceToWire fills the wire form of the record.
+func AttendanceToWire(e *canonical.Encoder, v *Attendance) {
+	e.Uint64(0, v.Run)
+	e.Uint64(8, v.Arrivals)
+	e.TextList("stuck", 0, v.Stuck)
 }
 
-// ToWire fills the wire form of the record.
-func (v *NodeReading) ToWire(w messagewire.NodeReading, e *canonical.Encoder) {
-	w.SetKind(v.Kind)
-	e.Text("name", v.Name, w.SetName)
-	w.SetMessageErrors(v.MessageErrors)
-	w.SetGeneralErrors(v.GeneralErrors)
-	w.SetRetained(v.Retained)
-	w.SetPressed(v.Pressed)
-	canonical.PutStructs(e, "edges", v.Edges, canonical.SizedList(w.Segment(), v.Edges, (*EdgeReading).WireSize, w.SetEdges), (*EdgeReading).ToWire)
-	if v.Waiting != 0 {
-		w.SetWaiting(v.Waiting)
-	}
-	if v.Activity != nil {
-		canonical.PutStruct(e, "activity", w.NewActivity, v.Activity.ToWire)
-	}
-	if v.Late != 0 {
-		w.SetLate(v.Late)
+// AttendanceFromWire reads the wire form of the record.
+func AttendanceFromWire(d *canonical.Decoder, v *Attendance) {
+	v.Run = d.Uint64(0)
+	v.Arrivals = d.Uint64(8)
+	v.Stuck = d.TextList("stuck", 0)
+}
+
+// FrontierToWire fills the wire form of the record.
+func FrontierToWire(e *canonical.Encoder, v *Frontier) {
+	e.Text("domain", 0, v.Domain)
+	e.Int64(0, v.Started)
+	e.Int64(8, v.Elapsed)
+}
+
+// FrontierFromWire reads the wire form of the record.
+func FrontierFromWire(d *canonical.Decoder, v *Frontier) {
+	v.Domain = d.Text("domain", 0)
+	v.Started = d.Int64(0)
+	v.Elapsed = d.Int64(8)
+}
+
+// ClockProgressToWire fills the wire form of the record.
+func ClockProgressToWire(e *canonical.Encoder, v *ClockProgress) {
+	e.Uint64(0, v.Term)
+	if e.List("frontiers", 0, len(v.Frontiers), canonical.SizeOf(2, 1)) {
+		for i := 0; e.Element(i); i++ {
+			FrontierToWire(e, &v.Frontiers[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *NodeReading) FromWire(w messagewire.NodeReading, d *canonical.Decoder) {
-	v.Kind = w.Kind()
-	v.Name = d.Text("name", w.Name)
-	v.MessageErrors = w.MessageErrors()
-	v.GeneralErrors = w.GeneralErrors()
-	v.Retained = w.Retained()
-	v.Pressed = w.Pressed()
-	v.Edges = canonical.Structs(d, "edges", w.Edges, (*EdgeReading).FromWire)
-	v.Waiting = w.Waiting()
-	if w.HasActivity() {
+// ClockProgressFromWire reads the wire form of the record.
+func ClockProgressFromWire(d *canonical.Decoder, v *ClockProgress) {
+	v.Term = d.Uint64(0)
+	if n := d.List("frontiers", 0); n > 0 {
+		v.Frontiers = make([]Frontier, n)
+		for i := 0; d.Element(i); i++ {
+			FrontierFromWire(d, &v.Frontiers[i])
+		}
+	}
+}
+
+// ClockReceiptToWire fills the wire form of the record.
+func ClockReceiptToWire(e *canonical.Encoder, v *ClockReceipt) {
+	e.Uint64(0, v.Followed)
+}
+
+// ClockReceiptFromWire reads the wire form of the record.
+func ClockReceiptFromWire(d *canonical.Decoder, v *ClockReceipt) {
+	v.Followed = d.Uint64(0)
+}
+
+// PauseToWire fills the wire form of the record.
+func PauseToWire(e *canonical.Encoder, v *Pause) {
+	e.Uint64(0, v.Number)
+	e.Bool(64, v.Whole)
+	e.TextList("relays", 0, v.Relays)
+	e.TextList("entities", 1, v.Entities)
+	e.TextList("forced", 2, v.Forced)
+	e.Bool(65, v.Handoff)
+	e.Int64(16, v.Limit)
+}
+
+// PauseFromWire reads the wire form of the record.
+func PauseFromWire(d *canonical.Decoder, v *Pause) {
+	v.Number = d.Uint64(0)
+	v.Whole = d.Bool(64)
+	v.Relays = d.TextList("relays", 0)
+	v.Entities = d.TextList("entities", 1)
+	v.Forced = d.TextList("forced", 2)
+	v.Handoff = d.Bool(65)
+	v.Limit = d.Int64(16)
+}
+
+// OrderToWire fills the wire form of the record.
+func OrderToWire(e *canonical.Encoder, v *Order) {
+	e.Uint64(0, v.Term)
+	e.Uint64(8, v.Number)
+	e.Enum("duty", 16, uint8(v.Duty), 5)
+	e.Text("domain", 0, v.Domain)
+	e.Uint64(24, v.Index)
+	e.Uint64(32, v.Base)
+	if e.Enter("pause", 1, v.Pause.WireSize()) {
+		PauseToWire(e, &v.Pause)
+		e.Leave()
+	}
+	e.Uint64(40, v.Met)
+	e.Bool(144, v.Busy)
+	e.Bool(145, v.Detach)
+}
+
+// OrderFromWire reads the wire form of the record.
+func OrderFromWire(d *canonical.Decoder, v *Order) {
+	v.Term = d.Uint64(0)
+	v.Number = d.Uint64(8)
+	v.Duty = Duty(d.Enum("duty", 16, 5))
+	v.Domain = d.Text("domain", 0)
+	v.Index = d.Uint64(24)
+	v.Base = d.Uint64(32)
+	if d.Enter("pause", 1) {
+		PauseFromWire(d, &v.Pause)
+		d.Leave()
+	}
+	v.Met = d.Uint64(40)
+	v.Busy = d.Bool(144)
+	v.Detach = d.Bool(145)
+}
+
+// HandoverToWire fills the wire form of the record.
+func HandoverToWire(e *canonical.Encoder, v *Handover) {
+	e.Text("emitter", 0, v.Emitter)
+	e.Uint64(0, v.Rows)
+	e.Uint64(8, v.Unconfirmed)
+	e.Int64(16, v.From)
+	e.Int64(24, v.To)
+	e.Uint64(32, v.Dropped)
+	e.Uint64(40, v.Undelivered)
+}
+
+// HandoverFromWire reads the wire form of the record.
+func HandoverFromWire(d *canonical.Decoder, v *Handover) {
+	v.Emitter = d.Text("emitter", 0)
+	v.Rows = d.Uint64(0)
+	v.Unconfirmed = d.Uint64(8)
+	v.From = d.Int64(16)
+	v.To = d.Int64(24)
+	v.Dropped = d.Uint64(32)
+	v.Undelivered = d.Uint64(40)
+}
+
+// ComplianceToWire fills the wire form of the record.
+func ComplianceToWire(e *canonical.Encoder, v *Compliance) {
+	e.Uint64(0, v.Run)
+	e.Enum("stage", 8, uint8(v.Stage), 4)
+	e.Uint64(16, v.Meeting)
+	e.Bool(80, v.Busy)
+	e.Bool(81, v.Waited)
+	e.Bool(82, v.Widened)
+	e.Bytes("outcome", 0, v.Outcome)
+	e.Uint8(11, v.State)
+	if e.List("handovers", 1, len(v.Handovers), canonical.SizeOf(6, 1)) {
+		for i := 0; e.Element(i); i++ {
+			HandoverToWire(e, &v.Handovers[i])
+		}
+	}
+	e.Text("phase", 2, v.Phase)
+}
+
+// ComplianceFromWire reads the wire form of the record.
+func ComplianceFromWire(d *canonical.Decoder, v *Compliance) {
+	v.Run = d.Uint64(0)
+	v.Stage = Stage(d.Enum("stage", 8, 4))
+	v.Meeting = d.Uint64(16)
+	v.Busy = d.Bool(80)
+	v.Waited = d.Bool(81)
+	v.Widened = d.Bool(82)
+	v.Outcome = d.Bytes("outcome", 0)
+	v.State = d.Uint8(11)
+	if n := d.List("handovers", 1); n > 0 {
+		v.Handovers = make([]Handover, n)
+		for i := 0; d.Element(i); i++ {
+			HandoverFromWire(d, &v.Handovers[i])
+		}
+	}
+	v.Phase = d.Text("phase", 2)
+}
+
+// DepartureToWire fills the wire form of the record.
+func DepartureToWire(e *canonical.Encoder, v *Departure) {
+	e.Int64(0, v.Budget)
+}
+
+// DepartureFromWire reads the wire form of the record.
+func DepartureFromWire(d *canonical.Decoder, v *Departure) {
+	v.Budget = d.Int64(0)
+}
+
+// DepartureStatusToWire fills the wire form of the record.
+func DepartureStatusToWire(e *canonical.Encoder, v *DepartureStatus) {
+	e.Bool(0, v.Done)
+	e.Bool(1, v.Failed)
+	e.TextList("account", 0, v.Account)
+}
+
+// DepartureStatusFromWire reads the wire form of the record.
+func DepartureStatusFromWire(d *canonical.Decoder, v *DepartureStatus) {
+	v.Done = d.Bool(0)
+	v.Failed = d.Bool(1)
+	v.Account = d.TextList("account", 0)
+}
+
+// QuestionToWire fills the wire form of the record.
+func QuestionToWire(e *canonical.Encoder, v *Question) {
+	e.Text("domain", 0, v.Domain)
+	e.Bytes("statement", 1, v.Statement)
+}
+
+// QuestionFromWire reads the wire form of the record.
+func QuestionFromWire(d *canonical.Decoder, v *Question) {
+	v.Domain = d.Text("domain", 0)
+	v.Statement = d.Bytes("statement", 1)
+}
+
+// EdgeReadingToWire fills the wire form of the record.
+func EdgeReadingToWire(e *canonical.Encoder, v *EdgeReading) {
+	e.Text("relay", 0, v.Relay)
+	e.Bool(0, v.Sent)
+	e.Bytes("flow", 1, v.Flow)
+	e.Uint64(8, v.Rows)
+	e.Uint64(16, v.Bytes)
+}
+
+// EdgeReadingFromWire reads the wire form of the record.
+func EdgeReadingFromWire(d *canonical.Decoder, v *EdgeReading) {
+	v.Relay = d.Text("relay", 0)
+	v.Sent = d.Bool(0)
+	v.Flow = d.Bytes("flow", 1)
+	v.Rows = d.Uint64(8)
+	v.Bytes = d.Uint64(16)
+}
+
+// NodeReadingToWire fills the wire form of the record.
+func NodeReadingToWire(e *canonical.Encoder, v *NodeReading) {
+	e.Uint8(0, v.Kind)
+	e.Text("name", 0, v.Name)
+	e.Uint64(8, v.MessageErrors)
+	e.Uint64(16, v.GeneralErrors)
+	e.Uint64(24, v.Retained)
+	e.Bool(8, v.Pressed)
+	if e.List("edges", 1, len(v.Edges), canonical.Longest(v.Edges, (*EdgeReading).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			EdgeReadingToWire(e, &v.Edges[i])
+		}
+	}
+	e.Uint64(32, v.Waiting)
+	if v.Activity != nil && e.Enter("activity", 2, canonical.SizeOf(2, 6)) {
+		ActivityToWire(e, v.Activity)
+		e.Leave()
+	}
+	e.Uint64(40, v.Late)
+}
+
+// NodeReadingFromWire reads the wire form of the record.
+func NodeReadingFromWire(d *canonical.Decoder, v *NodeReading) {
+	v.Kind = d.Uint8(0)
+	v.Name = d.Text("name", 0)
+	v.MessageErrors = d.Uint64(8)
+	v.GeneralErrors = d.Uint64(16)
+	v.Retained = d.Uint64(24)
+	v.Pressed = d.Bool(8)
+	if n := d.List("edges", 1); n > 0 {
+		v.Edges = make([]EdgeReading, n)
+		for i := 0; d.Element(i); i++ {
+			EdgeReadingFromWire(d, &v.Edges[i])
+		}
+	}
+	v.Waiting = d.Uint64(32)
+	if d.Has(2) && d.Enter("activity", 2) {
 		v.Activity = new(Activity)
-		canonical.Struct(d, "activity", w.Activity, v.Activity.FromWire)
+		ActivityFromWire(d, v.Activity)
+		d.Leave()
 	}
-	v.Late = w.Late()
+	v.Late = d.Uint64(40)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Wait) ToWire(w messagewire.Wait, e *canonical.Encoder) {
-	canonical.PutStruct(e, "channel", w.NewChannel, v.Channel.ToWire)
-	e.Text("from", v.From, w.SetFrom)
-	e.Text("to", v.To, w.SetTo)
-	w.SetDuration(v.Duration)
-	e.Text("reason", v.Reason, w.SetReason)
-	e.Text("branch", v.Branch, w.SetBranch)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Wait) FromWire(w messagewire.Wait, d *canonical.Decoder) {
-	canonical.Struct(d, "channel", w.Channel, v.Channel.FromWire)
-	v.From = d.Text("from", w.From)
-	v.To = d.Text("to", w.To)
-	v.Duration = w.Duration()
-	v.Reason = d.Text("reason", w.Reason)
-	v.Branch = d.Text("branch", w.Branch)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Viewer) ToWire(w messagewire.Viewer, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("relay", v.Relay, w.SetRelay)
-	e.Text("user", v.User, w.SetUser)
-	e.Text("address", v.Address, w.SetAddress)
-	w.SetLost(v.Lost)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Viewer) FromWire(w messagewire.Viewer, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Relay = d.Text("relay", w.Relay)
-	v.User = d.Text("user", w.User)
-	v.Address = d.Text("address", w.Address)
-	v.Lost = w.Lost()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Trouble) ToWire(w messagewire.Trouble, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	e.Text("text", v.Text, w.SetText)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Trouble) FromWire(w messagewire.Trouble, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Text = d.Text("text", w.Text)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Readings) ToWire(w messagewire.Readings, e *canonical.Encoder) {
-	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*NodeReading).WireSize, w.SetNodes), (*NodeReading).ToWire)
-	canonical.PutStructs(e, "waits", v.Waits, w.NewWaits, (*Wait).ToWire)
-	canonical.PutStructs(e, "viewers", v.Viewers, w.NewViewers, (*Viewer).ToWire)
-	e.Text("absent", v.Absent, w.SetAbsent)
-	canonical.PutStructs(e, "troubles", v.Troubles, w.NewTroubles, (*Trouble).ToWire)
-	if v.Topic != 0 {
-		canonical.PutEnum(e, "topic", v.Topic, w.SetTopic)
+// WaitToWire fills the wire form of the record.
+func WaitToWire(e *canonical.Encoder, v *Wait) {
+	if e.Enter("channel", 0, canonical.SizeOf(1, 2)) {
+		ChannelToWire(e, &v.Channel)
+		e.Leave()
 	}
-	canonical.PutStructs(e, "branches", v.Branches, w.NewBranches, (*BranchReading).ToWire)
-	canonical.PutStructs(e, "errors", v.Errors, w.NewErrors, (*ErrorReading).ToWire)
-	if v.Vitals != nil {
-		canonical.PutStruct(e, "vitals", w.NewVitals, v.Vitals.ToWire)
+	e.Text("from", 1, v.From)
+	e.Text("to", 2, v.To)
+	e.Int64(0, v.Duration)
+	e.Text("reason", 3, v.Reason)
+	e.Text("branch", 4, v.Branch)
+}
+
+// WaitFromWire reads the wire form of the record.
+func WaitFromWire(d *canonical.Decoder, v *Wait) {
+	if d.Enter("channel", 0) {
+		ChannelFromWire(d, &v.Channel)
+		d.Leave()
+	}
+	v.From = d.Text("from", 1)
+	v.To = d.Text("to", 2)
+	v.Duration = d.Int64(0)
+	v.Reason = d.Text("reason", 3)
+	v.Branch = d.Text("branch", 4)
+}
+
+// ViewerToWire fills the wire form of the record.
+func ViewerToWire(e *canonical.Encoder, v *Viewer) {
+	e.Text("name", 0, v.Name)
+	e.Text("relay", 1, v.Relay)
+	e.Text("user", 2, v.User)
+	e.Text("address", 3, v.Address)
+	e.Uint64(0, v.Lost)
+}
+
+// ViewerFromWire reads the wire form of the record.
+func ViewerFromWire(d *canonical.Decoder, v *Viewer) {
+	v.Name = d.Text("name", 0)
+	v.Relay = d.Text("relay", 1)
+	v.User = d.Text("user", 2)
+	v.Address = d.Text("address", 3)
+	v.Lost = d.Uint64(0)
+}
+
+// TroubleToWire fills the wire form of the record.
+func TroubleToWire(e *canonical.Encoder, v *Trouble) {
+	e.Text("domain", 0, v.Domain)
+	e.Text("text", 1, v.Text)
+}
+
+// TroubleFromWire reads the wire form of the record.
+func TroubleFromWire(d *canonical.Decoder, v *Trouble) {
+	v.Domain = d.Text("domain", 0)
+	v.Text = d.Text("text", 1)
+}
+
+// ReadingsToWire fills the wire form of the record.
+func ReadingsToWire(e *canonical.Encoder, v *Readings) {
+	if e.List("nodes", 0, len(v.Nodes), canonical.Longest(v.Nodes, (*NodeReading).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			NodeReadingToWire(e, &v.Nodes[i])
+		}
+	}
+	if e.List("waits", 1, len(v.Waits), canonical.SizeOf(1, 5)) {
+		for i := 0; e.Element(i); i++ {
+			WaitToWire(e, &v.Waits[i])
+		}
+	}
+	if e.List("viewers", 2, len(v.Viewers), canonical.SizeOf(1, 4)) {
+		for i := 0; e.Element(i); i++ {
+			ViewerToWire(e, &v.Viewers[i])
+		}
+	}
+	e.Text("absent", 3, v.Absent)
+	if e.List("troubles", 4, len(v.Troubles), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			TroubleToWire(e, &v.Troubles[i])
+		}
+	}
+	e.Enum("topic", 0, uint8(v.Topic), 4)
+	if e.List("branches", 5, len(v.Branches), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			BranchReadingToWire(e, &v.Branches[i])
+		}
+	}
+	if e.List("errors", 6, len(v.Errors), canonical.SizeOf(5, 4)) {
+		for i := 0; e.Element(i); i++ {
+			ErrorReadingToWire(e, &v.Errors[i])
+		}
+	}
+	if v.Vitals != nil && e.Enter("vitals", 7, canonical.SizeOf(3, 1)) {
+		VitalsToWire(e, v.Vitals)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Readings) FromWire(w messagewire.Readings, d *canonical.Decoder) {
-	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*NodeReading).FromWire)
-	v.Waits = canonical.Structs(d, "waits", w.Waits, (*Wait).FromWire)
-	v.Viewers = canonical.Structs(d, "viewers", w.Viewers, (*Viewer).FromWire)
-	v.Absent = d.Text("absent", w.Absent)
-	v.Troubles = canonical.Structs(d, "troubles", w.Troubles, (*Trouble).FromWire)
-	v.Topic = canonical.Enum[Topic](d, "topic", w.Topic())
-	v.Branches = canonical.Structs(d, "branches", w.Branches, (*BranchReading).FromWire)
-	v.Errors = canonical.Structs(d, "errors", w.Errors, (*ErrorReading).FromWire)
-	if w.HasVitals() {
+// ReadingsFromWire reads the wire form of the record.
+func ReadingsFromWire(d *canonical.Decoder, v *Readings) {
+	if n := d.List("nodes", 0); n > 0 {
+		v.Nodes = make([]NodeReading, n)
+		for i := 0; d.Element(i); i++ {
+			NodeReadingFromWire(d, &v.Nodes[i])
+		}
+	}
+	if n := d.List("waits", 1); n > 0 {
+		v.Waits = make([]Wait, n)
+		for i := 0; d.Element(i); i++ {
+			WaitFromWire(d, &v.Waits[i])
+		}
+	}
+	if n := d.List("viewers", 2); n > 0 {
+		v.Viewers = make([]Viewer, n)
+		for i := 0; d.Element(i); i++ {
+			ViewerFromWire(d, &v.Viewers[i])
+		}
+	}
+	v.Absent = d.Text("absent", 3)
+	if n := d.List("troubles", 4); n > 0 {
+		v.Troubles = make([]Trouble, n)
+		for i := 0; d.Element(i); i++ {
+			TroubleFromWire(d, &v.Troubles[i])
+		}
+	}
+	v.Topic = Topic(d.Enum("topic", 0, 4))
+	if n := d.List("branches", 5); n > 0 {
+		v.Branches = make([]BranchReading, n)
+		for i := 0; d.Element(i); i++ {
+			BranchReadingFromWire(d, &v.Branches[i])
+		}
+	}
+	if n := d.List("errors", 6); n > 0 {
+		v.Errors = make([]ErrorReading, n)
+		for i := 0; d.Element(i); i++ {
+			ErrorReadingFromWire(d, &v.Errors[i])
+		}
+	}
+	if d.Has(7) && d.Enter("vitals", 7) {
 		v.Vitals = new(Vitals)
-		canonical.Struct(d, "vitals", w.Vitals, v.Vitals.FromWire)
+		VitalsFromWire(d, v.Vitals)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Notice) ToWire(w messagewire.Notice, e *canonical.Encoder) {
-	w.SetSeverity(v.Severity)
-	w.SetTime(v.Time)
-	w.SetLast(v.Last)
-	e.Text("domain", v.Domain, w.SetDomain)
-	e.Text("code", v.Code, w.SetCode)
-	e.Text("text", v.Text, w.SetText)
+// NoticeToWire fills the wire form of the record.
+func NoticeToWire(e *canonical.Encoder, v *Notice) {
+	e.Uint8(0, v.Severity)
+	e.Int64(8, v.Time)
+	e.Int64(16, v.Last)
+	e.Text("domain", 0, v.Domain)
+	e.Text("code", 1, v.Code)
+	e.Text("text", 2, v.Text)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Notice) FromWire(w messagewire.Notice, d *canonical.Decoder) {
-	v.Severity = w.Severity()
-	v.Time = w.Time()
-	v.Last = w.Last()
-	v.Domain = d.Text("domain", w.Domain)
-	v.Code = d.Text("code", w.Code)
-	v.Text = d.Text("text", w.Text)
+// NoticeFromWire reads the wire form of the record.
+func NoticeFromWire(d *canonical.Decoder, v *Notice) {
+	v.Severity = d.Uint8(0)
+	v.Time = d.Int64(8)
+	v.Last = d.Int64(16)
+	v.Domain = d.Text("domain", 0)
+	v.Code = d.Text("code", 1)
+	v.Text = d.Text("text", 2)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Notices) ToWire(w messagewire.Notices, e *canonical.Encoder) {
-	canonical.PutStructs(e, "notices", v.Notices, w.NewNotices, (*Notice).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Notices) FromWire(w messagewire.Notices, d *canonical.Decoder) {
-	v.Notices = canonical.Structs(d, "notices", w.Notices, (*Notice).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *PipeOpening) ToWire(w messagewire.PipeOpening, e *canonical.Encoder) {
-	e.Text("address", v.Address, w.SetAddress)
-	canonical.PutTexts(e, "replaces", v.Replaces, w.NewReplaces)
-	w.SetOneRun(v.OneRun)
-}
-
-// FromWire reads the wire form of the record.
-func (v *PipeOpening) FromWire(w messagewire.PipeOpening, d *canonical.Decoder) {
-	v.Address = d.Text("address", w.Address)
-	v.Replaces = canonical.Texts(d, "replaces", w.Replaces)
-	v.OneRun = w.OneRun()
-}
-
-// ToWire fills the wire form of the record.
-func (v *PipePiece) ToWire(w messagewire.PipePiece, e *canonical.Encoder) {
-	w.SetSize(v.Size)
-	e.Bytes("bytes", v.Bytes, w.SetBytes)
-	w.SetReceipt(v.Receipt)
-}
-
-// FromWire reads the wire form of the record.
-func (v *PipePiece) FromWire(w messagewire.PipePiece, d *canonical.Decoder) {
-	v.Size = w.Size()
-	v.Bytes = d.Bytes("bytes", w.Bytes)
-	v.Receipt = w.Receipt()
-}
-
-// ToWire fills the wire form of the record.
-func (v *ClientOpening) ToWire(w messagewire.ClientOpening, e *canonical.Encoder) {
-	e.Text("node", v.Node, w.SetNode)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ClientOpening) FromWire(w messagewire.ClientOpening, d *canonical.Decoder) {
-	v.Node = d.Text("node", w.Node)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ClientFrame) ToWire(w messagewire.ClientFrame, e *canonical.Encoder) {
-	w.SetKey(v.Key)
-	if v.Word != nil {
-		canonical.PutUnion(e, "word", v.Word, w.NewWord, ClientWordToWire)
-	}
-	w.SetSize(v.Size)
-	e.Bytes("bytes", v.Bytes, w.SetBytes)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ClientFrame) FromWire(w messagewire.ClientFrame, d *canonical.Decoder) {
-	v.Key = w.Key()
-	if w.HasWord() {
-		v.Word = canonical.Union(d, "word", w.Word, ClientWordFromWire)
-	}
-	v.Size = w.Size()
-	v.Bytes = d.Bytes("bytes", w.Bytes)
-}
-
-// ToWire fills the wire form of the record.
-func (v *HandleOpen) ToWire(w messagewire.HandleOpen, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	e.Text("step", v.Step, w.SetStep)
-	e.Text("user", v.User, w.SetUser)
-	e.Text("log", v.Log, w.SetLog)
-	w.SetEpoch(v.Epoch)
-	if v.Grant != nil {
-		canonical.PutStruct(e, "grant", w.NewGrant, v.Grant.ToWire)
+// NoticesToWire fills the wire form of the record.
+func NoticesToWire(e *canonical.Encoder, v *Notices) {
+	if e.List("notices", 0, len(v.Notices), canonical.SizeOf(3, 3)) {
+		for i := 0; e.Element(i); i++ {
+			NoticeToWire(e, &v.Notices[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *HandleOpen) FromWire(w messagewire.HandleOpen, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Step = d.Text("step", w.Step)
-	v.User = d.Text("user", w.User)
-	v.Log = d.Text("log", w.Log)
-	v.Epoch = w.Epoch()
-	if w.HasGrant() {
+// NoticesFromWire reads the wire form of the record.
+func NoticesFromWire(d *canonical.Decoder, v *Notices) {
+	if n := d.List("notices", 0); n > 0 {
+		v.Notices = make([]Notice, n)
+		for i := 0; d.Element(i); i++ {
+			NoticeFromWire(d, &v.Notices[i])
+		}
+	}
+}
+
+// PipeOpeningToWire fills the wire form of the record.
+func PipeOpeningToWire(e *canonical.Encoder, v *PipeOpening) {
+	e.Text("address", 0, v.Address)
+	e.TextList("replaces", 1, v.Replaces)
+	e.Bool(0, v.OneRun)
+}
+
+// PipeOpeningFromWire reads the wire form of the record.
+func PipeOpeningFromWire(d *canonical.Decoder, v *PipeOpening) {
+	v.Address = d.Text("address", 0)
+	v.Replaces = d.TextList("replaces", 1)
+	v.OneRun = d.Bool(0)
+}
+
+// PipePieceToWire fills the wire form of the record.
+func PipePieceToWire(e *canonical.Encoder, v *PipePiece) {
+	e.Uint64(0, v.Size)
+	e.Bytes("bytes", 0, v.Bytes)
+	e.Bool(64, v.Receipt)
+}
+
+// PipePieceFromWire reads the wire form of the record.
+func PipePieceFromWire(d *canonical.Decoder, v *PipePiece) {
+	v.Size = d.Uint64(0)
+	v.Bytes = d.Bytes("bytes", 0)
+	v.Receipt = d.Bool(64)
+}
+
+// ClientOpeningToWire fills the wire form of the record.
+func ClientOpeningToWire(e *canonical.Encoder, v *ClientOpening) {
+	e.Text("node", 0, v.Node)
+}
+
+// ClientOpeningFromWire reads the wire form of the record.
+func ClientOpeningFromWire(d *canonical.Decoder, v *ClientOpening) {
+	v.Node = d.Text("node", 0)
+}
+
+// ClientFrameToWire fills the wire form of the record.
+func ClientFrameToWire(e *canonical.Encoder, v *ClientFrame) {
+	e.Uint64(0, v.Key)
+	if v.Word != nil && e.Enter("word", 0, canonical.UnionSize()) {
+		ClientWordToWire(e, v.Word)
+		e.Leave()
+	}
+	e.Uint64(8, v.Size)
+	e.Bytes("bytes", 1, v.Bytes)
+}
+
+// ClientFrameFromWire reads the wire form of the record.
+func ClientFrameFromWire(d *canonical.Decoder, v *ClientFrame) {
+	v.Key = d.Uint64(0)
+	if d.Has(0) && d.Enter("word", 0) {
+		v.Word = ClientWordFromWire(d)
+		d.Leave()
+	}
+	v.Size = d.Uint64(8)
+	v.Bytes = d.Bytes("bytes", 1)
+}
+
+// HandleOpenToWire fills the wire form of the record.
+func HandleOpenToWire(e *canonical.Encoder, v *HandleOpen) {
+	e.Text("domain", 0, v.Domain)
+	e.Text("step", 1, v.Step)
+	e.Text("user", 2, v.User)
+	e.Text("log", 3, v.Log)
+	e.Uint64(0, v.Epoch)
+	if v.Grant != nil && e.Enter("grant", 4, canonical.SizeOf(2, 1)) {
+		HandleGrantToWire(e, v.Grant)
+		e.Leave()
+	}
+}
+
+// HandleOpenFromWire reads the wire form of the record.
+func HandleOpenFromWire(d *canonical.Decoder, v *HandleOpen) {
+	v.Domain = d.Text("domain", 0)
+	v.Step = d.Text("step", 1)
+	v.User = d.Text("user", 2)
+	v.Log = d.Text("log", 3)
+	v.Epoch = d.Uint64(0)
+	if d.Has(4) && d.Enter("grant", 4) {
 		v.Grant = new(HandleGrant)
-		canonical.Struct(d, "grant", w.Grant, v.Grant.FromWire)
+		HandleGrantFromWire(d, v.Grant)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *HandleGrant) ToWire(w messagewire.HandleGrant, e *canonical.Encoder) {
-	e.Bytes("contract", v.Contract, w.SetContract)
-	w.SetBatches(v.Batches)
-	w.SetBytes(v.Bytes)
+// HandleGrantToWire fills the wire form of the record.
+func HandleGrantToWire(e *canonical.Encoder, v *HandleGrant) {
+	e.Bytes("contract", 0, v.Contract)
+	e.Uint64(0, v.Batches)
+	e.Uint64(8, v.Bytes)
 }
 
-// FromWire reads the wire form of the record.
-func (v *HandleGrant) FromWire(w messagewire.HandleGrant, d *canonical.Decoder) {
-	v.Contract = d.Bytes("contract", w.Contract)
-	v.Batches = w.Batches()
-	v.Bytes = w.Bytes()
+// HandleGrantFromWire reads the wire form of the record.
+func HandleGrantFromWire(d *canonical.Decoder, v *HandleGrant) {
+	v.Contract = d.Bytes("contract", 0)
+	v.Batches = d.Uint64(0)
+	v.Bytes = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *HandleField) ToWire(w messagewire.HandleField, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutStruct(e, "type", w.NewType, v.Type.ToWire)
-	e.Text("declared", v.Declared, w.SetDeclared)
-	w.SetNullable(v.Nullable)
-	w.SetSensitive(v.Sensitive)
-	w.SetDocument(v.Document)
-}
-
-// FromWire reads the wire form of the record.
-func (v *HandleField) FromWire(w messagewire.HandleField, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	canonical.Struct(d, "type", w.Type, v.Type.FromWire)
-	v.Declared = d.Text("declared", w.Declared)
-	v.Nullable = w.Nullable()
-	v.Sensitive = w.Sensitive()
-	v.Document = w.Document()
-}
-
-// ToWire fills the wire form of the record.
-func (v *HandleTerms) ToWire(w messagewire.HandleTerms, e *canonical.Encoder) {
-	canonical.PutStructs(e, "fields", v.Fields, w.NewFields, (*HandleField).ToWire)
-	e.Bytes("contract", v.Contract, w.SetContract)
-	w.SetWindow(v.Window)
-	w.SetAckTimeout(v.AckTimeout)
-	w.SetBackoff(v.Backoff)
-	w.SetMaxBackoff(v.MaxBackoff)
-	w.SetRows(v.Rows)
-	w.SetBytes(v.Bytes)
-	w.SetAdmitting(v.Admitting)
-	w.SetEpoch(v.Epoch)
-}
-
-// FromWire reads the wire form of the record.
-func (v *HandleTerms) FromWire(w messagewire.HandleTerms, d *canonical.Decoder) {
-	v.Fields = canonical.Structs(d, "fields", w.Fields, (*HandleField).FromWire)
-	v.Contract = d.Bytes("contract", w.Contract)
-	v.Window = w.Window()
-	v.AckTimeout = w.AckTimeout()
-	v.Backoff = w.Backoff()
-	v.MaxBackoff = w.MaxBackoff()
-	v.Rows = w.Rows()
-	v.Bytes = w.Bytes()
-	v.Admitting = w.Admitting()
-	v.Epoch = w.Epoch()
-}
-
-// ToWire fills the wire form of the record.
-func (v *HandleAdmission) ToWire(w messagewire.HandleAdmission, e *canonical.Encoder) {
-	w.SetAdmitting(v.Admitting)
-}
-
-// FromWire reads the wire form of the record.
-func (v *HandleAdmission) FromWire(w messagewire.HandleAdmission, d *canonical.Decoder) {
-	v.Admitting = w.Admitting()
-}
-
-// ToWire fills the wire form of the record.
-func (v *HandleSubmit) ToWire(w messagewire.HandleSubmit, e *canonical.Encoder) {
-	w.SetBatch(v.Batch)
-	w.SetResumes(v.Resumes)
-	w.SetOffset(v.Offset)
-	w.SetLowest(v.Lowest)
-}
-
-// FromWire reads the wire form of the record.
-func (v *HandleSubmit) FromWire(w messagewire.HandleSubmit, d *canonical.Decoder) {
-	v.Batch = w.Batch()
-	v.Resumes = w.Resumes()
-	v.Offset = w.Offset()
-	v.Lowest = w.Lowest()
-}
-
-// ToWire fills the wire form of the record.
-func (v *HandleAdmitting) ToWire(w messagewire.HandleAdmitting, e *canonical.Encoder) {
-	w.SetBatch(v.Batch)
-}
-
-// FromWire reads the wire form of the record.
-func (v *HandleAdmitting) FromWire(w messagewire.HandleAdmitting, d *canonical.Decoder) {
-	v.Batch = w.Batch()
-}
-
-// ToWire fills the wire form of the record.
-func (v *HandleClear) ToWire(w messagewire.HandleClear, e *canonical.Encoder) {
-	w.SetBatch(v.Batch)
-}
-
-// FromWire reads the wire form of the record.
-func (v *HandleClear) FromWire(w messagewire.HandleClear, d *canonical.Decoder) {
-	v.Batch = w.Batch()
-}
-
-// ToWire fills the wire form of the record.
-func (v *HandleOutcome) ToWire(w messagewire.HandleOutcome, e *canonical.Encoder) {
-	w.SetBatch(v.Batch)
-	w.SetOutcome(v.Outcome)
-	if v.Fault != nil {
-		canonical.PutStruct(e, "fault", canonical.Sized(w.Segment(), v.Fault.WireSize(), w.SetFault), v.Fault.ToWire)
+// HandleFieldToWire fills the wire form of the record.
+func HandleFieldToWire(e *canonical.Encoder, v *HandleField) {
+	e.Text("name", 0, v.Name)
+	if e.Enter("type", 1, canonical.SizeOf(1, 1)) {
+		datatype.TypeToWire(e, &v.Type)
+		e.Leave()
 	}
-	e.Bytes("failed", v.Failed, w.SetFailed)
+	e.Text("declared", 2, v.Declared)
+	e.Bool(0, v.Nullable)
+	e.Bool(1, v.Sensitive)
+	e.Bool(2, v.Document)
 }
 
-// FromWire reads the wire form of the record.
-func (v *HandleOutcome) FromWire(w messagewire.HandleOutcome, d *canonical.Decoder) {
-	v.Batch = w.Batch()
-	v.Outcome = w.Outcome()
-	if w.HasFault() {
+// HandleFieldFromWire reads the wire form of the record.
+func HandleFieldFromWire(d *canonical.Decoder, v *HandleField) {
+	v.Name = d.Text("name", 0)
+	if d.Enter("type", 1) {
+		datatype.TypeFromWire(d, &v.Type)
+		d.Leave()
+	}
+	v.Declared = d.Text("declared", 2)
+	v.Nullable = d.Bool(0)
+	v.Sensitive = d.Bool(1)
+	v.Document = d.Bool(2)
+}
+
+// HandleTermsToWire fills the wire form of the record.
+func HandleTermsToWire(e *canonical.Encoder, v *HandleTerms) {
+	if e.List("fields", 0, len(v.Fields), canonical.SizeOf(1, 3)) {
+		for i := 0; e.Element(i); i++ {
+			HandleFieldToWire(e, &v.Fields[i])
+		}
+	}
+	e.Bytes("contract", 1, v.Contract)
+	e.Uint64(0, v.Window)
+	e.Int64(8, v.AckTimeout)
+	e.Int64(16, v.Backoff)
+	e.Int64(24, v.MaxBackoff)
+	e.Uint64(32, v.Rows)
+	e.Uint64(40, v.Bytes)
+	e.Bool(384, v.Admitting)
+	e.Uint64(56, v.Epoch)
+}
+
+// HandleTermsFromWire reads the wire form of the record.
+func HandleTermsFromWire(d *canonical.Decoder, v *HandleTerms) {
+	if n := d.List("fields", 0); n > 0 {
+		v.Fields = make([]HandleField, n)
+		for i := 0; d.Element(i); i++ {
+			HandleFieldFromWire(d, &v.Fields[i])
+		}
+	}
+	v.Contract = d.Bytes("contract", 1)
+	v.Window = d.Uint64(0)
+	v.AckTimeout = d.Int64(8)
+	v.Backoff = d.Int64(16)
+	v.MaxBackoff = d.Int64(24)
+	v.Rows = d.Uint64(32)
+	v.Bytes = d.Uint64(40)
+	v.Admitting = d.Bool(384)
+	v.Epoch = d.Uint64(56)
+}
+
+// HandleAdmissionToWire fills the wire form of the record.
+func HandleAdmissionToWire(e *canonical.Encoder, v *HandleAdmission) {
+	e.Bool(0, v.Admitting)
+}
+
+// HandleAdmissionFromWire reads the wire form of the record.
+func HandleAdmissionFromWire(d *canonical.Decoder, v *HandleAdmission) {
+	v.Admitting = d.Bool(0)
+}
+
+// HandleSubmitToWire fills the wire form of the record.
+func HandleSubmitToWire(e *canonical.Encoder, v *HandleSubmit) {
+	e.Uint64(0, v.Batch)
+	e.Bool(64, v.Resumes)
+	e.Uint64(16, v.Offset)
+	e.Uint64(24, v.Lowest)
+}
+
+// HandleSubmitFromWire reads the wire form of the record.
+func HandleSubmitFromWire(d *canonical.Decoder, v *HandleSubmit) {
+	v.Batch = d.Uint64(0)
+	v.Resumes = d.Bool(64)
+	v.Offset = d.Uint64(16)
+	v.Lowest = d.Uint64(24)
+}
+
+// HandleAdmittingToWire fills the wire form of the record.
+func HandleAdmittingToWire(e *canonical.Encoder, v *HandleAdmitting) {
+	e.Uint64(0, v.Batch)
+}
+
+// HandleAdmittingFromWire reads the wire form of the record.
+func HandleAdmittingFromWire(d *canonical.Decoder, v *HandleAdmitting) {
+	v.Batch = d.Uint64(0)
+}
+
+// HandleClearToWire fills the wire form of the record.
+func HandleClearToWire(e *canonical.Encoder, v *HandleClear) {
+	e.Uint64(0, v.Batch)
+}
+
+// HandleClearFromWire reads the wire form of the record.
+func HandleClearFromWire(d *canonical.Decoder, v *HandleClear) {
+	v.Batch = d.Uint64(0)
+}
+
+// HandleOutcomeToWire fills the wire form of the record.
+func HandleOutcomeToWire(e *canonical.Encoder, v *HandleOutcome) {
+	e.Uint64(0, v.Batch)
+	e.Uint8(8, v.Outcome)
+	if v.Fault != nil && e.Enter("fault", 0, v.Fault.WireSize()) {
+		FaultToWire(e, v.Fault)
+		e.Leave()
+	}
+	e.Bytes("failed", 1, v.Failed)
+}
+
+// HandleOutcomeFromWire reads the wire form of the record.
+func HandleOutcomeFromWire(d *canonical.Decoder, v *HandleOutcome) {
+	v.Batch = d.Uint64(0)
+	v.Outcome = d.Uint8(8)
+	if d.Has(0) && d.Enter("fault", 0) {
 		v.Fault = new(Fault)
-		canonical.Struct(d, "fault", w.Fault, v.Fault.FromWire)
+		FaultFromWire(d, v.Fault)
+		d.Leave()
 	}
-	v.Failed = d.Bytes("failed", w.Failed)
+	v.Failed = d.Bytes("failed", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *HandleOutput) ToWire(w messagewire.HandleOutput, e *canonical.Encoder) {
-	w.SetBatch(v.Batch)
-	w.SetAttempt(v.Attempt)
-	w.SetTries(v.Tries)
-	e.Text("relay", v.Relay, w.SetRelay)
-	e.Bytes("branch", v.Branch, w.SetBranch)
-	w.SetRows(v.Rows)
-	w.SetTime(v.Time)
+// HandleOutputToWire fills the wire form of the record.
+func HandleOutputToWire(e *canonical.Encoder, v *HandleOutput) {
+	e.Uint64(0, v.Batch)
+	e.Uint64(8, v.Attempt)
+	e.Uint32(16, v.Tries)
+	e.Text("relay", 0, v.Relay)
+	e.Bytes("branch", 1, v.Branch)
+	e.Uint32(20, v.Rows)
+	e.Int64(24, v.Time)
 }
 
-// FromWire reads the wire form of the record.
-func (v *HandleOutput) FromWire(w messagewire.HandleOutput, d *canonical.Decoder) {
-	v.Batch = w.Batch()
-	v.Attempt = w.Attempt()
-	v.Tries = w.Tries()
-	v.Relay = d.Text("relay", w.Relay)
-	v.Branch = d.Bytes("branch", w.Branch)
-	v.Rows = w.Rows()
-	v.Time = w.Time()
+// HandleOutputFromWire reads the wire form of the record.
+func HandleOutputFromWire(d *canonical.Decoder, v *HandleOutput) {
+	v.Batch = d.Uint64(0)
+	v.Attempt = d.Uint64(8)
+	v.Tries = d.Uint32(16)
+	v.Relay = d.Text("relay", 0)
+	v.Branch = d.Bytes("branch", 1)
+	v.Rows = d.Uint32(20)
+	v.Time = d.Int64(24)
 }
 
-// ToWire fills the wire form of the record.
-func (v *HandleSettle) ToWire(w messagewire.HandleSettle, e *canonical.Encoder) {
-	w.SetRequest(v.Request)
-	w.SetAttempt(v.Attempt)
-	w.SetVerdict(v.Verdict)
-	e.Text("reason", v.Reason, w.SetReason)
+// HandleSettleToWire fills the wire form of the record.
+func HandleSettleToWire(e *canonical.Encoder, v *HandleSettle) {
+	e.Uint64(0, v.Request)
+	e.Uint64(8, v.Attempt)
+	e.Uint8(16, v.Verdict)
+	e.Text("reason", 0, v.Reason)
 }
 
-// FromWire reads the wire form of the record.
-func (v *HandleSettle) FromWire(w messagewire.HandleSettle, d *canonical.Decoder) {
-	v.Request = w.Request()
-	v.Attempt = w.Attempt()
-	v.Verdict = w.Verdict()
-	v.Reason = d.Text("reason", w.Reason)
+// HandleSettleFromWire reads the wire form of the record.
+func HandleSettleFromWire(d *canonical.Decoder, v *HandleSettle) {
+	v.Request = d.Uint64(0)
+	v.Attempt = d.Uint64(8)
+	v.Verdict = d.Uint8(16)
+	v.Reason = d.Text("reason", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *HandleSettled) ToWire(w messagewire.HandleSettled, e *canonical.Encoder) {
-	w.SetRequest(v.Request)
-	w.SetSettlement(v.Settlement)
+// HandleSettledToWire fills the wire form of the record.
+func HandleSettledToWire(e *canonical.Encoder, v *HandleSettled) {
+	e.Uint64(0, v.Request)
+	e.Uint8(8, v.Settlement)
 }
 
-// FromWire reads the wire form of the record.
-func (v *HandleSettled) FromWire(w messagewire.HandleSettled, d *canonical.Decoder) {
-	v.Request = w.Request()
-	v.Settlement = w.Settlement()
+// HandleSettledFromWire reads the wire form of the record.
+func HandleSettledFromWire(d *canonical.Decoder, v *HandleSettled) {
+	v.Request = d.Uint64(0)
+	v.Settlement = d.Uint8(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *HandleClose) ToWire(w messagewire.HandleClose, e *canonical.Encoder) {
-	w.SetReason(v.Reason)
-	w.SetDetach(v.Detach)
+// HandleCloseToWire fills the wire form of the record.
+func HandleCloseToWire(e *canonical.Encoder, v *HandleClose) {
+	e.Uint8(0, v.Reason)
+	e.Bool(8, v.Detach)
 }
 
-// FromWire reads the wire form of the record.
-func (v *HandleClose) FromWire(w messagewire.HandleClose, d *canonical.Decoder) {
-	v.Reason = w.Reason()
-	v.Detach = w.Detach()
+// HandleCloseFromWire reads the wire form of the record.
+func HandleCloseFromWire(d *canonical.Decoder, v *HandleClose) {
+	v.Reason = d.Uint8(0)
+	v.Detach = d.Bool(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *HandleEnded) ToWire(w messagewire.HandleEnded, e *canonical.Encoder) {
-	w.SetReason(v.Reason)
-	if v.Fault != nil {
-		canonical.PutStruct(e, "fault", canonical.Sized(w.Segment(), v.Fault.WireSize(), w.SetFault), v.Fault.ToWire)
+// HandleEndedToWire fills the wire form of the record.
+func HandleEndedToWire(e *canonical.Encoder, v *HandleEnded) {
+	e.Uint8(0, v.Reason)
+	if v.Fault != nil && e.Enter("fault", 0, v.Fault.WireSize()) {
+		FaultToWire(e, v.Fault)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *HandleEnded) FromWire(w messagewire.HandleEnded, d *canonical.Decoder) {
-	v.Reason = w.Reason()
-	if w.HasFault() {
+// HandleEndedFromWire reads the wire form of the record.
+func HandleEndedFromWire(d *canonical.Decoder, v *HandleEnded) {
+	v.Reason = d.Uint8(0)
+	if d.Has(0) && d.Enter("fault", 0) {
 		v.Fault = new(Fault)
-		canonical.Struct(d, "fault", w.Fault, v.Fault.FromWire)
+		FaultFromWire(d, v.Fault)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *StatePlace) ToWire(w messagewire.StatePlace, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	e.Text("kind", v.Kind, w.SetKind)
-	e.Text("name", v.Name, w.SetName)
+// StatePlaceToWire fills the wire form of the record.
+func StatePlaceToWire(e *canonical.Encoder, v *StatePlace) {
+	e.Text("domain", 0, v.Domain)
+	e.Text("kind", 1, v.Kind)
+	e.Text("name", 2, v.Name)
 }
 
-// FromWire reads the wire form of the record.
-func (v *StatePlace) FromWire(w messagewire.StatePlace, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Kind = d.Text("kind", w.Kind)
-	v.Name = d.Text("name", w.Name)
+// StatePlaceFromWire reads the wire form of the record.
+func StatePlaceFromWire(d *canonical.Decoder, v *StatePlace) {
+	v.Domain = d.Text("domain", 0)
+	v.Kind = d.Text("kind", 1)
+	v.Name = d.Text("name", 2)
 }
 
-// ToWire fills the wire form of the record.
-func (v *StatePosition) ToWire(w messagewire.StatePosition, e *canonical.Encoder) {
-	w.SetReign(v.Reign)
-	w.SetWrite(v.Write)
+// StatePositionToWire fills the wire form of the record.
+func StatePositionToWire(e *canonical.Encoder, v *StatePosition) {
+	e.Uint64(0, v.Reign)
+	e.Uint64(8, v.Write)
 }
 
-// FromWire reads the wire form of the record.
-func (v *StatePosition) FromWire(w messagewire.StatePosition, d *canonical.Decoder) {
-	v.Reign = w.Reign()
-	v.Write = w.Write()
+// StatePositionFromWire reads the wire form of the record.
+func StatePositionFromWire(d *canonical.Decoder, v *StatePosition) {
+	v.Reign = d.Uint64(0)
+	v.Write = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *StatePiece) ToWire(w messagewire.StatePiece, e *canonical.Encoder) {
-	e.Bytes("fingerprint", v.Fingerprint, w.SetFingerprint)
-	canonical.PutStruct(e, "at", w.NewAt, v.At.ToWire)
-	if v.After != nil {
-		canonical.PutStruct(e, "after", w.NewAfter, v.After.ToWire)
+// StatePieceToWire fills the wire form of the record.
+func StatePieceToWire(e *canonical.Encoder, v *StatePiece) {
+	e.Bytes("fingerprint", 0, v.Fingerprint)
+	if e.Enter("at", 1, canonical.SizeOf(2, 0)) {
+		StatePositionToWire(e, &v.At)
+		e.Leave()
 	}
-	w.SetOffset(v.Offset)
-	canonical.PutStructs(e, "sections", v.Sections, w.NewSections, (*Chunk).ToWire)
-	w.SetMore(v.More)
-	w.SetRewound(v.Rewound)
+	if v.After != nil && e.Enter("after", 2, canonical.SizeOf(2, 0)) {
+		StatePositionToWire(e, v.After)
+		e.Leave()
+	}
+	e.Uint64(0, v.Offset)
+	if e.List("sections", 3, len(v.Sections), canonical.SizeOf(0, 1)) {
+		for i := 0; e.Element(i); i++ {
+			ChunkToWire(e, &v.Sections[i])
+		}
+	}
+	e.Bool(64, v.More)
+	e.Bool(65, v.Rewound)
 }
 
-// FromWire reads the wire form of the record.
-func (v *StatePiece) FromWire(w messagewire.StatePiece, d *canonical.Decoder) {
-	v.Fingerprint = d.Bytes("fingerprint", w.Fingerprint)
-	canonical.Struct(d, "at", w.At, v.At.FromWire)
-	if w.HasAfter() {
+// StatePieceFromWire reads the wire form of the record.
+func StatePieceFromWire(d *canonical.Decoder, v *StatePiece) {
+	v.Fingerprint = d.Bytes("fingerprint", 0)
+	if d.Enter("at", 1) {
+		StatePositionFromWire(d, &v.At)
+		d.Leave()
+	}
+	if d.Has(2) && d.Enter("after", 2) {
 		v.After = new(StatePosition)
-		canonical.Struct(d, "after", w.After, v.After.FromWire)
+		StatePositionFromWire(d, v.After)
+		d.Leave()
 	}
-	v.Offset = w.Offset()
-	v.Sections = canonical.Structs(d, "sections", w.Sections, (*Chunk).FromWire)
-	v.More = w.More()
-	v.Rewound = w.Rewound()
-}
-
-// ToWire fills the wire form of the record.
-func (v *StateWrite) ToWire(w messagewire.StateWrite, e *canonical.Encoder) {
-	canonical.PutStruct(e, "place", w.NewPlace, v.Place.ToWire)
-	w.SetBase(v.Base)
-	canonical.PutStruct(e, "piece", w.NewPiece, v.Piece.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *StateWrite) FromWire(w messagewire.StateWrite, d *canonical.Decoder) {
-	canonical.Struct(d, "place", w.Place, v.Place.FromWire)
-	v.Base = w.Base()
-	canonical.Struct(d, "piece", w.Piece, v.Piece.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *StateQuestion) ToWire(w messagewire.StateQuestion, e *canonical.Encoder) {
-	canonical.PutStruct(e, "place", w.NewPlace, v.Place.ToWire)
-	w.SetReign(v.Reign)
-	w.SetOffset(v.Offset)
-}
-
-// FromWire reads the wire form of the record.
-func (v *StateQuestion) FromWire(w messagewire.StateQuestion, d *canonical.Decoder) {
-	canonical.Struct(d, "place", w.Place, v.Place.FromWire)
-	v.Reign = w.Reign()
-	v.Offset = w.Offset()
-}
-
-// ToWire fills the wire form of the record.
-func (v *StateAnswer) ToWire(w messagewire.StateAnswer, e *canonical.Encoder) {
-	canonical.PutEnum(e, "verdict", v.Verdict, w.SetVerdict)
-	if v.At != nil {
-		canonical.PutStruct(e, "at", w.NewAt, v.At.ToWire)
+	v.Offset = d.Uint64(0)
+	if n := d.List("sections", 3); n > 0 {
+		v.Sections = make([]Chunk, n)
+		for i := 0; d.Element(i); i++ {
+			ChunkFromWire(d, &v.Sections[i])
+		}
 	}
-	w.SetDoubted(v.Doubted)
+	v.More = d.Bool(64)
+	v.Rewound = d.Bool(65)
 }
 
-// FromWire reads the wire form of the record.
-func (v *StateAnswer) FromWire(w messagewire.StateAnswer, d *canonical.Decoder) {
-	v.Verdict = canonical.Enum[StateVerdict](d, "verdict", w.Verdict())
-	if w.HasAt() {
+// StateWriteToWire fills the wire form of the record.
+func StateWriteToWire(e *canonical.Encoder, v *StateWrite) {
+	if e.Enter("place", 0, canonical.SizeOf(0, 3)) {
+		StatePlaceToWire(e, &v.Place)
+		e.Leave()
+	}
+	e.Uint64(0, v.Base)
+	if e.Enter("piece", 1, canonical.SizeOf(2, 4)) {
+		StatePieceToWire(e, &v.Piece)
+		e.Leave()
+	}
+}
+
+// StateWriteFromWire reads the wire form of the record.
+func StateWriteFromWire(d *canonical.Decoder, v *StateWrite) {
+	if d.Enter("place", 0) {
+		StatePlaceFromWire(d, &v.Place)
+		d.Leave()
+	}
+	v.Base = d.Uint64(0)
+	if d.Enter("piece", 1) {
+		StatePieceFromWire(d, &v.Piece)
+		d.Leave()
+	}
+}
+
+// StateQuestionToWire fills the wire form of the record.
+func StateQuestionToWire(e *canonical.Encoder, v *StateQuestion) {
+	if e.Enter("place", 0, canonical.SizeOf(0, 3)) {
+		StatePlaceToWire(e, &v.Place)
+		e.Leave()
+	}
+	e.Uint64(0, v.Reign)
+	e.Uint64(8, v.Offset)
+}
+
+// StateQuestionFromWire reads the wire form of the record.
+func StateQuestionFromWire(d *canonical.Decoder, v *StateQuestion) {
+	if d.Enter("place", 0) {
+		StatePlaceFromWire(d, &v.Place)
+		d.Leave()
+	}
+	v.Reign = d.Uint64(0)
+	v.Offset = d.Uint64(8)
+}
+
+// StateAnswerToWire fills the wire form of the record.
+func StateAnswerToWire(e *canonical.Encoder, v *StateAnswer) {
+	e.Enum("verdict", 0, uint8(v.Verdict), 3)
+	if v.At != nil && e.Enter("at", 0, canonical.SizeOf(2, 0)) {
+		StatePositionToWire(e, v.At)
+		e.Leave()
+	}
+	e.Bool(16, v.Doubted)
+}
+
+// StateAnswerFromWire reads the wire form of the record.
+func StateAnswerFromWire(d *canonical.Decoder, v *StateAnswer) {
+	v.Verdict = StateVerdict(d.Enum("verdict", 0, 3))
+	if d.Has(0) && d.Enter("at", 0) {
 		v.At = new(StatePosition)
-		canonical.Struct(d, "at", w.At, v.At.FromWire)
+		StatePositionFromWire(d, v.At)
+		d.Leave()
 	}
-	v.Doubted = w.Doubted()
+	v.Doubted = d.Bool(16)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Applied) ToWire(w messagewire.Applied, e *canonical.Encoder) {
-	w.SetIndex(v.Index)
+// AppliedToWire fills the wire form of the record.
+func AppliedToWire(e *canonical.Encoder, v *Applied) {
+	e.Uint64(0, v.Index)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Applied) FromWire(w messagewire.Applied, d *canonical.Decoder) {
-	v.Index = w.Index()
+// AppliedFromWire reads the wire form of the record.
+func AppliedFromWire(d *canonical.Decoder, v *Applied) {
+	v.Index = d.Uint64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Activity) ToWire(w messagewire.Activity, e *canonical.Encoder) {
-	canonical.PutStructs(e, "times", v.Times, w.NewTimes, (*TimeReading).ToWire)
-	canonical.PutStructs(e, "queues", v.Queues, w.NewQueues, (*QueueReading).ToWire)
-	canonical.PutTexts(e, "holds", v.Holds, w.NewHolds)
-	canonical.PutTexts(e, "lacks", v.Lacks, w.NewLacks)
-	if v.Connection != nil {
-		canonical.PutStruct(e, "connection", w.NewConnection, v.Connection.ToWire)
+// ActivityToWire fills the wire form of the record.
+func ActivityToWire(e *canonical.Encoder, v *Activity) {
+	if e.List("times", 0, len(v.Times), canonical.SizeOf(3, 1)) {
+		for i := 0; e.Element(i); i++ {
+			TimeReadingToWire(e, &v.Times[i])
+		}
 	}
-	w.SetUnattended(v.Unattended)
-	e.Text("stalled", v.Stalled, w.SetStalled)
-	w.SetSubscribed(v.Subscribed)
+	if e.List("queues", 1, len(v.Queues), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			QueueReadingToWire(e, &v.Queues[i])
+		}
+	}
+	e.TextList("holds", 2, v.Holds)
+	e.TextList("lacks", 3, v.Lacks)
+	if v.Connection != nil && e.Enter("connection", 4, canonical.SizeOf(2, 1)) {
+		ConnectionReadingToWire(e, v.Connection)
+		e.Leave()
+	}
+	e.Bool(0, v.Unattended)
+	e.Text("stalled", 5, v.Stalled)
+	e.Uint64(8, v.Subscribed)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Activity) FromWire(w messagewire.Activity, d *canonical.Decoder) {
-	v.Times = canonical.Structs(d, "times", w.Times, (*TimeReading).FromWire)
-	v.Queues = canonical.Structs(d, "queues", w.Queues, (*QueueReading).FromWire)
-	v.Holds = canonical.Texts(d, "holds", w.Holds)
-	v.Lacks = canonical.Texts(d, "lacks", w.Lacks)
-	if w.HasConnection() {
+// ActivityFromWire reads the wire form of the record.
+func ActivityFromWire(d *canonical.Decoder, v *Activity) {
+	if n := d.List("times", 0); n > 0 {
+		v.Times = make([]TimeReading, n)
+		for i := 0; d.Element(i); i++ {
+			TimeReadingFromWire(d, &v.Times[i])
+		}
+	}
+	if n := d.List("queues", 1); n > 0 {
+		v.Queues = make([]QueueReading, n)
+		for i := 0; d.Element(i); i++ {
+			QueueReadingFromWire(d, &v.Queues[i])
+		}
+	}
+	v.Holds = d.TextList("holds", 2)
+	v.Lacks = d.TextList("lacks", 3)
+	if d.Has(4) && d.Enter("connection", 4) {
 		v.Connection = new(ConnectionReading)
-		canonical.Struct(d, "connection", w.Connection, v.Connection.FromWire)
+		ConnectionReadingFromWire(d, v.Connection)
+		d.Leave()
 	}
-	v.Unattended = w.Unattended()
-	v.Stalled = d.Text("stalled", w.Stalled)
-	v.Subscribed = w.Subscribed()
+	v.Unattended = d.Bool(0)
+	v.Stalled = d.Text("stalled", 5)
+	v.Subscribed = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *TimeReading) ToWire(w messagewire.TimeReading, e *canonical.Encoder) {
-	canonical.PutEnum(e, "occupation", v.Occupation, w.SetOccupation)
-	e.Text("relay", v.Relay, w.SetRelay)
-	w.SetTotal(v.Total)
-	w.SetRecent(v.Recent)
+// TimeReadingToWire fills the wire form of the record.
+func TimeReadingToWire(e *canonical.Encoder, v *TimeReading) {
+	e.Enum("occupation", 0, uint8(v.Occupation), 6)
+	e.Text("relay", 0, v.Relay)
+	e.Int64(8, v.Total)
+	e.Int64(16, v.Recent)
 }
 
-// FromWire reads the wire form of the record.
-func (v *TimeReading) FromWire(w messagewire.TimeReading, d *canonical.Decoder) {
-	v.Occupation = canonical.Enum[Occupation](d, "occupation", w.Occupation())
-	v.Relay = d.Text("relay", w.Relay)
-	v.Total = w.Total()
-	v.Recent = w.Recent()
+// TimeReadingFromWire reads the wire form of the record.
+func TimeReadingFromWire(d *canonical.Decoder, v *TimeReading) {
+	v.Occupation = Occupation(d.Enum("occupation", 0, 6))
+	v.Relay = d.Text("relay", 0)
+	v.Total = d.Int64(8)
+	v.Recent = d.Int64(16)
 }
 
-// ToWire fills the wire form of the record.
-func (v *QueueReading) ToWire(w messagewire.QueueReading, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	w.SetBatches(v.Batches)
+// QueueReadingToWire fills the wire form of the record.
+func QueueReadingToWire(e *canonical.Encoder, v *QueueReading) {
+	e.Text("relay", 0, v.Relay)
+	e.Uint64(0, v.Batches)
 }
 
-// FromWire reads the wire form of the record.
-func (v *QueueReading) FromWire(w messagewire.QueueReading, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	v.Batches = w.Batches()
+// QueueReadingFromWire reads the wire form of the record.
+func QueueReadingFromWire(d *canonical.Decoder, v *QueueReading) {
+	v.Relay = d.Text("relay", 0)
+	v.Batches = d.Uint64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *ConnectionReading) ToWire(w messagewire.ConnectionReading, e *canonical.Encoder) {
-	if v.Fault != nil {
-		canonical.PutStruct(e, "fault", canonical.Sized(w.Segment(), v.Fault.WireSize(), w.SetFault), v.Fault.ToWire)
+// ConnectionReadingToWire fills the wire form of the record.
+func ConnectionReadingToWire(e *canonical.Encoder, v *ConnectionReading) {
+	if v.Fault != nil && e.Enter("fault", 0, v.Fault.WireSize()) {
+		FaultToWire(e, v.Fault)
+		e.Leave()
 	}
 	if v.NextTry != nil {
-		w.SetNextTryPresent(true)
-		w.SetNextTry(*v.NextTry)
+		e.Bool(0, true)
+		e.Int64(8, *v.NextTry)
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *ConnectionReading) FromWire(w messagewire.ConnectionReading, d *canonical.Decoder) {
-	if w.HasFault() {
+// ConnectionReadingFromWire reads the wire form of the record.
+func ConnectionReadingFromWire(d *canonical.Decoder, v *ConnectionReading) {
+	if d.Has(0) && d.Enter("fault", 0) {
 		v.Fault = new(Fault)
-		canonical.Struct(d, "fault", w.Fault, v.Fault.FromWire)
+		FaultFromWire(d, v.Fault)
+		d.Leave()
 	}
-	if w.NextTryPresent() {
-		value := w.NextTry()
-		v.NextTry = &value
+	if d.Bool(0) {
+		v.NextTry = new(d.Int64(8))
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *BranchReading) ToWire(w messagewire.BranchReading, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetLive(v.Live)
+// BranchReadingToWire fills the wire form of the record.
+func BranchReadingToWire(e *canonical.Encoder, v *BranchReading) {
+	e.Text("name", 0, v.Name)
+	e.Uint64(0, v.Live)
 }
 
-// FromWire reads the wire form of the record.
-func (v *BranchReading) FromWire(w messagewire.BranchReading, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Live = w.Live()
+// BranchReadingFromWire reads the wire form of the record.
+func BranchReadingFromWire(d *canonical.Decoder, v *BranchReading) {
+	v.Name = d.Text("name", 0)
+	v.Live = d.Uint64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *ErrorReading) ToWire(w messagewire.ErrorReading, e *canonical.Encoder) {
-	w.SetKind(v.Kind)
-	e.Text("name", v.Name, w.SetName)
-	e.Text("event", v.Event, w.SetEvent)
-	w.SetSeverity(v.Severity)
-	canonical.PutStruct(e, "fault", canonical.Sized(w.Segment(), v.Fault.WireSize(), w.SetFault), v.Fault.ToWire)
-	e.Text("relay", v.Relay, w.SetRelay)
-	w.SetCount(v.Count)
-	w.SetRows(v.Rows)
-	w.SetFirst(v.First)
-	w.SetLast(v.Last)
+// ErrorReadingToWire fills the wire form of the record.
+func ErrorReadingToWire(e *canonical.Encoder, v *ErrorReading) {
+	e.Uint8(0, v.Kind)
+	e.Text("name", 0, v.Name)
+	e.Text("event", 1, v.Event)
+	e.Uint8(1, v.Severity)
+	if e.Enter("fault", 2, v.Fault.WireSize()) {
+		FaultToWire(e, &v.Fault)
+		e.Leave()
+	}
+	e.Text("relay", 3, v.Relay)
+	e.Uint64(8, v.Count)
+	e.Uint64(16, v.Rows)
+	e.Int64(24, v.First)
+	e.Int64(32, v.Last)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ErrorReading) FromWire(w messagewire.ErrorReading, d *canonical.Decoder) {
-	v.Kind = w.Kind()
-	v.Name = d.Text("name", w.Name)
-	v.Event = d.Text("event", w.Event)
-	v.Severity = w.Severity()
-	canonical.Struct(d, "fault", w.Fault, v.Fault.FromWire)
-	v.Relay = d.Text("relay", w.Relay)
-	v.Count = w.Count()
-	v.Rows = w.Rows()
-	v.First = w.First()
-	v.Last = w.Last()
+// ErrorReadingFromWire reads the wire form of the record.
+func ErrorReadingFromWire(d *canonical.Decoder, v *ErrorReading) {
+	v.Kind = d.Uint8(0)
+	v.Name = d.Text("name", 0)
+	v.Event = d.Text("event", 1)
+	v.Severity = d.Uint8(1)
+	if d.Enter("fault", 2) {
+		FaultFromWire(d, &v.Fault)
+		d.Leave()
+	}
+	v.Relay = d.Text("relay", 3)
+	v.Count = d.Uint64(8)
+	v.Rows = d.Uint64(16)
+	v.First = d.Int64(24)
+	v.Last = d.Int64(32)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Vitals) ToWire(w messagewire.Vitals, e *canonical.Encoder) {
-	e.Text("version", v.Version, w.SetVersion)
-	w.SetApplied(v.Applied)
-	w.SetMemory(v.Memory)
-	w.SetMemoryLimit(v.MemoryLimit)
+// VitalsToWire fills the wire form of the record.
+func VitalsToWire(e *canonical.Encoder, v *Vitals) {
+	e.Text("version", 0, v.Version)
+	e.Uint64(0, v.Applied)
+	e.Uint64(8, v.Memory)
+	e.Uint64(16, v.MemoryLimit)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Vitals) FromWire(w messagewire.Vitals, d *canonical.Decoder) {
-	v.Version = d.Text("version", w.Version)
-	v.Applied = w.Applied()
-	v.Memory = w.Memory()
-	v.MemoryLimit = w.MemoryLimit()
+// VitalsFromWire reads the wire form of the record.
+func VitalsFromWire(d *canonical.Decoder, v *Vitals) {
+	v.Version = d.Text("version", 0)
+	v.Applied = d.Uint64(0)
+	v.Memory = d.Uint64(8)
+	v.MemoryLimit = d.Uint64(16)
 }
 
-// ToWire fills the wire form of the record.
-func (v *CutOrder) ToWire(w messagewire.CutOrder, e *canonical.Encoder) {
-	e.Text("cut", v.Cut, w.SetCut)
-	e.Text("domain", v.Domain, w.SetDomain)
-	canonical.PutStructs(e, "places", v.Places, w.NewPlaces, (*StatePlace).ToWire)
-	w.SetPin(v.Pin)
-	w.SetEnd(v.End)
+// CutOrderToWire fills the wire form of the record.
+func CutOrderToWire(e *canonical.Encoder, v *CutOrder) {
+	e.Text("cut", 0, v.Cut)
+	e.Text("domain", 1, v.Domain)
+	if e.List("places", 2, len(v.Places), canonical.SizeOf(0, 3)) {
+		for i := 0; e.Element(i); i++ {
+			StatePlaceToWire(e, &v.Places[i])
+		}
+	}
+	e.Bool(0, v.Pin)
+	e.Bool(1, v.End)
 }
 
-// FromWire reads the wire form of the record.
-func (v *CutOrder) FromWire(w messagewire.CutOrder, d *canonical.Decoder) {
-	v.Cut = d.Text("cut", w.Cut)
-	v.Domain = d.Text("domain", w.Domain)
-	v.Places = canonical.Structs(d, "places", w.Places, (*StatePlace).FromWire)
-	v.Pin = w.Pin()
-	v.End = w.End()
+// CutOrderFromWire reads the wire form of the record.
+func CutOrderFromWire(d *canonical.Decoder, v *CutOrder) {
+	v.Cut = d.Text("cut", 0)
+	v.Domain = d.Text("domain", 1)
+	if n := d.List("places", 2); n > 0 {
+		v.Places = make([]StatePlace, n)
+		for i := 0; d.Element(i); i++ {
+			StatePlaceFromWire(d, &v.Places[i])
+		}
+	}
+	v.Pin = d.Bool(0)
+	v.End = d.Bool(1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *CutReport) ToWire(w messagewire.CutReport, e *canonical.Encoder) {
-	e.Text("fault", v.Fault, w.SetFault)
-	w.SetDropped(v.Dropped)
-	w.SetRejected(v.Rejected)
-	canonical.PutStructs(e, "offsets", v.Offsets, w.NewOffsets, (*GroupOffset).ToWire)
-	w.SetWaiting(v.Waiting)
+// CutReportToWire fills the wire form of the record.
+func CutReportToWire(e *canonical.Encoder, v *CutReport) {
+	e.Text("fault", 0, v.Fault)
+	e.Uint64(0, v.Dropped)
+	e.Uint64(8, v.Rejected)
+	if e.List("offsets", 1, len(v.Offsets), canonical.SizeOf(2, 1)) {
+		for i := 0; e.Element(i); i++ {
+			GroupOffsetToWire(e, &v.Offsets[i])
+		}
+	}
+	e.Uint64(16, v.Waiting)
 }
 
-// FromWire reads the wire form of the record.
-func (v *CutReport) FromWire(w messagewire.CutReport, d *canonical.Decoder) {
-	v.Fault = d.Text("fault", w.Fault)
-	v.Dropped = w.Dropped()
-	v.Rejected = w.Rejected()
-	v.Offsets = canonical.Structs(d, "offsets", w.Offsets, (*GroupOffset).FromWire)
-	v.Waiting = w.Waiting()
+// CutReportFromWire reads the wire form of the record.
+func CutReportFromWire(d *canonical.Decoder, v *CutReport) {
+	v.Fault = d.Text("fault", 0)
+	v.Dropped = d.Uint64(0)
+	v.Rejected = d.Uint64(8)
+	if n := d.List("offsets", 1); n > 0 {
+		v.Offsets = make([]GroupOffset, n)
+		for i := 0; d.Element(i); i++ {
+			GroupOffsetFromWire(d, &v.Offsets[i])
+		}
+	}
+	v.Waiting = d.Uint64(16)
 }
 
-// ToWire fills the wire form of the record.
-func (v *GroupOffset) ToWire(w messagewire.GroupOffset, e *canonical.Encoder) {
-	e.Text("ingestor", v.Ingestor, w.SetIngestor)
-	w.SetPartition(v.Partition)
-	w.SetNext(v.Next)
+// GroupOffsetToWire fills the wire form of the record.
+func GroupOffsetToWire(e *canonical.Encoder, v *GroupOffset) {
+	e.Text("ingestor", 0, v.Ingestor)
+	e.Int32(0, v.Partition)
+	e.Int64(8, v.Next)
 }
 
-// FromWire reads the wire form of the record.
-func (v *GroupOffset) FromWire(w messagewire.GroupOffset, d *canonical.Decoder) {
-	v.Ingestor = d.Text("ingestor", w.Ingestor)
-	v.Partition = w.Partition()
-	v.Next = w.Next()
+// GroupOffsetFromWire reads the wire form of the record.
+func GroupOffsetFromWire(d *canonical.Decoder, v *GroupOffset) {
+	v.Ingestor = d.Text("ingestor", 0)
+	v.Partition = d.Int32(0)
+	v.Next = d.Int64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *CutQuestion) ToWire(w messagewire.CutQuestion, e *canonical.Encoder) {
-	e.Text("cut", v.Cut, w.SetCut)
-	canonical.PutStruct(e, "place", w.NewPlace, v.Place.ToWire)
-	w.SetOffset(v.Offset)
+// CutQuestionToWire fills the wire form of the record.
+func CutQuestionToWire(e *canonical.Encoder, v *CutQuestion) {
+	e.Text("cut", 0, v.Cut)
+	if e.Enter("place", 1, canonical.SizeOf(0, 3)) {
+		StatePlaceToWire(e, &v.Place)
+		e.Leave()
+	}
+	e.Uint64(0, v.Offset)
 }
 
-// FromWire reads the wire form of the record.
-func (v *CutQuestion) FromWire(w messagewire.CutQuestion, d *canonical.Decoder) {
-	v.Cut = d.Text("cut", w.Cut)
-	canonical.Struct(d, "place", w.Place, v.Place.FromWire)
-	v.Offset = w.Offset()
+// CutQuestionFromWire reads the wire form of the record.
+func CutQuestionFromWire(d *canonical.Decoder, v *CutQuestion) {
+	v.Cut = d.Text("cut", 0)
+	if d.Enter("place", 1) {
+		StatePlaceFromWire(d, &v.Place)
+		d.Leave()
+	}
+	v.Offset = d.Uint64(0)
 }
 
 // ClientWordToWire fills the wire form of the union.
-func ClientWordToWire(value ClientWord, w messagewire.ClientWord, e *canonical.Encoder) {
+func ClientWordToWire(e *canonical.Encoder, value ClientWord) {
 	switch v := value.(type) {
 	case *HandleOpen:
-		canonical.PutVariant(e, w.NewHandleOpen, v.ToWire)
+		e.Variant(1, canonical.SizeOf(1, 5))
+		HandleOpenToWire(e, v)
 	case *HandleTerms:
-		canonical.PutVariant(e, w.NewHandleTerms, v.ToWire)
+		e.Variant(2, canonical.SizeOf(8, 2))
+		HandleTermsToWire(e, v)
 	case *HandleAdmission:
-		canonical.PutVariant(e, w.NewHandleAdmission, v.ToWire)
+		e.Variant(3, canonical.SizeOf(1, 0))
+		HandleAdmissionToWire(e, v)
 	case *HandleSubmit:
-		canonical.PutVariant(e, w.NewHandleSubmit, v.ToWire)
+		e.Variant(4, canonical.SizeOf(4, 0))
+		HandleSubmitToWire(e, v)
 	case *HandleAdmitting:
-		canonical.PutVariant(e, w.NewHandleAdmitting, v.ToWire)
+		e.Variant(5, canonical.SizeOf(1, 0))
+		HandleAdmittingToWire(e, v)
 	case *HandleClear:
-		canonical.PutVariant(e, w.NewHandleClear, v.ToWire)
+		e.Variant(6, canonical.SizeOf(1, 0))
+		HandleClearToWire(e, v)
 	case *HandleOutcome:
-		canonical.PutVariant(e, w.NewHandleOutcome, v.ToWire)
+		e.Variant(7, canonical.SizeOf(2, 2))
+		HandleOutcomeToWire(e, v)
 	case *HandleOutput:
-		canonical.PutVariant(e, w.NewHandleOutput, v.ToWire)
+		e.Variant(8, canonical.SizeOf(4, 2))
+		HandleOutputToWire(e, v)
 	case *HandleSettle:
-		canonical.PutVariant(e, w.NewHandleSettle, v.ToWire)
+		e.Variant(9, canonical.SizeOf(3, 1))
+		HandleSettleToWire(e, v)
 	case *HandleSettled:
-		canonical.PutVariant(e, w.NewHandleSettled, v.ToWire)
+		e.Variant(10, canonical.SizeOf(2, 0))
+		HandleSettledToWire(e, v)
 	case *HandleClose:
-		canonical.PutVariant(e, w.NewHandleClose, v.ToWire)
+		e.Variant(11, canonical.SizeOf(1, 0))
+		HandleCloseToWire(e, v)
 	case *HandleEnded:
-		canonical.PutVariant(e, w.NewHandleEnded, v.ToWire)
+		e.Variant(12, canonical.SizeOf(1, 1))
+		HandleEndedToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // ClientWordFromWire reads the wire form of the union.
-func ClientWordFromWire(w messagewire.ClientWord, d *canonical.Decoder) ClientWord {
-	switch w.Which() {
-	case messagewire.ClientWord_Which_handleOpen:
+func ClientWordFromWire(d *canonical.Decoder) ClientWord {
+	switch d.Variant(12) {
+	case 1:
 		v := new(HandleOpen)
-		canonical.Variant(d, w.HandleOpen, v.FromWire)
+		HandleOpenFromWire(d, v)
 		return v
-	case messagewire.ClientWord_Which_handleTerms:
+	case 2:
 		v := new(HandleTerms)
-		canonical.Variant(d, w.HandleTerms, v.FromWire)
+		HandleTermsFromWire(d, v)
 		return v
-	case messagewire.ClientWord_Which_handleAdmission:
+	case 3:
 		v := new(HandleAdmission)
-		canonical.Variant(d, w.HandleAdmission, v.FromWire)
+		HandleAdmissionFromWire(d, v)
 		return v
-	case messagewire.ClientWord_Which_handleSubmit:
+	case 4:
 		v := new(HandleSubmit)
-		canonical.Variant(d, w.HandleSubmit, v.FromWire)
+		HandleSubmitFromWire(d, v)
 		return v
-	case messagewire.ClientWord_Which_handleAdmitting:
+	case 5:
 		v := new(HandleAdmitting)
-		canonical.Variant(d, w.HandleAdmitting, v.FromWire)
+		HandleAdmittingFromWire(d, v)
 		return v
-	case messagewire.ClientWord_Which_handleClear:
+	case 6:
 		v := new(HandleClear)
-		canonical.Variant(d, w.HandleClear, v.FromWire)
+		HandleClearFromWire(d, v)
 		return v
-	case messagewire.ClientWord_Which_handleOutcome:
+	case 7:
 		v := new(HandleOutcome)
-		canonical.Variant(d, w.HandleOutcome, v.FromWire)
+		HandleOutcomeFromWire(d, v)
 		return v
-	case messagewire.ClientWord_Which_handleOutput:
+	case 8:
 		v := new(HandleOutput)
-		canonical.Variant(d, w.HandleOutput, v.FromWire)
+		HandleOutputFromWire(d, v)
 		return v
-	case messagewire.ClientWord_Which_handleSettle:
+	case 9:
 		v := new(HandleSettle)
-		canonical.Variant(d, w.HandleSettle, v.FromWire)
+		HandleSettleFromWire(d, v)
 		return v
-	case messagewire.ClientWord_Which_handleSettled:
+	case 10:
 		v := new(HandleSettled)
-		canonical.Variant(d, w.HandleSettled, v.FromWire)
+		HandleSettledFromWire(d, v)
 		return v
-	case messagewire.ClientWord_Which_handleClose:
+	case 11:
 		v := new(HandleClose)
-		canonical.Variant(d, w.HandleClose, v.FromWire)
+		HandleCloseFromWire(d, v)
 		return v
-	case messagewire.ClientWord_Which_handleEnded:
+	case 12:
 		v := new(HandleEnded)
-		canonical.Variant(d, w.HandleEnded, v.FromWire)
+		HandleEndedFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }

@@ -2,8 +2,6 @@
 
 package model
 
-import "slices"
-
 // Clone copies the record deeply; nil gives nil.
 func (v *Change) Clone() *Change {
 	if v == nil {
@@ -28,7 +26,7 @@ func (v *Schema) Clone() *Schema {
 		return nil
 	}
 	c := *v
-	c.Fields = slices.Clone(v.Fields)
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
 	for i := range c.Fields {
 		c.Fields[i] = *v.Fields[i].Clone()
 	}
@@ -51,7 +49,7 @@ func (v *WireJSONSchema) Clone() *WireJSONSchema {
 		return nil
 	}
 	c := *v
-	c.Fields = slices.Clone(v.Fields)
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
 	for i := range c.Fields {
 		c.Fields[i] = *v.Fields[i].Clone()
 	}
@@ -81,7 +79,7 @@ func (v *WireCBORSchema) Clone() *WireCBORSchema {
 		return nil
 	}
 	c := *v
-	c.Fields = slices.Clone(v.Fields)
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
 	for i := range c.Fields {
 		c.Fields[i] = *v.Fields[i].Clone()
 	}
@@ -94,7 +92,7 @@ func (v *WireAVROSchema) Clone() *WireAVROSchema {
 		return nil
 	}
 	c := *v
-	c.Fields = slices.Clone(v.Fields)
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
 	for i := range c.Fields {
 		c.Fields[i] = *v.Fields[i].Clone()
 	}
@@ -121,16 +119,10 @@ func (v *Codec) Clone() *Codec {
 	}
 	c := *v
 	c.Wire = CloneCodecWire(v.Wire)
-	c.Encodings = slices.Clone(v.Encodings)
-	c.Epochs = slices.Clone(v.Epochs)
-	for i := range c.Epochs {
-		c.Epochs[i] = *v.Epochs[i].Clone()
-	}
-	c.Dates = slices.Clone(v.Dates)
-	c.Decimals = slices.Clone(v.Decimals)
-	for i := range c.Decimals {
-		c.Decimals[i] = *v.Decimals[i].Clone()
-	}
+	c.Encodings = append(v.Encodings[:0:0], v.Encodings...)
+	c.Epochs = append(v.Epochs[:0:0], v.Epochs...)
+	c.Dates = append(v.Dates[:0:0], v.Dates...)
+	c.Decimals = append(v.Decimals[:0:0], v.Decimals...)
 	return &c
 }
 
@@ -212,11 +204,7 @@ func (v *WireProtobuf) Clone() *WireProtobuf {
 		return nil
 	}
 	c := *v
-	c.Resource = *v.Resource.Clone()
-	c.Config = slices.Clone(v.Config)
-	for i := range c.Config {
-		c.Config[i] = *v.Config[i].Clone()
-	}
+	c.Config = append(v.Config[:0:0], v.Config...)
 	c.Transformation = *v.Transformation.Clone()
 	return &c
 }
@@ -259,10 +247,7 @@ func (v *Client) Clone() *Client {
 	}
 	c := *v
 	c.Mount = v.Mount.Clone()
-	c.Config = slices.Clone(v.Config)
-	for i := range c.Config {
-		c.Config[i] = *v.Config[i].Clone()
-	}
+	c.Config = append(v.Config[:0:0], v.Config...)
 	return &c
 }
 
@@ -281,7 +266,7 @@ func (v *Vhost) Clone() *Vhost {
 		return nil
 	}
 	c := *v
-	c.Hosts = slices.Clone(v.Hosts)
+	c.Hosts = append(v.Hosts[:0:0], v.Hosts...)
 	c.TLS = v.TLS.Clone()
 	return &c
 }
@@ -301,7 +286,7 @@ func (v *Endpoint) Clone() *Endpoint {
 		return nil
 	}
 	c := *v
-	c.Users = slices.Clone(v.Users)
+	c.Users = append(v.Users[:0:0], v.Users...)
 	c.Signature = v.Signature.Clone()
 	return &c
 }
@@ -322,12 +307,11 @@ func (v *SignalingProtocol) Clone() *SignalingProtocol {
 	}
 	c := *v
 	c.Protobuf = v.Protobuf.Clone()
-	c.Fail = slices.Clone(v.Fail)
-	c.Steps = slices.Clone(v.Steps)
+	c.Fail = append(v.Fail[:0:0], v.Fail...)
+	c.Steps = append(v.Steps[:0:0], v.Steps...)
 	for i := range c.Steps {
 		c.Steps[i] = CloneSignalingStep(v.Steps[i])
 	}
-	c.Timeout = *v.Timeout.Clone()
 	return &c
 }
 
@@ -337,11 +321,7 @@ func (v *SignalingProtobuf) Clone() *SignalingProtobuf {
 		return nil
 	}
 	c := *v
-	c.Resource = *v.Resource.Clone()
-	c.Config = slices.Clone(v.Config)
-	for i := range c.Config {
-		c.Config[i] = *v.Config[i].Clone()
-	}
+	c.Config = append(v.Config[:0:0], v.Config...)
 	return &c
 }
 
@@ -351,7 +331,7 @@ func (v *SignalingSend) Clone() *SignalingSend {
 		return nil
 	}
 	c := *v
-	c.Programs = slices.Clone(v.Programs)
+	c.Programs = append(v.Programs[:0:0], v.Programs...)
 	return &c
 }
 
@@ -361,8 +341,8 @@ func (v *SignalingWait) Clone() *SignalingWait {
 		return nil
 	}
 	c := *v
-	c.Matchers = slices.Clone(v.Matchers)
-	c.Fail = slices.Clone(v.Fail)
+	c.Matchers = append(v.Matchers[:0:0], v.Matchers...)
+	c.Fail = append(v.Fail[:0:0], v.Fail...)
 	if v.Capture != nil {
 		copied := *v.Capture
 		c.Capture = &copied
@@ -376,7 +356,6 @@ func (v *Branch) Clone() *Branch {
 		return nil
 	}
 	c := *v
-	c.TTL = *v.TTL.Clone()
 	if v.Partitions != nil {
 		copied := *v.Partitions
 		c.Partitions = &copied
@@ -399,7 +378,6 @@ func (v *Relay) Clone() *Relay {
 		return nil
 	}
 	c := *v
-	c.Branching = *v.Branching.Clone()
 	return &c
 }
 
@@ -409,8 +387,8 @@ func (v *Placement) Clone() *Placement {
 		return nil
 	}
 	c := *v
-	c.From = slices.Clone(v.From)
-	c.To = slices.Clone(v.To)
+	c.From = append(v.From[:0:0], v.From...)
+	c.To = append(v.To[:0:0], v.To...)
 	return &c
 }
 
@@ -420,7 +398,6 @@ func (v *HashMap) Clone() *HashMap {
 		return nil
 	}
 	c := *v
-	c.Resource = *v.Resource.Clone()
 	return &c
 }
 
@@ -430,7 +407,7 @@ func (v *UDF) Clone() *UDF {
 		return nil
 	}
 	c := *v
-	c.Arguments = slices.Clone(v.Arguments)
+	c.Arguments = append(v.Arguments[:0:0], v.Arguments...)
 	for i := range c.Arguments {
 		c.Arguments[i] = *v.Arguments[i].Clone()
 	}
@@ -551,7 +528,7 @@ func (v *In) Clone() *In {
 	}
 	c := *v
 	c.Operand = CloneExpression(v.Operand)
-	c.Items = slices.Clone(v.Items)
+	c.Items = append(v.Items[:0:0], v.Items...)
 	for i := range c.Items {
 		c.Items[i] = CloneExpression(v.Items[i])
 	}
@@ -576,7 +553,7 @@ func (v *Call) Clone() *Call {
 		return nil
 	}
 	c := *v
-	c.Arguments = slices.Clone(v.Arguments)
+	c.Arguments = append(v.Arguments[:0:0], v.Arguments...)
 	for i := range c.Arguments {
 		c.Arguments[i] = CloneExpression(v.Arguments[i])
 	}
@@ -600,7 +577,7 @@ func (v *UDFCall) Clone() *UDFCall {
 		return nil
 	}
 	c := *v
-	c.Arguments = slices.Clone(v.Arguments)
+	c.Arguments = append(v.Arguments[:0:0], v.Arguments...)
 	for i := range c.Arguments {
 		c.Arguments[i] = CloneExpression(v.Arguments[i])
 	}
@@ -613,7 +590,7 @@ func (v *ArrayLiteral) Clone() *ArrayLiteral {
 		return nil
 	}
 	c := *v
-	c.Items = slices.Clone(v.Items)
+	c.Items = append(v.Items[:0:0], v.Items...)
 	for i := range c.Items {
 		c.Items[i] = CloneExpression(v.Items[i])
 	}
@@ -650,7 +627,7 @@ func (v *Case) Clone() *Case {
 	}
 	c := *v
 	c.Operand = CloneExpression(v.Operand)
-	c.Arms = slices.Clone(v.Arms)
+	c.Arms = append(v.Arms[:0:0], v.Arms...)
 	for i := range c.Arms {
 		c.Arms[i] = *v.Arms[i].Clone()
 	}
@@ -692,7 +669,6 @@ func (v *Collect) Clone() *Collect {
 		return nil
 	}
 	c := *v
-	c.For = *v.For.Clone()
 	c.MaxBatchSize = v.MaxBatchSize.Clone()
 	return &c
 }
@@ -721,7 +697,7 @@ func (v *DefaultState) Clone() *DefaultState {
 		return nil
 	}
 	c := *v
-	c.Set = slices.Clone(v.Set)
+	c.Set = append(v.Set[:0:0], v.Set...)
 	for i := range c.Set {
 		c.Set[i] = *v.Set[i].Clone()
 	}
@@ -763,7 +739,7 @@ func (v *InheritAll) Clone() *InheritAll {
 		return nil
 	}
 	c := *v
-	c.Except = slices.Clone(v.Except)
+	c.Except = append(v.Except[:0:0], v.Except...)
 	return &c
 }
 
@@ -773,10 +749,7 @@ func (v *InheritFields) Clone() *InheritFields {
 		return nil
 	}
 	c := *v
-	c.Items = slices.Clone(v.Items)
-	for i := range c.Items {
-		c.Items[i] = *v.Items[i].Clone()
-	}
+	c.Items = append(v.Items[:0:0], v.Items...)
 	return &c
 }
 
@@ -797,12 +770,12 @@ func (v *Construction) Clone() *Construction {
 	}
 	c := *v
 	c.Inherit = CloneInherit(v.Inherit)
-	c.Set = slices.Clone(v.Set)
+	c.Set = append(v.Set[:0:0], v.Set...)
 	for i := range c.Set {
 		c.Set[i] = *v.Set[i].Clone()
 	}
 	c.Where = CloneExpression(v.Where)
-	c.Invoke = slices.Clone(v.Invoke)
+	c.Invoke = append(v.Invoke[:0:0], v.Invoke...)
 	for i := range c.Invoke {
 		c.Invoke[i] = *v.Invoke[i].Clone()
 	}
@@ -815,7 +788,7 @@ func (v *Invocation) Clone() *Invocation {
 		return nil
 	}
 	c := *v
-	c.Arguments = slices.Clone(v.Arguments)
+	c.Arguments = append(v.Arguments[:0:0], v.Arguments...)
 	for i := range c.Arguments {
 		c.Arguments[i] = CloneExpression(v.Arguments[i])
 	}
@@ -837,8 +810,6 @@ func (v *FlushEach) Clone() *FlushEach {
 		return nil
 	}
 	c := *v
-	c.Interval = *v.Interval.Clone()
-	c.MaxBatchSize = *v.MaxBatchSize.Clone()
 	return &c
 }
 
@@ -866,7 +837,7 @@ func (v *SendError) Clone() *SendError {
 		return nil
 	}
 	c := *v
-	c.Set = slices.Clone(v.Set)
+	c.Set = append(v.Set[:0:0], v.Set...)
 	for i := range c.Set {
 		c.Set[i] = *v.Set[i].Clone()
 	}
@@ -891,7 +862,7 @@ func (v *SetRoute) Clone() *SetRoute {
 		return nil
 	}
 	c := *v
-	c.Set = slices.Clone(v.Set)
+	c.Set = append(v.Set[:0:0], v.Set...)
 	for i := range c.Set {
 		c.Set[i] = *v.Set[i].Clone()
 	}
@@ -907,8 +878,6 @@ func (v *Retry) Clone() *Retry {
 		return nil
 	}
 	c := *v
-	c.Backoff = *v.Backoff.Clone()
-	c.Max = *v.Max.Clone()
 	return &c
 }
 
@@ -927,25 +896,21 @@ func (v *Junction) Clone() *Junction {
 		return nil
 	}
 	c := *v
-	c.Inputs = slices.Clone(v.Inputs)
+	c.Inputs = append(v.Inputs[:0:0], v.Inputs...)
 	for i := range c.Inputs {
 		c.Inputs[i] = *v.Inputs[i].Clone()
 	}
 	c.Collect = v.Collect.Clone()
 	c.Filter = CloneExpression(v.Filter)
-	c.Branching = *v.Branching.Clone()
-	c.States = slices.Clone(v.States)
+	c.States = append(v.States[:0:0], v.States...)
 	for i := range c.States {
 		c.States[i] = *v.States[i].Clone()
 	}
-	c.Routes = slices.Clone(v.Routes)
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
-	c.Unnest = slices.Clone(v.Unnest)
-	for i := range c.Unnest {
-		c.Unnest[i] = *v.Unnest[i].Clone()
-	}
+	c.Unnest = append(v.Unnest[:0:0], v.Unnest...)
 	return &c
 }
 
@@ -964,23 +929,21 @@ func (v *Deduplicator) Clone() *Deduplicator {
 		return nil
 	}
 	c := *v
-	c.Inputs = slices.Clone(v.Inputs)
+	c.Inputs = append(v.Inputs[:0:0], v.Inputs...)
 	for i := range c.Inputs {
 		c.Inputs[i] = *v.Inputs[i].Clone()
 	}
 	c.Collect = v.Collect.Clone()
 	c.Filter = CloneExpression(v.Filter)
-	c.Keys = slices.Clone(v.Keys)
+	c.Keys = append(v.Keys[:0:0], v.Keys...)
 	for i := range c.Keys {
 		c.Keys[i] = CloneExpression(v.Keys[i])
 	}
-	c.MaxTime = *v.MaxTime.Clone()
-	c.Branching = *v.Branching.Clone()
-	c.States = slices.Clone(v.States)
+	c.States = append(v.States[:0:0], v.States...)
 	for i := range c.States {
 		c.States[i] = *v.States[i].Clone()
 	}
-	c.Routes = slices.Clone(v.Routes)
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
@@ -993,23 +956,21 @@ func (v *Reorderer) Clone() *Reorderer {
 		return nil
 	}
 	c := *v
-	c.Inputs = slices.Clone(v.Inputs)
+	c.Inputs = append(v.Inputs[:0:0], v.Inputs...)
 	for i := range c.Inputs {
 		c.Inputs[i] = *v.Inputs[i].Clone()
 	}
 	c.Collect = v.Collect.Clone()
 	c.Filter = CloneExpression(v.Filter)
-	c.By = slices.Clone(v.By)
+	c.By = append(v.By[:0:0], v.By...)
 	for i := range c.By {
 		c.By[i] = CloneExpression(v.By[i])
 	}
-	c.MaxTime = *v.MaxTime.Clone()
-	c.Branching = *v.Branching.Clone()
-	c.States = slices.Clone(v.States)
+	c.States = append(v.States[:0:0], v.States...)
 	for i := range c.States {
 		c.States[i] = *v.States[i].Clone()
 	}
-	c.Routes = slices.Clone(v.Routes)
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
@@ -1043,8 +1004,6 @@ func (v *WindowSession) Clone() *WindowSession {
 		return nil
 	}
 	c := *v
-	c.Gap = *v.Gap.Clone()
-	c.Lateness = *v.Lateness.Clone()
 	return &c
 }
 
@@ -1064,7 +1023,7 @@ func (v *Ranking) Clone() *Ranking {
 		return nil
 	}
 	c := *v
-	c.Keys = slices.Clone(v.Keys)
+	c.Keys = append(v.Keys[:0:0], v.Keys...)
 	for i := range c.Keys {
 		c.Keys[i] = *v.Keys[i].Clone()
 	}
@@ -1077,7 +1036,7 @@ func (v *WindowRoute) Clone() *WindowRoute {
 		return nil
 	}
 	c := *v
-	c.Set = slices.Clone(v.Set)
+	c.Set = append(v.Set[:0:0], v.Set...)
 	for i := range c.Set {
 		c.Set[i] = *v.Set[i].Clone()
 	}
@@ -1093,7 +1052,7 @@ func (v *WindowProcessor) Clone() *WindowProcessor {
 		return nil
 	}
 	c := *v
-	c.Inputs = slices.Clone(v.Inputs)
+	c.Inputs = append(v.Inputs[:0:0], v.Inputs...)
 	for i := range c.Inputs {
 		c.Inputs[i] = *v.Inputs[i].Clone()
 	}
@@ -1101,17 +1060,16 @@ func (v *WindowProcessor) Clone() *WindowProcessor {
 	c.Filter = CloneExpression(v.Filter)
 	c.Width = *v.Width.Clone()
 	c.Step = *v.Step.Clone()
-	c.Branching = *v.Branching.Clone()
-	c.States = slices.Clone(v.States)
+	c.States = append(v.States[:0:0], v.States...)
 	for i := range c.States {
 		c.States[i] = *v.States[i].Clone()
 	}
-	c.Routes = slices.Clone(v.Routes)
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
 	c.Alignment = v.Alignment.Clone()
-	c.Groups = slices.Clone(v.Groups)
+	c.Groups = append(v.Groups[:0:0], v.Groups...)
 	c.Session = v.Session.Clone()
 	return &c
 }
@@ -1140,7 +1098,7 @@ func (v *CorrelatorSide) Clone() *CorrelatorSide {
 		return nil
 	}
 	c := *v
-	c.Inputs = slices.Clone(v.Inputs)
+	c.Inputs = append(v.Inputs[:0:0], v.Inputs...)
 	for i := range c.Inputs {
 		c.Inputs[i] = *v.Inputs[i].Clone()
 	}
@@ -1158,13 +1116,11 @@ func (v *Correlator) Clone() *Correlator {
 	c.Left = *v.Left.Clone()
 	c.Right = *v.Right.Clone()
 	c.Where = CloneExpression(v.Where)
-	c.MaxTime = *v.MaxTime.Clone()
-	c.Branching = *v.Branching.Clone()
-	c.States = slices.Clone(v.States)
+	c.States = append(v.States[:0:0], v.States...)
 	for i := range c.States {
 		c.States[i] = *v.States[i].Clone()
 	}
-	c.Routes = slices.Clone(v.Routes)
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
@@ -1186,10 +1142,7 @@ func (v *Tensor) Clone() *Tensor {
 		return nil
 	}
 	c := *v
-	c.Dimensions = slices.Clone(v.Dimensions)
-	for i := range c.Dimensions {
-		c.Dimensions[i] = *v.Dimensions[i].Clone()
-	}
+	c.Dimensions = append(v.Dimensions[:0:0], v.Dimensions...)
 	return &c
 }
 
@@ -1210,27 +1163,25 @@ func (v *Inferencer) Clone() *Inferencer {
 		return nil
 	}
 	c := *v
-	c.Inputs = slices.Clone(v.Inputs)
+	c.Inputs = append(v.Inputs[:0:0], v.Inputs...)
 	for i := range c.Inputs {
 		c.Inputs[i] = *v.Inputs[i].Clone()
 	}
 	c.Collect = v.Collect.Clone()
 	c.Filter = CloneExpression(v.Filter)
-	c.Resource = *v.Resource.Clone()
-	c.Tensors = slices.Clone(v.Tensors)
+	c.Tensors = append(v.Tensors[:0:0], v.Tensors...)
 	for i := range c.Tensors {
 		c.Tensors[i] = *v.Tensors[i].Clone()
 	}
-	c.Outputs = slices.Clone(v.Outputs)
+	c.Outputs = append(v.Outputs[:0:0], v.Outputs...)
 	for i := range c.Outputs {
 		c.Outputs[i] = *v.Outputs[i].Clone()
 	}
-	c.Branching = *v.Branching.Clone()
-	c.States = slices.Clone(v.States)
+	c.States = append(v.States[:0:0], v.States...)
 	for i := range c.States {
 		c.States[i] = *v.States[i].Clone()
 	}
-	c.Routes = slices.Clone(v.Routes)
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
@@ -1243,7 +1194,7 @@ func (v *GuestRoute) Clone() *GuestRoute {
 		return nil
 	}
 	c := *v
-	c.Set = slices.Clone(v.Set)
+	c.Set = append(v.Set[:0:0], v.Set...)
 	for i := range c.Set {
 		c.Set[i] = *v.Set[i].Clone()
 	}
@@ -1258,19 +1209,17 @@ func (v *WASMProcessor) Clone() *WASMProcessor {
 		return nil
 	}
 	c := *v
-	c.Inputs = slices.Clone(v.Inputs)
+	c.Inputs = append(v.Inputs[:0:0], v.Inputs...)
 	for i := range c.Inputs {
 		c.Inputs[i] = *v.Inputs[i].Clone()
 	}
 	c.Collect = v.Collect.Clone()
 	c.Filter = CloneExpression(v.Filter)
-	c.Resource = *v.Resource.Clone()
-	c.Branching = *v.Branching.Clone()
-	c.States = slices.Clone(v.States)
+	c.States = append(v.States[:0:0], v.States...)
 	for i := range c.States {
 		c.States[i] = *v.States[i].Clone()
 	}
-	c.Routes = slices.Clone(v.Routes)
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
@@ -1283,7 +1232,6 @@ func (v *SinkNoAck) Clone() *SinkNoAck {
 		return nil
 	}
 	c := *v
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1293,8 +1241,6 @@ func (v *SinkAckSequential) Clone() *SinkAckSequential {
 		return nil
 	}
 	c := *v
-	c.Timeout = *v.Timeout.Clone()
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1304,8 +1250,6 @@ func (v *SinkAckParallel) Clone() *SinkAckParallel {
 		return nil
 	}
 	c := *v
-	c.Timeout = *v.Timeout.Clone()
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1355,7 +1299,6 @@ func (v *RedisSink) Clone() *RedisSink {
 		return nil
 	}
 	c := *v
-	c.Mode = *v.Mode.Clone()
 	return &c
 }
 
@@ -1389,7 +1332,6 @@ func (v *ZeroMQSink) Clone() *ZeroMQSink {
 		return nil
 	}
 	c := *v
-	c.Mode = *v.Mode.Clone()
 	return &c
 }
 
@@ -1419,7 +1361,6 @@ func (v *SQSSink) Clone() *SQSSink {
 	}
 	c := *v
 	c.Group = CloneFIFOGroup(v.Group)
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1429,7 +1370,6 @@ func (v *SentrySink) Clone() *SentrySink {
 		return nil
 	}
 	c := *v
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1439,7 +1379,6 @@ func (v *SyslogSink) Clone() *SyslogSink {
 		return nil
 	}
 	c := *v
-	c.Mode = *v.Mode.Clone()
 	return &c
 }
 
@@ -1459,7 +1398,7 @@ func (v *Conflict) Clone() *Conflict {
 		return nil
 	}
 	c := *v
-	c.Columns = slices.Clone(v.Columns)
+	c.Columns = append(v.Columns[:0:0], v.Columns...)
 	if v.Newer != nil {
 		copied := *v.Newer
 		c.Newer = &copied
@@ -1474,11 +1413,10 @@ func (v *ClickhouseSink) Clone() *ClickhouseSink {
 		return nil
 	}
 	c := *v
-	c.Values = slices.Clone(v.Values)
+	c.Values = append(v.Values[:0:0], v.Values...)
 	for i := range c.Values {
 		c.Values[i] = *v.Values[i].Clone()
 	}
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1488,12 +1426,11 @@ func (v *PostgresSink) Clone() *PostgresSink {
 		return nil
 	}
 	c := *v
-	c.Values = slices.Clone(v.Values)
+	c.Values = append(v.Values[:0:0], v.Values...)
 	for i := range c.Values {
 		c.Values[i] = *v.Values[i].Clone()
 	}
 	c.Conflict = v.Conflict.Clone()
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1503,12 +1440,11 @@ func (v *MySQLSink) Clone() *MySQLSink {
 		return nil
 	}
 	c := *v
-	c.Values = slices.Clone(v.Values)
+	c.Values = append(v.Values[:0:0], v.Values...)
 	for i := range c.Values {
 		c.Values[i] = *v.Values[i].Clone()
 	}
 	c.Conflict = v.Conflict.Clone()
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1518,12 +1454,11 @@ func (v *MongoDBSink) Clone() *MongoDBSink {
 		return nil
 	}
 	c := *v
-	c.Values = slices.Clone(v.Values)
+	c.Values = append(v.Values[:0:0], v.Values...)
 	for i := range c.Values {
 		c.Values[i] = *v.Values[i].Clone()
 	}
 	c.Conflict = v.Conflict.Clone()
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1533,8 +1468,6 @@ func (v *CommitPolicy) Clone() *CommitPolicy {
 		return nil
 	}
 	c := *v
-	c.Interval = *v.Interval.Clone()
-	c.MaxSize = *v.MaxSize.Clone()
 	return &c
 }
 
@@ -1544,12 +1477,10 @@ func (v *IcebergSink) Clone() *IcebergSink {
 		return nil
 	}
 	c := *v
-	c.Values = slices.Clone(v.Values)
+	c.Values = append(v.Values[:0:0], v.Values...)
 	for i := range c.Values {
 		c.Values[i] = *v.Values[i].Clone()
 	}
-	c.Commit = *v.Commit.Clone()
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1559,11 +1490,10 @@ func (v *Objects) Clone() *Objects {
 		return nil
 	}
 	c := *v
-	c.Partitions = slices.Clone(v.Partitions)
+	c.Partitions = append(v.Partitions[:0:0], v.Partitions...)
 	for i := range c.Partitions {
 		c.Partitions[i] = *v.Partitions[i].Clone()
 	}
-	c.Commit = *v.Commit.Clone()
 	return &c
 }
 
@@ -1573,12 +1503,11 @@ func (v *ParquetSink) Clone() *ParquetSink {
 		return nil
 	}
 	c := *v
-	c.Values = slices.Clone(v.Values)
+	c.Values = append(v.Values[:0:0], v.Values...)
 	for i := range c.Values {
 		c.Values[i] = *v.Values[i].Clone()
 	}
 	c.Objects = *v.Objects.Clone()
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1589,7 +1518,6 @@ func (v *LinesSink) Clone() *LinesSink {
 	}
 	c := *v
 	c.Objects = *v.Objects.Clone()
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1601,7 +1529,6 @@ func (v *HTTPSink) Clone() *HTTPSink {
 	c := *v
 	c.Method = CloneExpression(v.Method)
 	c.Path = CloneExpression(v.Path)
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1612,7 +1539,7 @@ func (v *ClientSink) Clone() *ClientSink {
 	}
 	c := *v
 	c.Mode = CloneSinkMode(v.Mode)
-	c.Users = slices.Clone(v.Users)
+	c.Users = append(v.Users[:0:0], v.Users...)
 	return &c
 }
 
@@ -1622,7 +1549,6 @@ func (v *ClientBatch) Clone() *ClientBatch {
 		return nil
 	}
 	c := *v
-	c.MaxSize = *v.MaxSize.Clone()
 	return &c
 }
 
@@ -1632,12 +1558,12 @@ func (v *Emitter) Clone() *Emitter {
 		return nil
 	}
 	c := *v
-	c.Inputs = slices.Clone(v.Inputs)
+	c.Inputs = append(v.Inputs[:0:0], v.Inputs...)
 	for i := range c.Inputs {
 		c.Inputs[i] = *v.Inputs[i].Clone()
 	}
 	c.Collect = v.Collect.Clone()
-	c.States = slices.Clone(v.States)
+	c.States = append(v.States[:0:0], v.States...)
 	for i := range c.States {
 		c.States[i] = *v.States[i].Clone()
 	}
@@ -1665,8 +1591,6 @@ func (v *AckSequential) Clone() *AckSequential {
 		return nil
 	}
 	c := *v
-	c.Timeout = *v.Timeout.Clone()
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1677,8 +1601,6 @@ func (v *AckParallel) Clone() *AckParallel {
 	}
 	c := *v
 	c.BatchTimeout = v.BatchTimeout.Clone()
-	c.Timeout = *v.Timeout.Clone()
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1706,7 +1628,6 @@ func (v *EndpointAck) Clone() *EndpointAck {
 		return nil
 	}
 	c := *v
-	c.Timeout = *v.Timeout.Clone()
 	return &c
 }
 
@@ -1749,7 +1670,6 @@ func (v *HTTPSource) Clone() *HTTPSource {
 		return nil
 	}
 	c := *v
-	c.Every = *v.Every.Clone()
 	c.Page = v.Page.Clone()
 	c.Cursor = v.Cursor.Clone()
 	return &c
@@ -1811,7 +1731,6 @@ func (v *PrometheusSource) Clone() *PrometheusSource {
 		return nil
 	}
 	c := *v
-	c.Every = *v.Every.Clone()
 	return &c
 }
 
@@ -1831,7 +1750,6 @@ func (v *RabbitMQSource) Clone() *RabbitMQSource {
 		return nil
 	}
 	c := *v
-	c.Mode = *v.Mode.Clone()
 	return &c
 }
 
@@ -1841,7 +1759,6 @@ func (v *SQSSource) Clone() *SQSSource {
 		return nil
 	}
 	c := *v
-	c.Mode = *v.Mode.Clone()
 	return &c
 }
 
@@ -1898,7 +1815,7 @@ func (v *ClientSource) Clone() *ClientSource {
 	}
 	c := *v
 	c.Mode = CloneSourceMode(v.Mode)
-	c.Users = slices.Clone(v.Users)
+	c.Users = append(v.Users[:0:0], v.Users...)
 	return &c
 }
 
@@ -1917,7 +1834,6 @@ func (v *QuiesceBuffer) Clone() *QuiesceBuffer {
 		return nil
 	}
 	c := *v
-	c.MaxSize = *v.MaxSize.Clone()
 	return &c
 }
 
@@ -1936,7 +1852,6 @@ func (v *QuiesceReject) Clone() *QuiesceReject {
 		return nil
 	}
 	c := *v
-	c.RetryAfter = *v.RetryAfter.Clone()
 	return &c
 }
 
@@ -1975,8 +1890,7 @@ func (v *EntryRoute) Clone() *EntryRoute {
 	}
 	c := *v
 	c.Construction = *v.Construction.Clone()
-	c.Branching = *v.Branching.Clone()
-	c.Keys = slices.Clone(v.Keys)
+	c.Keys = append(v.Keys[:0:0], v.Keys...)
 	for i := range c.Keys {
 		c.Keys[i] = *v.Keys[i].Clone()
 	}
@@ -1991,7 +1905,7 @@ func (v *GeneralRoute) Clone() *GeneralRoute {
 		return nil
 	}
 	c := *v
-	c.Set = slices.Clone(v.Set)
+	c.Set = append(v.Set[:0:0], v.Set...)
 	for i := range c.Set {
 		c.Set[i] = *v.Set[i].Clone()
 	}
@@ -2008,7 +1922,7 @@ func (v *Ingestor) Clone() *Ingestor {
 	c.Quiesce = CloneQuiesce(v.Quiesce)
 	c.Timestamp = CloneTimestamp(v.Timestamp)
 	c.Filter = CloneExpression(v.Filter)
-	c.Routes = slices.Clone(v.Routes)
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
@@ -2022,17 +1936,17 @@ func (v *Reingestor) Clone() *Reingestor {
 		return nil
 	}
 	c := *v
-	c.Inputs = slices.Clone(v.Inputs)
+	c.Inputs = append(v.Inputs[:0:0], v.Inputs...)
 	for i := range c.Inputs {
 		c.Inputs[i] = *v.Inputs[i].Clone()
 	}
 	c.Collect = v.Collect.Clone()
 	c.Filter = CloneExpression(v.Filter)
-	c.States = slices.Clone(v.States)
+	c.States = append(v.States[:0:0], v.States...)
 	for i := range c.States {
 		c.States[i] = *v.States[i].Clone()
 	}
-	c.Routes = slices.Clone(v.Routes)
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
@@ -2045,9 +1959,7 @@ func (v *Generator) Clone() *Generator {
 		return nil
 	}
 	c := *v
-	c.Interval = *v.Interval.Clone()
-	c.Branching = *v.Branching.Clone()
-	c.Routes = slices.Clone(v.Routes)
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}

@@ -3,6 +3,7 @@
 package model_test
 
 import (
+	"nervix/generated/canonical"
 	"nervix/generated/canonical/canonicaltest"
 	"nervix/generated/model"
 	"nervix/generated/model/modeltest"
@@ -11,22 +12,10 @@ import (
 
 func TestRoundTrip(t *testing.T) {
 	t.Run("Change", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Change]{
-			Clone:  (*model.Change).Clone,
-			Decode: model.DecodeChange,
-			Draw:   modeltest.Change(),
-			Encode: (*model.Change).Encode,
-			Equal:  (*model.Change).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Change(), canonical.SizeOf(1, 2), model.ChangeToWire, model.ChangeFromWire, (*model.Change).Equal, (*model.Change).Clone))
 	})
 	t.Run("Reference", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Reference]{
-			Clone:  (*model.Reference).Clone,
-			Decode: model.DecodeReference,
-			Draw:   modeltest.Reference(),
-			Encode: (*model.Reference).Encode,
-			Equal:  (*model.Reference).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Reference(), canonical.SizeOf(1, 3), model.ReferenceToWire, model.ReferenceFromWire, (*model.Reference).Equal, (*model.Reference).Clone))
 	})
 	t.Run("Schema", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Schema]{
@@ -38,184 +27,64 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("SchemaField", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SchemaField]{
-			Clone:  (*model.SchemaField).Clone,
-			Decode: model.DecodeSchemaField,
-			Draw:   modeltest.SchemaField(),
-			Encode: (*model.SchemaField).Encode,
-			Equal:  (*model.SchemaField).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SchemaField(), canonical.SizeOf(1, 2), model.SchemaFieldToWire, model.SchemaFieldFromWire, (*model.SchemaField).Equal, (*model.SchemaField).Clone))
 	})
 	t.Run("WireJSONSchema", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WireJSONSchema]{
-			Clone:  (*model.WireJSONSchema).Clone,
-			Decode: model.DecodeWireJSONSchema,
-			Draw:   modeltest.WireJSONSchema(),
-			Encode: (*model.WireJSONSchema).Encode,
-			Equal:  (*model.WireJSONSchema).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WireJSONSchema(), canonical.SizeOf(1, 2), model.WireJSONSchemaToWire, model.WireJSONSchemaFromWire, (*model.WireJSONSchema).Equal, (*model.WireJSONSchema).Clone))
 	})
 	t.Run("WireJSONField", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WireJSONField]{
-			Clone:  (*model.WireJSONField).Clone,
-			Decode: model.DecodeWireJSONField,
-			Draw:   modeltest.WireJSONField(),
-			Encode: (*model.WireJSONField).Encode,
-			Equal:  (*model.WireJSONField).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WireJSONField(), canonical.SizeOf(1, 3), model.WireJSONFieldToWire, model.WireJSONFieldFromWire, (*model.WireJSONField).Equal, (*model.WireJSONField).Clone))
 	})
 	t.Run("WireCBORSchema", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WireCBORSchema]{
-			Clone:  (*model.WireCBORSchema).Clone,
-			Decode: model.DecodeWireCBORSchema,
-			Draw:   modeltest.WireCBORSchema(),
-			Encode: (*model.WireCBORSchema).Encode,
-			Equal:  (*model.WireCBORSchema).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WireCBORSchema(), canonical.SizeOf(1, 2), model.WireCBORSchemaToWire, model.WireCBORSchemaFromWire, (*model.WireCBORSchema).Equal, (*model.WireCBORSchema).Clone))
 	})
 	t.Run("WireAVROSchema", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WireAVROSchema]{
-			Clone:  (*model.WireAVROSchema).Clone,
-			Decode: model.DecodeWireAVROSchema,
-			Draw:   modeltest.WireAVROSchema(),
-			Encode: (*model.WireAVROSchema).Encode,
-			Equal:  (*model.WireAVROSchema).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WireAVROSchema(), canonical.SizeOf(1, 2), model.WireAVROSchemaToWire, model.WireAVROSchemaFromWire, (*model.WireAVROSchema).Equal, (*model.WireAVROSchema).Clone))
 	})
 	t.Run("WireAVROField", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WireAVROField]{
-			Clone:  (*model.WireAVROField).Clone,
-			Decode: model.DecodeWireAVROField,
-			Draw:   modeltest.WireAVROField(),
-			Encode: (*model.WireAVROField).Encode,
-			Equal:  (*model.WireAVROField).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WireAVROField(), canonical.SizeOf(1, 2), model.WireAVROFieldToWire, model.WireAVROFieldFromWire, (*model.WireAVROField).Equal, (*model.WireAVROField).Clone))
 	})
 	t.Run("Codec", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Codec]{
-			Clone:  (*model.Codec).Clone,
-			Decode: model.DecodeCodec,
-			Draw:   modeltest.Codec(),
-			Encode: (*model.Codec).Encode,
-			Equal:  (*model.Codec).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Codec(), canonical.SizeOf(0, 7), model.CodecToWire, model.CodecFromWire, (*model.Codec).Equal, (*model.Codec).Clone))
 	})
 	t.Run("DecimalEncoding", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.DecimalEncoding]{
-			Clone:  (*model.DecimalEncoding).Clone,
-			Decode: model.DecodeDecimalEncoding,
-			Draw:   modeltest.DecimalEncoding(),
-			Encode: (*model.DecimalEncoding).Encode,
-			Equal:  (*model.DecimalEncoding).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.DecimalEncoding(), canonical.SizeOf(1, 1), model.DecimalEncodingToWire, model.DecimalEncodingFromWire, (*model.DecimalEncoding).Equal, (*model.DecimalEncoding).Clone))
 	})
 	t.Run("EpochEncoding", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.EpochEncoding]{
-			Clone:  (*model.EpochEncoding).Clone,
-			Decode: model.DecodeEpochEncoding,
-			Draw:   modeltest.EpochEncoding(),
-			Encode: (*model.EpochEncoding).Encode,
-			Equal:  (*model.EpochEncoding).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.EpochEncoding(), canonical.SizeOf(1, 1), model.EpochEncodingToWire, model.EpochEncodingFromWire, (*model.EpochEncoding).Equal, (*model.EpochEncoding).Clone))
 	})
 	t.Run("WireJSON", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WireJSON]{
-			Clone:  (*model.WireJSON).Clone,
-			Decode: model.DecodeWireJSON,
-			Draw:   modeltest.WireJSON(),
-			Encode: (*model.WireJSON).Encode,
-			Equal:  (*model.WireJSON).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WireJSON(), canonical.SizeOf(0, 1), model.WireJSONToWire, model.WireJSONFromWire, (*model.WireJSON).Equal, (*model.WireJSON).Clone))
 	})
 	t.Run("WireCBOR", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WireCBOR]{
-			Clone:  (*model.WireCBOR).Clone,
-			Decode: model.DecodeWireCBOR,
-			Draw:   modeltest.WireCBOR(),
-			Encode: (*model.WireCBOR).Encode,
-			Equal:  (*model.WireCBOR).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WireCBOR(), canonical.SizeOf(0, 1), model.WireCBORToWire, model.WireCBORFromWire, (*model.WireCBOR).Equal, (*model.WireCBOR).Clone))
 	})
 	t.Run("WireAVRO", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WireAVRO]{
-			Clone:  (*model.WireAVRO).Clone,
-			Decode: model.DecodeWireAVRO,
-			Draw:   modeltest.WireAVRO(),
-			Encode: (*model.WireAVRO).Encode,
-			Equal:  (*model.WireAVRO).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WireAVRO(), canonical.SizeOf(0, 1), model.WireAVROToWire, model.WireAVROFromWire, (*model.WireAVRO).Equal, (*model.WireAVRO).Clone))
 	})
 	t.Run("Transformation", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Transformation]{
-			Clone:  (*model.Transformation).Clone,
-			Decode: model.DecodeTransformation,
-			Draw:   modeltest.Transformation(),
-			Encode: (*model.Transformation).Encode,
-			Equal:  (*model.Transformation).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Transformation(), canonical.SizeOf(2, 2), model.TransformationToWire, model.TransformationFromWire, (*model.Transformation).Equal, (*model.Transformation).Clone))
 	})
 	t.Run("WireNative", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WireNative]{
-			Clone:  (*model.WireNative).Clone,
-			Decode: model.DecodeWireNative,
-			Draw:   modeltest.WireNative(),
-			Encode: (*model.WireNative).Encode,
-			Equal:  (*model.WireNative).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WireNative(), canonical.SizeOf(1, 1), model.WireNativeToWire, model.WireNativeFromWire, (*model.WireNative).Equal, (*model.WireNative).Clone))
 	})
 	t.Run("WireProtobuf", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WireProtobuf]{
-			Clone:  (*model.WireProtobuf).Clone,
-			Decode: model.DecodeWireProtobuf,
-			Draw:   modeltest.WireProtobuf(),
-			Encode: (*model.WireProtobuf).Encode,
-			Equal:  (*model.WireProtobuf).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WireProtobuf(), canonical.SizeOf(0, 4), model.WireProtobufToWire, model.WireProtobufFromWire, (*model.WireProtobuf).Equal, (*model.WireProtobuf).Clone))
 	})
 	t.Run("WireSyslog", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WireSyslog]{
-			Clone:  (*model.WireSyslog).Clone,
-			Decode: model.DecodeWireSyslog,
-			Draw:   modeltest.WireSyslog(),
-			Encode: (*model.WireSyslog).Encode,
-			Equal:  (*model.WireSyslog).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WireSyslog(), canonical.SizeOf(0, 0), model.WireSyslogToWire, model.WireSyslogFromWire, (*model.WireSyslog).Equal, (*model.WireSyslog).Clone))
 	})
 	t.Run("WireText", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WireText]{
-			Clone:  (*model.WireText).Clone,
-			Decode: model.DecodeWireText,
-			Draw:   modeltest.WireText(),
-			Encode: (*model.WireText).Encode,
-			Equal:  (*model.WireText).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WireText(), canonical.SizeOf(1, 1), model.WireTextToWire, model.WireTextFromWire, (*model.WireText).Equal, (*model.WireText).Clone))
 	})
 	t.Run("ResourceBinding", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.ResourceBinding]{
-			Clone:  (*model.ResourceBinding).Clone,
-			Decode: model.DecodeResourceBinding,
-			Draw:   modeltest.ResourceBinding(),
-			Encode: (*model.ResourceBinding).Encode,
-			Equal:  (*model.ResourceBinding).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.ResourceBinding(), canonical.SizeOf(1, 1), model.ResourceBindingToWire, model.ResourceBindingFromWire, (*model.ResourceBinding).Equal, (*model.ResourceBinding).Clone))
 	})
 	t.Run("Client", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Client]{
-			Clone:  (*model.Client).Clone,
-			Decode: model.DecodeClient,
-			Draw:   modeltest.Client(),
-			Encode: (*model.Client).Encode,
-			Equal:  (*model.Client).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Client(), canonical.SizeOf(1, 4), model.ClientToWire, model.ClientFromWire, (*model.Client).Equal, (*model.Client).Clone))
 	})
 	t.Run("ConfigEntry", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.ConfigEntry]{
-			Clone:  (*model.ConfigEntry).Clone,
-			Decode: model.DecodeConfigEntry,
-			Draw:   modeltest.ConfigEntry(),
-			Encode: (*model.ConfigEntry).Encode,
-			Equal:  (*model.ConfigEntry).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.ConfigEntry(), canonical.SizeOf(0, 2), model.ConfigEntryToWire, model.ConfigEntryFromWire, (*model.ConfigEntry).Equal, (*model.ConfigEntry).Clone))
 	})
 	t.Run("Vhost", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Vhost]{
@@ -227,85 +96,31 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("TLSBinding", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.TLSBinding]{
-			Clone:  (*model.TLSBinding).Clone,
-			Decode: model.DecodeTLSBinding,
-			Draw:   modeltest.TLSBinding(),
-			Encode: (*model.TLSBinding).Encode,
-			Equal:  (*model.TLSBinding).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TLSBinding(), canonical.SizeOf(1, 1), model.TLSBindingToWire, model.TLSBindingFromWire, (*model.TLSBinding).Equal, (*model.TLSBinding).Clone))
 	})
 	t.Run("Endpoint", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Endpoint]{
-			Clone:  (*model.Endpoint).Clone,
-			Decode: model.DecodeEndpoint,
-			Draw:   modeltest.Endpoint(),
-			Encode: (*model.Endpoint).Encode,
-			Equal:  (*model.Endpoint).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Endpoint(), canonical.SizeOf(1, 6), model.EndpointToWire, model.EndpointFromWire, (*model.Endpoint).Equal, (*model.Endpoint).Clone))
 	})
 	t.Run("EndpointSignature", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.EndpointSignature]{
-			Clone:  (*model.EndpointSignature).Clone,
-			Decode: model.DecodeEndpointSignature,
-			Draw:   modeltest.EndpointSignature(),
-			Encode: (*model.EndpointSignature).Encode,
-			Equal:  (*model.EndpointSignature).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.EndpointSignature(), canonical.SizeOf(0, 2), model.EndpointSignatureToWire, model.EndpointSignatureFromWire, (*model.EndpointSignature).Equal, (*model.EndpointSignature).Clone))
 	})
 	t.Run("SignalingProtocol", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SignalingProtocol]{
-			Clone:  (*model.SignalingProtocol).Clone,
-			Decode: model.DecodeSignalingProtocol,
-			Draw:   modeltest.SignalingProtocol(),
-			Encode: (*model.SignalingProtocol).Encode,
-			Equal:  (*model.SignalingProtocol).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SignalingProtocol(), canonical.SizeOf(1, 5), model.SignalingProtocolToWire, model.SignalingProtocolFromWire, (*model.SignalingProtocol).Equal, (*model.SignalingProtocol).Clone))
 	})
 	t.Run("SignalingProtobuf", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SignalingProtobuf]{
-			Clone:  (*model.SignalingProtobuf).Clone,
-			Decode: model.DecodeSignalingProtobuf,
-			Draw:   modeltest.SignalingProtobuf(),
-			Encode: (*model.SignalingProtobuf).Encode,
-			Equal:  (*model.SignalingProtobuf).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SignalingProtobuf(), canonical.SizeOf(0, 4), model.SignalingProtobufToWire, model.SignalingProtobufFromWire, (*model.SignalingProtobuf).Equal, (*model.SignalingProtobuf).Clone))
 	})
 	t.Run("SignalingSend", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SignalingSend]{
-			Clone:  (*model.SignalingSend).Clone,
-			Decode: model.DecodeSignalingSend,
-			Draw:   modeltest.SignalingSend(),
-			Encode: (*model.SignalingSend).Encode,
-			Equal:  (*model.SignalingSend).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SignalingSend(), canonical.SizeOf(0, 1), model.SignalingSendToWire, model.SignalingSendFromWire, (*model.SignalingSend).Equal, (*model.SignalingSend).Clone))
 	})
 	t.Run("SignalingWait", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SignalingWait]{
-			Clone:  (*model.SignalingWait).Clone,
-			Decode: model.DecodeSignalingWait,
-			Draw:   modeltest.SignalingWait(),
-			Encode: (*model.SignalingWait).Encode,
-			Equal:  (*model.SignalingWait).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SignalingWait(), canonical.SizeOf(1, 3), model.SignalingWaitToWire, model.SignalingWaitFromWire, (*model.SignalingWait).Equal, (*model.SignalingWait).Clone))
 	})
 	t.Run("Branch", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Branch]{
-			Clone:  (*model.Branch).Clone,
-			Decode: model.DecodeBranch,
-			Draw:   modeltest.Branch(),
-			Encode: (*model.Branch).Encode,
-			Equal:  (*model.Branch).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Branch(), canonical.SizeOf(3, 3), model.BranchToWire, model.BranchFromWire, (*model.Branch).Equal, (*model.Branch).Clone))
 	})
 	t.Run("Branching", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Branching]{
-			Clone:  (*model.Branching).Clone,
-			Decode: model.DecodeBranching,
-			Draw:   modeltest.Branching(),
-			Encode: (*model.Branching).Encode,
-			Equal:  (*model.Branching).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Branching(), canonical.SizeOf(0, 1), model.BranchingToWire, model.BranchingFromWire, (*model.Branching).Equal, (*model.Branching).Clone))
 	})
 	t.Run("Relay", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Relay]{
@@ -317,22 +132,10 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Placement", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Placement]{
-			Clone:  (*model.Placement).Clone,
-			Decode: model.DecodePlacement,
-			Draw:   modeltest.Placement(),
-			Encode: (*model.Placement).Encode,
-			Equal:  (*model.Placement).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Placement(), canonical.SizeOf(2, 3), model.PlacementToWire, model.PlacementFromWire, (*model.Placement).Equal, (*model.Placement).Clone))
 	})
 	t.Run("HashMap", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.HashMap]{
-			Clone:  (*model.HashMap).Clone,
-			Decode: model.DecodeHashMap,
-			Draw:   modeltest.HashMap(),
-			Encode: (*model.HashMap).Encode,
-			Equal:  (*model.HashMap).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.HashMap(), canonical.SizeOf(0, 5), model.HashMapToWire, model.HashMapFromWire, (*model.HashMap).Equal, (*model.HashMap).Clone))
 	})
 	t.Run("UDF", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.UDF]{
@@ -344,391 +147,133 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("UDFArgument", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.UDFArgument]{
-			Clone:  (*model.UDFArgument).Clone,
-			Decode: model.DecodeUDFArgument,
-			Draw:   modeltest.UDFArgument(),
-			Encode: (*model.UDFArgument).Encode,
-			Equal:  (*model.UDFArgument).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.UDFArgument(), canonical.SizeOf(1, 2), model.UDFArgumentToWire, model.UDFArgumentFromWire, (*model.UDFArgument).Equal, (*model.UDFArgument).Clone))
 	})
 	t.Run("IntegerLiteral", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.IntegerLiteral]{
-			Clone:  (*model.IntegerLiteral).Clone,
-			Decode: model.DecodeIntegerLiteral,
-			Draw:   modeltest.IntegerLiteral(),
-			Encode: (*model.IntegerLiteral).Encode,
-			Equal:  (*model.IntegerLiteral).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.IntegerLiteral(), canonical.SizeOf(1, 0), model.IntegerLiteralToWire, model.IntegerLiteralFromWire, (*model.IntegerLiteral).Equal, (*model.IntegerLiteral).Clone))
 	})
 	t.Run("FloatLiteral", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.FloatLiteral]{
-			Clone:  (*model.FloatLiteral).Clone,
-			Decode: model.DecodeFloatLiteral,
-			Draw:   modeltest.FloatLiteral(),
-			Encode: (*model.FloatLiteral).Encode,
-			Equal:  (*model.FloatLiteral).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.FloatLiteral(), canonical.SizeOf(1, 0), model.FloatLiteralToWire, model.FloatLiteralFromWire, (*model.FloatLiteral).Equal, (*model.FloatLiteral).Clone))
 	})
 	t.Run("StringLiteral", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.StringLiteral]{
-			Clone:  (*model.StringLiteral).Clone,
-			Decode: model.DecodeStringLiteral,
-			Draw:   modeltest.StringLiteral(),
-			Encode: (*model.StringLiteral).Encode,
-			Equal:  (*model.StringLiteral).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.StringLiteral(), canonical.SizeOf(0, 1), model.StringLiteralToWire, model.StringLiteralFromWire, (*model.StringLiteral).Equal, (*model.StringLiteral).Clone))
 	})
 	t.Run("BoolLiteral", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.BoolLiteral]{
-			Clone:  (*model.BoolLiteral).Clone,
-			Decode: model.DecodeBoolLiteral,
-			Draw:   modeltest.BoolLiteral(),
-			Encode: (*model.BoolLiteral).Encode,
-			Equal:  (*model.BoolLiteral).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.BoolLiteral(), canonical.SizeOf(1, 0), model.BoolLiteralToWire, model.BoolLiteralFromWire, (*model.BoolLiteral).Equal, (*model.BoolLiteral).Clone))
 	})
 	t.Run("NullLiteral", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.NullLiteral]{
-			Clone:  (*model.NullLiteral).Clone,
-			Decode: model.DecodeNullLiteral,
-			Draw:   modeltest.NullLiteral(),
-			Encode: (*model.NullLiteral).Encode,
-			Equal:  (*model.NullLiteral).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.NullLiteral(), canonical.SizeOf(0, 0), model.NullLiteralToWire, model.NullLiteralFromWire, (*model.NullLiteral).Equal, (*model.NullLiteral).Clone))
 	})
 	t.Run("FieldReference", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.FieldReference]{
-			Clone:  (*model.FieldReference).Clone,
-			Decode: model.DecodeFieldReference,
-			Draw:   modeltest.FieldReference(),
-			Encode: (*model.FieldReference).Encode,
-			Equal:  (*model.FieldReference).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.FieldReference(), canonical.SizeOf(1, 2), model.FieldReferenceToWire, model.FieldReferenceFromWire, (*model.FieldReference).Equal, (*model.FieldReference).Clone))
 	})
 	t.Run("Unary", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Unary]{
-			Clone:  (*model.Unary).Clone,
-			Decode: model.DecodeUnary,
-			Draw:   modeltest.Unary(),
-			Encode: (*model.Unary).Encode,
-			Equal:  (*model.Unary).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Unary(), canonical.SizeOf(1, 1), model.UnaryToWire, model.UnaryFromWire, (*model.Unary).Equal, (*model.Unary).Clone))
 	})
 	t.Run("Binary", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Binary]{
-			Clone:  (*model.Binary).Clone,
-			Decode: model.DecodeBinary,
-			Draw:   modeltest.Binary(),
-			Encode: (*model.Binary).Encode,
-			Equal:  (*model.Binary).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Binary(), canonical.SizeOf(1, 2), model.BinaryToWire, model.BinaryFromWire, (*model.Binary).Equal, (*model.Binary).Clone))
 	})
 	t.Run("Cast", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Cast]{
-			Clone:  (*model.Cast).Clone,
-			Decode: model.DecodeCast,
-			Draw:   modeltest.Cast(),
-			Encode: (*model.Cast).Encode,
-			Equal:  (*model.Cast).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Cast(), canonical.SizeOf(1, 1), model.CastToWire, model.CastFromWire, (*model.Cast).Equal, (*model.Cast).Clone))
 	})
 	t.Run("TryCast", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.TryCast]{
-			Clone:  (*model.TryCast).Clone,
-			Decode: model.DecodeTryCast,
-			Draw:   modeltest.TryCast(),
-			Encode: (*model.TryCast).Encode,
-			Equal:  (*model.TryCast).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TryCast(), canonical.SizeOf(1, 1), model.TryCastToWire, model.TryCastFromWire, (*model.TryCast).Equal, (*model.TryCast).Clone))
 	})
 	t.Run("In", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.In]{
-			Clone:  (*model.In).Clone,
-			Decode: model.DecodeIn,
-			Draw:   modeltest.In(),
-			Encode: (*model.In).Encode,
-			Equal:  (*model.In).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.In(), canonical.SizeOf(1, 2), model.InToWire, model.InFromWire, (*model.In).Equal, (*model.In).Clone))
 	})
 	t.Run("Between", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Between]{
-			Clone:  (*model.Between).Clone,
-			Decode: model.DecodeBetween,
-			Draw:   modeltest.Between(),
-			Encode: (*model.Between).Encode,
-			Equal:  (*model.Between).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Between(), canonical.SizeOf(1, 3), model.BetweenToWire, model.BetweenFromWire, (*model.Between).Equal, (*model.Between).Clone))
 	})
 	t.Run("Call", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Call]{
-			Clone:  (*model.Call).Clone,
-			Decode: model.DecodeCall,
-			Draw:   modeltest.Call(),
-			Encode: (*model.Call).Encode,
-			Equal:  (*model.Call).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Call(), canonical.SizeOf(0, 2), model.CallToWire, model.CallFromWire, (*model.Call).Equal, (*model.Call).Clone))
 	})
 	t.Run("JSONValue", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.JSONValue]{
-			Clone:  (*model.JSONValue).Clone,
-			Decode: model.DecodeJSONValue,
-			Draw:   modeltest.JSONValue(),
-			Encode: (*model.JSONValue).Encode,
-			Equal:  (*model.JSONValue).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.JSONValue(), canonical.SizeOf(1, 3), model.JSONValueToWire, model.JSONValueFromWire, (*model.JSONValue).Equal, (*model.JSONValue).Clone))
 	})
 	t.Run("UDFCall", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.UDFCall]{
-			Clone:  (*model.UDFCall).Clone,
-			Decode: model.DecodeUDFCall,
-			Draw:   modeltest.UDFCall(),
-			Encode: (*model.UDFCall).Encode,
-			Equal:  (*model.UDFCall).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.UDFCall(), canonical.SizeOf(0, 2), model.UDFCallToWire, model.UDFCallFromWire, (*model.UDFCall).Equal, (*model.UDFCall).Clone))
 	})
 	t.Run("ArrayLiteral", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.ArrayLiteral]{
-			Clone:  (*model.ArrayLiteral).Clone,
-			Decode: model.DecodeArrayLiteral,
-			Draw:   modeltest.ArrayLiteral(),
-			Encode: (*model.ArrayLiteral).Encode,
-			Equal:  (*model.ArrayLiteral).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.ArrayLiteral(), canonical.SizeOf(0, 1), model.ArrayLiteralToWire, model.ArrayLiteralFromWire, (*model.ArrayLiteral).Equal, (*model.ArrayLiteral).Clone))
 	})
 	t.Run("If", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.If]{
-			Clone:  (*model.If).Clone,
-			Decode: model.DecodeIf,
-			Draw:   modeltest.If(),
-			Encode: (*model.If).Encode,
-			Equal:  (*model.If).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.If(), canonical.SizeOf(0, 3), model.IfToWire, model.IfFromWire, (*model.If).Equal, (*model.If).Clone))
 	})
 	t.Run("CaseArm", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.CaseArm]{
-			Clone:  (*model.CaseArm).Clone,
-			Decode: model.DecodeCaseArm,
-			Draw:   modeltest.CaseArm(),
-			Encode: (*model.CaseArm).Encode,
-			Equal:  (*model.CaseArm).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.CaseArm(), canonical.SizeOf(0, 2), model.CaseArmToWire, model.CaseArmFromWire, (*model.CaseArm).Equal, (*model.CaseArm).Clone))
 	})
 	t.Run("Case", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Case]{
-			Clone:  (*model.Case).Clone,
-			Decode: model.DecodeCase,
-			Draw:   modeltest.Case(),
-			Encode: (*model.Case).Encode,
-			Equal:  (*model.Case).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Case(), canonical.SizeOf(0, 3), model.CaseToWire, model.CaseFromWire, (*model.Case).Equal, (*model.Case).Clone))
 	})
 	t.Run("Duration", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Duration]{
-			Clone:  (*model.Duration).Clone,
-			Decode: model.DecodeDuration,
-			Draw:   modeltest.Duration(),
-			Encode: (*model.Duration).Encode,
-			Equal:  (*model.Duration).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Duration(), canonical.SizeOf(1, 1), model.DurationToWire, model.DurationFromWire, (*model.Duration).Equal, (*model.Duration).Clone))
 	})
 	t.Run("ByteSize", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.ByteSize]{
-			Clone:  (*model.ByteSize).Clone,
-			Decode: model.DecodeByteSize,
-			Draw:   modeltest.ByteSize(),
-			Encode: (*model.ByteSize).Encode,
-			Equal:  (*model.ByteSize).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.ByteSize(), canonical.SizeOf(1, 1), model.ByteSizeToWire, model.ByteSizeFromWire, (*model.ByteSize).Equal, (*model.ByteSize).Clone))
 	})
 	t.Run("Input", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Input]{
-			Clone:  (*model.Input).Clone,
-			Decode: model.DecodeInput,
-			Draw:   modeltest.Input(),
-			Encode: (*model.Input).Encode,
-			Equal:  (*model.Input).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Input(), canonical.SizeOf(0, 2), model.InputToWire, model.InputFromWire, (*model.Input).Equal, (*model.Input).Clone))
 	})
 	t.Run("Collect", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Collect]{
-			Clone:  (*model.Collect).Clone,
-			Decode: model.DecodeCollect,
-			Draw:   modeltest.Collect(),
-			Encode: (*model.Collect).Encode,
-			Equal:  (*model.Collect).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Collect(), canonical.SizeOf(0, 2), model.CollectToWire, model.CollectFromWire, (*model.Collect).Equal, (*model.Collect).Clone))
 	})
 	t.Run("RequiredSkip", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.RequiredSkip]{
-			Clone:  (*model.RequiredSkip).Clone,
-			Decode: model.DecodeRequiredSkip,
-			Draw:   modeltest.RequiredSkip(),
-			Encode: (*model.RequiredSkip).Encode,
-			Equal:  (*model.RequiredSkip).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RequiredSkip(), canonical.SizeOf(0, 0), model.RequiredSkipToWire, model.RequiredSkipFromWire, (*model.RequiredSkip).Equal, (*model.RequiredSkip).Clone))
 	})
 	t.Run("RequiredWait", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.RequiredWait]{
-			Clone:  (*model.RequiredWait).Clone,
-			Decode: model.DecodeRequiredWait,
-			Draw:   modeltest.RequiredWait(),
-			Encode: (*model.RequiredWait).Encode,
-			Equal:  (*model.RequiredWait).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RequiredWait(), canonical.SizeOf(0, 0), model.RequiredWaitToWire, model.RequiredWaitFromWire, (*model.RequiredWait).Equal, (*model.RequiredWait).Clone))
 	})
 	t.Run("DefaultState", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.DefaultState]{
-			Clone:  (*model.DefaultState).Clone,
-			Decode: model.DecodeDefaultState,
-			Draw:   modeltest.DefaultState(),
-			Encode: (*model.DefaultState).Encode,
-			Equal:  (*model.DefaultState).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.DefaultState(), canonical.SizeOf(0, 1), model.DefaultStateToWire, model.DefaultStateFromWire, (*model.DefaultState).Equal, (*model.DefaultState).Clone))
 	})
 	t.Run("DefaultAssignment", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.DefaultAssignment]{
-			Clone:  (*model.DefaultAssignment).Clone,
-			Decode: model.DecodeDefaultAssignment,
-			Draw:   modeltest.DefaultAssignment(),
-			Encode: (*model.DefaultAssignment).Encode,
-			Equal:  (*model.DefaultAssignment).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.DefaultAssignment(), canonical.SizeOf(0, 2), model.DefaultAssignmentToWire, model.DefaultAssignmentFromWire, (*model.DefaultAssignment).Equal, (*model.DefaultAssignment).Clone))
 	})
 	t.Run("StateDependency", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.StateDependency]{
-			Clone:  (*model.StateDependency).Clone,
-			Decode: model.DecodeStateDependency,
-			Draw:   modeltest.StateDependency(),
-			Encode: (*model.StateDependency).Encode,
-			Equal:  (*model.StateDependency).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.StateDependency(), canonical.SizeOf(0, 2), model.StateDependencyToWire, model.StateDependencyFromWire, (*model.StateDependency).Equal, (*model.StateDependency).Clone))
 	})
 	t.Run("InheritItem", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.InheritItem]{
-			Clone:  (*model.InheritItem).Clone,
-			Decode: model.DecodeInheritItem,
-			Draw:   modeltest.InheritItem(),
-			Encode: (*model.InheritItem).Encode,
-			Equal:  (*model.InheritItem).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.InheritItem(), canonical.SizeOf(1, 1), model.InheritItemToWire, model.InheritItemFromWire, (*model.InheritItem).Equal, (*model.InheritItem).Clone))
 	})
 	t.Run("InheritAll", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.InheritAll]{
-			Clone:  (*model.InheritAll).Clone,
-			Decode: model.DecodeInheritAll,
-			Draw:   modeltest.InheritAll(),
-			Encode: (*model.InheritAll).Encode,
-			Equal:  (*model.InheritAll).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.InheritAll(), canonical.SizeOf(0, 1), model.InheritAllToWire, model.InheritAllFromWire, (*model.InheritAll).Equal, (*model.InheritAll).Clone))
 	})
 	t.Run("InheritFields", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.InheritFields]{
-			Clone:  (*model.InheritFields).Clone,
-			Decode: model.DecodeInheritFields,
-			Draw:   modeltest.InheritFields(),
-			Encode: (*model.InheritFields).Encode,
-			Equal:  (*model.InheritFields).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.InheritFields(), canonical.SizeOf(0, 1), model.InheritFieldsToWire, model.InheritFieldsFromWire, (*model.InheritFields).Equal, (*model.InheritFields).Clone))
 	})
 	t.Run("Assignment", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Assignment]{
-			Clone:  (*model.Assignment).Clone,
-			Decode: model.DecodeAssignment,
-			Draw:   modeltest.Assignment(),
-			Encode: (*model.Assignment).Encode,
-			Equal:  (*model.Assignment).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Assignment(), canonical.SizeOf(1, 2), model.AssignmentToWire, model.AssignmentFromWire, (*model.Assignment).Equal, (*model.Assignment).Clone))
 	})
 	t.Run("Construction", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Construction]{
-			Clone:  (*model.Construction).Clone,
-			Decode: model.DecodeConstruction,
-			Draw:   modeltest.Construction(),
-			Encode: (*model.Construction).Encode,
-			Equal:  (*model.Construction).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Construction(), canonical.SizeOf(0, 4), model.ConstructionToWire, model.ConstructionFromWire, (*model.Construction).Equal, (*model.Construction).Clone))
 	})
 	t.Run("Invocation", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Invocation]{
-			Clone:  (*model.Invocation).Clone,
-			Decode: model.DecodeInvocation,
-			Draw:   modeltest.Invocation(),
-			Encode: (*model.Invocation).Encode,
-			Equal:  (*model.Invocation).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Invocation(), canonical.SizeOf(0, 2), model.InvocationToWire, model.InvocationFromWire, (*model.Invocation).Equal, (*model.Invocation).Clone))
 	})
 	t.Run("FlushImmediate", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.FlushImmediate]{
-			Clone:  (*model.FlushImmediate).Clone,
-			Decode: model.DecodeFlushImmediate,
-			Draw:   modeltest.FlushImmediate(),
-			Encode: (*model.FlushImmediate).Encode,
-			Equal:  (*model.FlushImmediate).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.FlushImmediate(), canonical.SizeOf(0, 0), model.FlushImmediateToWire, model.FlushImmediateFromWire, (*model.FlushImmediate).Equal, (*model.FlushImmediate).Clone))
 	})
 	t.Run("FlushEach", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.FlushEach]{
-			Clone:  (*model.FlushEach).Clone,
-			Decode: model.DecodeFlushEach,
-			Draw:   modeltest.FlushEach(),
-			Encode: (*model.FlushEach).Encode,
-			Equal:  (*model.FlushEach).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.FlushEach(), canonical.SizeOf(0, 2), model.FlushEachToWire, model.FlushEachFromWire, (*model.FlushEach).Equal, (*model.FlushEach).Clone))
 	})
 	t.Run("IgnoreError", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.IgnoreError]{
-			Clone:  (*model.IgnoreError).Clone,
-			Decode: model.DecodeIgnoreError,
-			Draw:   modeltest.IgnoreError(),
-			Encode: (*model.IgnoreError).Encode,
-			Equal:  (*model.IgnoreError).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.IgnoreError(), canonical.SizeOf(0, 0), model.IgnoreErrorToWire, model.IgnoreErrorFromWire, (*model.IgnoreError).Equal, (*model.IgnoreError).Clone))
 	})
 	t.Run("LogError", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.LogError]{
-			Clone:  (*model.LogError).Clone,
-			Decode: model.DecodeLogError,
-			Draw:   modeltest.LogError(),
-			Encode: (*model.LogError).Encode,
-			Equal:  (*model.LogError).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.LogError(), canonical.SizeOf(0, 0), model.LogErrorToWire, model.LogErrorFromWire, (*model.LogError).Equal, (*model.LogError).Clone))
 	})
 	t.Run("SendError", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SendError]{
-			Clone:  (*model.SendError).Clone,
-			Decode: model.DecodeSendError,
-			Draw:   modeltest.SendError(),
-			Encode: (*model.SendError).Encode,
-			Equal:  (*model.SendError).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SendError(), canonical.SizeOf(0, 2), model.SendErrorToWire, model.SendErrorFromWire, (*model.SendError).Equal, (*model.SendError).Clone))
 	})
 	t.Run("Route", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Route]{
-			Clone:  (*model.Route).Clone,
-			Decode: model.DecodeRoute,
-			Draw:   modeltest.Route(),
-			Encode: (*model.Route).Encode,
-			Equal:  (*model.Route).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Route(), canonical.SizeOf(0, 4), model.RouteToWire, model.RouteFromWire, (*model.Route).Equal, (*model.Route).Clone))
 	})
 	t.Run("SetRoute", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SetRoute]{
-			Clone:  (*model.SetRoute).Clone,
-			Decode: model.DecodeSetRoute,
-			Draw:   modeltest.SetRoute(),
-			Encode: (*model.SetRoute).Encode,
-			Equal:  (*model.SetRoute).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SetRoute(), canonical.SizeOf(0, 5), model.SetRouteToWire, model.SetRouteFromWire, (*model.SetRoute).Equal, (*model.SetRoute).Clone))
 	})
 	t.Run("Retry", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Retry]{
-			Clone:  (*model.Retry).Clone,
-			Decode: model.DecodeRetry,
-			Draw:   modeltest.Retry(),
-			Encode: (*model.Retry).Encode,
-			Equal:  (*model.Retry).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Retry(), canonical.SizeOf(0, 2), model.RetryToWire, model.RetryFromWire, (*model.Retry).Equal, (*model.Retry).Clone))
 	})
 	t.Run("Key", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Key]{
@@ -740,463 +285,157 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Junction", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Junction]{
-			Clone:  (*model.Junction).Clone,
-			Decode: model.DecodeJunction,
-			Draw:   modeltest.Junction(),
-			Encode: (*model.Junction).Encode,
-			Equal:  (*model.Junction).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Junction(), canonical.SizeOf(1, 8), model.JunctionToWire, model.JunctionFromWire, (*model.Junction).Equal, (*model.Junction).Clone))
 	})
 	t.Run("UnnestedList", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.UnnestedList]{
-			Clone:  (*model.UnnestedList).Clone,
-			Decode: model.DecodeUnnestedList,
-			Draw:   modeltest.UnnestedList(),
-			Encode: (*model.UnnestedList).Encode,
-			Equal:  (*model.UnnestedList).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.UnnestedList(), canonical.SizeOf(0, 2), model.UnnestedListToWire, model.UnnestedListFromWire, (*model.UnnestedList).Equal, (*model.UnnestedList).Clone))
 	})
 	t.Run("Deduplicator", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Deduplicator]{
-			Clone:  (*model.Deduplicator).Clone,
-			Decode: model.DecodeDeduplicator,
-			Draw:   modeltest.Deduplicator(),
-			Encode: (*model.Deduplicator).Encode,
-			Equal:  (*model.Deduplicator).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Deduplicator(), canonical.SizeOf(1, 9), model.DeduplicatorToWire, model.DeduplicatorFromWire, (*model.Deduplicator).Equal, (*model.Deduplicator).Clone))
 	})
 	t.Run("Reorderer", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Reorderer]{
-			Clone:  (*model.Reorderer).Clone,
-			Decode: model.DecodeReorderer,
-			Draw:   modeltest.Reorderer(),
-			Encode: (*model.Reorderer).Encode,
-			Equal:  (*model.Reorderer).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Reorderer(), canonical.SizeOf(1, 9), model.ReordererToWire, model.ReordererFromWire, (*model.Reorderer).Equal, (*model.Reorderer).Clone))
 	})
 	t.Run("WindowBound", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WindowBound]{
-			Clone:  (*model.WindowBound).Clone,
-			Decode: model.DecodeWindowBound,
-			Draw:   modeltest.WindowBound(),
-			Encode: (*model.WindowBound).Encode,
-			Equal:  (*model.WindowBound).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowBound(), canonical.SizeOf(1, 1), model.WindowBoundToWire, model.WindowBoundFromWire, (*model.WindowBound).Equal, (*model.WindowBound).Clone))
 	})
 	t.Run("WindowAlignment", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WindowAlignment]{
-			Clone:  (*model.WindowAlignment).Clone,
-			Decode: model.DecodeWindowAlignment,
-			Draw:   modeltest.WindowAlignment(),
-			Encode: (*model.WindowAlignment).Encode,
-			Equal:  (*model.WindowAlignment).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowAlignment(), canonical.SizeOf(1, 2), model.WindowAlignmentToWire, model.WindowAlignmentFromWire, (*model.WindowAlignment).Equal, (*model.WindowAlignment).Clone))
 	})
 	t.Run("WindowSession", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WindowSession]{
-			Clone:  (*model.WindowSession).Clone,
-			Decode: model.DecodeWindowSession,
-			Draw:   modeltest.WindowSession(),
-			Encode: (*model.WindowSession).Encode,
-			Equal:  (*model.WindowSession).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowSession(), canonical.SizeOf(0, 2), model.WindowSessionToWire, model.WindowSessionFromWire, (*model.WindowSession).Equal, (*model.WindowSession).Clone))
 	})
 	t.Run("RankingKey", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.RankingKey]{
-			Clone:  (*model.RankingKey).Clone,
-			Decode: model.DecodeRankingKey,
-			Draw:   modeltest.RankingKey(),
-			Encode: (*model.RankingKey).Encode,
-			Equal:  (*model.RankingKey).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RankingKey(), canonical.SizeOf(1, 1), model.RankingKeyToWire, model.RankingKeyFromWire, (*model.RankingKey).Equal, (*model.RankingKey).Clone))
 	})
 	t.Run("Ranking", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Ranking]{
-			Clone:  (*model.Ranking).Clone,
-			Decode: model.DecodeRanking,
-			Draw:   modeltest.Ranking(),
-			Encode: (*model.Ranking).Encode,
-			Equal:  (*model.Ranking).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Ranking(), canonical.SizeOf(1, 2), model.RankingToWire, model.RankingFromWire, (*model.Ranking).Equal, (*model.Ranking).Clone))
 	})
 	t.Run("WindowRoute", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WindowRoute]{
-			Clone:  (*model.WindowRoute).Clone,
-			Decode: model.DecodeWindowRoute,
-			Draw:   modeltest.WindowRoute(),
-			Encode: (*model.WindowRoute).Encode,
-			Equal:  (*model.WindowRoute).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowRoute(), canonical.SizeOf(0, 5), model.WindowRouteToWire, model.WindowRouteFromWire, (*model.WindowRoute).Equal, (*model.WindowRoute).Clone))
 	})
 	t.Run("WindowProcessor", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WindowProcessor]{
-			Clone:  (*model.WindowProcessor).Clone,
-			Decode: model.DecodeWindowProcessor,
-			Draw:   modeltest.WindowProcessor(),
-			Encode: (*model.WindowProcessor).Encode,
-			Equal:  (*model.WindowProcessor).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WindowProcessor(), canonical.SizeOf(1, 12), model.WindowProcessorToWire, model.WindowProcessorFromWire, (*model.WindowProcessor).Equal, (*model.WindowProcessor).Clone))
 	})
 	t.Run("TimeoutDrop", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.TimeoutDrop]{
-			Clone:  (*model.TimeoutDrop).Clone,
-			Decode: model.DecodeTimeoutDrop,
-			Draw:   modeltest.TimeoutDrop(),
-			Encode: (*model.TimeoutDrop).Encode,
-			Equal:  (*model.TimeoutDrop).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TimeoutDrop(), canonical.SizeOf(0, 0), model.TimeoutDropToWire, model.TimeoutDropFromWire, (*model.TimeoutDrop).Equal, (*model.TimeoutDrop).Clone))
 	})
 	t.Run("TimeoutSend", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.TimeoutSend]{
-			Clone:  (*model.TimeoutSend).Clone,
-			Decode: model.DecodeTimeoutSend,
-			Draw:   modeltest.TimeoutSend(),
-			Encode: (*model.TimeoutSend).Encode,
-			Equal:  (*model.TimeoutSend).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TimeoutSend(), canonical.SizeOf(0, 1), model.TimeoutSendToWire, model.TimeoutSendFromWire, (*model.TimeoutSend).Equal, (*model.TimeoutSend).Clone))
 	})
 	t.Run("CorrelatorSide", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.CorrelatorSide]{
-			Clone:  (*model.CorrelatorSide).Clone,
-			Decode: model.DecodeCorrelatorSide,
-			Draw:   modeltest.CorrelatorSide(),
-			Encode: (*model.CorrelatorSide).Encode,
-			Equal:  (*model.CorrelatorSide).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.CorrelatorSide(), canonical.SizeOf(0, 3), model.CorrelatorSideToWire, model.CorrelatorSideFromWire, (*model.CorrelatorSide).Equal, (*model.CorrelatorSide).Clone))
 	})
 	t.Run("Correlator", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Correlator]{
-			Clone:  (*model.Correlator).Clone,
-			Decode: model.DecodeCorrelator,
-			Draw:   modeltest.Correlator(),
-			Encode: (*model.Correlator).Encode,
-			Equal:  (*model.Correlator).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Correlator(), canonical.SizeOf(1, 8), model.CorrelatorToWire, model.CorrelatorFromWire, (*model.Correlator).Equal, (*model.Correlator).Clone))
 	})
 	t.Run("TensorDimension", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.TensorDimension]{
-			Clone:  (*model.TensorDimension).Clone,
-			Decode: model.DecodeTensorDimension,
-			Draw:   modeltest.TensorDimension(),
-			Encode: (*model.TensorDimension).Encode,
-			Equal:  (*model.TensorDimension).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TensorDimension(), canonical.SizeOf(1, 0), model.TensorDimensionToWire, model.TensorDimensionFromWire, (*model.TensorDimension).Equal, (*model.TensorDimension).Clone))
 	})
 	t.Run("Tensor", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Tensor]{
-			Clone:  (*model.Tensor).Clone,
-			Decode: model.DecodeTensor,
-			Draw:   modeltest.Tensor(),
-			Encode: (*model.Tensor).Encode,
-			Equal:  (*model.Tensor).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Tensor(), canonical.SizeOf(1, 2), model.TensorToWire, model.TensorFromWire, (*model.Tensor).Equal, (*model.Tensor).Clone))
 	})
 	t.Run("TensorInput", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.TensorInput]{
-			Clone:  (*model.TensorInput).Clone,
-			Decode: model.DecodeTensorInput,
-			Draw:   modeltest.TensorInput(),
-			Encode: (*model.TensorInput).Encode,
-			Equal:  (*model.TensorInput).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TensorInput(), canonical.SizeOf(0, 2), model.TensorInputToWire, model.TensorInputFromWire, (*model.TensorInput).Equal, (*model.TensorInput).Clone))
 	})
 	t.Run("Inferencer", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Inferencer]{
-			Clone:  (*model.Inferencer).Clone,
-			Decode: model.DecodeInferencer,
-			Draw:   modeltest.Inferencer(),
-			Encode: (*model.Inferencer).Encode,
-			Equal:  (*model.Inferencer).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Inferencer(), canonical.SizeOf(1, 11), model.InferencerToWire, model.InferencerFromWire, (*model.Inferencer).Equal, (*model.Inferencer).Clone))
 	})
 	t.Run("GuestRoute", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.GuestRoute]{
-			Clone:  (*model.GuestRoute).Clone,
-			Decode: model.DecodeGuestRoute,
-			Draw:   modeltest.GuestRoute(),
-			Encode: (*model.GuestRoute).Encode,
-			Equal:  (*model.GuestRoute).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.GuestRoute(), canonical.SizeOf(0, 4), model.GuestRouteToWire, model.GuestRouteFromWire, (*model.GuestRoute).Equal, (*model.GuestRoute).Clone))
 	})
 	t.Run("WASMProcessor", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WASMProcessor]{
-			Clone:  (*model.WASMProcessor).Clone,
-			Decode: model.DecodeWASMProcessor,
-			Draw:   modeltest.WASMProcessor(),
-			Encode: (*model.WASMProcessor).Encode,
-			Equal:  (*model.WASMProcessor).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WASMProcessor(), canonical.SizeOf(3, 9), model.WASMProcessorToWire, model.WASMProcessorFromWire, (*model.WASMProcessor).Equal, (*model.WASMProcessor).Clone))
 	})
 	t.Run("SinkNoAck", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SinkNoAck]{
-			Clone:  (*model.SinkNoAck).Clone,
-			Decode: model.DecodeSinkNoAck,
-			Draw:   modeltest.SinkNoAck(),
-			Encode: (*model.SinkNoAck).Encode,
-			Equal:  (*model.SinkNoAck).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SinkNoAck(), canonical.SizeOf(0, 1), model.SinkNoAckToWire, model.SinkNoAckFromWire, (*model.SinkNoAck).Equal, (*model.SinkNoAck).Clone))
 	})
 	t.Run("SinkAckSequential", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SinkAckSequential]{
-			Clone:  (*model.SinkAckSequential).Clone,
-			Decode: model.DecodeSinkAckSequential,
-			Draw:   modeltest.SinkAckSequential(),
-			Encode: (*model.SinkAckSequential).Encode,
-			Equal:  (*model.SinkAckSequential).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SinkAckSequential(), canonical.SizeOf(0, 2), model.SinkAckSequentialToWire, model.SinkAckSequentialFromWire, (*model.SinkAckSequential).Equal, (*model.SinkAckSequential).Clone))
 	})
 	t.Run("SinkAckParallel", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SinkAckParallel]{
-			Clone:  (*model.SinkAckParallel).Clone,
-			Decode: model.DecodeSinkAckParallel,
-			Draw:   modeltest.SinkAckParallel(),
-			Encode: (*model.SinkAckParallel).Encode,
-			Equal:  (*model.SinkAckParallel).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SinkAckParallel(), canonical.SizeOf(1, 2), model.SinkAckParallelToWire, model.SinkAckParallelFromWire, (*model.SinkAckParallel).Equal, (*model.SinkAckParallel).Clone))
 	})
 	t.Run("KafkaSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.KafkaSink]{
-			Clone:  (*model.KafkaSink).Clone,
-			Decode: model.DecodeKafkaSink,
-			Draw:   modeltest.KafkaSink(),
-			Encode: (*model.KafkaSink).Encode,
-			Equal:  (*model.KafkaSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.KafkaSink(), canonical.SizeOf(0, 3), model.KafkaSinkToWire, model.KafkaSinkFromWire, (*model.KafkaSink).Equal, (*model.KafkaSink).Clone))
 	})
 	t.Run("NatsSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.NatsSink]{
-			Clone:  (*model.NatsSink).Clone,
-			Decode: model.DecodeNatsSink,
-			Draw:   modeltest.NatsSink(),
-			Encode: (*model.NatsSink).Encode,
-			Equal:  (*model.NatsSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.NatsSink(), canonical.SizeOf(0, 3), model.NatsSinkToWire, model.NatsSinkFromWire, (*model.NatsSink).Equal, (*model.NatsSink).Clone))
 	})
 	t.Run("PulsarSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.PulsarSink]{
-			Clone:  (*model.PulsarSink).Clone,
-			Decode: model.DecodePulsarSink,
-			Draw:   modeltest.PulsarSink(),
-			Encode: (*model.PulsarSink).Encode,
-			Equal:  (*model.PulsarSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.PulsarSink(), canonical.SizeOf(0, 3), model.PulsarSinkToWire, model.PulsarSinkFromWire, (*model.PulsarSink).Equal, (*model.PulsarSink).Clone))
 	})
 	t.Run("RabbitMQSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.RabbitMQSink]{
-			Clone:  (*model.RabbitMQSink).Clone,
-			Decode: model.DecodeRabbitMQSink,
-			Draw:   modeltest.RabbitMQSink(),
-			Encode: (*model.RabbitMQSink).Encode,
-			Equal:  (*model.RabbitMQSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RabbitMQSink(), canonical.SizeOf(0, 3), model.RabbitMQSinkToWire, model.RabbitMQSinkFromWire, (*model.RabbitMQSink).Equal, (*model.RabbitMQSink).Clone))
 	})
 	t.Run("RedisSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.RedisSink]{
-			Clone:  (*model.RedisSink).Clone,
-			Decode: model.DecodeRedisSink,
-			Draw:   modeltest.RedisSink(),
-			Encode: (*model.RedisSink).Encode,
-			Equal:  (*model.RedisSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RedisSink(), canonical.SizeOf(0, 3), model.RedisSinkToWire, model.RedisSinkFromWire, (*model.RedisSink).Equal, (*model.RedisSink).Clone))
 	})
 	t.Run("RedisStreamSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.RedisStreamSink]{
-			Clone:  (*model.RedisStreamSink).Clone,
-			Decode: model.DecodeRedisStreamSink,
-			Draw:   modeltest.RedisStreamSink(),
-			Encode: (*model.RedisStreamSink).Encode,
-			Equal:  (*model.RedisStreamSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RedisStreamSink(), canonical.SizeOf(2, 4), model.RedisStreamSinkToWire, model.RedisStreamSinkFromWire, (*model.RedisStreamSink).Equal, (*model.RedisStreamSink).Clone))
 	})
 	t.Run("MQTTSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.MQTTSink]{
-			Clone:  (*model.MQTTSink).Clone,
-			Decode: model.DecodeMQTTSink,
-			Draw:   modeltest.MQTTSink(),
-			Encode: (*model.MQTTSink).Encode,
-			Equal:  (*model.MQTTSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.MQTTSink(), canonical.SizeOf(1, 3), model.MQTTSinkToWire, model.MQTTSinkFromWire, (*model.MQTTSink).Equal, (*model.MQTTSink).Clone))
 	})
 	t.Run("ZeroMQSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.ZeroMQSink]{
-			Clone:  (*model.ZeroMQSink).Clone,
-			Decode: model.DecodeZeroMQSink,
-			Draw:   modeltest.ZeroMQSink(),
-			Encode: (*model.ZeroMQSink).Encode,
-			Equal:  (*model.ZeroMQSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.ZeroMQSink(), canonical.SizeOf(0, 2), model.ZeroMQSinkToWire, model.ZeroMQSinkFromWire, (*model.ZeroMQSink).Equal, (*model.ZeroMQSink).Clone))
 	})
 	t.Run("FIFOGroupBranch", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.FIFOGroupBranch]{
-			Clone:  (*model.FIFOGroupBranch).Clone,
-			Decode: model.DecodeFIFOGroupBranch,
-			Draw:   modeltest.FIFOGroupBranch(),
-			Encode: (*model.FIFOGroupBranch).Encode,
-			Equal:  (*model.FIFOGroupBranch).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.FIFOGroupBranch(), canonical.SizeOf(0, 0), model.FIFOGroupBranchToWire, model.FIFOGroupBranchFromWire, (*model.FIFOGroupBranch).Equal, (*model.FIFOGroupBranch).Clone))
 	})
 	t.Run("FIFOGroupValue", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.FIFOGroupValue]{
-			Clone:  (*model.FIFOGroupValue).Clone,
-			Decode: model.DecodeFIFOGroupValue,
-			Draw:   modeltest.FIFOGroupValue(),
-			Encode: (*model.FIFOGroupValue).Encode,
-			Equal:  (*model.FIFOGroupValue).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.FIFOGroupValue(), canonical.SizeOf(0, 1), model.FIFOGroupValueToWire, model.FIFOGroupValueFromWire, (*model.FIFOGroupValue).Equal, (*model.FIFOGroupValue).Clone))
 	})
 	t.Run("SQSSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SQSSink]{
-			Clone:  (*model.SQSSink).Clone,
-			Decode: model.DecodeSQSSink,
-			Draw:   modeltest.SQSSink(),
-			Encode: (*model.SQSSink).Encode,
-			Equal:  (*model.SQSSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SQSSink(), canonical.SizeOf(1, 4), model.SQSSinkToWire, model.SQSSinkFromWire, (*model.SQSSink).Equal, (*model.SQSSink).Clone))
 	})
 	t.Run("SentrySink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SentrySink]{
-			Clone:  (*model.SentrySink).Clone,
-			Decode: model.DecodeSentrySink,
-			Draw:   modeltest.SentrySink(),
-			Encode: (*model.SentrySink).Encode,
-			Equal:  (*model.SentrySink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SentrySink(), canonical.SizeOf(0, 2), model.SentrySinkToWire, model.SentrySinkFromWire, (*model.SentrySink).Equal, (*model.SentrySink).Clone))
 	})
 	t.Run("SyslogSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SyslogSink]{
-			Clone:  (*model.SyslogSink).Clone,
-			Decode: model.DecodeSyslogSink,
-			Draw:   modeltest.SyslogSink(),
-			Encode: (*model.SyslogSink).Encode,
-			Equal:  (*model.SyslogSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SyslogSink(), canonical.SizeOf(0, 2), model.SyslogSinkToWire, model.SyslogSinkFromWire, (*model.SyslogSink).Equal, (*model.SyslogSink).Clone))
 	})
 	t.Run("ColumnValue", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.ColumnValue]{
-			Clone:  (*model.ColumnValue).Clone,
-			Decode: model.DecodeColumnValue,
-			Draw:   modeltest.ColumnValue(),
-			Encode: (*model.ColumnValue).Encode,
-			Equal:  (*model.ColumnValue).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.ColumnValue(), canonical.SizeOf(0, 2), model.ColumnValueToWire, model.ColumnValueFromWire, (*model.ColumnValue).Equal, (*model.ColumnValue).Clone))
 	})
 	t.Run("Conflict", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Conflict]{
-			Clone:  (*model.Conflict).Clone,
-			Decode: model.DecodeConflict,
-			Draw:   modeltest.Conflict(),
-			Encode: (*model.Conflict).Encode,
-			Equal:  (*model.Conflict).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Conflict(), canonical.SizeOf(1, 3), model.ConflictToWire, model.ConflictFromWire, (*model.Conflict).Equal, (*model.Conflict).Clone))
 	})
 	t.Run("ClickhouseSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.ClickhouseSink]{
-			Clone:  (*model.ClickhouseSink).Clone,
-			Decode: model.DecodeClickhouseSink,
-			Draw:   modeltest.ClickhouseSink(),
-			Encode: (*model.ClickhouseSink).Encode,
-			Equal:  (*model.ClickhouseSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.ClickhouseSink(), canonical.SizeOf(1, 4), model.ClickhouseSinkToWire, model.ClickhouseSinkFromWire, (*model.ClickhouseSink).Equal, (*model.ClickhouseSink).Clone))
 	})
 	t.Run("PostgresSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.PostgresSink]{
-			Clone:  (*model.PostgresSink).Clone,
-			Decode: model.DecodePostgresSink,
-			Draw:   modeltest.PostgresSink(),
-			Encode: (*model.PostgresSink).Encode,
-			Equal:  (*model.PostgresSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.PostgresSink(), canonical.SizeOf(1, 5), model.PostgresSinkToWire, model.PostgresSinkFromWire, (*model.PostgresSink).Equal, (*model.PostgresSink).Clone))
 	})
 	t.Run("MySQLSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.MySQLSink]{
-			Clone:  (*model.MySQLSink).Clone,
-			Decode: model.DecodeMySQLSink,
-			Draw:   modeltest.MySQLSink(),
-			Encode: (*model.MySQLSink).Encode,
-			Equal:  (*model.MySQLSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.MySQLSink(), canonical.SizeOf(1, 5), model.MySQLSinkToWire, model.MySQLSinkFromWire, (*model.MySQLSink).Equal, (*model.MySQLSink).Clone))
 	})
 	t.Run("MongoDBSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.MongoDBSink]{
-			Clone:  (*model.MongoDBSink).Clone,
-			Decode: model.DecodeMongoDBSink,
-			Draw:   modeltest.MongoDBSink(),
-			Encode: (*model.MongoDBSink).Encode,
-			Equal:  (*model.MongoDBSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.MongoDBSink(), canonical.SizeOf(1, 5), model.MongoDBSinkToWire, model.MongoDBSinkFromWire, (*model.MongoDBSink).Equal, (*model.MongoDBSink).Clone))
 	})
 	t.Run("CommitPolicy", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.CommitPolicy]{
-			Clone:  (*model.CommitPolicy).Clone,
-			Decode: model.DecodeCommitPolicy,
-			Draw:   modeltest.CommitPolicy(),
-			Encode: (*model.CommitPolicy).Encode,
-			Equal:  (*model.CommitPolicy).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.CommitPolicy(), canonical.SizeOf(0, 2), model.CommitPolicyToWire, model.CommitPolicyFromWire, (*model.CommitPolicy).Equal, (*model.CommitPolicy).Clone))
 	})
 	t.Run("IcebergSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.IcebergSink]{
-			Clone:  (*model.IcebergSink).Clone,
-			Decode: model.DecodeIcebergSink,
-			Draw:   modeltest.IcebergSink(),
-			Encode: (*model.IcebergSink).Encode,
-			Equal:  (*model.IcebergSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.IcebergSink(), canonical.SizeOf(1, 7), model.IcebergSinkToWire, model.IcebergSinkFromWire, (*model.IcebergSink).Equal, (*model.IcebergSink).Clone))
 	})
 	t.Run("Objects", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Objects]{
-			Clone:  (*model.Objects).Clone,
-			Decode: model.DecodeObjects,
-			Draw:   modeltest.Objects(),
-			Encode: (*model.Objects).Encode,
-			Equal:  (*model.Objects).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Objects(), canonical.SizeOf(1, 3), model.ObjectsToWire, model.ObjectsFromWire, (*model.Objects).Equal, (*model.Objects).Clone))
 	})
 	t.Run("ParquetSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.ParquetSink]{
-			Clone:  (*model.ParquetSink).Clone,
-			Decode: model.DecodeParquetSink,
-			Draw:   modeltest.ParquetSink(),
-			Encode: (*model.ParquetSink).Encode,
-			Equal:  (*model.ParquetSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.ParquetSink(), canonical.SizeOf(1, 4), model.ParquetSinkToWire, model.ParquetSinkFromWire, (*model.ParquetSink).Equal, (*model.ParquetSink).Clone))
 	})
 	t.Run("LinesSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.LinesSink]{
-			Clone:  (*model.LinesSink).Clone,
-			Decode: model.DecodeLinesSink,
-			Draw:   modeltest.LinesSink(),
-			Encode: (*model.LinesSink).Encode,
-			Equal:  (*model.LinesSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.LinesSink(), canonical.SizeOf(1, 3), model.LinesSinkToWire, model.LinesSinkFromWire, (*model.LinesSink).Equal, (*model.LinesSink).Clone))
 	})
 	t.Run("HTTPSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.HTTPSink]{
-			Clone:  (*model.HTTPSink).Clone,
-			Decode: model.DecodeHTTPSink,
-			Draw:   modeltest.HTTPSink(),
-			Encode: (*model.HTTPSink).Encode,
-			Equal:  (*model.HTTPSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.HTTPSink(), canonical.SizeOf(0, 4), model.HTTPSinkToWire, model.HTTPSinkFromWire, (*model.HTTPSink).Equal, (*model.HTTPSink).Clone))
 	})
 	t.Run("ClientSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.ClientSink]{
-			Clone:  (*model.ClientSink).Clone,
-			Decode: model.DecodeClientSink,
-			Draw:   modeltest.ClientSink(),
-			Encode: (*model.ClientSink).Encode,
-			Equal:  (*model.ClientSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.ClientSink(), canonical.SizeOf(0, 3), model.ClientSinkToWire, model.ClientSinkFromWire, (*model.ClientSink).Equal, (*model.ClientSink).Clone))
 	})
 	t.Run("ClientBatch", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.ClientBatch]{
-			Clone:  (*model.ClientBatch).Clone,
-			Decode: model.DecodeClientBatch,
-			Draw:   modeltest.ClientBatch(),
-			Encode: (*model.ClientBatch).Encode,
-			Equal:  (*model.ClientBatch).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.ClientBatch(), canonical.SizeOf(1, 1), model.ClientBatchToWire, model.ClientBatchFromWire, (*model.ClientBatch).Equal, (*model.ClientBatch).Clone))
 	})
 	t.Run("Emitter", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Emitter]{
@@ -1208,301 +447,103 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("EmitterInput", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.EmitterInput]{
-			Clone:  (*model.EmitterInput).Clone,
-			Decode: model.DecodeEmitterInput,
-			Draw:   modeltest.EmitterInput(),
-			Encode: (*model.EmitterInput).Encode,
-			Equal:  (*model.EmitterInput).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.EmitterInput(), canonical.SizeOf(0, 2), model.EmitterInputToWire, model.EmitterInputFromWire, (*model.EmitterInput).Equal, (*model.EmitterInput).Clone))
 	})
 	t.Run("AckSequential", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.AckSequential]{
-			Clone:  (*model.AckSequential).Clone,
-			Decode: model.DecodeAckSequential,
-			Draw:   modeltest.AckSequential(),
-			Encode: (*model.AckSequential).Encode,
-			Equal:  (*model.AckSequential).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.AckSequential(), canonical.SizeOf(0, 2), model.AckSequentialToWire, model.AckSequentialFromWire, (*model.AckSequential).Equal, (*model.AckSequential).Clone))
 	})
 	t.Run("AckParallel", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.AckParallel]{
-			Clone:  (*model.AckParallel).Clone,
-			Decode: model.DecodeAckParallel,
-			Draw:   modeltest.AckParallel(),
-			Encode: (*model.AckParallel).Encode,
-			Equal:  (*model.AckParallel).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.AckParallel(), canonical.SizeOf(1, 3), model.AckParallelToWire, model.AckParallelFromWire, (*model.AckParallel).Equal, (*model.AckParallel).Clone))
 	})
 	t.Run("NoAckSequential", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.NoAckSequential]{
-			Clone:  (*model.NoAckSequential).Clone,
-			Decode: model.DecodeNoAckSequential,
-			Draw:   modeltest.NoAckSequential(),
-			Encode: (*model.NoAckSequential).Encode,
-			Equal:  (*model.NoAckSequential).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.NoAckSequential(), canonical.SizeOf(0, 0), model.NoAckSequentialToWire, model.NoAckSequentialFromWire, (*model.NoAckSequential).Equal, (*model.NoAckSequential).Clone))
 	})
 	t.Run("NoAckParallel", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.NoAckParallel]{
-			Clone:  (*model.NoAckParallel).Clone,
-			Decode: model.DecodeNoAckParallel,
-			Draw:   modeltest.NoAckParallel(),
-			Encode: (*model.NoAckParallel).Encode,
-			Equal:  (*model.NoAckParallel).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.NoAckParallel(), canonical.SizeOf(0, 0), model.NoAckParallelToWire, model.NoAckParallelFromWire, (*model.NoAckParallel).Equal, (*model.NoAckParallel).Clone))
 	})
 	t.Run("EndpointAck", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.EndpointAck]{
-			Clone:  (*model.EndpointAck).Clone,
-			Decode: model.DecodeEndpointAck,
-			Draw:   modeltest.EndpointAck(),
-			Encode: (*model.EndpointAck).Encode,
-			Equal:  (*model.EndpointAck).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.EndpointAck(), canonical.SizeOf(1, 1), model.EndpointAckToWire, model.EndpointAckFromWire, (*model.EndpointAck).Equal, (*model.EndpointAck).Clone))
 	})
 	t.Run("EndpointSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.EndpointSource]{
-			Clone:  (*model.EndpointSource).Clone,
-			Decode: model.DecodeEndpointSource,
-			Draw:   modeltest.EndpointSource(),
-			Encode: (*model.EndpointSource).Encode,
-			Equal:  (*model.EndpointSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.EndpointSource(), canonical.SizeOf(0, 2), model.EndpointSourceToWire, model.EndpointSourceFromWire, (*model.EndpointSource).Equal, (*model.EndpointSource).Clone))
 	})
 	t.Run("NatsSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.NatsSource]{
-			Clone:  (*model.NatsSource).Clone,
-			Decode: model.DecodeNatsSource,
-			Draw:   modeltest.NatsSource(),
-			Encode: (*model.NatsSource).Encode,
-			Equal:  (*model.NatsSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.NatsSource(), canonical.SizeOf(1, 3), model.NatsSourceToWire, model.NatsSourceFromWire, (*model.NatsSource).Equal, (*model.NatsSource).Clone))
 	})
 	t.Run("KafkaSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.KafkaSource]{
-			Clone:  (*model.KafkaSource).Clone,
-			Decode: model.DecodeKafkaSource,
-			Draw:   modeltest.KafkaSource(),
-			Encode: (*model.KafkaSource).Encode,
-			Equal:  (*model.KafkaSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.KafkaSource(), canonical.SizeOf(2, 4), model.KafkaSourceToWire, model.KafkaSourceFromWire, (*model.KafkaSource).Equal, (*model.KafkaSource).Clone))
 	})
 	t.Run("HTTPSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.HTTPSource]{
-			Clone:  (*model.HTTPSource).Clone,
-			Decode: model.DecodeHTTPSource,
-			Draw:   modeltest.HTTPSource(),
-			Encode: (*model.HTTPSource).Encode,
-			Equal:  (*model.HTTPSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.HTTPSource(), canonical.SizeOf(0, 4), model.HTTPSourceToWire, model.HTTPSourceFromWire, (*model.HTTPSource).Equal, (*model.HTTPSource).Clone))
 	})
 	t.Run("NextPage", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.NextPage]{
-			Clone:  (*model.NextPage).Clone,
-			Decode: model.DecodeNextPage,
-			Draw:   modeltest.NextPage(),
-			Encode: (*model.NextPage).Encode,
-			Equal:  (*model.NextPage).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.NextPage(), canonical.SizeOf(1, 2), model.NextPageToWire, model.NextPageFromWire, (*model.NextPage).Equal, (*model.NextPage).Clone))
 	})
 	t.Run("PollCursor", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.PollCursor]{
-			Clone:  (*model.PollCursor).Clone,
-			Decode: model.DecodePollCursor,
-			Draw:   modeltest.PollCursor(),
-			Encode: (*model.PollCursor).Encode,
-			Equal:  (*model.PollCursor).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.PollCursor(), canonical.SizeOf(0, 2), model.PollCursorToWire, model.PollCursorFromWire, (*model.PollCursor).Equal, (*model.PollCursor).Clone))
 	})
 	t.Run("JetStreamSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.JetStreamSource]{
-			Clone:  (*model.JetStreamSource).Clone,
-			Decode: model.DecodeJetStreamSource,
-			Draw:   modeltest.JetStreamSource(),
-			Encode: (*model.JetStreamSource).Encode,
-			Equal:  (*model.JetStreamSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.JetStreamSource(), canonical.SizeOf(2, 5), model.JetStreamSourceToWire, model.JetStreamSourceFromWire, (*model.JetStreamSource).Equal, (*model.JetStreamSource).Clone))
 	})
 	t.Run("RedisStreamSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.RedisStreamSource]{
-			Clone:  (*model.RedisStreamSource).Clone,
-			Decode: model.DecodeRedisStreamSource,
-			Draw:   modeltest.RedisStreamSource(),
-			Encode: (*model.RedisStreamSource).Encode,
-			Equal:  (*model.RedisStreamSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RedisStreamSource(), canonical.SizeOf(1, 5), model.RedisStreamSourceToWire, model.RedisStreamSourceFromWire, (*model.RedisStreamSource).Equal, (*model.RedisStreamSource).Clone))
 	})
 	t.Run("PrometheusSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.PrometheusSource]{
-			Clone:  (*model.PrometheusSource).Clone,
-			Decode: model.DecodePrometheusSource,
-			Draw:   modeltest.PrometheusSource(),
-			Encode: (*model.PrometheusSource).Encode,
-			Equal:  (*model.PrometheusSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.PrometheusSource(), canonical.SizeOf(0, 3), model.PrometheusSourceToWire, model.PrometheusSourceFromWire, (*model.PrometheusSource).Equal, (*model.PrometheusSource).Clone))
 	})
 	t.Run("PulsarSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.PulsarSource]{
-			Clone:  (*model.PulsarSource).Clone,
-			Decode: model.DecodePulsarSource,
-			Draw:   modeltest.PulsarSource(),
-			Encode: (*model.PulsarSource).Encode,
-			Equal:  (*model.PulsarSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.PulsarSource(), canonical.SizeOf(1, 4), model.PulsarSourceToWire, model.PulsarSourceFromWire, (*model.PulsarSource).Equal, (*model.PulsarSource).Clone))
 	})
 	t.Run("RabbitMQSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.RabbitMQSource]{
-			Clone:  (*model.RabbitMQSource).Clone,
-			Decode: model.DecodeRabbitMQSource,
-			Draw:   modeltest.RabbitMQSource(),
-			Encode: (*model.RabbitMQSource).Encode,
-			Equal:  (*model.RabbitMQSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RabbitMQSource(), canonical.SizeOf(1, 3), model.RabbitMQSourceToWire, model.RabbitMQSourceFromWire, (*model.RabbitMQSource).Equal, (*model.RabbitMQSource).Clone))
 	})
 	t.Run("SQSSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SQSSource]{
-			Clone:  (*model.SQSSource).Clone,
-			Decode: model.DecodeSQSSource,
-			Draw:   modeltest.SQSSource(),
-			Encode: (*model.SQSSource).Encode,
-			Equal:  (*model.SQSSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SQSSource(), canonical.SizeOf(1, 3), model.SQSSourceToWire, model.SQSSourceFromWire, (*model.SQSSource).Equal, (*model.SQSSource).Clone))
 	})
 	t.Run("RedisSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.RedisSource]{
-			Clone:  (*model.RedisSource).Clone,
-			Decode: model.DecodeRedisSource,
-			Draw:   modeltest.RedisSource(),
-			Encode: (*model.RedisSource).Encode,
-			Equal:  (*model.RedisSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.RedisSource(), canonical.SizeOf(0, 2), model.RedisSourceToWire, model.RedisSourceFromWire, (*model.RedisSource).Equal, (*model.RedisSource).Clone))
 	})
 	t.Run("MQTTSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.MQTTSource]{
-			Clone:  (*model.MQTTSource).Clone,
-			Decode: model.DecodeMQTTSource,
-			Draw:   modeltest.MQTTSource(),
-			Encode: (*model.MQTTSource).Encode,
-			Equal:  (*model.MQTTSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.MQTTSource(), canonical.SizeOf(2, 3), model.MQTTSourceToWire, model.MQTTSourceFromWire, (*model.MQTTSource).Equal, (*model.MQTTSource).Clone))
 	})
 	t.Run("ZeroMQSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.ZeroMQSource]{
-			Clone:  (*model.ZeroMQSource).Clone,
-			Decode: model.DecodeZeroMQSource,
-			Draw:   modeltest.ZeroMQSource(),
-			Encode: (*model.ZeroMQSource).Encode,
-			Equal:  (*model.ZeroMQSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.ZeroMQSource(), canonical.SizeOf(0, 1), model.ZeroMQSourceToWire, model.ZeroMQSourceFromWire, (*model.ZeroMQSource).Equal, (*model.ZeroMQSource).Clone))
 	})
 	t.Run("WebsocketsSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.WebsocketsSource]{
-			Clone:  (*model.WebsocketsSource).Clone,
-			Decode: model.DecodeWebsocketsSource,
-			Draw:   modeltest.WebsocketsSource(),
-			Encode: (*model.WebsocketsSource).Encode,
-			Equal:  (*model.WebsocketsSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.WebsocketsSource(), canonical.SizeOf(0, 1), model.WebsocketsSourceToWire, model.WebsocketsSourceFromWire, (*model.WebsocketsSource).Equal, (*model.WebsocketsSource).Clone))
 	})
 	t.Run("SyslogSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.SyslogSource]{
-			Clone:  (*model.SyslogSource).Clone,
-			Decode: model.DecodeSyslogSource,
-			Draw:   modeltest.SyslogSource(),
-			Encode: (*model.SyslogSource).Encode,
-			Equal:  (*model.SyslogSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.SyslogSource(), canonical.SizeOf(0, 1), model.SyslogSourceToWire, model.SyslogSourceFromWire, (*model.SyslogSource).Equal, (*model.SyslogSource).Clone))
 	})
 	t.Run("ClientSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.ClientSource]{
-			Clone:  (*model.ClientSource).Clone,
-			Decode: model.DecodeClientSource,
-			Draw:   modeltest.ClientSource(),
-			Encode: (*model.ClientSource).Encode,
-			Equal:  (*model.ClientSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.ClientSource(), canonical.SizeOf(0, 3), model.ClientSourceToWire, model.ClientSourceFromWire, (*model.ClientSource).Equal, (*model.ClientSource).Clone))
 	})
 	t.Run("QuiesceSuspend", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.QuiesceSuspend]{
-			Clone:  (*model.QuiesceSuspend).Clone,
-			Decode: model.DecodeQuiesceSuspend,
-			Draw:   modeltest.QuiesceSuspend(),
-			Encode: (*model.QuiesceSuspend).Encode,
-			Equal:  (*model.QuiesceSuspend).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.QuiesceSuspend(), canonical.SizeOf(0, 0), model.QuiesceSuspendToWire, model.QuiesceSuspendFromWire, (*model.QuiesceSuspend).Equal, (*model.QuiesceSuspend).Clone))
 	})
 	t.Run("QuiesceBuffer", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.QuiesceBuffer]{
-			Clone:  (*model.QuiesceBuffer).Clone,
-			Decode: model.DecodeQuiesceBuffer,
-			Draw:   modeltest.QuiesceBuffer(),
-			Encode: (*model.QuiesceBuffer).Encode,
-			Equal:  (*model.QuiesceBuffer).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.QuiesceBuffer(), canonical.SizeOf(1, 1), model.QuiesceBufferToWire, model.QuiesceBufferFromWire, (*model.QuiesceBuffer).Equal, (*model.QuiesceBuffer).Clone))
 	})
 	t.Run("QuiesceDrop", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.QuiesceDrop]{
-			Clone:  (*model.QuiesceDrop).Clone,
-			Decode: model.DecodeQuiesceDrop,
-			Draw:   modeltest.QuiesceDrop(),
-			Encode: (*model.QuiesceDrop).Encode,
-			Equal:  (*model.QuiesceDrop).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.QuiesceDrop(), canonical.SizeOf(0, 0), model.QuiesceDropToWire, model.QuiesceDropFromWire, (*model.QuiesceDrop).Equal, (*model.QuiesceDrop).Clone))
 	})
 	t.Run("QuiesceReject", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.QuiesceReject]{
-			Clone:  (*model.QuiesceReject).Clone,
-			Decode: model.DecodeQuiesceReject,
-			Draw:   modeltest.QuiesceReject(),
-			Encode: (*model.QuiesceReject).Encode,
-			Equal:  (*model.QuiesceReject).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.QuiesceReject(), canonical.SizeOf(0, 1), model.QuiesceRejectToWire, model.QuiesceRejectFromWire, (*model.QuiesceReject).Equal, (*model.QuiesceReject).Clone))
 	})
 	t.Run("TimestampNow", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.TimestampNow]{
-			Clone:  (*model.TimestampNow).Clone,
-			Decode: model.DecodeTimestampNow,
-			Draw:   modeltest.TimestampNow(),
-			Encode: (*model.TimestampNow).Encode,
-			Equal:  (*model.TimestampNow).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TimestampNow(), canonical.SizeOf(0, 0), model.TimestampNowToWire, model.TimestampNowFromWire, (*model.TimestampNow).Equal, (*model.TimestampNow).Clone))
 	})
 	t.Run("TimestampAt", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.TimestampAt]{
-			Clone:  (*model.TimestampAt).Clone,
-			Decode: model.DecodeTimestampAt,
-			Draw:   modeltest.TimestampAt(),
-			Encode: (*model.TimestampAt).Encode,
-			Equal:  (*model.TimestampAt).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.TimestampAt(), canonical.SizeOf(0, 1), model.TimestampAtToWire, model.TimestampAtFromWire, (*model.TimestampAt).Equal, (*model.TimestampAt).Clone))
 	})
 	t.Run("BranchAssignment", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.BranchAssignment]{
-			Clone:  (*model.BranchAssignment).Clone,
-			Decode: model.DecodeBranchAssignment,
-			Draw:   modeltest.BranchAssignment(),
-			Encode: (*model.BranchAssignment).Encode,
-			Equal:  (*model.BranchAssignment).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.BranchAssignment(), canonical.SizeOf(1, 2), model.BranchAssignmentToWire, model.BranchAssignmentFromWire, (*model.BranchAssignment).Equal, (*model.BranchAssignment).Clone))
 	})
 	t.Run("EntryRoute", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.EntryRoute]{
-			Clone:  (*model.EntryRoute).Clone,
-			Decode: model.DecodeEntryRoute,
-			Draw:   modeltest.EntryRoute(),
-			Encode: (*model.EntryRoute).Encode,
-			Equal:  (*model.EntryRoute).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.EntryRoute(), canonical.SizeOf(0, 6), model.EntryRouteToWire, model.EntryRouteFromWire, (*model.EntryRoute).Equal, (*model.EntryRoute).Clone))
 	})
 	t.Run("GeneralRoute", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.GeneralRoute]{
-			Clone:  (*model.GeneralRoute).Clone,
-			Decode: model.DecodeGeneralRoute,
-			Draw:   modeltest.GeneralRoute(),
-			Encode: (*model.GeneralRoute).Encode,
-			Equal:  (*model.GeneralRoute).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.GeneralRoute(), canonical.SizeOf(0, 2), model.GeneralRouteToWire, model.GeneralRouteFromWire, (*model.GeneralRoute).Equal, (*model.GeneralRoute).Clone))
 	})
 	t.Run("Ingestor", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Ingestor]{
@@ -1514,40 +555,16 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Reingestor", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Reingestor]{
-			Clone:  (*model.Reingestor).Clone,
-			Decode: model.DecodeReingestor,
-			Draw:   modeltest.Reingestor(),
-			Encode: (*model.Reingestor).Encode,
-			Equal:  (*model.Reingestor).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Reingestor(), canonical.SizeOf(1, 6), model.ReingestorToWire, model.ReingestorFromWire, (*model.Reingestor).Equal, (*model.Reingestor).Clone))
 	})
 	t.Run("Generator", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*model.Generator]{
-			Clone:  (*model.Generator).Clone,
-			Decode: model.DecodeGenerator,
-			Draw:   modeltest.Generator(),
-			Encode: (*model.Generator).Encode,
-			Equal:  (*model.Generator).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(modeltest.Generator(), canonical.SizeOf(0, 5), model.GeneratorToWire, model.GeneratorFromWire, (*model.Generator).Equal, (*model.Generator).Clone))
 	})
 	t.Run("CodecWire", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.CodecWire]{
-			Clone:  model.CloneCodecWire,
-			Decode: model.DecodeCodecWire,
-			Draw:   modeltest.CodecWire(),
-			Encode: model.EncodeCodecWire,
-			Equal:  model.EqualCodecWire,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.CodecWire(), model.CodecWireToWire, model.CodecWireFromWire, model.EqualCodecWire, model.CloneCodecWire))
 	})
 	t.Run("SignalingStep", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.SignalingStep]{
-			Clone:  model.CloneSignalingStep,
-			Decode: model.DecodeSignalingStep,
-			Draw:   modeltest.SignalingStep(),
-			Encode: model.EncodeSignalingStep,
-			Equal:  model.EqualSignalingStep,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.SignalingStep(), model.SignalingStepToWire, model.SignalingStepFromWire, model.EqualSignalingStep, model.CloneSignalingStep))
 	})
 	t.Run("Expression", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.Expression]{
@@ -1559,40 +576,16 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Inherit", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.Inherit]{
-			Clone:  model.CloneInherit,
-			Decode: model.DecodeInherit,
-			Draw:   modeltest.Inherit(),
-			Encode: model.EncodeInherit,
-			Equal:  model.EqualInherit,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.Inherit(), model.InheritToWire, model.InheritFromWire, model.EqualInherit, model.CloneInherit))
 	})
 	t.Run("Flush", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.Flush]{
-			Clone:  model.CloneFlush,
-			Decode: model.DecodeFlush,
-			Draw:   modeltest.Flush(),
-			Encode: model.EncodeFlush,
-			Equal:  model.EqualFlush,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.Flush(), model.FlushToWire, model.FlushFromWire, model.EqualFlush, model.CloneFlush))
 	})
 	t.Run("MessageError", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.MessageError]{
-			Clone:  model.CloneMessageError,
-			Decode: model.DecodeMessageError,
-			Draw:   modeltest.MessageError(),
-			Encode: model.EncodeMessageError,
-			Equal:  model.EqualMessageError,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.MessageError(), model.MessageErrorToWire, model.MessageErrorFromWire, model.EqualMessageError, model.CloneMessageError))
 	})
 	t.Run("StatePolicy", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.StatePolicy]{
-			Clone:  model.CloneStatePolicy,
-			Decode: model.DecodeStatePolicy,
-			Draw:   modeltest.StatePolicy(),
-			Encode: model.EncodeStatePolicy,
-			Equal:  model.EqualStatePolicy,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.StatePolicy(), model.StatePolicyToWire, model.StatePolicyFromWire, model.EqualStatePolicy, model.CloneStatePolicy))
 	})
 	t.Run("Model", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.Model]{
@@ -1604,95 +597,35 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("TimeoutAction", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.TimeoutAction]{
-			Clone:  model.CloneTimeoutAction,
-			Decode: model.DecodeTimeoutAction,
-			Draw:   modeltest.TimeoutAction(),
-			Encode: model.EncodeTimeoutAction,
-			Equal:  model.EqualTimeoutAction,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.TimeoutAction(), model.TimeoutActionToWire, model.TimeoutActionFromWire, model.EqualTimeoutAction, model.CloneTimeoutAction))
 	})
 	t.Run("SinkMode", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.SinkMode]{
-			Clone:  model.CloneSinkMode,
-			Decode: model.DecodeSinkMode,
-			Draw:   modeltest.SinkMode(),
-			Encode: model.EncodeSinkMode,
-			Equal:  model.EqualSinkMode,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.SinkMode(), model.SinkModeToWire, model.SinkModeFromWire, model.EqualSinkMode, model.CloneSinkMode))
 	})
 	t.Run("FIFOGroup", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.FIFOGroup]{
-			Clone:  model.CloneFIFOGroup,
-			Decode: model.DecodeFIFOGroup,
-			Draw:   modeltest.FIFOGroup(),
-			Encode: model.EncodeFIFOGroup,
-			Equal:  model.EqualFIFOGroup,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.FIFOGroup(), model.FIFOGroupToWire, model.FIFOGroupFromWire, model.EqualFIFOGroup, model.CloneFIFOGroup))
 	})
 	t.Run("Sink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.Sink]{
-			Clone:  model.CloneSink,
-			Decode: model.DecodeSink,
-			Draw:   modeltest.Sink(),
-			Encode: model.EncodeSink,
-			Equal:  model.EqualSink,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.Sink(), model.SinkToWire, model.SinkFromWire, model.EqualSink, model.CloneSink))
 	})
 	t.Run("SourceMode", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.SourceMode]{
-			Clone:  model.CloneSourceMode,
-			Decode: model.DecodeSourceMode,
-			Draw:   modeltest.SourceMode(),
-			Encode: model.EncodeSourceMode,
-			Equal:  model.EqualSourceMode,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.SourceMode(), model.SourceModeToWire, model.SourceModeFromWire, model.EqualSourceMode, model.CloneSourceMode))
 	})
 	t.Run("Source", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.Source]{
-			Clone:  model.CloneSource,
-			Decode: model.DecodeSource,
-			Draw:   modeltest.Source(),
-			Encode: model.EncodeSource,
-			Equal:  model.EqualSource,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.Source(), model.SourceToWire, model.SourceFromWire, model.EqualSource, model.CloneSource))
 	})
 	t.Run("Quiesce", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.Quiesce]{
-			Clone:  model.CloneQuiesce,
-			Decode: model.DecodeQuiesce,
-			Draw:   modeltest.Quiesce(),
-			Encode: model.EncodeQuiesce,
-			Equal:  model.EqualQuiesce,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.Quiesce(), model.QuiesceToWire, model.QuiesceFromWire, model.EqualQuiesce, model.CloneQuiesce))
 	})
 	t.Run("Timestamp", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[model.Timestamp]{
-			Clone:  model.CloneTimestamp,
-			Decode: model.DecodeTimestamp,
-			Draw:   modeltest.Timestamp(),
-			Encode: model.EncodeTimestamp,
-			Equal:  model.EqualTimestamp,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(modeltest.Timestamp(), model.TimestampToWire, model.TimestampFromWire, model.EqualTimestamp, model.CloneTimestamp))
 	})
 }
 func FuzzDecodeChange(f *testing.F) {
-	canonicaltest.Fuzz(f, canonicaltest.Codec[*model.Change]{
-		Clone:  (*model.Change).Clone,
-		Decode: model.DecodeChange,
-		Draw:   modeltest.Change(),
-		Encode: (*model.Change).Encode,
-		Equal:  (*model.Change).Equal,
-	})
+	canonicaltest.Fuzz(f, canonicaltest.Struct(modeltest.Change(), canonical.SizeOf(1, 2), model.ChangeToWire, model.ChangeFromWire, (*model.Change).Equal, (*model.Change).Clone))
 }
 func FuzzDecodeReference(f *testing.F) {
-	canonicaltest.Fuzz(f, canonicaltest.Codec[*model.Reference]{
-		Clone:  (*model.Reference).Clone,
-		Decode: model.DecodeReference,
-		Draw:   modeltest.Reference(),
-		Encode: (*model.Reference).Encode,
-		Equal:  (*model.Reference).Equal,
-	})
+	canonicaltest.Fuzz(f, canonicaltest.Struct(modeltest.Reference(), canonical.SizeOf(1, 3), model.ReferenceToWire, model.ReferenceFromWire, (*model.Reference).Equal, (*model.Reference).Clone))
 }
 func FuzzDecodeKey(f *testing.F) {
 	canonicaltest.Fuzz(f, canonicaltest.Codec[*model.Key]{

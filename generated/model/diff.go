@@ -2,10 +2,7 @@
 
 package model
 
-import (
-	"slices"
-	"strconv"
-)
+import "strconv"
 
 // Diff lists every changed aspect between two Models of the same kind and name, in field order.
 // Lists whose elements are classified one by one are compared by position; another number of
@@ -120,9 +117,7 @@ func Diff(base, candidate Model) []Change {
 }
 
 func (a *Schema) diff(b *Schema, path string, changes []Change) []Change {
-	if !slices.EqualFunc(a.Fields, b.Fields, func(x, y SchemaField) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelSchemaFieldLists(a.Fields, b.Fields) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDomainPause,
@@ -140,9 +135,7 @@ func (a *WireJSONSchema) diff(b *WireJSONSchema, path string, changes []Change) 
 			Path:   path + "mode",
 		})
 	}
-	if !slices.EqualFunc(a.Fields, b.Fields, func(x, y WireJSONField) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelWireJSONFieldLists(a.Fields, b.Fields) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDomainPause,
@@ -160,9 +153,7 @@ func (a *WireCBORSchema) diff(b *WireCBORSchema, path string, changes []Change) 
 			Path:   path + "mode",
 		})
 	}
-	if !slices.EqualFunc(a.Fields, b.Fields, func(x, y WireJSONField) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelWireJSONFieldLists(a.Fields, b.Fields) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDomainPause,
@@ -180,9 +171,7 @@ func (a *WireAVROSchema) diff(b *WireAVROSchema, path string, changes []Change) 
 			Path:   path + "mode",
 		})
 	}
-	if !slices.EqualFunc(a.Fields, b.Fields, func(x, y WireAVROField) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelWireAVROFieldLists(a.Fields, b.Fields) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDomainPause,
@@ -207,32 +196,28 @@ func (a *Codec) diff(b *Codec, path string, changes []Change) []Change {
 			Path:   path + "schema",
 		})
 	}
-	if !slices.Equal(a.Encodings, b.Encodings) {
+	if !equalTextLists(a.Encodings, b.Encodings) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDomainPause,
 			Path:   path + "encodings",
 		})
 	}
-	if !slices.EqualFunc(a.Epochs, b.Epochs, func(x, y EpochEncoding) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelEpochEncodingLists(a.Epochs, b.Epochs) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDomainPause,
 			Path:   path + "epochs",
 		})
 	}
-	if !slices.Equal(a.Dates, b.Dates) {
+	if !equalTextLists(a.Dates, b.Dates) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDomainPause,
 			Path:   path + "dates",
 		})
 	}
-	if !slices.EqualFunc(a.Decimals, b.Decimals, func(x, y DecimalEncoding) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelDecimalEncodingLists(a.Decimals, b.Decimals) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDomainPause,
@@ -264,9 +249,7 @@ func (a *Client) diff(b *Client, path string, changes []Change) []Change {
 			Path:   path + "mount",
 		})
 	}
-	if !slices.EqualFunc(a.Config, b.Config, func(x, y ConfigEntry) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelConfigEntryLists(a.Config, b.Config) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDomainPause,
@@ -277,7 +260,7 @@ func (a *Client) diff(b *Client, path string, changes []Change) []Change {
 }
 
 func (a *Vhost) diff(b *Vhost, path string, changes []Change) []Change {
-	if !slices.Equal(a.Hosts, b.Hosts) {
+	if !equalTextLists(a.Hosts, b.Hosts) {
 		changes = append(changes, Change{
 			Aspect: "hostnames",
 			Level:  LevelDomainPause,
@@ -350,7 +333,7 @@ func (a *Endpoint) diff(b *Endpoint, path string, changes []Change) []Change {
 			Path:   path + "requires",
 		})
 	}
-	if !slices.Equal(a.Users, b.Users) {
+	if !equalTextLists(a.Users, b.Users) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDomainPause,
@@ -382,7 +365,7 @@ func (a *SignalingProtocol) diff(b *SignalingProtocol, path string, changes []Ch
 			Path:   path + "protobuf",
 		})
 	}
-	if !slices.Equal(a.Fail, b.Fail) {
+	if !equalTextLists(a.Fail, b.Fail) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDomainPause,
@@ -396,9 +379,7 @@ func (a *SignalingProtocol) diff(b *SignalingProtocol, path string, changes []Ch
 			Path:   path + "accept_data",
 		})
 	}
-	if !slices.EqualFunc(a.Steps, b.Steps, func(x, y SignalingStep) bool {
-		return EqualSignalingStep(x, y)
-	}) {
+	if !equalModelSignalingStepLists(a.Steps, b.Steps) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDomainPause,
@@ -480,14 +461,14 @@ func (a *Relay) diff(b *Relay, path string, changes []Change) []Change {
 }
 
 func (a *Placement) diff(b *Placement, path string, changes []Change) []Change {
-	if !slices.Equal(a.From, b.From) {
+	if !equalTextLists(a.From, b.From) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDynamic,
 			Path:   path + "from",
 		})
 	}
-	if !slices.Equal(a.To, b.To) {
+	if !equalTextLists(a.To, b.To) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDynamic,
@@ -544,9 +525,7 @@ func (a *HashMap) diff(b *HashMap, path string, changes []Change) []Change {
 }
 
 func (a *UDF) diff(b *UDF, path string, changes []Change) []Change {
-	if !slices.EqualFunc(a.Arguments, b.Arguments, func(x, y UDFArgument) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelUDFArgumentLists(a.Arguments, b.Arguments) {
 		changes = append(changes, Change{
 			Aspect: "definition",
 			Level:  LevelDomainPause,
@@ -624,9 +603,7 @@ func (a *SendError) diff(b *SendError, path string, changes []Change) []Change {
 			Path:   path + "relay",
 		})
 	}
-	if !slices.EqualFunc(a.Set, b.Set, func(x, y Assignment) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelAssignmentLists(a.Set, b.Set) {
 		changes = append(changes, Change{
 			Aspect: "error policy",
 			Level:  LevelDynamic,
@@ -674,9 +651,7 @@ func (a *SetRoute) diff(b *SetRoute, path string, changes []Change) []Change {
 			Path:   path + "relay",
 		})
 	}
-	if !slices.EqualFunc(a.Set, b.Set, func(x, y Assignment) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelAssignmentLists(a.Set, b.Set) {
 		changes = append(changes, Change{
 			Aspect: "route construction",
 			Level:  LevelDynamic,
@@ -745,9 +720,7 @@ func (a *Junction) diff(b *Junction, path string, changes []Change) []Change {
 			Path:   path + "branching",
 		})
 	}
-	if !slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelStateDependencyLists(a.States, b.States) {
 		changes = append(changes, Change{
 			Aspect: "materialized dependencies",
 			Level:  LevelEntityPause,
@@ -765,9 +738,7 @@ func (a *Junction) diff(b *Junction, path string, changes []Change) []Change {
 			changes = a.Routes[i].diff(&b.Routes[i], path+"routes["+strconv.Itoa(i)+"].", changes)
 		}
 	}
-	if !slices.EqualFunc(a.Unnest, b.Unnest, func(x, y UnnestedList) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelUnnestedListLists(a.Unnest, b.Unnest) {
 		changes = append(changes, Change{
 			Aspect: "structure",
 			Level:  LevelEntityPause,
@@ -810,9 +781,7 @@ func (a *Deduplicator) diff(b *Deduplicator, path string, changes []Change) []Ch
 			Path:   path + "filter",
 		})
 	}
-	if !slices.EqualFunc(a.Keys, b.Keys, func(x, y Expression) bool {
-		return EqualExpression(x, y)
-	}) {
+	if !equalModelExpressionLists(a.Keys, b.Keys) {
 		changes = append(changes, Change{
 			Aspect: "key",
 			Level:  LevelEntityPause,
@@ -834,9 +803,7 @@ func (a *Deduplicator) diff(b *Deduplicator, path string, changes []Change) []Ch
 			Path:   path + "branching",
 		})
 	}
-	if !slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelStateDependencyLists(a.States, b.States) {
 		changes = append(changes, Change{
 			Aspect: "materialized dependencies",
 			Level:  LevelEntityPause,
@@ -890,9 +857,7 @@ func (a *Reorderer) diff(b *Reorderer, path string, changes []Change) []Change {
 			Path:   path + "filter",
 		})
 	}
-	if !slices.EqualFunc(a.By, b.By, func(x, y Expression) bool {
-		return EqualExpression(x, y)
-	}) {
+	if !equalModelExpressionLists(a.By, b.By) {
 		changes = append(changes, Change{
 			Aspect: "ordering",
 			Level:  LevelEntityPause,
@@ -913,9 +878,7 @@ func (a *Reorderer) diff(b *Reorderer, path string, changes []Change) []Change {
 			Path:   path + "branching",
 		})
 	}
-	if !slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelStateDependencyLists(a.States, b.States) {
 		changes = append(changes, Change{
 			Aspect: "materialized dependencies",
 			Level:  LevelEntityPause,
@@ -944,9 +907,7 @@ func (a *WindowRoute) diff(b *WindowRoute, path string, changes []Change) []Chan
 			Path:   path + "relay",
 		})
 	}
-	if !slices.EqualFunc(a.Set, b.Set, func(x, y Assignment) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelAssignmentLists(a.Set, b.Set) {
 		changes = append(changes, Change{
 			Aspect: "aggregates",
 			Level:  LevelEntityPause,
@@ -1029,9 +990,7 @@ func (a *WindowProcessor) diff(b *WindowProcessor, path string, changes []Change
 			Path:   path + "branching",
 		})
 	}
-	if !slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelStateDependencyLists(a.States, b.States) {
 		changes = append(changes, Change{
 			Aspect: "materialized dependencies",
 			Level:  LevelEntityPause,
@@ -1056,7 +1015,7 @@ func (a *WindowProcessor) diff(b *WindowProcessor, path string, changes []Change
 			Path:   path + "alignment",
 		})
 	}
-	if !slices.Equal(a.Groups, b.Groups) {
+	if !equalTextLists(a.Groups, b.Groups) {
 		changes = append(changes, Change{
 			Aspect: "window model",
 			Level:  LevelEntityPause,
@@ -1147,9 +1106,7 @@ func (a *Correlator) diff(b *Correlator, path string, changes []Change) []Change
 			Path:   path + "branching",
 		})
 	}
-	if !slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelStateDependencyLists(a.States, b.States) {
 		changes = append(changes, Change{
 			Aspect: "materialized dependencies",
 			Level:  LevelEntityPause,
@@ -1217,18 +1174,14 @@ func (a *Inferencer) diff(b *Inferencer, path string, changes []Change) []Change
 			Path:   path + "file",
 		})
 	}
-	if !slices.EqualFunc(a.Tensors, b.Tensors, func(x, y TensorInput) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelTensorInputLists(a.Tensors, b.Tensors) {
 		changes = append(changes, Change{
 			Aspect: "tensor bindings",
 			Level:  LevelEntityPause,
 			Path:   path + "tensors",
 		})
 	}
-	if !slices.EqualFunc(a.Outputs, b.Outputs, func(x, y Tensor) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelTensorLists(a.Outputs, b.Outputs) {
 		changes = append(changes, Change{
 			Aspect: "tensor bindings",
 			Level:  LevelEntityPause,
@@ -1242,9 +1195,7 @@ func (a *Inferencer) diff(b *Inferencer, path string, changes []Change) []Change
 			Path:   path + "branching",
 		})
 	}
-	if !slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelStateDependencyLists(a.States, b.States) {
 		changes = append(changes, Change{
 			Aspect: "materialized dependencies",
 			Level:  LevelEntityPause,
@@ -1273,9 +1224,7 @@ func (a *GuestRoute) diff(b *GuestRoute, path string, changes []Change) []Change
 			Path:   path + "relay",
 		})
 	}
-	if !slices.EqualFunc(a.Set, b.Set, func(x, y Assignment) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelAssignmentLists(a.Set, b.Set) {
 		changes = append(changes, Change{
 			Aspect: "route construction",
 			Level:  LevelDynamic,
@@ -1367,9 +1316,7 @@ func (a *WASMProcessor) diff(b *WASMProcessor, path string, changes []Change) []
 			Path:   path + "branching",
 		})
 	}
-	if !slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelStateDependencyLists(a.States, b.States) {
 		changes = append(changes, Change{
 			Aspect: "materialized dependencies",
 			Level:  LevelEntityPause,
@@ -1430,9 +1377,7 @@ func (a *Emitter) diff(b *Emitter, path string, changes []Change) []Change {
 			Path:   path + "collect",
 		})
 	}
-	if !slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelStateDependencyLists(a.States, b.States) {
 		changes = append(changes, Change{
 			Aspect: "materialized dependencies",
 			Level:  LevelEntityPause,
@@ -1552,9 +1497,7 @@ func (a *Ingestor) diff(b *Ingestor, path string, changes []Change) []Change {
 			Path:   path + "filter",
 		})
 	}
-	if !slices.EqualFunc(a.Routes, b.Routes, func(x, y EntryRoute) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelEntryRouteLists(a.Routes, b.Routes) {
 		changes = append(changes, Change{
 			Aspect: "routes",
 			Level:  LevelEntityPause,
@@ -1586,9 +1529,7 @@ func (a *Reingestor) diff(b *Reingestor, path string, changes []Change) []Change
 			Path:   path + "detached",
 		})
 	}
-	if !slices.EqualFunc(a.Inputs, b.Inputs, func(x, y Input) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelInputLists(a.Inputs, b.Inputs) {
 		changes = append(changes, Change{
 			Aspect: "inputs",
 			Level:  LevelEntityPause,
@@ -1609,18 +1550,14 @@ func (a *Reingestor) diff(b *Reingestor, path string, changes []Change) []Change
 			Path:   path + "filter",
 		})
 	}
-	if !slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelStateDependencyLists(a.States, b.States) {
 		changes = append(changes, Change{
 			Aspect: "materialized dependencies",
 			Level:  LevelEntityPause,
 			Path:   path + "states",
 		})
 	}
-	if !slices.EqualFunc(a.Routes, b.Routes, func(x, y EntryRoute) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelEntryRouteLists(a.Routes, b.Routes) {
 		changes = append(changes, Change{
 			Aspect: "routes",
 			Level:  LevelEntityPause,
@@ -1652,9 +1589,7 @@ func (a *Generator) diff(b *Generator, path string, changes []Change) []Change {
 			Path:   path + "branching",
 		})
 	}
-	if !slices.EqualFunc(a.Routes, b.Routes, func(x, y SetRoute) bool {
-		return x.Equal(&y)
-	}) {
+	if !equalModelSetRouteLists(a.Routes, b.Routes) {
 		changes = append(changes, Change{
 			Aspect: "routes",
 			Level:  LevelEntityPause,

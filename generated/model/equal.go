@@ -2,10 +2,7 @@
 
 package model
 
-import (
-	"math"
-	"slices"
-)
+import "math"
 
 // Equal compares all fields deeply.
 func (a *Change) Equal(b *Change) bool {
@@ -35,9 +32,7 @@ func (a *Schema) Equal(b *Schema) bool {
 		return a == b
 	}
 	return a.Name == b.Name &&
-		slices.EqualFunc(a.Fields, b.Fields, func(x, y SchemaField) bool {
-			return x.Equal(&y)
-		})
+		equalModelSchemaFieldLists(a.Fields, b.Fields)
 }
 
 // Equal compares all fields deeply.
@@ -58,9 +53,7 @@ func (a *WireJSONSchema) Equal(b *WireJSONSchema) bool {
 	}
 	return a.Name == b.Name &&
 		a.Mode == b.Mode &&
-		slices.EqualFunc(a.Fields, b.Fields, func(x, y WireJSONField) bool {
-			return x.Equal(&y)
-		})
+		equalModelWireJSONFieldLists(a.Fields, b.Fields)
 }
 
 // Equal compares all fields deeply.
@@ -83,9 +76,7 @@ func (a *WireCBORSchema) Equal(b *WireCBORSchema) bool {
 	}
 	return a.Name == b.Name &&
 		a.Mode == b.Mode &&
-		slices.EqualFunc(a.Fields, b.Fields, func(x, y WireJSONField) bool {
-			return x.Equal(&y)
-		})
+		equalModelWireJSONFieldLists(a.Fields, b.Fields)
 }
 
 // Equal compares all fields deeply.
@@ -95,9 +86,7 @@ func (a *WireAVROSchema) Equal(b *WireAVROSchema) bool {
 	}
 	return a.Name == b.Name &&
 		a.Mode == b.Mode &&
-		slices.EqualFunc(a.Fields, b.Fields, func(x, y WireAVROField) bool {
-			return x.Equal(&y)
-		})
+		equalModelWireAVROFieldLists(a.Fields, b.Fields)
 }
 
 // Equal compares all fields deeply.
@@ -119,14 +108,10 @@ func (a *Codec) Equal(b *Codec) bool {
 	return a.Name == b.Name &&
 		EqualCodecWire(a.Wire, b.Wire) &&
 		a.Schema == b.Schema &&
-		slices.Equal(a.Encodings, b.Encodings) &&
-		slices.EqualFunc(a.Epochs, b.Epochs, func(x, y EpochEncoding) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.Equal(a.Dates, b.Dates) &&
-		slices.EqualFunc(a.Decimals, b.Decimals, func(x, y DecimalEncoding) bool {
-			return x.Equal(&y)
-		})
+		equalTextLists(a.Encodings, b.Encodings) &&
+		equalModelEpochEncodingLists(a.Epochs, b.Epochs) &&
+		equalTextLists(a.Dates, b.Dates) &&
+		equalModelDecimalEncodingLists(a.Decimals, b.Decimals)
 }
 
 // Equal compares all fields deeply.
@@ -196,9 +181,7 @@ func (a *WireProtobuf) Equal(b *WireProtobuf) bool {
 		return a == b
 	}
 	return a.Resource.Equal(&b.Resource) &&
-		slices.EqualFunc(a.Config, b.Config, func(x, y ConfigEntry) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelConfigEntryLists(a.Config, b.Config) &&
 		a.Message == b.Message &&
 		a.Transformation.Equal(&b.Transformation)
 }
@@ -239,9 +222,7 @@ func (a *Client) Equal(b *Client) bool {
 		a.Type == b.Type &&
 		a.Signaling == b.Signaling &&
 		a.Mount.Equal(b.Mount) &&
-		slices.EqualFunc(a.Config, b.Config, func(x, y ConfigEntry) bool {
-			return x.Equal(&y)
-		})
+		equalModelConfigEntryLists(a.Config, b.Config)
 }
 
 // Equal compares all fields deeply.
@@ -259,7 +240,7 @@ func (a *Vhost) Equal(b *Vhost) bool {
 		return a == b
 	}
 	return a.Name == b.Name &&
-		slices.Equal(a.Hosts, b.Hosts) &&
+		equalTextLists(a.Hosts, b.Hosts) &&
 		a.TLS.Equal(b.TLS)
 }
 
@@ -283,7 +264,7 @@ func (a *Endpoint) Equal(b *Endpoint) bool {
 		a.Type == b.Type &&
 		a.Signaling == b.Signaling &&
 		a.Requires == b.Requires &&
-		slices.Equal(a.Users, b.Users) &&
+		equalTextLists(a.Users, b.Users) &&
 		a.Signature.Equal(b.Signature)
 }
 
@@ -304,11 +285,9 @@ func (a *SignalingProtocol) Equal(b *SignalingProtocol) bool {
 	return a.Name == b.Name &&
 		a.Frames == b.Frames &&
 		a.Protobuf.Equal(b.Protobuf) &&
-		slices.Equal(a.Fail, b.Fail) &&
+		equalTextLists(a.Fail, b.Fail) &&
 		a.AcceptData == b.AcceptData &&
-		slices.EqualFunc(a.Steps, b.Steps, func(x, y SignalingStep) bool {
-			return EqualSignalingStep(x, y)
-		}) &&
+		equalModelSignalingStepLists(a.Steps, b.Steps) &&
 		a.Timeout.Equal(&b.Timeout)
 }
 
@@ -318,9 +297,7 @@ func (a *SignalingProtobuf) Equal(b *SignalingProtobuf) bool {
 		return a == b
 	}
 	return a.Resource.Equal(&b.Resource) &&
-		slices.EqualFunc(a.Config, b.Config, func(x, y ConfigEntry) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelConfigEntryLists(a.Config, b.Config) &&
 		a.SendMessage == b.SendMessage &&
 		a.WaitMessage == b.WaitMessage
 }
@@ -330,7 +307,7 @@ func (a *SignalingSend) Equal(b *SignalingSend) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.Equal(a.Programs, b.Programs)
+	return equalTextLists(a.Programs, b.Programs)
 }
 
 // Equal compares all fields deeply.
@@ -338,8 +315,8 @@ func (a *SignalingWait) Equal(b *SignalingWait) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.Equal(a.Matchers, b.Matchers) &&
-		slices.Equal(a.Fail, b.Fail) &&
+	return equalTextLists(a.Matchers, b.Matchers) &&
+		equalTextLists(a.Fail, b.Fail) &&
 		(a.Capture == nil) == (b.Capture == nil) && (a.Capture == nil || *a.Capture == *b.Capture) &&
 		a.AcceptData == b.AcceptData
 }
@@ -382,8 +359,8 @@ func (a *Placement) Equal(b *Placement) bool {
 		return a == b
 	}
 	return a.Name == b.Name &&
-		slices.Equal(a.From, b.From) &&
-		slices.Equal(a.To, b.To) &&
+		equalTextLists(a.From, b.From) &&
+		equalTextLists(a.To, b.To) &&
 		a.Policy == b.Policy &&
 		a.Rank == b.Rank
 }
@@ -406,9 +383,7 @@ func (a *UDF) Equal(b *UDF) bool {
 		return a == b
 	}
 	return a.Name == b.Name &&
-		slices.EqualFunc(a.Arguments, b.Arguments, func(x, y UDFArgument) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelUDFArgumentLists(a.Arguments, b.Arguments) &&
 		a.Returns.Equal(&b.Returns) &&
 		a.ReturnsOptional == b.ReturnsOptional &&
 		a.Volatile == b.Volatile &&
@@ -520,9 +495,7 @@ func (a *In) Equal(b *In) bool {
 		return a == b
 	}
 	return EqualExpression(a.Operand, b.Operand) &&
-		slices.EqualFunc(a.Items, b.Items, func(x, y Expression) bool {
-			return EqualExpression(x, y)
-		}) &&
+		equalModelExpressionLists(a.Items, b.Items) &&
 		a.Negated == b.Negated
 }
 
@@ -543,9 +516,7 @@ func (a *Call) Equal(b *Call) bool {
 		return a == b
 	}
 	return a.Function == b.Function &&
-		slices.EqualFunc(a.Arguments, b.Arguments, func(x, y Expression) bool {
-			return EqualExpression(x, y)
-		})
+		equalModelExpressionLists(a.Arguments, b.Arguments)
 }
 
 // Equal compares all fields deeply.
@@ -565,9 +536,7 @@ func (a *UDFCall) Equal(b *UDFCall) bool {
 		return a == b
 	}
 	return a.Function == b.Function &&
-		slices.EqualFunc(a.Arguments, b.Arguments, func(x, y Expression) bool {
-			return EqualExpression(x, y)
-		})
+		equalModelExpressionLists(a.Arguments, b.Arguments)
 }
 
 // Equal compares all fields deeply.
@@ -575,9 +544,7 @@ func (a *ArrayLiteral) Equal(b *ArrayLiteral) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Items, b.Items, func(x, y Expression) bool {
-		return EqualExpression(x, y)
-	})
+	return equalModelExpressionLists(a.Items, b.Items)
 }
 
 // Equal compares all fields deeply.
@@ -605,9 +572,7 @@ func (a *Case) Equal(b *Case) bool {
 		return a == b
 	}
 	return EqualExpression(a.Operand, b.Operand) &&
-		slices.EqualFunc(a.Arms, b.Arms, func(x, y CaseArm) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelCaseArmLists(a.Arms, b.Arms) &&
 		EqualExpression(a.Else, b.Else)
 }
 
@@ -668,9 +633,7 @@ func (a *DefaultState) Equal(b *DefaultState) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Set, b.Set, func(x, y DefaultAssignment) bool {
-		return x.Equal(&y)
-	})
+	return equalModelDefaultAssignmentLists(a.Set, b.Set)
 }
 
 // Equal compares all fields deeply.
@@ -705,7 +668,7 @@ func (a *InheritAll) Equal(b *InheritAll) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.Equal(a.Except, b.Except)
+	return equalTextLists(a.Except, b.Except)
 }
 
 // Equal compares all fields deeply.
@@ -713,9 +676,7 @@ func (a *InheritFields) Equal(b *InheritFields) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Items, b.Items, func(x, y InheritItem) bool {
-		return x.Equal(&y)
-	})
+	return equalModelInheritItemLists(a.Items, b.Items)
 }
 
 // Equal compares all fields deeply.
@@ -734,13 +695,9 @@ func (a *Construction) Equal(b *Construction) bool {
 		return a == b
 	}
 	return EqualInherit(a.Inherit, b.Inherit) &&
-		slices.EqualFunc(a.Set, b.Set, func(x, y Assignment) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelAssignmentLists(a.Set, b.Set) &&
 		EqualExpression(a.Where, b.Where) &&
-		slices.EqualFunc(a.Invoke, b.Invoke, func(x, y Invocation) bool {
-			return x.Equal(&y)
-		})
+		equalModelInvocationLists(a.Invoke, b.Invoke)
 }
 
 // Equal compares all fields deeply.
@@ -749,9 +706,7 @@ func (a *Invocation) Equal(b *Invocation) bool {
 		return a == b
 	}
 	return a.Function == b.Function &&
-		slices.EqualFunc(a.Arguments, b.Arguments, func(x, y Expression) bool {
-			return EqualExpression(x, y)
-		})
+		equalModelExpressionLists(a.Arguments, b.Arguments)
 }
 
 // Equal compares all fields deeply.
@@ -793,9 +748,7 @@ func (a *SendError) Equal(b *SendError) bool {
 		return a == b
 	}
 	return a.Relay == b.Relay &&
-		slices.EqualFunc(a.Set, b.Set, func(x, y Assignment) bool {
-			return x.Equal(&y)
-		})
+		equalModelAssignmentLists(a.Set, b.Set)
 }
 
 // Equal compares all fields deeply.
@@ -815,9 +768,7 @@ func (a *SetRoute) Equal(b *SetRoute) bool {
 		return a == b
 	}
 	return a.Relay == b.Relay &&
-		slices.EqualFunc(a.Set, b.Set, func(x, y Assignment) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelAssignmentLists(a.Set, b.Set) &&
 		EqualExpression(a.Where, b.Where) &&
 		EqualFlush(a.Flush, b.Flush) &&
 		EqualMessageError(a.MessageError, b.MessageError)
@@ -848,21 +799,13 @@ func (a *Junction) Equal(b *Junction) bool {
 	}
 	return a.Name == b.Name &&
 		a.Detached == b.Detached &&
-		slices.EqualFunc(a.Inputs, b.Inputs, func(x, y Input) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelInputLists(a.Inputs, b.Inputs) &&
 		a.Collect.Equal(b.Collect) &&
 		EqualExpression(a.Filter, b.Filter) &&
 		a.Branching.Equal(&b.Branching) &&
-		slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Routes, b.Routes, func(x, y Route) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Unnest, b.Unnest, func(x, y UnnestedList) bool {
-			return x.Equal(&y)
-		})
+		equalModelStateDependencyLists(a.States, b.States) &&
+		equalModelRouteLists(a.Routes, b.Routes) &&
+		equalModelUnnestedListLists(a.Unnest, b.Unnest)
 }
 
 // Equal compares all fields deeply.
@@ -881,22 +824,14 @@ func (a *Deduplicator) Equal(b *Deduplicator) bool {
 	}
 	return a.Name == b.Name &&
 		a.Detached == b.Detached &&
-		slices.EqualFunc(a.Inputs, b.Inputs, func(x, y Input) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelInputLists(a.Inputs, b.Inputs) &&
 		a.Collect.Equal(b.Collect) &&
 		EqualExpression(a.Filter, b.Filter) &&
-		slices.EqualFunc(a.Keys, b.Keys, func(x, y Expression) bool {
-			return EqualExpression(x, y)
-		}) &&
+		equalModelExpressionLists(a.Keys, b.Keys) &&
 		a.MaxTime.Equal(&b.MaxTime) &&
 		a.Branching.Equal(&b.Branching) &&
-		slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Routes, b.Routes, func(x, y Route) bool {
-			return x.Equal(&y)
-		})
+		equalModelStateDependencyLists(a.States, b.States) &&
+		equalModelRouteLists(a.Routes, b.Routes)
 }
 
 // Equal compares all fields deeply.
@@ -906,22 +841,14 @@ func (a *Reorderer) Equal(b *Reorderer) bool {
 	}
 	return a.Name == b.Name &&
 		a.Detached == b.Detached &&
-		slices.EqualFunc(a.Inputs, b.Inputs, func(x, y Input) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelInputLists(a.Inputs, b.Inputs) &&
 		a.Collect.Equal(b.Collect) &&
 		EqualExpression(a.Filter, b.Filter) &&
-		slices.EqualFunc(a.By, b.By, func(x, y Expression) bool {
-			return EqualExpression(x, y)
-		}) &&
+		equalModelExpressionLists(a.By, b.By) &&
 		a.MaxTime.Equal(&b.MaxTime) &&
 		a.Branching.Equal(&b.Branching) &&
-		slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Routes, b.Routes, func(x, y Route) bool {
-			return x.Equal(&y)
-		})
+		equalModelStateDependencyLists(a.States, b.States) &&
+		equalModelRouteLists(a.Routes, b.Routes)
 }
 
 // Equal compares all fields deeply.
@@ -966,9 +893,7 @@ func (a *Ranking) Equal(b *Ranking) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Keys, b.Keys, func(x, y RankingKey) bool {
-		return x.Equal(&y)
-	}) &&
+	return equalModelRankingKeyLists(a.Keys, b.Keys) &&
 		a.Limit == b.Limit &&
 		a.Field == b.Field
 }
@@ -979,9 +904,7 @@ func (a *WindowRoute) Equal(b *WindowRoute) bool {
 		return a == b
 	}
 	return a.Relay == b.Relay &&
-		slices.EqualFunc(a.Set, b.Set, func(x, y Assignment) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelAssignmentLists(a.Set, b.Set) &&
 		EqualExpression(a.Where, b.Where) &&
 		EqualMessageError(a.MessageError, b.MessageError) &&
 		a.Ranking.Equal(b.Ranking)
@@ -994,22 +917,16 @@ func (a *WindowProcessor) Equal(b *WindowProcessor) bool {
 	}
 	return a.Name == b.Name &&
 		a.Detached == b.Detached &&
-		slices.EqualFunc(a.Inputs, b.Inputs, func(x, y Input) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelInputLists(a.Inputs, b.Inputs) &&
 		a.Collect.Equal(b.Collect) &&
 		EqualExpression(a.Filter, b.Filter) &&
 		a.Width.Equal(&b.Width) &&
 		a.Step.Equal(&b.Step) &&
 		a.Branching.Equal(&b.Branching) &&
-		slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Routes, b.Routes, func(x, y WindowRoute) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelStateDependencyLists(a.States, b.States) &&
+		equalModelWindowRouteLists(a.Routes, b.Routes) &&
 		a.Alignment.Equal(b.Alignment) &&
-		slices.Equal(a.Groups, b.Groups) &&
+		equalTextLists(a.Groups, b.Groups) &&
 		a.All == b.All &&
 		a.Session.Equal(b.Session)
 }
@@ -1035,9 +952,7 @@ func (a *CorrelatorSide) Equal(b *CorrelatorSide) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Inputs, b.Inputs, func(x, y Input) bool {
-		return x.Equal(&y)
-	}) &&
+	return equalModelInputLists(a.Inputs, b.Inputs) &&
 		a.Collect.Equal(b.Collect) &&
 		EqualTimeoutAction(a.Timeout, b.Timeout)
 }
@@ -1055,12 +970,8 @@ func (a *Correlator) Equal(b *Correlator) bool {
 		a.Match == b.Match &&
 		a.MaxTime.Equal(&b.MaxTime) &&
 		a.Branching.Equal(&b.Branching) &&
-		slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Routes, b.Routes, func(x, y SetRoute) bool {
-			return x.Equal(&y)
-		})
+		equalModelStateDependencyLists(a.States, b.States) &&
+		equalModelSetRouteLists(a.Routes, b.Routes)
 }
 
 // Equal compares all fields deeply.
@@ -1078,9 +989,7 @@ func (a *Tensor) Equal(b *Tensor) bool {
 		return a == b
 	}
 	return a.Name == b.Name &&
-		slices.EqualFunc(a.Dimensions, b.Dimensions, func(x, y TensorDimension) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelTensorDimensionLists(a.Dimensions, b.Dimensions) &&
 		a.Element == b.Element
 }
 
@@ -1100,26 +1009,16 @@ func (a *Inferencer) Equal(b *Inferencer) bool {
 	}
 	return a.Name == b.Name &&
 		a.Detached == b.Detached &&
-		slices.EqualFunc(a.Inputs, b.Inputs, func(x, y Input) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelInputLists(a.Inputs, b.Inputs) &&
 		a.Collect.Equal(b.Collect) &&
 		EqualExpression(a.Filter, b.Filter) &&
 		a.Resource.Equal(&b.Resource) &&
 		a.File == b.File &&
-		slices.EqualFunc(a.Tensors, b.Tensors, func(x, y TensorInput) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Outputs, b.Outputs, func(x, y Tensor) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelTensorInputLists(a.Tensors, b.Tensors) &&
+		equalModelTensorLists(a.Outputs, b.Outputs) &&
 		a.Branching.Equal(&b.Branching) &&
-		slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Routes, b.Routes, func(x, y Route) bool {
-			return x.Equal(&y)
-		})
+		equalModelStateDependencyLists(a.States, b.States) &&
+		equalModelRouteLists(a.Routes, b.Routes)
 }
 
 // Equal compares all fields deeply.
@@ -1128,9 +1027,7 @@ func (a *GuestRoute) Equal(b *GuestRoute) bool {
 		return a == b
 	}
 	return a.Relay == b.Relay &&
-		slices.EqualFunc(a.Set, b.Set, func(x, y Assignment) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelAssignmentLists(a.Set, b.Set) &&
 		EqualExpression(a.Where, b.Where) &&
 		EqualMessageError(a.MessageError, b.MessageError)
 }
@@ -1142,9 +1039,7 @@ func (a *WASMProcessor) Equal(b *WASMProcessor) bool {
 	}
 	return a.Name == b.Name &&
 		a.Detached == b.Detached &&
-		slices.EqualFunc(a.Inputs, b.Inputs, func(x, y Input) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelInputLists(a.Inputs, b.Inputs) &&
 		a.Collect.Equal(b.Collect) &&
 		EqualExpression(a.Filter, b.Filter) &&
 		a.Resource.Equal(&b.Resource) &&
@@ -1152,12 +1047,8 @@ func (a *WASMProcessor) Equal(b *WASMProcessor) bool {
 		a.MaxFuel == b.MaxFuel &&
 		a.MaxMemory == b.MaxMemory &&
 		a.Branching.Equal(&b.Branching) &&
-		slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Routes, b.Routes, func(x, y GuestRoute) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelStateDependencyLists(a.States, b.States) &&
+		equalModelGuestRouteLists(a.Routes, b.Routes) &&
 		a.ResetRejected == b.ResetRejected &&
 		a.GlobalError == b.GlobalError
 }
@@ -1331,7 +1222,7 @@ func (a *Conflict) Equal(b *Conflict) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.Equal(a.Columns, b.Columns) &&
+	return equalTextLists(a.Columns, b.Columns) &&
 		a.Update == b.Update &&
 		(a.Newer == nil) == (b.Newer == nil) && (a.Newer == nil || *a.Newer == *b.Newer) &&
 		EqualExpression(a.Delete, b.Delete)
@@ -1344,9 +1235,7 @@ func (a *ClickhouseSink) Equal(b *ClickhouseSink) bool {
 	}
 	return a.Client == b.Client &&
 		a.Table == b.Table &&
-		slices.EqualFunc(a.Values, b.Values, func(x, y ColumnValue) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelColumnValueLists(a.Values, b.Values) &&
 		a.MaxBatch == b.MaxBatch &&
 		a.Retry.Equal(&b.Retry)
 }
@@ -1358,9 +1247,7 @@ func (a *PostgresSink) Equal(b *PostgresSink) bool {
 	}
 	return a.Client == b.Client &&
 		a.Table == b.Table &&
-		slices.EqualFunc(a.Values, b.Values, func(x, y ColumnValue) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelColumnValueLists(a.Values, b.Values) &&
 		a.Conflict.Equal(b.Conflict) &&
 		a.MaxBatch == b.MaxBatch &&
 		a.Retry.Equal(&b.Retry)
@@ -1373,9 +1260,7 @@ func (a *MySQLSink) Equal(b *MySQLSink) bool {
 	}
 	return a.Client == b.Client &&
 		a.Table == b.Table &&
-		slices.EqualFunc(a.Values, b.Values, func(x, y ColumnValue) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelColumnValueLists(a.Values, b.Values) &&
 		a.Conflict.Equal(b.Conflict) &&
 		a.MaxBatch == b.MaxBatch &&
 		a.Retry.Equal(&b.Retry)
@@ -1388,9 +1273,7 @@ func (a *MongoDBSink) Equal(b *MongoDBSink) bool {
 	}
 	return a.Client == b.Client &&
 		a.Collection == b.Collection &&
-		slices.EqualFunc(a.Values, b.Values, func(x, y ColumnValue) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelColumnValueLists(a.Values, b.Values) &&
 		a.Conflict.Equal(b.Conflict) &&
 		a.MaxBatch == b.MaxBatch &&
 		a.Retry.Equal(&b.Retry)
@@ -1413,9 +1296,7 @@ func (a *IcebergSink) Equal(b *IcebergSink) bool {
 	return a.Storage == b.Storage &&
 		a.Client == b.Client &&
 		a.Table == b.Table &&
-		slices.EqualFunc(a.Values, b.Values, func(x, y ColumnValue) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelColumnValueLists(a.Values, b.Values) &&
 		a.Location == b.Location &&
 		a.Catalog == b.Catalog &&
 		a.Commit.Equal(&b.Commit) &&
@@ -1428,9 +1309,7 @@ func (a *Objects) Equal(b *Objects) bool {
 		return a == b
 	}
 	return a.Location == b.Location &&
-		slices.EqualFunc(a.Partitions, b.Partitions, func(x, y ColumnValue) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelColumnValueLists(a.Partitions, b.Partitions) &&
 		a.Compression == b.Compression &&
 		a.Commit.Equal(&b.Commit)
 }
@@ -1442,9 +1321,7 @@ func (a *ParquetSink) Equal(b *ParquetSink) bool {
 	}
 	return a.Storage == b.Storage &&
 		a.Client == b.Client &&
-		slices.EqualFunc(a.Values, b.Values, func(x, y ColumnValue) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelColumnValueLists(a.Values, b.Values) &&
 		a.Objects.Equal(&b.Objects) &&
 		a.Retry.Equal(&b.Retry)
 }
@@ -1478,7 +1355,7 @@ func (a *ClientSink) Equal(b *ClientSink) bool {
 	}
 	return a.Schema == b.Schema &&
 		EqualSinkMode(a.Mode, b.Mode) &&
-		slices.Equal(a.Users, b.Users)
+		equalTextLists(a.Users, b.Users)
 }
 
 // Equal compares all fields deeply.
@@ -1497,13 +1374,9 @@ func (a *Emitter) Equal(b *Emitter) bool {
 	}
 	return a.Name == b.Name &&
 		a.Detached == b.Detached &&
-		slices.EqualFunc(a.Inputs, b.Inputs, func(x, y EmitterInput) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelEmitterInputLists(a.Inputs, b.Inputs) &&
 		a.Collect.Equal(b.Collect) &&
-		slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelStateDependencyLists(a.States, b.States) &&
 		EqualSink(a.Sink, b.Sink) &&
 		a.Codec == b.Codec &&
 		a.Construction.Equal(&b.Construction) &&
@@ -1753,7 +1626,7 @@ func (a *ClientSource) Equal(b *ClientSource) bool {
 	}
 	return a.Schema == b.Schema &&
 		EqualSourceMode(a.Mode, b.Mode) &&
-		slices.Equal(a.Users, b.Users)
+		equalTextLists(a.Users, b.Users)
 }
 
 // Equal compares all fields deeply.
@@ -1823,9 +1696,7 @@ func (a *EntryRoute) Equal(b *EntryRoute) bool {
 	return a.Relay == b.Relay &&
 		a.Construction.Equal(&b.Construction) &&
 		a.Branching.Equal(&b.Branching) &&
-		slices.EqualFunc(a.Keys, b.Keys, func(x, y BranchAssignment) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelBranchAssignmentLists(a.Keys, b.Keys) &&
 		EqualFlush(a.Flush, b.Flush) &&
 		EqualMessageError(a.MessageError, b.MessageError)
 }
@@ -1836,9 +1707,7 @@ func (a *GeneralRoute) Equal(b *GeneralRoute) bool {
 		return a == b
 	}
 	return a.Relay == b.Relay &&
-		slices.EqualFunc(a.Set, b.Set, func(x, y Assignment) bool {
-			return x.Equal(&y)
-		})
+		equalModelAssignmentLists(a.Set, b.Set)
 }
 
 // Equal compares all fields deeply.
@@ -1852,9 +1721,7 @@ func (a *Ingestor) Equal(b *Ingestor) bool {
 		a.Codec == b.Codec &&
 		EqualTimestamp(a.Timestamp, b.Timestamp) &&
 		EqualExpression(a.Filter, b.Filter) &&
-		slices.EqualFunc(a.Routes, b.Routes, func(x, y EntryRoute) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelEntryRouteLists(a.Routes, b.Routes) &&
 		a.GeneralError == b.GeneralError &&
 		a.GeneralRoute.Equal(b.GeneralRoute)
 }
@@ -1866,17 +1733,11 @@ func (a *Reingestor) Equal(b *Reingestor) bool {
 	}
 	return a.Name == b.Name &&
 		a.Detached == b.Detached &&
-		slices.EqualFunc(a.Inputs, b.Inputs, func(x, y Input) bool {
-			return x.Equal(&y)
-		}) &&
+		equalModelInputLists(a.Inputs, b.Inputs) &&
 		a.Collect.Equal(b.Collect) &&
 		EqualExpression(a.Filter, b.Filter) &&
-		slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Routes, b.Routes, func(x, y EntryRoute) bool {
-			return x.Equal(&y)
-		})
+		equalModelStateDependencyLists(a.States, b.States) &&
+		equalModelEntryRouteLists(a.Routes, b.Routes)
 }
 
 // Equal compares all fields deeply.
@@ -1888,9 +1749,7 @@ func (a *Generator) Equal(b *Generator) bool {
 		a.State == b.State &&
 		a.Interval.Equal(&b.Interval) &&
 		a.Branching.Equal(&b.Branching) &&
-		slices.EqualFunc(a.Routes, b.Routes, func(x, y SetRoute) bool {
-			return x.Equal(&y)
-		})
+		equalModelSetRouteLists(a.Routes, b.Routes)
 }
 
 // EqualCodecWire compares two values of the union deeply; nil equals nil alone.
@@ -2348,4 +2207,274 @@ func EqualTimestamp(a, b Timestamp) bool {
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
+}
+
+//go:noinline
+func equalModelSchemaFieldLists(a, b []SchemaField) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelWireJSONFieldLists(a, b []WireJSONField) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelWireAVROFieldLists(a, b []WireAVROField) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalTextLists(a, b []string) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalModelEpochEncodingLists(a, b []EpochEncoding) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelDecimalEncodingLists(a, b []DecimalEncoding) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelConfigEntryLists(a, b []ConfigEntry) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelSignalingStepLists(a, b []SignalingStep) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = EqualSignalingStep(a[i], b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelUDFArgumentLists(a, b []UDFArgument) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelExpressionLists(a, b []Expression) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = EqualExpression(a[i], b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelCaseArmLists(a, b []CaseArm) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelDefaultAssignmentLists(a, b []DefaultAssignment) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelInheritItemLists(a, b []InheritItem) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelAssignmentLists(a, b []Assignment) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelInvocationLists(a, b []Invocation) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelInputLists(a, b []Input) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelStateDependencyLists(a, b []StateDependency) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelRouteLists(a, b []Route) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelUnnestedListLists(a, b []UnnestedList) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelRankingKeyLists(a, b []RankingKey) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelWindowRouteLists(a, b []WindowRoute) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelSetRouteLists(a, b []SetRoute) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelTensorDimensionLists(a, b []TensorDimension) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelTensorInputLists(a, b []TensorInput) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelTensorLists(a, b []Tensor) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelGuestRouteLists(a, b []GuestRoute) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelColumnValueLists(a, b []ColumnValue) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelEmitterInputLists(a, b []EmitterInput) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelBranchAssignmentLists(a, b []BranchAssignment) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelEntryRouteLists(a, b []EntryRoute) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
 }

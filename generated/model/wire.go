@@ -5,3712 +5,5287 @@ package model
 import (
 	"nervix/generated/canonical"
 	"nervix/generated/datatype"
-	"nervix/generated/model/modelwire"
 )
 
-// ToWire fills the wire form of the record.
-func (v *Change) ToWire(w modelwire.Change, e *canonical.Encoder) {
-	e.Text("path", v.Path, w.SetPath)
-	e.Text("aspect", v.Aspect, w.SetAspect)
-	canonical.PutEnum(e, "level", v.Level, w.SetLevel)
-	w.SetPurges(v.Purges)
+// ChangeToWire fills the wire form of the record.
+func ChangeToWire(e *canonical.Encoder, v *Change) {
+	e.Text("path", 0, v.Path)
+	e.Text("aspect", 1, v.Aspect)
+	e.Enum("level", 0, uint8(v.Level), 3)
+	e.Bool(16, v.Purges)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Change) FromWire(w modelwire.Change, d *canonical.Decoder) {
-	v.Path = d.Text("path", w.Path)
-	v.Aspect = d.Text("aspect", w.Aspect)
-	v.Level = canonical.Enum[Level](d, "level", w.Level())
-	v.Purges = w.Purges()
+// ChangeFromWire reads the wire form of the record.
+func ChangeFromWire(d *canonical.Decoder, v *Change) {
+	v.Path = d.Text("path", 0)
+	v.Aspect = d.Text("aspect", 1)
+	v.Level = Level(d.Enum("level", 0, 3))
+	v.Purges = d.Bool(16)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Reference) ToWire(w modelwire.Reference, e *canonical.Encoder) {
-	canonical.PutEnum(e, "kind", v.Kind, w.SetKind)
-	e.Text("name", v.Name, w.SetName)
-	e.Text("role", v.Role, w.SetRole)
-	e.Text("path", v.Path, w.SetPath)
+// ReferenceToWire fills the wire form of the record.
+func ReferenceToWire(e *canonical.Encoder, v *Reference) {
+	e.Enum("kind", 0, uint8(v.Kind), 26)
+	e.Text("name", 0, v.Name)
+	e.Text("role", 1, v.Role)
+	e.Text("path", 2, v.Path)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Reference) FromWire(w modelwire.Reference, d *canonical.Decoder) {
-	v.Kind = canonical.Enum[Kind](d, "kind", w.Kind())
-	v.Name = d.Text("name", w.Name)
-	v.Role = d.Text("role", w.Role)
-	v.Path = d.Text("path", w.Path)
+// ReferenceFromWire reads the wire form of the record.
+func ReferenceFromWire(d *canonical.Decoder, v *Reference) {
+	v.Kind = Kind(d.Enum("kind", 0, 26))
+	v.Name = d.Text("name", 0)
+	v.Role = d.Text("role", 1)
+	v.Path = d.Text("path", 2)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Schema) ToWire(w modelwire.Schema, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutStructs(e, "fields", v.Fields, w.NewFields, (*SchemaField).ToWire)
+// SchemaToWire fills the wire form of the record.
+func SchemaToWire(e *canonical.Encoder, v *Schema) {
+	e.Text("name", 0, v.Name)
+	if e.List("fields", 1, len(v.Fields), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			SchemaFieldToWire(e, &v.Fields[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Schema) FromWire(w modelwire.Schema, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Fields = canonical.Structs(d, "fields", w.Fields, (*SchemaField).FromWire)
+// SchemaFromWire reads the wire form of the record.
+func SchemaFromWire(d *canonical.Decoder, v *Schema) {
+	v.Name = d.Text("name", 0)
+	if n := d.List("fields", 1); n > 0 {
+		v.Fields = make([]SchemaField, n)
+		for i := 0; d.Element(i); i++ {
+			SchemaFieldFromWire(d, &v.Fields[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *SchemaField) ToWire(w modelwire.SchemaField, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutStruct(e, "type", w.NewType, v.Type.ToWire)
-	w.SetOptional(v.Optional)
-	w.SetSensitive(v.Sensitive)
+// SchemaFieldToWire fills the wire form of the record.
+func SchemaFieldToWire(e *canonical.Encoder, v *SchemaField) {
+	e.Text("name", 0, v.Name)
+	if e.Enter("type", 1, canonical.SizeOf(1, 1)) {
+		datatype.TypeToWire(e, &v.Type)
+		e.Leave()
+	}
+	e.Bool(0, v.Optional)
+	e.Bool(1, v.Sensitive)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SchemaField) FromWire(w modelwire.SchemaField, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	canonical.Struct(d, "type", w.Type, v.Type.FromWire)
-	v.Optional = w.Optional()
-	v.Sensitive = w.Sensitive()
+// SchemaFieldFromWire reads the wire form of the record.
+func SchemaFieldFromWire(d *canonical.Decoder, v *SchemaField) {
+	v.Name = d.Text("name", 0)
+	if d.Enter("type", 1) {
+		datatype.TypeFromWire(d, &v.Type)
+		d.Leave()
+	}
+	v.Optional = d.Bool(0)
+	v.Sensitive = d.Bool(1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *WireJSONSchema) ToWire(w modelwire.WireJSONSchema, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutEnum(e, "mode", v.Mode, w.SetMode)
-	canonical.PutStructs(e, "fields", v.Fields, canonical.SizedList(w.Segment(), v.Fields, (*WireJSONField).WireSize, w.SetFields), (*WireJSONField).ToWire)
+// WireJSONSchemaToWire fills the wire form of the record.
+func WireJSONSchemaToWire(e *canonical.Encoder, v *WireJSONSchema) {
+	e.Text("name", 0, v.Name)
+	e.Enum("mode", 0, uint8(v.Mode), 2)
+	if e.List("fields", 1, len(v.Fields), canonical.Longest(v.Fields, (*WireJSONField).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			WireJSONFieldToWire(e, &v.Fields[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *WireJSONSchema) FromWire(w modelwire.WireJSONSchema, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Mode = canonical.Enum[WireMode](d, "mode", w.Mode())
-	v.Fields = canonical.Structs(d, "fields", w.Fields, (*WireJSONField).FromWire)
+// WireJSONSchemaFromWire reads the wire form of the record.
+func WireJSONSchemaFromWire(d *canonical.Decoder, v *WireJSONSchema) {
+	v.Name = d.Text("name", 0)
+	v.Mode = WireMode(d.Enum("mode", 0, 2))
+	if n := d.List("fields", 1); n > 0 {
+		v.Fields = make([]WireJSONField, n)
+		for i := 0; d.Element(i); i++ {
+			WireJSONFieldFromWire(d, &v.Fields[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *WireJSONField) ToWire(w modelwire.WireJSONField, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutEnum(e, "type", v.Type, w.SetType)
-	w.SetOptional(v.Optional)
+// WireJSONFieldToWire fills the wire form of the record.
+func WireJSONFieldToWire(e *canonical.Encoder, v *WireJSONField) {
+	e.Text("name", 0, v.Name)
+	e.Enum("type", 0, uint8(v.Type), 7)
+	e.Bool(16, v.Optional)
 	if v.External != nil {
-		w.SetExternalPresent(true)
-		e.Text("external", *v.External, w.SetExternal)
+		e.Bool(17, true)
+		e.Text("external", 1, *v.External)
 	}
 	if v.Path != nil {
-		w.SetPathPresent(true)
-		e.Text("path", *v.Path, w.SetPath)
+		e.Bool(18, true)
+		e.Text("path", 2, *v.Path)
 	}
-	if v.Rest {
-		w.SetRest(v.Rest)
+	e.Bool(19, v.Rest)
+}
+
+// WireJSONFieldFromWire reads the wire form of the record.
+func WireJSONFieldFromWire(d *canonical.Decoder, v *WireJSONField) {
+	v.Name = d.Text("name", 0)
+	v.Type = JSONType(d.Enum("type", 0, 7))
+	v.Optional = d.Bool(16)
+	if d.Bool(17) {
+		v.External = new(d.Text("external", 1))
+	}
+	if d.Bool(18) {
+		v.Path = new(d.Text("path", 2))
+	}
+	v.Rest = d.Bool(19)
+}
+
+// WireCBORSchemaToWire fills the wire form of the record.
+func WireCBORSchemaToWire(e *canonical.Encoder, v *WireCBORSchema) {
+	e.Text("name", 0, v.Name)
+	e.Enum("mode", 0, uint8(v.Mode), 2)
+	if e.List("fields", 1, len(v.Fields), canonical.Longest(v.Fields, (*WireJSONField).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			WireJSONFieldToWire(e, &v.Fields[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *WireJSONField) FromWire(w modelwire.WireJSONField, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Type = canonical.Enum[JSONType](d, "type", w.Type())
-	v.Optional = w.Optional()
-	if w.ExternalPresent() {
-		value := d.Text("external", w.External)
-		v.External = &value
+// WireCBORSchemaFromWire reads the wire form of the record.
+func WireCBORSchemaFromWire(d *canonical.Decoder, v *WireCBORSchema) {
+	v.Name = d.Text("name", 0)
+	v.Mode = WireMode(d.Enum("mode", 0, 2))
+	if n := d.List("fields", 1); n > 0 {
+		v.Fields = make([]WireJSONField, n)
+		for i := 0; d.Element(i); i++ {
+			WireJSONFieldFromWire(d, &v.Fields[i])
+		}
 	}
-	if w.PathPresent() {
-		value := d.Text("path", w.Path)
-		v.Path = &value
+}
+
+// WireAVROSchemaToWire fills the wire form of the record.
+func WireAVROSchemaToWire(e *canonical.Encoder, v *WireAVROSchema) {
+	e.Text("name", 0, v.Name)
+	e.Enum("mode", 0, uint8(v.Mode), 2)
+	if e.List("fields", 1, len(v.Fields), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			WireAVROFieldToWire(e, &v.Fields[i])
+		}
 	}
-	v.Rest = w.Rest()
 }
 
-// ToWire fills the wire form of the record.
-func (v *WireCBORSchema) ToWire(w modelwire.WireCBORSchema, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutEnum(e, "mode", v.Mode, w.SetMode)
-	canonical.PutStructs(e, "fields", v.Fields, canonical.SizedList(w.Segment(), v.Fields, (*WireJSONField).WireSize, w.SetFields), (*WireJSONField).ToWire)
+// WireAVROSchemaFromWire reads the wire form of the record.
+func WireAVROSchemaFromWire(d *canonical.Decoder, v *WireAVROSchema) {
+	v.Name = d.Text("name", 0)
+	v.Mode = WireMode(d.Enum("mode", 0, 2))
+	if n := d.List("fields", 1); n > 0 {
+		v.Fields = make([]WireAVROField, n)
+		for i := 0; d.Element(i); i++ {
+			WireAVROFieldFromWire(d, &v.Fields[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *WireCBORSchema) FromWire(w modelwire.WireCBORSchema, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Mode = canonical.Enum[WireMode](d, "mode", w.Mode())
-	v.Fields = canonical.Structs(d, "fields", w.Fields, (*WireJSONField).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *WireAVROSchema) ToWire(w modelwire.WireAVROSchema, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutEnum(e, "mode", v.Mode, w.SetMode)
-	canonical.PutStructs(e, "fields", v.Fields, w.NewFields, (*WireAVROField).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *WireAVROSchema) FromWire(w modelwire.WireAVROSchema, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Mode = canonical.Enum[WireMode](d, "mode", w.Mode())
-	v.Fields = canonical.Structs(d, "fields", w.Fields, (*WireAVROField).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *WireAVROField) ToWire(w modelwire.WireAVROField, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutEnum(e, "type", v.Type, w.SetType)
-	w.SetOptional(v.Optional)
+// WireAVROFieldToWire fills the wire form of the record.
+func WireAVROFieldToWire(e *canonical.Encoder, v *WireAVROField) {
+	e.Text("name", 0, v.Name)
+	e.Enum("type", 0, uint8(v.Type), 13)
+	e.Bool(16, v.Optional)
 	if v.External != nil {
-		w.SetExternalPresent(true)
-		e.Text("external", *v.External, w.SetExternal)
+		e.Bool(17, true)
+		e.Text("external", 1, *v.External)
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *WireAVROField) FromWire(w modelwire.WireAVROField, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Type = canonical.Enum[AVROType](d, "type", w.Type())
-	v.Optional = w.Optional()
-	if w.ExternalPresent() {
-		value := d.Text("external", w.External)
-		v.External = &value
+// WireAVROFieldFromWire reads the wire form of the record.
+func WireAVROFieldFromWire(d *canonical.Decoder, v *WireAVROField) {
+	v.Name = d.Text("name", 0)
+	v.Type = AVROType(d.Enum("type", 0, 13))
+	v.Optional = d.Bool(16)
+	if d.Bool(17) {
+		v.External = new(d.Text("external", 1))
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Codec) ToWire(w modelwire.Codec, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutUnion(e, "wire", v.Wire, w.NewWire, CodecWireToWire)
-	e.Text("schema", v.Schema, w.SetSchema)
-	canonical.PutTexts(e, "encodings", v.Encodings, w.NewEncodings)
-	canonical.PutStructs(e, "epochs", v.Epochs, w.NewEpochs, (*EpochEncoding).ToWire)
-	canonical.PutTexts(e, "dates", v.Dates, w.NewDates)
-	canonical.PutStructs(e, "decimals", v.Decimals, w.NewDecimals, (*DecimalEncoding).ToWire)
+// CodecToWire fills the wire form of the record.
+func CodecToWire(e *canonical.Encoder, v *Codec) {
+	e.Text("name", 0, v.Name)
+	if e.Enter("wire", 1, canonical.UnionSize()) {
+		CodecWireToWire(e, v.Wire)
+		e.Leave()
+	}
+	e.Text("schema", 2, v.Schema)
+	e.TextList("encodings", 3, v.Encodings)
+	if e.List("epochs", 4, len(v.Epochs), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			EpochEncodingToWire(e, &v.Epochs[i])
+		}
+	}
+	e.TextList("dates", 5, v.Dates)
+	if e.List("decimals", 6, len(v.Decimals), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			DecimalEncodingToWire(e, &v.Decimals[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Codec) FromWire(w modelwire.Codec, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Wire = canonical.Union(d, "wire", w.Wire, CodecWireFromWire)
-	v.Schema = d.Text("schema", w.Schema)
-	v.Encodings = canonical.Texts(d, "encodings", w.Encodings)
-	v.Epochs = canonical.Structs(d, "epochs", w.Epochs, (*EpochEncoding).FromWire)
-	v.Dates = canonical.Texts(d, "dates", w.Dates)
-	v.Decimals = canonical.Structs(d, "decimals", w.Decimals, (*DecimalEncoding).FromWire)
+// CodecFromWire reads the wire form of the record.
+func CodecFromWire(d *canonical.Decoder, v *Codec) {
+	v.Name = d.Text("name", 0)
+	if d.Enter("wire", 1) {
+		v.Wire = CodecWireFromWire(d)
+		d.Leave()
+	}
+	v.Schema = d.Text("schema", 2)
+	v.Encodings = d.TextList("encodings", 3)
+	if n := d.List("epochs", 4); n > 0 {
+		v.Epochs = make([]EpochEncoding, n)
+		for i := 0; d.Element(i); i++ {
+			EpochEncodingFromWire(d, &v.Epochs[i])
+		}
+	}
+	v.Dates = d.TextList("dates", 5)
+	if n := d.List("decimals", 6); n > 0 {
+		v.Decimals = make([]DecimalEncoding, n)
+		for i := 0; d.Element(i); i++ {
+			DecimalEncodingFromWire(d, &v.Decimals[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *DecimalEncoding) ToWire(w modelwire.DecimalEncoding, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
-	w.SetPlaces(v.Places)
+// DecimalEncodingToWire fills the wire form of the record.
+func DecimalEncodingToWire(e *canonical.Encoder, v *DecimalEncoding) {
+	e.Text("field", 0, v.Field)
+	e.Uint64(0, v.Places)
 }
 
-// FromWire reads the wire form of the record.
-func (v *DecimalEncoding) FromWire(w modelwire.DecimalEncoding, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
-	v.Places = w.Places()
+// DecimalEncodingFromWire reads the wire form of the record.
+func DecimalEncodingFromWire(d *canonical.Decoder, v *DecimalEncoding) {
+	v.Field = d.Text("field", 0)
+	v.Places = d.Uint64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *EpochEncoding) ToWire(w modelwire.EpochEncoding, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
-	w.SetMilliseconds(v.Milliseconds)
+// EpochEncodingToWire fills the wire form of the record.
+func EpochEncodingToWire(e *canonical.Encoder, v *EpochEncoding) {
+	e.Text("field", 0, v.Field)
+	e.Bool(0, v.Milliseconds)
 }
 
-// FromWire reads the wire form of the record.
-func (v *EpochEncoding) FromWire(w modelwire.EpochEncoding, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
-	v.Milliseconds = w.Milliseconds()
+// EpochEncodingFromWire reads the wire form of the record.
+func EpochEncodingFromWire(d *canonical.Decoder, v *EpochEncoding) {
+	v.Field = d.Text("field", 0)
+	v.Milliseconds = d.Bool(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *WireJSON) ToWire(w modelwire.WireJSON, e *canonical.Encoder) {
-	e.Text("schema", v.Schema, w.SetSchema)
+// WireJSONToWire fills the wire form of the record.
+func WireJSONToWire(e *canonical.Encoder, v *WireJSON) {
+	e.Text("schema", 0, v.Schema)
 }
 
-// FromWire reads the wire form of the record.
-func (v *WireJSON) FromWire(w modelwire.WireJSON, d *canonical.Decoder) {
-	v.Schema = d.Text("schema", w.Schema)
+// WireJSONFromWire reads the wire form of the record.
+func WireJSONFromWire(d *canonical.Decoder, v *WireJSON) {
+	v.Schema = d.Text("schema", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *WireCBOR) ToWire(w modelwire.WireCBOR, e *canonical.Encoder) {
-	e.Text("schema", v.Schema, w.SetSchema)
+// WireCBORToWire fills the wire form of the record.
+func WireCBORToWire(e *canonical.Encoder, v *WireCBOR) {
+	e.Text("schema", 0, v.Schema)
 }
 
-// FromWire reads the wire form of the record.
-func (v *WireCBOR) FromWire(w modelwire.WireCBOR, d *canonical.Decoder) {
-	v.Schema = d.Text("schema", w.Schema)
+// WireCBORFromWire reads the wire form of the record.
+func WireCBORFromWire(d *canonical.Decoder, v *WireCBOR) {
+	v.Schema = d.Text("schema", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *WireAVRO) ToWire(w modelwire.WireAVRO, e *canonical.Encoder) {
-	e.Text("schema", v.Schema, w.SetSchema)
+// WireAVROToWire fills the wire form of the record.
+func WireAVROToWire(e *canonical.Encoder, v *WireAVRO) {
+	e.Text("schema", 0, v.Schema)
 }
 
-// FromWire reads the wire form of the record.
-func (v *WireAVRO) FromWire(w modelwire.WireAVRO, d *canonical.Decoder) {
-	v.Schema = d.Text("schema", w.Schema)
+// WireAVROFromWire reads the wire form of the record.
+func WireAVROFromWire(d *canonical.Decoder, v *WireAVRO) {
+	v.Schema = d.Text("schema", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Transformation) ToWire(w modelwire.Transformation, e *canonical.Encoder) {
+// TransformationToWire fills the wire form of the record.
+func TransformationToWire(e *canonical.Encoder, v *Transformation) {
 	if v.Ingestion != nil {
-		w.SetIngestionPresent(true)
-		e.Text("ingestion", *v.Ingestion, w.SetIngestion)
+		e.Bool(0, true)
+		e.Text("ingestion", 0, *v.Ingestion)
 	}
 	if v.Emitting != nil {
-		w.SetEmittingPresent(true)
-		e.Text("emitting", *v.Emitting, w.SetEmitting)
+		e.Bool(1, true)
+		e.Text("emitting", 1, *v.Emitting)
 	}
-	if v.MaxFuel != 0 {
-		w.SetMaxFuel(v.MaxFuel)
+	e.Uint64(8, v.MaxFuel)
+}
+
+// TransformationFromWire reads the wire form of the record.
+func TransformationFromWire(d *canonical.Decoder, v *Transformation) {
+	if d.Bool(0) {
+		v.Ingestion = new(d.Text("ingestion", 0))
+	}
+	if d.Bool(1) {
+		v.Emitting = new(d.Text("emitting", 1))
+	}
+	v.MaxFuel = d.Uint64(8)
+}
+
+// WireNativeToWire fills the wire form of the record.
+func WireNativeToWire(e *canonical.Encoder, v *WireNative) {
+	e.Enum("format", 0, uint8(v.Format), 5)
+	if e.Enter("transformation", 0, v.Transformation.WireSize()) {
+		TransformationToWire(e, &v.Transformation)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Transformation) FromWire(w modelwire.Transformation, d *canonical.Decoder) {
-	if w.IngestionPresent() {
-		value := d.Text("ingestion", w.Ingestion)
-		v.Ingestion = &value
+// WireNativeFromWire reads the wire form of the record.
+func WireNativeFromWire(d *canonical.Decoder, v *WireNative) {
+	v.Format = DocumentFormat(d.Enum("format", 0, 5))
+	if d.Enter("transformation", 0) {
+		TransformationFromWire(d, &v.Transformation)
+		d.Leave()
 	}
-	if w.EmittingPresent() {
-		value := d.Text("emitting", w.Emitting)
-		v.Emitting = &value
+}
+
+// WireProtobufToWire fills the wire form of the record.
+func WireProtobufToWire(e *canonical.Encoder, v *WireProtobuf) {
+	if e.Enter("resource", 0, canonical.SizeOf(1, 1)) {
+		ResourceBindingToWire(e, &v.Resource)
+		e.Leave()
 	}
-	v.MaxFuel = w.MaxFuel()
+	if e.List("config", 1, len(v.Config), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ConfigEntryToWire(e, &v.Config[i])
+		}
+	}
+	e.Text("message", 2, v.Message)
+	if e.Enter("transformation", 3, v.Transformation.WireSize()) {
+		TransformationToWire(e, &v.Transformation)
+		e.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *WireNative) ToWire(w modelwire.WireNative, e *canonical.Encoder) {
-	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
-	canonical.PutStruct(e, "transformation", canonical.Sized(w.Segment(), v.Transformation.WireSize(), w.SetTransformation), v.Transformation.ToWire)
+// WireProtobufFromWire reads the wire form of the record.
+func WireProtobufFromWire(d *canonical.Decoder, v *WireProtobuf) {
+	if d.Enter("resource", 0) {
+		ResourceBindingFromWire(d, &v.Resource)
+		d.Leave()
+	}
+	if n := d.List("config", 1); n > 0 {
+		v.Config = make([]ConfigEntry, n)
+		for i := 0; d.Element(i); i++ {
+			ConfigEntryFromWire(d, &v.Config[i])
+		}
+	}
+	v.Message = d.Text("message", 2)
+	if d.Enter("transformation", 3) {
+		TransformationFromWire(d, &v.Transformation)
+		d.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *WireNative) FromWire(w modelwire.WireNative, d *canonical.Decoder) {
-	v.Format = canonical.Enum[DocumentFormat](d, "format", w.Format())
-	canonical.Struct(d, "transformation", w.Transformation, v.Transformation.FromWire)
-}
+// WireSyslogToWire fills the wire form of the record.
+func WireSyslogToWire(e *canonical.Encoder, v *WireSyslog) {}
 
-// ToWire fills the wire form of the record.
-func (v *WireProtobuf) ToWire(w modelwire.WireProtobuf, e *canonical.Encoder) {
-	canonical.PutStruct(e, "resource", w.NewResource, v.Resource.ToWire)
-	canonical.PutStructs(e, "config", v.Config, w.NewConfig, (*ConfigEntry).ToWire)
-	e.Text("message", v.Message, w.SetMessageField)
-	canonical.PutStruct(e, "transformation", canonical.Sized(w.Segment(), v.Transformation.WireSize(), w.SetTransformation), v.Transformation.ToWire)
-}
+// WireSyslogFromWire reads the wire form of the record.
+func WireSyslogFromWire(d *canonical.Decoder, v *WireSyslog) {}
 
-// FromWire reads the wire form of the record.
-func (v *WireProtobuf) FromWire(w modelwire.WireProtobuf, d *canonical.Decoder) {
-	canonical.Struct(d, "resource", w.Resource, v.Resource.FromWire)
-	v.Config = canonical.Structs(d, "config", w.Config, (*ConfigEntry).FromWire)
-	v.Message = d.Text("message", w.MessageField)
-	canonical.Struct(d, "transformation", w.Transformation, v.Transformation.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (*WireSyslog) ToWire(w modelwire.WireSyslog, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*WireSyslog) FromWire(w modelwire.WireSyslog, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (v *WireText) ToWire(w modelwire.WireText, e *canonical.Encoder) {
-	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
+// WireTextToWire fills the wire form of the record.
+func WireTextToWire(e *canonical.Encoder, v *WireText) {
+	e.Enum("format", 0, uint8(v.Format), 3)
 	if v.Separator != nil {
-		w.SetSeparatorPresent(true)
-		e.Text("separator", *v.Separator, w.SetSeparator)
+		e.Bool(16, true)
+		e.Text("separator", 0, *v.Separator)
 	}
-	w.SetWithoutHeader(v.WithoutHeader)
+	e.Bool(17, v.WithoutHeader)
 }
 
-// FromWire reads the wire form of the record.
-func (v *WireText) FromWire(w modelwire.WireText, d *canonical.Decoder) {
-	v.Format = canonical.Enum[TextFormat](d, "format", w.Format())
-	if w.SeparatorPresent() {
-		value := d.Text("separator", w.Separator)
-		v.Separator = &value
+// WireTextFromWire reads the wire form of the record.
+func WireTextFromWire(d *canonical.Decoder, v *WireText) {
+	v.Format = TextFormat(d.Enum("format", 0, 3))
+	if d.Bool(16) {
+		v.Separator = new(d.Text("separator", 0))
 	}
-	v.WithoutHeader = w.WithoutHeader()
+	v.WithoutHeader = d.Bool(17)
 }
 
-// ToWire fills the wire form of the record.
-func (v *ResourceBinding) ToWire(w modelwire.ResourceBinding, e *canonical.Encoder) {
-	e.Text("resource", v.Resource, w.SetResource)
-	w.SetVersion(v.Version)
+// ResourceBindingToWire fills the wire form of the record.
+func ResourceBindingToWire(e *canonical.Encoder, v *ResourceBinding) {
+	e.Text("resource", 0, v.Resource)
+	e.Uint64(0, v.Version)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ResourceBinding) FromWire(w modelwire.ResourceBinding, d *canonical.Decoder) {
-	v.Resource = d.Text("resource", w.Resource)
-	v.Version = w.Version()
+// ResourceBindingFromWire reads the wire form of the record.
+func ResourceBindingFromWire(d *canonical.Decoder, v *ResourceBinding) {
+	v.Resource = d.Text("resource", 0)
+	v.Version = d.Uint64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Client) ToWire(w modelwire.Client, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutEnum(e, "type", v.Type, w.SetType)
-	e.Text("signaling", v.Signaling, w.SetSignaling)
-	if v.Mount != nil {
-		canonical.PutStruct(e, "mount", w.NewMount, v.Mount.ToWire)
+// ClientToWire fills the wire form of the record.
+func ClientToWire(e *canonical.Encoder, v *Client) {
+	e.Text("name", 0, v.Name)
+	e.Enum("type", 0, uint8(v.Type), 22)
+	e.Text("signaling", 1, v.Signaling)
+	if v.Mount != nil && e.Enter("mount", 2, canonical.SizeOf(1, 1)) {
+		ResourceBindingToWire(e, v.Mount)
+		e.Leave()
 	}
-	canonical.PutStructs(e, "config", v.Config, w.NewConfig, (*ConfigEntry).ToWire)
+	if e.List("config", 3, len(v.Config), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ConfigEntryToWire(e, &v.Config[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Client) FromWire(w modelwire.Client, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Type = canonical.Enum[ClientType](d, "type", w.Type())
-	v.Signaling = d.Text("signaling", w.Signaling)
-	if w.HasMount() {
+// ClientFromWire reads the wire form of the record.
+func ClientFromWire(d *canonical.Decoder, v *Client) {
+	v.Name = d.Text("name", 0)
+	v.Type = ClientType(d.Enum("type", 0, 22))
+	v.Signaling = d.Text("signaling", 1)
+	if d.Has(2) && d.Enter("mount", 2) {
 		v.Mount = new(ResourceBinding)
-		canonical.Struct(d, "mount", w.Mount, v.Mount.FromWire)
+		ResourceBindingFromWire(d, v.Mount)
+		d.Leave()
 	}
-	v.Config = canonical.Structs(d, "config", w.Config, (*ConfigEntry).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ConfigEntry) ToWire(w modelwire.ConfigEntry, e *canonical.Encoder) {
-	e.Text("key", v.Key, w.SetKey)
-	e.Text("value", v.Value, w.SetValue)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ConfigEntry) FromWire(w modelwire.ConfigEntry, d *canonical.Decoder) {
-	v.Key = d.Text("key", w.Key)
-	v.Value = d.Text("value", w.Value)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Vhost) ToWire(w modelwire.Vhost, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutTexts(e, "hosts", v.Hosts, w.NewHosts)
-	if v.TLS != nil {
-		canonical.PutStruct(e, "tls", w.NewTls, v.TLS.ToWire)
+	if n := d.List("config", 3); n > 0 {
+		v.Config = make([]ConfigEntry, n)
+		for i := 0; d.Element(i); i++ {
+			ConfigEntryFromWire(d, &v.Config[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Vhost) FromWire(w modelwire.Vhost, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Hosts = canonical.Texts(d, "hosts", w.Hosts)
-	if w.HasTls() {
+// ConfigEntryToWire fills the wire form of the record.
+func ConfigEntryToWire(e *canonical.Encoder, v *ConfigEntry) {
+	e.Text("key", 0, v.Key)
+	e.Text("value", 1, v.Value)
+}
+
+// ConfigEntryFromWire reads the wire form of the record.
+func ConfigEntryFromWire(d *canonical.Decoder, v *ConfigEntry) {
+	v.Key = d.Text("key", 0)
+	v.Value = d.Text("value", 1)
+}
+
+// VhostToWire fills the wire form of the record.
+func VhostToWire(e *canonical.Encoder, v *Vhost) {
+	e.Text("name", 0, v.Name)
+	e.TextList("hosts", 1, v.Hosts)
+	if v.TLS != nil && e.Enter("tls", 2, canonical.SizeOf(1, 1)) {
+		TLSBindingToWire(e, v.TLS)
+		e.Leave()
+	}
+}
+
+// VhostFromWire reads the wire form of the record.
+func VhostFromWire(d *canonical.Decoder, v *Vhost) {
+	v.Name = d.Text("name", 0)
+	v.Hosts = d.TextList("hosts", 1)
+	if d.Has(2) && d.Enter("tls", 2) {
 		v.TLS = new(TLSBinding)
-		canonical.Struct(d, "tls", w.Tls, v.TLS.FromWire)
+		TLSBindingFromWire(d, v.TLS)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *TLSBinding) ToWire(w modelwire.TLSBinding, e *canonical.Encoder) {
-	e.Text("resource", v.Resource, w.SetResource)
-	w.SetVersion(v.Version)
+// TLSBindingToWire fills the wire form of the record.
+func TLSBindingToWire(e *canonical.Encoder, v *TLSBinding) {
+	e.Text("resource", 0, v.Resource)
+	e.Uint64(0, v.Version)
 }
 
-// FromWire reads the wire form of the record.
-func (v *TLSBinding) FromWire(w modelwire.TLSBinding, d *canonical.Decoder) {
-	v.Resource = d.Text("resource", w.Resource)
-	v.Version = w.Version()
+// TLSBindingFromWire reads the wire form of the record.
+func TLSBindingFromWire(d *canonical.Decoder, v *TLSBinding) {
+	v.Resource = d.Text("resource", 0)
+	v.Version = d.Uint64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Endpoint) ToWire(w modelwire.Endpoint, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("vhost", v.Vhost, w.SetVhost)
-	e.Text("path", v.Path, w.SetPath)
-	canonical.PutEnum(e, "type", v.Type, w.SetType)
-	e.Text("signaling", v.Signaling, w.SetSignaling)
-	if v.Requires != 0 {
-		canonical.PutEnum(e, "requires", v.Requires, w.SetRequires)
+// EndpointToWire fills the wire form of the record.
+func EndpointToWire(e *canonical.Encoder, v *Endpoint) {
+	e.Text("name", 0, v.Name)
+	e.Text("vhost", 1, v.Vhost)
+	e.Text("path", 2, v.Path)
+	e.Enum("type", 0, uint8(v.Type), 2)
+	e.Text("signaling", 3, v.Signaling)
+	e.Enum("requires", 2, uint8(v.Requires), 4)
+	e.TextList("users", 4, v.Users)
+	if v.Signature != nil && e.Enter("signature", 5, canonical.SizeOf(0, 2)) {
+		EndpointSignatureToWire(e, v.Signature)
+		e.Leave()
 	}
-	canonical.PutTexts(e, "users", v.Users, w.NewUsers)
-	if v.Signature != nil {
-		canonical.PutStruct(e, "signature", w.NewSignature, v.Signature.ToWire)
-	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Endpoint) FromWire(w modelwire.Endpoint, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Vhost = d.Text("vhost", w.Vhost)
-	v.Path = d.Text("path", w.Path)
-	v.Type = canonical.Enum[EndpointType](d, "type", w.Type())
-	v.Signaling = d.Text("signaling", w.Signaling)
-	v.Requires = canonical.Enum[Credential](d, "requires", w.Requires())
-	v.Users = canonical.Texts(d, "users", w.Users)
-	if w.HasSignature() {
+// EndpointFromWire reads the wire form of the record.
+func EndpointFromWire(d *canonical.Decoder, v *Endpoint) {
+	v.Name = d.Text("name", 0)
+	v.Vhost = d.Text("vhost", 1)
+	v.Path = d.Text("path", 2)
+	v.Type = EndpointType(d.Enum("type", 0, 2))
+	v.Signaling = d.Text("signaling", 3)
+	v.Requires = Credential(d.Enum("requires", 2, 4))
+	v.Users = d.TextList("users", 4)
+	if d.Has(5) && d.Enter("signature", 5) {
 		v.Signature = new(EndpointSignature)
-		canonical.Struct(d, "signature", w.Signature, v.Signature.FromWire)
+		EndpointSignatureFromWire(d, v.Signature)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *EndpointSignature) ToWire(w modelwire.EndpointSignature, e *canonical.Encoder) {
-	e.Text("header", v.Header, w.SetHeader)
-	e.Text("secret", v.Secret, w.SetSecret)
+// EndpointSignatureToWire fills the wire form of the record.
+func EndpointSignatureToWire(e *canonical.Encoder, v *EndpointSignature) {
+	e.Text("header", 0, v.Header)
+	e.Text("secret", 1, v.Secret)
 }
 
-// FromWire reads the wire form of the record.
-func (v *EndpointSignature) FromWire(w modelwire.EndpointSignature, d *canonical.Decoder) {
-	v.Header = d.Text("header", w.Header)
-	v.Secret = d.Text("secret", w.Secret)
+// EndpointSignatureFromWire reads the wire form of the record.
+func EndpointSignatureFromWire(d *canonical.Decoder, v *EndpointSignature) {
+	v.Header = d.Text("header", 0)
+	v.Secret = d.Text("secret", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SignalingProtocol) ToWire(w modelwire.SignalingProtocol, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutEnum(e, "frames", v.Frames, w.SetFrames)
-	if v.Protobuf != nil {
-		canonical.PutStruct(e, "protobuf", w.NewProtobuf, v.Protobuf.ToWire)
+// SignalingProtocolToWire fills the wire form of the record.
+func SignalingProtocolToWire(e *canonical.Encoder, v *SignalingProtocol) {
+	e.Text("name", 0, v.Name)
+	e.Enum("frames", 0, uint8(v.Frames), 7)
+	if v.Protobuf != nil && e.Enter("protobuf", 1, canonical.SizeOf(0, 4)) {
+		SignalingProtobufToWire(e, v.Protobuf)
+		e.Leave()
 	}
-	canonical.PutTexts(e, "fail", v.Fail, w.NewFail)
-	w.SetAcceptData(v.AcceptData)
-	canonical.PutUnions(e, "steps", v.Steps, w.NewSteps, SignalingStepToWire)
-	canonical.PutStruct(e, "timeout", w.NewTimeout, v.Timeout.ToWire)
+	e.TextList("fail", 2, v.Fail)
+	e.Bool(16, v.AcceptData)
+	if e.List("steps", 3, len(v.Steps), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			SignalingStepToWire(e, v.Steps[i])
+		}
+	}
+	if e.Enter("timeout", 4, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Timeout)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SignalingProtocol) FromWire(w modelwire.SignalingProtocol, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Frames = canonical.Enum[SignalingFormat](d, "frames", w.Frames())
-	if w.HasProtobuf() {
+// SignalingProtocolFromWire reads the wire form of the record.
+func SignalingProtocolFromWire(d *canonical.Decoder, v *SignalingProtocol) {
+	v.Name = d.Text("name", 0)
+	v.Frames = SignalingFormat(d.Enum("frames", 0, 7))
+	if d.Has(1) && d.Enter("protobuf", 1) {
 		v.Protobuf = new(SignalingProtobuf)
-		canonical.Struct(d, "protobuf", w.Protobuf, v.Protobuf.FromWire)
+		SignalingProtobufFromWire(d, v.Protobuf)
+		d.Leave()
 	}
-	v.Fail = canonical.Texts(d, "fail", w.Fail)
-	v.AcceptData = w.AcceptData()
-	v.Steps = canonical.Unions(d, "steps", w.Steps, SignalingStepFromWire)
-	canonical.Struct(d, "timeout", w.Timeout, v.Timeout.FromWire)
+	v.Fail = d.TextList("fail", 2)
+	v.AcceptData = d.Bool(16)
+	if n := d.List("steps", 3); n > 0 {
+		v.Steps = make([]SignalingStep, n)
+		for i := 0; d.Element(i); i++ {
+			v.Steps[i] = SignalingStepFromWire(d)
+		}
+	}
+	if d.Enter("timeout", 4) {
+		DurationFromWire(d, &v.Timeout)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *SignalingProtobuf) ToWire(w modelwire.SignalingProtobuf, e *canonical.Encoder) {
-	canonical.PutStruct(e, "resource", w.NewResource, v.Resource.ToWire)
-	canonical.PutStructs(e, "config", v.Config, w.NewConfig, (*ConfigEntry).ToWire)
-	e.Text("send_message", v.SendMessage, w.SetSendMessage)
-	e.Text("wait_message", v.WaitMessage, w.SetWaitMessage)
+// SignalingProtobufToWire fills the wire form of the record.
+func SignalingProtobufToWire(e *canonical.Encoder, v *SignalingProtobuf) {
+	if e.Enter("resource", 0, canonical.SizeOf(1, 1)) {
+		ResourceBindingToWire(e, &v.Resource)
+		e.Leave()
+	}
+	if e.List("config", 1, len(v.Config), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ConfigEntryToWire(e, &v.Config[i])
+		}
+	}
+	e.Text("send_message", 2, v.SendMessage)
+	e.Text("wait_message", 3, v.WaitMessage)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SignalingProtobuf) FromWire(w modelwire.SignalingProtobuf, d *canonical.Decoder) {
-	canonical.Struct(d, "resource", w.Resource, v.Resource.FromWire)
-	v.Config = canonical.Structs(d, "config", w.Config, (*ConfigEntry).FromWire)
-	v.SendMessage = d.Text("send_message", w.SendMessage)
-	v.WaitMessage = d.Text("wait_message", w.WaitMessage)
+// SignalingProtobufFromWire reads the wire form of the record.
+func SignalingProtobufFromWire(d *canonical.Decoder, v *SignalingProtobuf) {
+	if d.Enter("resource", 0) {
+		ResourceBindingFromWire(d, &v.Resource)
+		d.Leave()
+	}
+	if n := d.List("config", 1); n > 0 {
+		v.Config = make([]ConfigEntry, n)
+		for i := 0; d.Element(i); i++ {
+			ConfigEntryFromWire(d, &v.Config[i])
+		}
+	}
+	v.SendMessage = d.Text("send_message", 2)
+	v.WaitMessage = d.Text("wait_message", 3)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SignalingSend) ToWire(w modelwire.SignalingSend, e *canonical.Encoder) {
-	canonical.PutTexts(e, "programs", v.Programs, w.NewPrograms)
+// SignalingSendToWire fills the wire form of the record.
+func SignalingSendToWire(e *canonical.Encoder, v *SignalingSend) {
+	e.TextList("programs", 0, v.Programs)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SignalingSend) FromWire(w modelwire.SignalingSend, d *canonical.Decoder) {
-	v.Programs = canonical.Texts(d, "programs", w.Programs)
+// SignalingSendFromWire reads the wire form of the record.
+func SignalingSendFromWire(d *canonical.Decoder, v *SignalingSend) {
+	v.Programs = d.TextList("programs", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SignalingWait) ToWire(w modelwire.SignalingWait, e *canonical.Encoder) {
-	canonical.PutTexts(e, "matchers", v.Matchers, w.NewMatchers)
-	canonical.PutTexts(e, "fail", v.Fail, w.NewFail)
+// SignalingWaitToWire fills the wire form of the record.
+func SignalingWaitToWire(e *canonical.Encoder, v *SignalingWait) {
+	e.TextList("matchers", 0, v.Matchers)
+	e.TextList("fail", 1, v.Fail)
 	if v.Capture != nil {
-		w.SetCapturePresent(true)
-		e.Text("capture", *v.Capture, w.SetCapture)
+		e.Bool(0, true)
+		e.Text("capture", 2, *v.Capture)
 	}
-	w.SetAcceptData(v.AcceptData)
+	e.Bool(1, v.AcceptData)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SignalingWait) FromWire(w modelwire.SignalingWait, d *canonical.Decoder) {
-	v.Matchers = canonical.Texts(d, "matchers", w.Matchers)
-	v.Fail = canonical.Texts(d, "fail", w.Fail)
-	if w.CapturePresent() {
-		value := d.Text("capture", w.Capture)
-		v.Capture = &value
+// SignalingWaitFromWire reads the wire form of the record.
+func SignalingWaitFromWire(d *canonical.Decoder, v *SignalingWait) {
+	v.Matchers = d.TextList("matchers", 0)
+	v.Fail = d.TextList("fail", 1)
+	if d.Bool(0) {
+		v.Capture = new(d.Text("capture", 2))
 	}
-	v.AcceptData = w.AcceptData()
+	v.AcceptData = d.Bool(1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Branch) ToWire(w modelwire.Branch, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("schema", v.Schema, w.SetSchema)
-	canonical.PutStruct(e, "ttl", w.NewTtl, v.TTL.ToWire)
-	w.SetMaxInstances(v.MaxInstances)
+// BranchToWire fills the wire form of the record.
+func BranchToWire(e *canonical.Encoder, v *Branch) {
+	e.Text("name", 0, v.Name)
+	e.Text("schema", 1, v.Schema)
+	if e.Enter("ttl", 2, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.TTL)
+		e.Leave()
+	}
+	e.Uint64(0, v.MaxInstances)
 	if v.Partitions != nil {
-		w.SetPartitionsPresent(true)
-		w.SetPartitions(*v.Partitions)
+		e.Bool(64, true)
+		e.Uint64(16, *v.Partitions)
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Branch) FromWire(w modelwire.Branch, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Schema = d.Text("schema", w.Schema)
-	canonical.Struct(d, "ttl", w.Ttl, v.TTL.FromWire)
-	v.MaxInstances = w.MaxInstances()
-	if w.PartitionsPresent() {
-		value := w.Partitions()
-		v.Partitions = &value
+// BranchFromWire reads the wire form of the record.
+func BranchFromWire(d *canonical.Decoder, v *Branch) {
+	v.Name = d.Text("name", 0)
+	v.Schema = d.Text("schema", 1)
+	if d.Enter("ttl", 2) {
+		DurationFromWire(d, &v.TTL)
+		d.Leave()
+	}
+	v.MaxInstances = d.Uint64(0)
+	if d.Bool(64) {
+		v.Partitions = new(d.Uint64(16))
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Branching) ToWire(w modelwire.Branching, e *canonical.Encoder) {
-	e.Text("branch", v.Branch, w.SetBranch)
+// BranchingToWire fills the wire form of the record.
+func BranchingToWire(e *canonical.Encoder, v *Branching) {
+	e.Text("branch", 0, v.Branch)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Branching) FromWire(w modelwire.Branching, d *canonical.Decoder) {
-	v.Branch = d.Text("branch", w.Branch)
+// BranchingFromWire reads the wire form of the record.
+func BranchingFromWire(d *canonical.Decoder, v *Branching) {
+	v.Branch = d.Text("branch", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Relay) ToWire(w modelwire.Relay, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("schema", v.Schema, w.SetSchema)
-	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
-	w.SetCapacity(v.Capacity)
-	w.SetMaterialized(v.Materialized)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Relay) FromWire(w modelwire.Relay, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Schema = d.Text("schema", w.Schema)
-	canonical.Struct(d, "branching", w.Branching, v.Branching.FromWire)
-	v.Capacity = w.Capacity()
-	v.Materialized = w.Materialized()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Placement) ToWire(w modelwire.Placement, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutTexts(e, "from", v.From, w.NewFrom)
-	canonical.PutTexts(e, "to", v.To, w.NewTo)
-	canonical.PutEnum(e, "policy", v.Policy, w.SetPolicy)
-	w.SetRank(v.Rank)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Placement) FromWire(w modelwire.Placement, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.From = canonical.Texts(d, "from", w.From)
-	v.To = canonical.Texts(d, "to", w.To)
-	v.Policy = canonical.Enum[PlacementPolicy](d, "policy", w.Policy())
-	v.Rank = w.Rank()
-}
-
-// ToWire fills the wire form of the record.
-func (v *HashMap) ToWire(w modelwire.HashMap, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("key_field", v.KeyField, w.SetKeyField)
-	canonical.PutStruct(e, "resource", w.NewResource, v.Resource.ToWire)
-	e.Text("path", v.Path, w.SetPath)
-	e.Text("codec", v.Codec, w.SetCodec)
-}
-
-// FromWire reads the wire form of the record.
-func (v *HashMap) FromWire(w modelwire.HashMap, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.KeyField = d.Text("key_field", w.KeyField)
-	canonical.Struct(d, "resource", w.Resource, v.Resource.FromWire)
-	v.Path = d.Text("path", w.Path)
-	v.Codec = d.Text("codec", w.Codec)
-}
-
-// ToWire fills the wire form of the record.
-func (v *UDF) ToWire(w modelwire.UDF, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutStructs(e, "arguments", v.Arguments, w.NewArguments, (*UDFArgument).ToWire)
-	canonical.PutStruct(e, "returns", w.NewReturns, v.Returns.ToWire)
-	w.SetReturnsOptional(v.ReturnsOptional)
-	w.SetVolatile(v.Volatile)
-	e.Text("code", v.Code, w.SetCode)
-	if v.Language != 0 {
-		canonical.PutEnum(e, "language", v.Language, w.SetLanguage)
+// RelayToWire fills the wire form of the record.
+func RelayToWire(e *canonical.Encoder, v *Relay) {
+	e.Text("name", 0, v.Name)
+	e.Text("schema", 1, v.Schema)
+	if e.Enter("branching", 2, canonical.SizeOf(0, 1)) {
+		BranchingToWire(e, &v.Branching)
+		e.Leave()
 	}
-	if v.Body != nil {
-		canonical.PutUnion(e, "body", v.Body, w.NewBody, ExpressionToWire)
+	e.Uint64(0, v.Capacity)
+	e.Bool(64, v.Materialized)
+}
+
+// RelayFromWire reads the wire form of the record.
+func RelayFromWire(d *canonical.Decoder, v *Relay) {
+	v.Name = d.Text("name", 0)
+	v.Schema = d.Text("schema", 1)
+	if d.Enter("branching", 2) {
+		BranchingFromWire(d, &v.Branching)
+		d.Leave()
 	}
+	v.Capacity = d.Uint64(0)
+	v.Materialized = d.Bool(64)
 }
 
-// FromWire reads the wire form of the record.
-func (v *UDF) FromWire(w modelwire.UDF, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Arguments = canonical.Structs(d, "arguments", w.Arguments, (*UDFArgument).FromWire)
-	canonical.Struct(d, "returns", w.Returns, v.Returns.FromWire)
-	v.ReturnsOptional = w.ReturnsOptional()
-	v.Volatile = w.Volatile()
-	v.Code = d.Text("code", w.Code)
-	v.Language = canonical.Enum[ScriptLanguage](d, "language", w.Language())
-	if w.HasBody() {
-		v.Body = canonical.Union(d, "body", w.Body, ExpressionFromWire)
+// PlacementToWire fills the wire form of the record.
+func PlacementToWire(e *canonical.Encoder, v *Placement) {
+	e.Text("name", 0, v.Name)
+	e.TextList("from", 1, v.From)
+	e.TextList("to", 2, v.To)
+	e.Enum("policy", 0, uint8(v.Policy), 4)
+	e.Uint64(8, v.Rank)
+}
+
+// PlacementFromWire reads the wire form of the record.
+func PlacementFromWire(d *canonical.Decoder, v *Placement) {
+	v.Name = d.Text("name", 0)
+	v.From = d.TextList("from", 1)
+	v.To = d.TextList("to", 2)
+	v.Policy = PlacementPolicy(d.Enum("policy", 0, 4))
+	v.Rank = d.Uint64(8)
+}
+
+// HashMapToWire fills the wire form of the record.
+func HashMapToWire(e *canonical.Encoder, v *HashMap) {
+	e.Text("name", 0, v.Name)
+	e.Text("key_field", 1, v.KeyField)
+	if e.Enter("resource", 2, canonical.SizeOf(1, 1)) {
+		ResourceBindingToWire(e, &v.Resource)
+		e.Leave()
 	}
+	e.Text("path", 3, v.Path)
+	e.Text("codec", 4, v.Codec)
 }
 
-// ToWire fills the wire form of the record.
-func (v *UDFArgument) ToWire(w modelwire.UDFArgument, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutStruct(e, "type", w.NewType, v.Type.ToWire)
-	w.SetOptional(v.Optional)
-}
-
-// FromWire reads the wire form of the record.
-func (v *UDFArgument) FromWire(w modelwire.UDFArgument, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	canonical.Struct(d, "type", w.Type, v.Type.FromWire)
-	v.Optional = w.Optional()
-}
-
-// ToWire fills the wire form of the record.
-func (v *IntegerLiteral) ToWire(w modelwire.IntegerLiteral, e *canonical.Encoder) {
-	w.SetValue(v.Value)
-}
-
-// FromWire reads the wire form of the record.
-func (v *IntegerLiteral) FromWire(w modelwire.IntegerLiteral, d *canonical.Decoder) {
-	v.Value = w.Value()
-}
-
-// ToWire fills the wire form of the record.
-func (v *FloatLiteral) ToWire(w modelwire.FloatLiteral, e *canonical.Encoder) {
-	w.SetValue(v.Value)
-}
-
-// FromWire reads the wire form of the record.
-func (v *FloatLiteral) FromWire(w modelwire.FloatLiteral, d *canonical.Decoder) {
-	v.Value = w.Value()
-}
-
-// ToWire fills the wire form of the record.
-func (v *StringLiteral) ToWire(w modelwire.StringLiteral, e *canonical.Encoder) {
-	e.Text("value", v.Value, w.SetValue)
-}
-
-// FromWire reads the wire form of the record.
-func (v *StringLiteral) FromWire(w modelwire.StringLiteral, d *canonical.Decoder) {
-	v.Value = d.Text("value", w.Value)
-}
-
-// ToWire fills the wire form of the record.
-func (v *BoolLiteral) ToWire(w modelwire.BoolLiteral, e *canonical.Encoder) {
-	w.SetValue(v.Value)
-}
-
-// FromWire reads the wire form of the record.
-func (v *BoolLiteral) FromWire(w modelwire.BoolLiteral, d *canonical.Decoder) {
-	v.Value = w.Value()
-}
-
-// ToWire fills the wire form of the record.
-func (*NullLiteral) ToWire(w modelwire.NullLiteral, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*NullLiteral) FromWire(w modelwire.NullLiteral, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (v *FieldReference) ToWire(w modelwire.FieldReference, e *canonical.Encoder) {
-	canonical.PutEnum(e, "scope", v.Scope, w.SetScope)
-	e.Text("relay", v.Relay, w.SetRelay)
-	e.Text("field", v.Field, w.SetField)
-}
-
-// FromWire reads the wire form of the record.
-func (v *FieldReference) FromWire(w modelwire.FieldReference, d *canonical.Decoder) {
-	v.Scope = canonical.Enum[Scope](d, "scope", w.Scope())
-	v.Relay = d.Text("relay", w.Relay)
-	v.Field = d.Text("field", w.Field)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Unary) ToWire(w modelwire.Unary, e *canonical.Encoder) {
-	canonical.PutEnum(e, "operator", v.Operator, w.SetOperator)
-	canonical.PutUnion(e, "operand", v.Operand, w.NewOperand, ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Unary) FromWire(w modelwire.Unary, d *canonical.Decoder) {
-	v.Operator = canonical.Enum[UnaryOperator](d, "operator", w.Operator())
-	v.Operand = canonical.Union(d, "operand", w.Operand, ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Binary) ToWire(w modelwire.Binary, e *canonical.Encoder) {
-	canonical.PutEnum(e, "operator", v.Operator, w.SetOperator)
-	canonical.PutUnion(e, "left", v.Left, w.NewLeft, ExpressionToWire)
-	canonical.PutUnion(e, "right", v.Right, w.NewRight, ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Binary) FromWire(w modelwire.Binary, d *canonical.Decoder) {
-	v.Operator = canonical.Enum[BinaryOperator](d, "operator", w.Operator())
-	v.Left = canonical.Union(d, "left", w.Left, ExpressionFromWire)
-	v.Right = canonical.Union(d, "right", w.Right, ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Cast) ToWire(w modelwire.Cast, e *canonical.Encoder) {
-	canonical.PutUnion(e, "operand", v.Operand, w.NewOperand, ExpressionToWire)
-	canonical.PutEnum(e, "target", v.Target, w.SetTarget)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Cast) FromWire(w modelwire.Cast, d *canonical.Decoder) {
-	v.Operand = canonical.Union(d, "operand", w.Operand, ExpressionFromWire)
-	v.Target = canonical.Enum[datatype.Kind](d, "target", w.Target())
-}
-
-// ToWire fills the wire form of the record.
-func (v *TryCast) ToWire(w modelwire.TryCast, e *canonical.Encoder) {
-	canonical.PutUnion(e, "operand", v.Operand, w.NewOperand, ExpressionToWire)
-	canonical.PutEnum(e, "target", v.Target, w.SetTarget)
-}
-
-// FromWire reads the wire form of the record.
-func (v *TryCast) FromWire(w modelwire.TryCast, d *canonical.Decoder) {
-	v.Operand = canonical.Union(d, "operand", w.Operand, ExpressionFromWire)
-	v.Target = canonical.Enum[datatype.Kind](d, "target", w.Target())
-}
-
-// ToWire fills the wire form of the record.
-func (v *In) ToWire(w modelwire.In, e *canonical.Encoder) {
-	canonical.PutUnion(e, "operand", v.Operand, w.NewOperand, ExpressionToWire)
-	canonical.PutUnions(e, "items", v.Items, w.NewItems, ExpressionToWire)
-	w.SetNegated(v.Negated)
-}
-
-// FromWire reads the wire form of the record.
-func (v *In) FromWire(w modelwire.In, d *canonical.Decoder) {
-	v.Operand = canonical.Union(d, "operand", w.Operand, ExpressionFromWire)
-	v.Items = canonical.Unions(d, "items", w.Items, ExpressionFromWire)
-	v.Negated = w.Negated()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Between) ToWire(w modelwire.Between, e *canonical.Encoder) {
-	canonical.PutUnion(e, "operand", v.Operand, w.NewOperand, ExpressionToWire)
-	canonical.PutUnion(e, "low", v.Low, w.NewLow, ExpressionToWire)
-	canonical.PutUnion(e, "high", v.High, w.NewHigh, ExpressionToWire)
-	w.SetNegated(v.Negated)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Between) FromWire(w modelwire.Between, d *canonical.Decoder) {
-	v.Operand = canonical.Union(d, "operand", w.Operand, ExpressionFromWire)
-	v.Low = canonical.Union(d, "low", w.Low, ExpressionFromWire)
-	v.High = canonical.Union(d, "high", w.High, ExpressionFromWire)
-	v.Negated = w.Negated()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Call) ToWire(w modelwire.Call, e *canonical.Encoder) {
-	e.Text("function", v.Function, w.SetFunction)
-	canonical.PutUnions(e, "arguments", v.Arguments, w.NewArguments, ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Call) FromWire(w modelwire.Call, d *canonical.Decoder) {
-	v.Function = d.Text("function", w.Function)
-	v.Arguments = canonical.Unions(d, "arguments", w.Arguments, ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *JSONValue) ToWire(w modelwire.JSONValue, e *canonical.Encoder) {
-	canonical.PutUnion(e, "document", v.Document, w.NewDocument, ExpressionToWire)
-	e.Text("path", v.Path, w.SetPath)
-	canonical.PutStruct(e, "type", w.NewType, v.Type.ToWire)
-	w.SetTry(v.Try)
-}
-
-// FromWire reads the wire form of the record.
-func (v *JSONValue) FromWire(w modelwire.JSONValue, d *canonical.Decoder) {
-	v.Document = canonical.Union(d, "document", w.Document, ExpressionFromWire)
-	v.Path = d.Text("path", w.Path)
-	canonical.Struct(d, "type", w.Type, v.Type.FromWire)
-	v.Try = w.Try()
-}
-
-// ToWire fills the wire form of the record.
-func (v *UDFCall) ToWire(w modelwire.UDFCall, e *canonical.Encoder) {
-	e.Text("function", v.Function, w.SetFunction)
-	canonical.PutUnions(e, "arguments", v.Arguments, w.NewArguments, ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *UDFCall) FromWire(w modelwire.UDFCall, d *canonical.Decoder) {
-	v.Function = d.Text("function", w.Function)
-	v.Arguments = canonical.Unions(d, "arguments", w.Arguments, ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ArrayLiteral) ToWire(w modelwire.ArrayLiteral, e *canonical.Encoder) {
-	canonical.PutUnions(e, "items", v.Items, w.NewItems, ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ArrayLiteral) FromWire(w modelwire.ArrayLiteral, d *canonical.Decoder) {
-	v.Items = canonical.Unions(d, "items", w.Items, ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *If) ToWire(w modelwire.If, e *canonical.Encoder) {
-	canonical.PutUnion(e, "condition", v.Condition, w.NewCondition, ExpressionToWire)
-	canonical.PutUnion(e, "then", v.Then, w.NewThen, ExpressionToWire)
-	canonical.PutUnion(e, "else", v.Else, w.NewElse, ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *If) FromWire(w modelwire.If, d *canonical.Decoder) {
-	v.Condition = canonical.Union(d, "condition", w.Condition, ExpressionFromWire)
-	v.Then = canonical.Union(d, "then", w.Then, ExpressionFromWire)
-	v.Else = canonical.Union(d, "else", w.Else, ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *CaseArm) ToWire(w modelwire.CaseArm, e *canonical.Encoder) {
-	canonical.PutUnion(e, "when", v.When, w.NewWhen, ExpressionToWire)
-	canonical.PutUnion(e, "then", v.Then, w.NewThen, ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *CaseArm) FromWire(w modelwire.CaseArm, d *canonical.Decoder) {
-	v.When = canonical.Union(d, "when", w.When, ExpressionFromWire)
-	v.Then = canonical.Union(d, "then", w.Then, ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Case) ToWire(w modelwire.Case, e *canonical.Encoder) {
-	if v.Operand != nil {
-		canonical.PutUnion(e, "operand", v.Operand, w.NewOperand, ExpressionToWire)
+// HashMapFromWire reads the wire form of the record.
+func HashMapFromWire(d *canonical.Decoder, v *HashMap) {
+	v.Name = d.Text("name", 0)
+	v.KeyField = d.Text("key_field", 1)
+	if d.Enter("resource", 2) {
+		ResourceBindingFromWire(d, &v.Resource)
+		d.Leave()
 	}
-	canonical.PutStructs(e, "arms", v.Arms, w.NewArms, (*CaseArm).ToWire)
-	if v.Else != nil {
-		canonical.PutUnion(e, "else", v.Else, w.NewElse, ExpressionToWire)
+	v.Path = d.Text("path", 3)
+	v.Codec = d.Text("codec", 4)
+}
+
+// UDFToWire fills the wire form of the record.
+func UDFToWire(e *canonical.Encoder, v *UDF) {
+	e.Text("name", 0, v.Name)
+	if e.List("arguments", 1, len(v.Arguments), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			UDFArgumentToWire(e, &v.Arguments[i])
+		}
+	}
+	if e.Enter("returns", 2, canonical.SizeOf(1, 1)) {
+		datatype.TypeToWire(e, &v.Returns)
+		e.Leave()
+	}
+	e.Bool(0, v.ReturnsOptional)
+	e.Bool(1, v.Volatile)
+	e.Text("code", 3, v.Code)
+	e.Enum("language", 2, uint8(v.Language), 2)
+	if v.Body != nil && e.Enter("body", 4, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Body)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Case) FromWire(w modelwire.Case, d *canonical.Decoder) {
-	if w.HasOperand() {
-		v.Operand = canonical.Union(d, "operand", w.Operand, ExpressionFromWire)
+// UDFFromWire reads the wire form of the record.
+func UDFFromWire(d *canonical.Decoder, v *UDF) {
+	v.Name = d.Text("name", 0)
+	if n := d.List("arguments", 1); n > 0 {
+		v.Arguments = make([]UDFArgument, n)
+		for i := 0; d.Element(i); i++ {
+			UDFArgumentFromWire(d, &v.Arguments[i])
+		}
 	}
-	v.Arms = canonical.Structs(d, "arms", w.Arms, (*CaseArm).FromWire)
-	if w.HasElse() {
-		v.Else = canonical.Union(d, "else", w.Else, ExpressionFromWire)
+	if d.Enter("returns", 2) {
+		datatype.TypeFromWire(d, &v.Returns)
+		d.Leave()
 	}
-}
-
-// ToWire fills the wire form of the record.
-func (v *Duration) ToWire(w modelwire.Duration, e *canonical.Encoder) {
-	e.Text("text", v.Text, w.SetText)
-	w.SetNanoseconds(v.Nanoseconds)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Duration) FromWire(w modelwire.Duration, d *canonical.Decoder) {
-	v.Text = d.Text("text", w.Text)
-	v.Nanoseconds = w.Nanoseconds()
-}
-
-// ToWire fills the wire form of the record.
-func (v *ByteSize) ToWire(w modelwire.ByteSize, e *canonical.Encoder) {
-	e.Text("text", v.Text, w.SetText)
-	w.SetBytes(v.Bytes)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ByteSize) FromWire(w modelwire.ByteSize, d *canonical.Decoder) {
-	v.Text = d.Text("text", w.Text)
-	v.Bytes = w.Bytes()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Input) ToWire(w modelwire.Input, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	if v.Where != nil {
-		canonical.PutUnion(e, "where", v.Where, w.NewWhere, ExpressionToWire)
+	v.ReturnsOptional = d.Bool(0)
+	v.Volatile = d.Bool(1)
+	v.Code = d.Text("code", 3)
+	v.Language = ScriptLanguage(d.Enum("language", 2, 2))
+	if d.Has(4) && d.Enter("body", 4) {
+		v.Body = ExpressionFromWire(d)
+		d.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Input) FromWire(w modelwire.Input, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	if w.HasWhere() {
-		v.Where = canonical.Union(d, "where", w.Where, ExpressionFromWire)
+// UDFArgumentToWire fills the wire form of the record.
+func UDFArgumentToWire(e *canonical.Encoder, v *UDFArgument) {
+	e.Text("name", 0, v.Name)
+	if e.Enter("type", 1, canonical.SizeOf(1, 1)) {
+		datatype.TypeToWire(e, &v.Type)
+		e.Leave()
+	}
+	e.Bool(0, v.Optional)
+}
+
+// UDFArgumentFromWire reads the wire form of the record.
+func UDFArgumentFromWire(d *canonical.Decoder, v *UDFArgument) {
+	v.Name = d.Text("name", 0)
+	if d.Enter("type", 1) {
+		datatype.TypeFromWire(d, &v.Type)
+		d.Leave()
+	}
+	v.Optional = d.Bool(0)
+}
+
+// IntegerLiteralToWire fills the wire form of the record.
+func IntegerLiteralToWire(e *canonical.Encoder, v *IntegerLiteral) {
+	e.Int64(0, v.Value)
+}
+
+// IntegerLiteralFromWire reads the wire form of the record.
+func IntegerLiteralFromWire(d *canonical.Decoder, v *IntegerLiteral) {
+	v.Value = d.Int64(0)
+}
+
+// FloatLiteralToWire fills the wire form of the record.
+func FloatLiteralToWire(e *canonical.Encoder, v *FloatLiteral) {
+	e.Float64(0, v.Value)
+}
+
+// FloatLiteralFromWire reads the wire form of the record.
+func FloatLiteralFromWire(d *canonical.Decoder, v *FloatLiteral) {
+	v.Value = d.Float64(0)
+}
+
+// StringLiteralToWire fills the wire form of the record.
+func StringLiteralToWire(e *canonical.Encoder, v *StringLiteral) {
+	e.Text("value", 0, v.Value)
+}
+
+// StringLiteralFromWire reads the wire form of the record.
+func StringLiteralFromWire(d *canonical.Decoder, v *StringLiteral) {
+	v.Value = d.Text("value", 0)
+}
+
+// BoolLiteralToWire fills the wire form of the record.
+func BoolLiteralToWire(e *canonical.Encoder, v *BoolLiteral) {
+	e.Bool(0, v.Value)
+}
+
+// BoolLiteralFromWire reads the wire form of the record.
+func BoolLiteralFromWire(d *canonical.Decoder, v *BoolLiteral) {
+	v.Value = d.Bool(0)
+}
+
+// NullLiteralToWire fills the wire form of the record.
+func NullLiteralToWire(e *canonical.Encoder, v *NullLiteral) {}
+
+// NullLiteralFromWire reads the wire form of the record.
+func NullLiteralFromWire(d *canonical.Decoder, v *NullLiteral) {}
+
+// FieldReferenceToWire fills the wire form of the record.
+func FieldReferenceToWire(e *canonical.Encoder, v *FieldReference) {
+	e.Enum("scope", 0, uint8(v.Scope), 11)
+	e.Text("relay", 0, v.Relay)
+	e.Text("field", 1, v.Field)
+}
+
+// FieldReferenceFromWire reads the wire form of the record.
+func FieldReferenceFromWire(d *canonical.Decoder, v *FieldReference) {
+	v.Scope = Scope(d.Enum("scope", 0, 11))
+	v.Relay = d.Text("relay", 0)
+	v.Field = d.Text("field", 1)
+}
+
+// UnaryToWire fills the wire form of the record.
+func UnaryToWire(e *canonical.Encoder, v *Unary) {
+	e.Enum("operator", 0, uint8(v.Operator), 2)
+	if e.Enter("operand", 0, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Operand)
+		e.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Collect) ToWire(w modelwire.Collect, e *canonical.Encoder) {
-	canonical.PutStruct(e, "for", w.NewFor, v.For.ToWire)
-	if v.MaxBatchSize != nil {
-		canonical.PutStruct(e, "max_batch_size", w.NewMaxBatchSize, v.MaxBatchSize.ToWire)
+// UnaryFromWire reads the wire form of the record.
+func UnaryFromWire(d *canonical.Decoder, v *Unary) {
+	v.Operator = UnaryOperator(d.Enum("operator", 0, 2))
+	if d.Enter("operand", 0) {
+		v.Operand = ExpressionFromWire(d)
+		d.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Collect) FromWire(w modelwire.Collect, d *canonical.Decoder) {
-	canonical.Struct(d, "for", w.For, v.For.FromWire)
-	if w.HasMaxBatchSize() {
+// BinaryToWire fills the wire form of the record.
+func BinaryToWire(e *canonical.Encoder, v *Binary) {
+	e.Enum("operator", 0, uint8(v.Operator), 16)
+	if e.Enter("left", 0, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Left)
+		e.Leave()
+	}
+	if e.Enter("right", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Right)
+		e.Leave()
+	}
+}
+
+// BinaryFromWire reads the wire form of the record.
+func BinaryFromWire(d *canonical.Decoder, v *Binary) {
+	v.Operator = BinaryOperator(d.Enum("operator", 0, 16))
+	if d.Enter("left", 0) {
+		v.Left = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("right", 1) {
+		v.Right = ExpressionFromWire(d)
+		d.Leave()
+	}
+}
+
+// CastToWire fills the wire form of the record.
+func CastToWire(e *canonical.Encoder, v *Cast) {
+	if e.Enter("operand", 0, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Operand)
+		e.Leave()
+	}
+	e.Enum("target", 0, uint8(v.Target), 16)
+}
+
+// CastFromWire reads the wire form of the record.
+func CastFromWire(d *canonical.Decoder, v *Cast) {
+	if d.Enter("operand", 0) {
+		v.Operand = ExpressionFromWire(d)
+		d.Leave()
+	}
+	v.Target = datatype.Kind(d.Enum("target", 0, 16))
+}
+
+// TryCastToWire fills the wire form of the record.
+func TryCastToWire(e *canonical.Encoder, v *TryCast) {
+	if e.Enter("operand", 0, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Operand)
+		e.Leave()
+	}
+	e.Enum("target", 0, uint8(v.Target), 16)
+}
+
+// TryCastFromWire reads the wire form of the record.
+func TryCastFromWire(d *canonical.Decoder, v *TryCast) {
+	if d.Enter("operand", 0) {
+		v.Operand = ExpressionFromWire(d)
+		d.Leave()
+	}
+	v.Target = datatype.Kind(d.Enum("target", 0, 16))
+}
+
+// InToWire fills the wire form of the record.
+func InToWire(e *canonical.Encoder, v *In) {
+	if e.Enter("operand", 0, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Operand)
+		e.Leave()
+	}
+	if e.List("items", 1, len(v.Items), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			ExpressionToWire(e, v.Items[i])
+		}
+	}
+	e.Bool(0, v.Negated)
+}
+
+// InFromWire reads the wire form of the record.
+func InFromWire(d *canonical.Decoder, v *In) {
+	if d.Enter("operand", 0) {
+		v.Operand = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if n := d.List("items", 1); n > 0 {
+		v.Items = make([]Expression, n)
+		for i := 0; d.Element(i); i++ {
+			v.Items[i] = ExpressionFromWire(d)
+		}
+	}
+	v.Negated = d.Bool(0)
+}
+
+// BetweenToWire fills the wire form of the record.
+func BetweenToWire(e *canonical.Encoder, v *Between) {
+	if e.Enter("operand", 0, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Operand)
+		e.Leave()
+	}
+	if e.Enter("low", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Low)
+		e.Leave()
+	}
+	if e.Enter("high", 2, canonical.UnionSize()) {
+		ExpressionToWire(e, v.High)
+		e.Leave()
+	}
+	e.Bool(0, v.Negated)
+}
+
+// BetweenFromWire reads the wire form of the record.
+func BetweenFromWire(d *canonical.Decoder, v *Between) {
+	if d.Enter("operand", 0) {
+		v.Operand = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("low", 1) {
+		v.Low = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("high", 2) {
+		v.High = ExpressionFromWire(d)
+		d.Leave()
+	}
+	v.Negated = d.Bool(0)
+}
+
+// CallToWire fills the wire form of the record.
+func CallToWire(e *canonical.Encoder, v *Call) {
+	e.Text("function", 0, v.Function)
+	if e.List("arguments", 1, len(v.Arguments), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			ExpressionToWire(e, v.Arguments[i])
+		}
+	}
+}
+
+// CallFromWire reads the wire form of the record.
+func CallFromWire(d *canonical.Decoder, v *Call) {
+	v.Function = d.Text("function", 0)
+	if n := d.List("arguments", 1); n > 0 {
+		v.Arguments = make([]Expression, n)
+		for i := 0; d.Element(i); i++ {
+			v.Arguments[i] = ExpressionFromWire(d)
+		}
+	}
+}
+
+// JSONValueToWire fills the wire form of the record.
+func JSONValueToWire(e *canonical.Encoder, v *JSONValue) {
+	if e.Enter("document", 0, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Document)
+		e.Leave()
+	}
+	e.Text("path", 1, v.Path)
+	if e.Enter("type", 2, canonical.SizeOf(1, 1)) {
+		datatype.TypeToWire(e, &v.Type)
+		e.Leave()
+	}
+	e.Bool(0, v.Try)
+}
+
+// JSONValueFromWire reads the wire form of the record.
+func JSONValueFromWire(d *canonical.Decoder, v *JSONValue) {
+	if d.Enter("document", 0) {
+		v.Document = ExpressionFromWire(d)
+		d.Leave()
+	}
+	v.Path = d.Text("path", 1)
+	if d.Enter("type", 2) {
+		datatype.TypeFromWire(d, &v.Type)
+		d.Leave()
+	}
+	v.Try = d.Bool(0)
+}
+
+// UDFCallToWire fills the wire form of the record.
+func UDFCallToWire(e *canonical.Encoder, v *UDFCall) {
+	e.Text("function", 0, v.Function)
+	if e.List("arguments", 1, len(v.Arguments), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			ExpressionToWire(e, v.Arguments[i])
+		}
+	}
+}
+
+// UDFCallFromWire reads the wire form of the record.
+func UDFCallFromWire(d *canonical.Decoder, v *UDFCall) {
+	v.Function = d.Text("function", 0)
+	if n := d.List("arguments", 1); n > 0 {
+		v.Arguments = make([]Expression, n)
+		for i := 0; d.Element(i); i++ {
+			v.Arguments[i] = ExpressionFromWire(d)
+		}
+	}
+}
+
+// ArrayLiteralToWire fills the wire form of the record.
+func ArrayLiteralToWire(e *canonical.Encoder, v *ArrayLiteral) {
+	if e.List("items", 0, len(v.Items), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			ExpressionToWire(e, v.Items[i])
+		}
+	}
+}
+
+// ArrayLiteralFromWire reads the wire form of the record.
+func ArrayLiteralFromWire(d *canonical.Decoder, v *ArrayLiteral) {
+	if n := d.List("items", 0); n > 0 {
+		v.Items = make([]Expression, n)
+		for i := 0; d.Element(i); i++ {
+			v.Items[i] = ExpressionFromWire(d)
+		}
+	}
+}
+
+// IfToWire fills the wire form of the record.
+func IfToWire(e *canonical.Encoder, v *If) {
+	if e.Enter("condition", 0, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Condition)
+		e.Leave()
+	}
+	if e.Enter("then", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Then)
+		e.Leave()
+	}
+	if e.Enter("else", 2, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Else)
+		e.Leave()
+	}
+}
+
+// IfFromWire reads the wire form of the record.
+func IfFromWire(d *canonical.Decoder, v *If) {
+	if d.Enter("condition", 0) {
+		v.Condition = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("then", 1) {
+		v.Then = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("else", 2) {
+		v.Else = ExpressionFromWire(d)
+		d.Leave()
+	}
+}
+
+// CaseArmToWire fills the wire form of the record.
+func CaseArmToWire(e *canonical.Encoder, v *CaseArm) {
+	if e.Enter("when", 0, canonical.UnionSize()) {
+		ExpressionToWire(e, v.When)
+		e.Leave()
+	}
+	if e.Enter("then", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Then)
+		e.Leave()
+	}
+}
+
+// CaseArmFromWire reads the wire form of the record.
+func CaseArmFromWire(d *canonical.Decoder, v *CaseArm) {
+	if d.Enter("when", 0) {
+		v.When = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("then", 1) {
+		v.Then = ExpressionFromWire(d)
+		d.Leave()
+	}
+}
+
+// CaseToWire fills the wire form of the record.
+func CaseToWire(e *canonical.Encoder, v *Case) {
+	if v.Operand != nil && e.Enter("operand", 0, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Operand)
+		e.Leave()
+	}
+	if e.List("arms", 1, len(v.Arms), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			CaseArmToWire(e, &v.Arms[i])
+		}
+	}
+	if v.Else != nil && e.Enter("else", 2, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Else)
+		e.Leave()
+	}
+}
+
+// CaseFromWire reads the wire form of the record.
+func CaseFromWire(d *canonical.Decoder, v *Case) {
+	if d.Has(0) && d.Enter("operand", 0) {
+		v.Operand = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if n := d.List("arms", 1); n > 0 {
+		v.Arms = make([]CaseArm, n)
+		for i := 0; d.Element(i); i++ {
+			CaseArmFromWire(d, &v.Arms[i])
+		}
+	}
+	if d.Has(2) && d.Enter("else", 2) {
+		v.Else = ExpressionFromWire(d)
+		d.Leave()
+	}
+}
+
+// DurationToWire fills the wire form of the record.
+func DurationToWire(e *canonical.Encoder, v *Duration) {
+	e.Text("text", 0, v.Text)
+	e.Int64(0, v.Nanoseconds)
+}
+
+// DurationFromWire reads the wire form of the record.
+func DurationFromWire(d *canonical.Decoder, v *Duration) {
+	v.Text = d.Text("text", 0)
+	v.Nanoseconds = d.Int64(0)
+}
+
+// ByteSizeToWire fills the wire form of the record.
+func ByteSizeToWire(e *canonical.Encoder, v *ByteSize) {
+	e.Text("text", 0, v.Text)
+	e.Uint64(0, v.Bytes)
+}
+
+// ByteSizeFromWire reads the wire form of the record.
+func ByteSizeFromWire(d *canonical.Decoder, v *ByteSize) {
+	v.Text = d.Text("text", 0)
+	v.Bytes = d.Uint64(0)
+}
+
+// InputToWire fills the wire form of the record.
+func InputToWire(e *canonical.Encoder, v *Input) {
+	e.Text("relay", 0, v.Relay)
+	if v.Where != nil && e.Enter("where", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Where)
+		e.Leave()
+	}
+}
+
+// InputFromWire reads the wire form of the record.
+func InputFromWire(d *canonical.Decoder, v *Input) {
+	v.Relay = d.Text("relay", 0)
+	if d.Has(1) && d.Enter("where", 1) {
+		v.Where = ExpressionFromWire(d)
+		d.Leave()
+	}
+}
+
+// CollectToWire fills the wire form of the record.
+func CollectToWire(e *canonical.Encoder, v *Collect) {
+	if e.Enter("for", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.For)
+		e.Leave()
+	}
+	if v.MaxBatchSize != nil && e.Enter("max_batch_size", 1, canonical.SizeOf(1, 1)) {
+		ByteSizeToWire(e, v.MaxBatchSize)
+		e.Leave()
+	}
+}
+
+// CollectFromWire reads the wire form of the record.
+func CollectFromWire(d *canonical.Decoder, v *Collect) {
+	if d.Enter("for", 0) {
+		DurationFromWire(d, &v.For)
+		d.Leave()
+	}
+	if d.Has(1) && d.Enter("max_batch_size", 1) {
 		v.MaxBatchSize = new(ByteSize)
-		canonical.Struct(d, "max_batch_size", w.MaxBatchSize, v.MaxBatchSize.FromWire)
+		ByteSizeFromWire(d, v.MaxBatchSize)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (*RequiredSkip) ToWire(w modelwire.RequiredSkip, e *canonical.Encoder) {}
+// RequiredSkipToWire fills the wire form of the record.
+func RequiredSkipToWire(e *canonical.Encoder, v *RequiredSkip) {}
 
-// FromWire reads the wire form of the record.
-func (*RequiredSkip) FromWire(w modelwire.RequiredSkip, d *canonical.Decoder) {}
+// RequiredSkipFromWire reads the wire form of the record.
+func RequiredSkipFromWire(d *canonical.Decoder, v *RequiredSkip) {}
 
-// ToWire fills the wire form of the record.
-func (*RequiredWait) ToWire(w modelwire.RequiredWait, e *canonical.Encoder) {}
+// RequiredWaitToWire fills the wire form of the record.
+func RequiredWaitToWire(e *canonical.Encoder, v *RequiredWait) {}
 
-// FromWire reads the wire form of the record.
-func (*RequiredWait) FromWire(w modelwire.RequiredWait, d *canonical.Decoder) {}
+// RequiredWaitFromWire reads the wire form of the record.
+func RequiredWaitFromWire(d *canonical.Decoder, v *RequiredWait) {}
 
-// ToWire fills the wire form of the record.
-func (v *DefaultState) ToWire(w modelwire.DefaultState, e *canonical.Encoder) {
-	canonical.PutStructs(e, "set", v.Set, w.NewSet, (*DefaultAssignment).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DefaultState) FromWire(w modelwire.DefaultState, d *canonical.Decoder) {
-	v.Set = canonical.Structs(d, "set", w.Set, (*DefaultAssignment).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *DefaultAssignment) ToWire(w modelwire.DefaultAssignment, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
-	canonical.PutUnion(e, "value", v.Value, w.NewValue, ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DefaultAssignment) FromWire(w modelwire.DefaultAssignment, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
-	v.Value = canonical.Union(d, "value", w.Value, ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *StateDependency) ToWire(w modelwire.StateDependency, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	canonical.PutUnion(e, "policy", v.Policy, w.NewPolicy, StatePolicyToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *StateDependency) FromWire(w modelwire.StateDependency, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	v.Policy = canonical.Union(d, "policy", w.Policy, StatePolicyFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *InheritItem) ToWire(w modelwire.InheritItem, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
-	w.SetLeakSensitive(v.LeakSensitive)
-}
-
-// FromWire reads the wire form of the record.
-func (v *InheritItem) FromWire(w modelwire.InheritItem, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
-	v.LeakSensitive = w.LeakSensitive()
-}
-
-// ToWire fills the wire form of the record.
-func (v *InheritAll) ToWire(w modelwire.InheritAll, e *canonical.Encoder) {
-	canonical.PutTexts(e, "except", v.Except, w.NewExcept)
-}
-
-// FromWire reads the wire form of the record.
-func (v *InheritAll) FromWire(w modelwire.InheritAll, d *canonical.Decoder) {
-	v.Except = canonical.Texts(d, "except", w.Except)
-}
-
-// ToWire fills the wire form of the record.
-func (v *InheritFields) ToWire(w modelwire.InheritFields, e *canonical.Encoder) {
-	canonical.PutStructs(e, "items", v.Items, w.NewItems, (*InheritItem).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *InheritFields) FromWire(w modelwire.InheritFields, d *canonical.Decoder) {
-	v.Items = canonical.Structs(d, "items", w.Items, (*InheritItem).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Assignment) ToWire(w modelwire.Assignment, e *canonical.Encoder) {
-	canonical.PutEnum(e, "scope", v.Scope, w.SetScope)
-	e.Text("target", v.Target, w.SetTarget)
-	canonical.PutUnion(e, "value", v.Value, w.NewValue, ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Assignment) FromWire(w modelwire.Assignment, d *canonical.Decoder) {
-	v.Scope = canonical.Enum[Scope](d, "scope", w.Scope())
-	v.Target = d.Text("target", w.Target)
-	v.Value = canonical.Union(d, "value", w.Value, ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Construction) ToWire(w modelwire.Construction, e *canonical.Encoder) {
-	if v.Inherit != nil {
-		canonical.PutUnion(e, "inherit", v.Inherit, w.NewInherit, InheritToWire)
+// DefaultStateToWire fills the wire form of the record.
+func DefaultStateToWire(e *canonical.Encoder, v *DefaultState) {
+	if e.List("set", 0, len(v.Set), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			DefaultAssignmentToWire(e, &v.Set[i])
+		}
 	}
-	canonical.PutStructs(e, "set", v.Set, w.NewSet, (*Assignment).ToWire)
-	if v.Where != nil {
-		canonical.PutUnion(e, "where", v.Where, w.NewWhere, ExpressionToWire)
+}
+
+// DefaultStateFromWire reads the wire form of the record.
+func DefaultStateFromWire(d *canonical.Decoder, v *DefaultState) {
+	if n := d.List("set", 0); n > 0 {
+		v.Set = make([]DefaultAssignment, n)
+		for i := 0; d.Element(i); i++ {
+			DefaultAssignmentFromWire(d, &v.Set[i])
+		}
 	}
-	canonical.PutStructs(e, "invoke", v.Invoke, w.NewInvoke, (*Invocation).ToWire)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Construction) FromWire(w modelwire.Construction, d *canonical.Decoder) {
-	if w.HasInherit() {
-		v.Inherit = canonical.Union(d, "inherit", w.Inherit, InheritFromWire)
+// DefaultAssignmentToWire fills the wire form of the record.
+func DefaultAssignmentToWire(e *canonical.Encoder, v *DefaultAssignment) {
+	e.Text("field", 0, v.Field)
+	if e.Enter("value", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Value)
+		e.Leave()
 	}
-	v.Set = canonical.Structs(d, "set", w.Set, (*Assignment).FromWire)
-	if w.HasWhere() {
-		v.Where = canonical.Union(d, "where", w.Where, ExpressionFromWire)
+}
+
+// DefaultAssignmentFromWire reads the wire form of the record.
+func DefaultAssignmentFromWire(d *canonical.Decoder, v *DefaultAssignment) {
+	v.Field = d.Text("field", 0)
+	if d.Enter("value", 1) {
+		v.Value = ExpressionFromWire(d)
+		d.Leave()
 	}
-	v.Invoke = canonical.Structs(d, "invoke", w.Invoke, (*Invocation).FromWire)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Invocation) ToWire(w modelwire.Invocation, e *canonical.Encoder) {
-	e.Text("function", v.Function, w.SetFunction)
-	canonical.PutUnions(e, "arguments", v.Arguments, w.NewArguments, ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Invocation) FromWire(w modelwire.Invocation, d *canonical.Decoder) {
-	v.Function = d.Text("function", w.Function)
-	v.Arguments = canonical.Unions(d, "arguments", w.Arguments, ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (*FlushImmediate) ToWire(w modelwire.FlushImmediate, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*FlushImmediate) FromWire(w modelwire.FlushImmediate, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (v *FlushEach) ToWire(w modelwire.FlushEach, e *canonical.Encoder) {
-	canonical.PutStruct(e, "interval", w.NewInterval, v.Interval.ToWire)
-	canonical.PutStruct(e, "max_batch_size", w.NewMaxBatchSize, v.MaxBatchSize.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *FlushEach) FromWire(w modelwire.FlushEach, d *canonical.Decoder) {
-	canonical.Struct(d, "interval", w.Interval, v.Interval.FromWire)
-	canonical.Struct(d, "max_batch_size", w.MaxBatchSize, v.MaxBatchSize.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (*IgnoreError) ToWire(w modelwire.IgnoreError, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*IgnoreError) FromWire(w modelwire.IgnoreError, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (*LogError) ToWire(w modelwire.LogError, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*LogError) FromWire(w modelwire.LogError, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (v *SendError) ToWire(w modelwire.SendError, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	canonical.PutStructs(e, "set", v.Set, w.NewSet, (*Assignment).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SendError) FromWire(w modelwire.SendError, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	v.Set = canonical.Structs(d, "set", w.Set, (*Assignment).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Route) ToWire(w modelwire.Route, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	canonical.PutStruct(e, "construction", w.NewConstruction, v.Construction.ToWire)
-	canonical.PutUnion(e, "flush", v.Flush, w.NewFlush, FlushToWire)
-	canonical.PutUnion(e, "message_error", v.MessageError, w.NewMessageError, MessageErrorToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Route) FromWire(w modelwire.Route, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	canonical.Struct(d, "construction", w.Construction, v.Construction.FromWire)
-	v.Flush = canonical.Union(d, "flush", w.Flush, FlushFromWire)
-	v.MessageError = canonical.Union(d, "message_error", w.MessageError, MessageErrorFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetRoute) ToWire(w modelwire.SetRoute, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	canonical.PutStructs(e, "set", v.Set, w.NewSet, (*Assignment).ToWire)
-	if v.Where != nil {
-		canonical.PutUnion(e, "where", v.Where, w.NewWhere, ExpressionToWire)
+// StateDependencyToWire fills the wire form of the record.
+func StateDependencyToWire(e *canonical.Encoder, v *StateDependency) {
+	e.Text("relay", 0, v.Relay)
+	if e.Enter("policy", 1, canonical.UnionSize()) {
+		StatePolicyToWire(e, v.Policy)
+		e.Leave()
 	}
-	canonical.PutUnion(e, "flush", v.Flush, w.NewFlush, FlushToWire)
-	canonical.PutUnion(e, "message_error", v.MessageError, w.NewMessageError, MessageErrorToWire)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetRoute) FromWire(w modelwire.SetRoute, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	v.Set = canonical.Structs(d, "set", w.Set, (*Assignment).FromWire)
-	if w.HasWhere() {
-		v.Where = canonical.Union(d, "where", w.Where, ExpressionFromWire)
+// StateDependencyFromWire reads the wire form of the record.
+func StateDependencyFromWire(d *canonical.Decoder, v *StateDependency) {
+	v.Relay = d.Text("relay", 0)
+	if d.Enter("policy", 1) {
+		v.Policy = StatePolicyFromWire(d)
+		d.Leave()
 	}
-	v.Flush = canonical.Union(d, "flush", w.Flush, FlushFromWire)
-	v.MessageError = canonical.Union(d, "message_error", w.MessageError, MessageErrorFromWire)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Retry) ToWire(w modelwire.Retry, e *canonical.Encoder) {
-	canonical.PutStruct(e, "backoff", w.NewBackoff, v.Backoff.ToWire)
-	canonical.PutStruct(e, "max", w.NewMax, v.Max.ToWire)
+// InheritItemToWire fills the wire form of the record.
+func InheritItemToWire(e *canonical.Encoder, v *InheritItem) {
+	e.Text("field", 0, v.Field)
+	e.Bool(0, v.LeakSensitive)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Retry) FromWire(w modelwire.Retry, d *canonical.Decoder) {
-	canonical.Struct(d, "backoff", w.Backoff, v.Backoff.FromWire)
-	canonical.Struct(d, "max", w.Max, v.Max.FromWire)
+// InheritItemFromWire reads the wire form of the record.
+func InheritItemFromWire(d *canonical.Decoder, v *InheritItem) {
+	v.Field = d.Text("field", 0)
+	v.LeakSensitive = d.Bool(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Key) ToWire(w modelwire.Key, e *canonical.Encoder) {
-	canonical.PutEnum(e, "kind", v.Kind, w.SetKind)
-	e.Text("name", v.Name, w.SetName)
+// InheritAllToWire fills the wire form of the record.
+func InheritAllToWire(e *canonical.Encoder, v *InheritAll) {
+	e.TextList("except", 0, v.Except)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Key) FromWire(w modelwire.Key, d *canonical.Decoder) {
-	v.Kind = canonical.Enum[Kind](d, "kind", w.Kind())
-	v.Name = d.Text("name", w.Name)
+// InheritAllFromWire reads the wire form of the record.
+func InheritAllFromWire(d *canonical.Decoder, v *InheritAll) {
+	v.Except = d.TextList("except", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Junction) ToWire(w modelwire.Junction, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetDetached(v.Detached)
-	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*Input).ToWire)
-	if v.Collect != nil {
-		canonical.PutStruct(e, "collect", w.NewCollect, v.Collect.ToWire)
+// InheritFieldsToWire fills the wire form of the record.
+func InheritFieldsToWire(e *canonical.Encoder, v *InheritFields) {
+	if e.List("items", 0, len(v.Items), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			InheritItemToWire(e, &v.Items[i])
+		}
 	}
-	if v.Filter != nil {
-		canonical.PutUnion(e, "filter", v.Filter, w.NewFilter, ExpressionToWire)
-	}
-	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
-	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
-	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*Route).ToWire)
-	canonical.PutStructs(e, "unnest", v.Unnest, w.NewUnnest, (*UnnestedList).ToWire)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Junction) FromWire(w modelwire.Junction, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Detached = w.Detached()
-	v.Inputs = canonical.Structs(d, "inputs", w.Inputs, (*Input).FromWire)
-	if w.HasCollect() {
+// InheritFieldsFromWire reads the wire form of the record.
+func InheritFieldsFromWire(d *canonical.Decoder, v *InheritFields) {
+	if n := d.List("items", 0); n > 0 {
+		v.Items = make([]InheritItem, n)
+		for i := 0; d.Element(i); i++ {
+			InheritItemFromWire(d, &v.Items[i])
+		}
+	}
+}
+
+// AssignmentToWire fills the wire form of the record.
+func AssignmentToWire(e *canonical.Encoder, v *Assignment) {
+	e.Enum("scope", 0, uint8(v.Scope), 11)
+	e.Text("target", 0, v.Target)
+	if e.Enter("value", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Value)
+		e.Leave()
+	}
+}
+
+// AssignmentFromWire reads the wire form of the record.
+func AssignmentFromWire(d *canonical.Decoder, v *Assignment) {
+	v.Scope = Scope(d.Enum("scope", 0, 11))
+	v.Target = d.Text("target", 0)
+	if d.Enter("value", 1) {
+		v.Value = ExpressionFromWire(d)
+		d.Leave()
+	}
+}
+
+// ConstructionToWire fills the wire form of the record.
+func ConstructionToWire(e *canonical.Encoder, v *Construction) {
+	if v.Inherit != nil && e.Enter("inherit", 0, canonical.UnionSize()) {
+		InheritToWire(e, v.Inherit)
+		e.Leave()
+	}
+	if e.List("set", 1, len(v.Set), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			AssignmentToWire(e, &v.Set[i])
+		}
+	}
+	if v.Where != nil && e.Enter("where", 2, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Where)
+		e.Leave()
+	}
+	if e.List("invoke", 3, len(v.Invoke), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			InvocationToWire(e, &v.Invoke[i])
+		}
+	}
+}
+
+// ConstructionFromWire reads the wire form of the record.
+func ConstructionFromWire(d *canonical.Decoder, v *Construction) {
+	if d.Has(0) && d.Enter("inherit", 0) {
+		v.Inherit = InheritFromWire(d)
+		d.Leave()
+	}
+	if n := d.List("set", 1); n > 0 {
+		v.Set = make([]Assignment, n)
+		for i := 0; d.Element(i); i++ {
+			AssignmentFromWire(d, &v.Set[i])
+		}
+	}
+	if d.Has(2) && d.Enter("where", 2) {
+		v.Where = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if n := d.List("invoke", 3); n > 0 {
+		v.Invoke = make([]Invocation, n)
+		for i := 0; d.Element(i); i++ {
+			InvocationFromWire(d, &v.Invoke[i])
+		}
+	}
+}
+
+// InvocationToWire fills the wire form of the record.
+func InvocationToWire(e *canonical.Encoder, v *Invocation) {
+	e.Text("function", 0, v.Function)
+	if e.List("arguments", 1, len(v.Arguments), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			ExpressionToWire(e, v.Arguments[i])
+		}
+	}
+}
+
+// InvocationFromWire reads the wire form of the record.
+func InvocationFromWire(d *canonical.Decoder, v *Invocation) {
+	v.Function = d.Text("function", 0)
+	if n := d.List("arguments", 1); n > 0 {
+		v.Arguments = make([]Expression, n)
+		for i := 0; d.Element(i); i++ {
+			v.Arguments[i] = ExpressionFromWire(d)
+		}
+	}
+}
+
+// FlushImmediateToWire fills the wire form of the record.
+func FlushImmediateToWire(e *canonical.Encoder, v *FlushImmediate) {}
+
+// FlushImmediateFromWire reads the wire form of the record.
+func FlushImmediateFromWire(d *canonical.Decoder, v *FlushImmediate) {}
+
+// FlushEachToWire fills the wire form of the record.
+func FlushEachToWire(e *canonical.Encoder, v *FlushEach) {
+	if e.Enter("interval", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Interval)
+		e.Leave()
+	}
+	if e.Enter("max_batch_size", 1, canonical.SizeOf(1, 1)) {
+		ByteSizeToWire(e, &v.MaxBatchSize)
+		e.Leave()
+	}
+}
+
+// FlushEachFromWire reads the wire form of the record.
+func FlushEachFromWire(d *canonical.Decoder, v *FlushEach) {
+	if d.Enter("interval", 0) {
+		DurationFromWire(d, &v.Interval)
+		d.Leave()
+	}
+	if d.Enter("max_batch_size", 1) {
+		ByteSizeFromWire(d, &v.MaxBatchSize)
+		d.Leave()
+	}
+}
+
+// IgnoreErrorToWire fills the wire form of the record.
+func IgnoreErrorToWire(e *canonical.Encoder, v *IgnoreError) {}
+
+// IgnoreErrorFromWire reads the wire form of the record.
+func IgnoreErrorFromWire(d *canonical.Decoder, v *IgnoreError) {}
+
+// LogErrorToWire fills the wire form of the record.
+func LogErrorToWire(e *canonical.Encoder, v *LogError) {}
+
+// LogErrorFromWire reads the wire form of the record.
+func LogErrorFromWire(d *canonical.Decoder, v *LogError) {}
+
+// SendErrorToWire fills the wire form of the record.
+func SendErrorToWire(e *canonical.Encoder, v *SendError) {
+	e.Text("relay", 0, v.Relay)
+	if e.List("set", 1, len(v.Set), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			AssignmentToWire(e, &v.Set[i])
+		}
+	}
+}
+
+// SendErrorFromWire reads the wire form of the record.
+func SendErrorFromWire(d *canonical.Decoder, v *SendError) {
+	v.Relay = d.Text("relay", 0)
+	if n := d.List("set", 1); n > 0 {
+		v.Set = make([]Assignment, n)
+		for i := 0; d.Element(i); i++ {
+			AssignmentFromWire(d, &v.Set[i])
+		}
+	}
+}
+
+// RouteToWire fills the wire form of the record.
+func RouteToWire(e *canonical.Encoder, v *Route) {
+	e.Text("relay", 0, v.Relay)
+	if e.Enter("construction", 1, canonical.SizeOf(0, 4)) {
+		ConstructionToWire(e, &v.Construction)
+		e.Leave()
+	}
+	if e.Enter("flush", 2, canonical.UnionSize()) {
+		FlushToWire(e, v.Flush)
+		e.Leave()
+	}
+	if e.Enter("message_error", 3, canonical.UnionSize()) {
+		MessageErrorToWire(e, v.MessageError)
+		e.Leave()
+	}
+}
+
+// RouteFromWire reads the wire form of the record.
+func RouteFromWire(d *canonical.Decoder, v *Route) {
+	v.Relay = d.Text("relay", 0)
+	if d.Enter("construction", 1) {
+		ConstructionFromWire(d, &v.Construction)
+		d.Leave()
+	}
+	if d.Enter("flush", 2) {
+		v.Flush = FlushFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("message_error", 3) {
+		v.MessageError = MessageErrorFromWire(d)
+		d.Leave()
+	}
+}
+
+// SetRouteToWire fills the wire form of the record.
+func SetRouteToWire(e *canonical.Encoder, v *SetRoute) {
+	e.Text("relay", 0, v.Relay)
+	if e.List("set", 1, len(v.Set), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			AssignmentToWire(e, &v.Set[i])
+		}
+	}
+	if v.Where != nil && e.Enter("where", 2, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Where)
+		e.Leave()
+	}
+	if e.Enter("flush", 3, canonical.UnionSize()) {
+		FlushToWire(e, v.Flush)
+		e.Leave()
+	}
+	if e.Enter("message_error", 4, canonical.UnionSize()) {
+		MessageErrorToWire(e, v.MessageError)
+		e.Leave()
+	}
+}
+
+// SetRouteFromWire reads the wire form of the record.
+func SetRouteFromWire(d *canonical.Decoder, v *SetRoute) {
+	v.Relay = d.Text("relay", 0)
+	if n := d.List("set", 1); n > 0 {
+		v.Set = make([]Assignment, n)
+		for i := 0; d.Element(i); i++ {
+			AssignmentFromWire(d, &v.Set[i])
+		}
+	}
+	if d.Has(2) && d.Enter("where", 2) {
+		v.Where = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("flush", 3) {
+		v.Flush = FlushFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("message_error", 4) {
+		v.MessageError = MessageErrorFromWire(d)
+		d.Leave()
+	}
+}
+
+// RetryToWire fills the wire form of the record.
+func RetryToWire(e *canonical.Encoder, v *Retry) {
+	if e.Enter("backoff", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Backoff)
+		e.Leave()
+	}
+	if e.Enter("max", 1, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Max)
+		e.Leave()
+	}
+}
+
+// RetryFromWire reads the wire form of the record.
+func RetryFromWire(d *canonical.Decoder, v *Retry) {
+	if d.Enter("backoff", 0) {
+		DurationFromWire(d, &v.Backoff)
+		d.Leave()
+	}
+	if d.Enter("max", 1) {
+		DurationFromWire(d, &v.Max)
+		d.Leave()
+	}
+}
+
+// KeyToWire fills the wire form of the record.
+func KeyToWire(e *canonical.Encoder, v *Key) {
+	e.Enum("kind", 0, uint8(v.Kind), 26)
+	e.Text("name", 0, v.Name)
+}
+
+// KeyFromWire reads the wire form of the record.
+func KeyFromWire(d *canonical.Decoder, v *Key) {
+	v.Kind = Kind(d.Enum("kind", 0, 26))
+	v.Name = d.Text("name", 0)
+}
+
+// JunctionToWire fills the wire form of the record.
+func JunctionToWire(e *canonical.Encoder, v *Junction) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.Detached)
+	if e.List("inputs", 1, len(v.Inputs), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			InputToWire(e, &v.Inputs[i])
+		}
+	}
+	if v.Collect != nil && e.Enter("collect", 2, canonical.SizeOf(0, 2)) {
+		CollectToWire(e, v.Collect)
+		e.Leave()
+	}
+	if v.Filter != nil && e.Enter("filter", 3, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Filter)
+		e.Leave()
+	}
+	if e.Enter("branching", 4, canonical.SizeOf(0, 1)) {
+		BranchingToWire(e, &v.Branching)
+		e.Leave()
+	}
+	if e.List("states", 5, len(v.States), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			StateDependencyToWire(e, &v.States[i])
+		}
+	}
+	if e.List("routes", 6, len(v.Routes), canonical.SizeOf(0, 4)) {
+		for i := 0; e.Element(i); i++ {
+			RouteToWire(e, &v.Routes[i])
+		}
+	}
+	if e.List("unnest", 7, len(v.Unnest), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			UnnestedListToWire(e, &v.Unnest[i])
+		}
+	}
+}
+
+// JunctionFromWire reads the wire form of the record.
+func JunctionFromWire(d *canonical.Decoder, v *Junction) {
+	v.Name = d.Text("name", 0)
+	v.Detached = d.Bool(0)
+	if n := d.List("inputs", 1); n > 0 {
+		v.Inputs = make([]Input, n)
+		for i := 0; d.Element(i); i++ {
+			InputFromWire(d, &v.Inputs[i])
+		}
+	}
+	if d.Has(2) && d.Enter("collect", 2) {
 		v.Collect = new(Collect)
-		canonical.Struct(d, "collect", w.Collect, v.Collect.FromWire)
+		CollectFromWire(d, v.Collect)
+		d.Leave()
 	}
-	if w.HasFilter() {
-		v.Filter = canonical.Union(d, "filter", w.Filter, ExpressionFromWire)
+	if d.Has(3) && d.Enter("filter", 3) {
+		v.Filter = ExpressionFromWire(d)
+		d.Leave()
 	}
-	canonical.Struct(d, "branching", w.Branching, v.Branching.FromWire)
-	v.States = canonical.Structs(d, "states", w.States, (*StateDependency).FromWire)
-	v.Routes = canonical.Structs(d, "routes", w.Routes, (*Route).FromWire)
-	v.Unnest = canonical.Structs(d, "unnest", w.Unnest, (*UnnestedList).FromWire)
+	if d.Enter("branching", 4) {
+		BranchingFromWire(d, &v.Branching)
+		d.Leave()
+	}
+	if n := d.List("states", 5); n > 0 {
+		v.States = make([]StateDependency, n)
+		for i := 0; d.Element(i); i++ {
+			StateDependencyFromWire(d, &v.States[i])
+		}
+	}
+	if n := d.List("routes", 6); n > 0 {
+		v.Routes = make([]Route, n)
+		for i := 0; d.Element(i); i++ {
+			RouteFromWire(d, &v.Routes[i])
+		}
+	}
+	if n := d.List("unnest", 7); n > 0 {
+		v.Unnest = make([]UnnestedList, n)
+		for i := 0; d.Element(i); i++ {
+			UnnestedListFromWire(d, &v.Unnest[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *UnnestedList) ToWire(w modelwire.UnnestedList, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
-	e.Text("as", v.As, w.SetAs)
+// UnnestedListToWire fills the wire form of the record.
+func UnnestedListToWire(e *canonical.Encoder, v *UnnestedList) {
+	e.Text("field", 0, v.Field)
+	e.Text("as", 1, v.As)
 }
 
-// FromWire reads the wire form of the record.
-func (v *UnnestedList) FromWire(w modelwire.UnnestedList, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
-	v.As = d.Text("as", w.As)
+// UnnestedListFromWire reads the wire form of the record.
+func UnnestedListFromWire(d *canonical.Decoder, v *UnnestedList) {
+	v.Field = d.Text("field", 0)
+	v.As = d.Text("as", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Deduplicator) ToWire(w modelwire.Deduplicator, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetDetached(v.Detached)
-	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*Input).ToWire)
-	if v.Collect != nil {
-		canonical.PutStruct(e, "collect", w.NewCollect, v.Collect.ToWire)
+// DeduplicatorToWire fills the wire form of the record.
+func DeduplicatorToWire(e *canonical.Encoder, v *Deduplicator) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.Detached)
+	if e.List("inputs", 1, len(v.Inputs), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			InputToWire(e, &v.Inputs[i])
+		}
 	}
-	if v.Filter != nil {
-		canonical.PutUnion(e, "filter", v.Filter, w.NewFilter, ExpressionToWire)
+	if v.Collect != nil && e.Enter("collect", 2, canonical.SizeOf(0, 2)) {
+		CollectToWire(e, v.Collect)
+		e.Leave()
 	}
-	canonical.PutUnions(e, "keys", v.Keys, w.NewKeys, ExpressionToWire)
-	canonical.PutStruct(e, "max_time", w.NewMaxTime, v.MaxTime.ToWire)
-	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
-	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
-	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*Route).ToWire)
+	if v.Filter != nil && e.Enter("filter", 3, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Filter)
+		e.Leave()
+	}
+	if e.List("keys", 4, len(v.Keys), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			ExpressionToWire(e, v.Keys[i])
+		}
+	}
+	if e.Enter("max_time", 5, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.MaxTime)
+		e.Leave()
+	}
+	if e.Enter("branching", 6, canonical.SizeOf(0, 1)) {
+		BranchingToWire(e, &v.Branching)
+		e.Leave()
+	}
+	if e.List("states", 7, len(v.States), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			StateDependencyToWire(e, &v.States[i])
+		}
+	}
+	if e.List("routes", 8, len(v.Routes), canonical.SizeOf(0, 4)) {
+		for i := 0; e.Element(i); i++ {
+			RouteToWire(e, &v.Routes[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Deduplicator) FromWire(w modelwire.Deduplicator, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Detached = w.Detached()
-	v.Inputs = canonical.Structs(d, "inputs", w.Inputs, (*Input).FromWire)
-	if w.HasCollect() {
+// DeduplicatorFromWire reads the wire form of the record.
+func DeduplicatorFromWire(d *canonical.Decoder, v *Deduplicator) {
+	v.Name = d.Text("name", 0)
+	v.Detached = d.Bool(0)
+	if n := d.List("inputs", 1); n > 0 {
+		v.Inputs = make([]Input, n)
+		for i := 0; d.Element(i); i++ {
+			InputFromWire(d, &v.Inputs[i])
+		}
+	}
+	if d.Has(2) && d.Enter("collect", 2) {
 		v.Collect = new(Collect)
-		canonical.Struct(d, "collect", w.Collect, v.Collect.FromWire)
+		CollectFromWire(d, v.Collect)
+		d.Leave()
 	}
-	if w.HasFilter() {
-		v.Filter = canonical.Union(d, "filter", w.Filter, ExpressionFromWire)
+	if d.Has(3) && d.Enter("filter", 3) {
+		v.Filter = ExpressionFromWire(d)
+		d.Leave()
 	}
-	v.Keys = canonical.Unions(d, "keys", w.Keys, ExpressionFromWire)
-	canonical.Struct(d, "max_time", w.MaxTime, v.MaxTime.FromWire)
-	canonical.Struct(d, "branching", w.Branching, v.Branching.FromWire)
-	v.States = canonical.Structs(d, "states", w.States, (*StateDependency).FromWire)
-	v.Routes = canonical.Structs(d, "routes", w.Routes, (*Route).FromWire)
+	if n := d.List("keys", 4); n > 0 {
+		v.Keys = make([]Expression, n)
+		for i := 0; d.Element(i); i++ {
+			v.Keys[i] = ExpressionFromWire(d)
+		}
+	}
+	if d.Enter("max_time", 5) {
+		DurationFromWire(d, &v.MaxTime)
+		d.Leave()
+	}
+	if d.Enter("branching", 6) {
+		BranchingFromWire(d, &v.Branching)
+		d.Leave()
+	}
+	if n := d.List("states", 7); n > 0 {
+		v.States = make([]StateDependency, n)
+		for i := 0; d.Element(i); i++ {
+			StateDependencyFromWire(d, &v.States[i])
+		}
+	}
+	if n := d.List("routes", 8); n > 0 {
+		v.Routes = make([]Route, n)
+		for i := 0; d.Element(i); i++ {
+			RouteFromWire(d, &v.Routes[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Reorderer) ToWire(w modelwire.Reorderer, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetDetached(v.Detached)
-	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*Input).ToWire)
-	if v.Collect != nil {
-		canonical.PutStruct(e, "collect", w.NewCollect, v.Collect.ToWire)
+// ReordererToWire fills the wire form of the record.
+func ReordererToWire(e *canonical.Encoder, v *Reorderer) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.Detached)
+	if e.List("inputs", 1, len(v.Inputs), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			InputToWire(e, &v.Inputs[i])
+		}
 	}
-	if v.Filter != nil {
-		canonical.PutUnion(e, "filter", v.Filter, w.NewFilter, ExpressionToWire)
+	if v.Collect != nil && e.Enter("collect", 2, canonical.SizeOf(0, 2)) {
+		CollectToWire(e, v.Collect)
+		e.Leave()
 	}
-	canonical.PutUnions(e, "by", v.By, w.NewBy, ExpressionToWire)
-	canonical.PutStruct(e, "max_time", w.NewMaxTime, v.MaxTime.ToWire)
-	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
-	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
-	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*Route).ToWire)
+	if v.Filter != nil && e.Enter("filter", 3, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Filter)
+		e.Leave()
+	}
+	if e.List("by", 4, len(v.By), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			ExpressionToWire(e, v.By[i])
+		}
+	}
+	if e.Enter("max_time", 5, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.MaxTime)
+		e.Leave()
+	}
+	if e.Enter("branching", 6, canonical.SizeOf(0, 1)) {
+		BranchingToWire(e, &v.Branching)
+		e.Leave()
+	}
+	if e.List("states", 7, len(v.States), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			StateDependencyToWire(e, &v.States[i])
+		}
+	}
+	if e.List("routes", 8, len(v.Routes), canonical.SizeOf(0, 4)) {
+		for i := 0; e.Element(i); i++ {
+			RouteToWire(e, &v.Routes[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Reorderer) FromWire(w modelwire.Reorderer, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Detached = w.Detached()
-	v.Inputs = canonical.Structs(d, "inputs", w.Inputs, (*Input).FromWire)
-	if w.HasCollect() {
+// ReordererFromWire reads the wire form of the record.
+func ReordererFromWire(d *canonical.Decoder, v *Reorderer) {
+	v.Name = d.Text("name", 0)
+	v.Detached = d.Bool(0)
+	if n := d.List("inputs", 1); n > 0 {
+		v.Inputs = make([]Input, n)
+		for i := 0; d.Element(i); i++ {
+			InputFromWire(d, &v.Inputs[i])
+		}
+	}
+	if d.Has(2) && d.Enter("collect", 2) {
 		v.Collect = new(Collect)
-		canonical.Struct(d, "collect", w.Collect, v.Collect.FromWire)
+		CollectFromWire(d, v.Collect)
+		d.Leave()
 	}
-	if w.HasFilter() {
-		v.Filter = canonical.Union(d, "filter", w.Filter, ExpressionFromWire)
+	if d.Has(3) && d.Enter("filter", 3) {
+		v.Filter = ExpressionFromWire(d)
+		d.Leave()
 	}
-	v.By = canonical.Unions(d, "by", w.By, ExpressionFromWire)
-	canonical.Struct(d, "max_time", w.MaxTime, v.MaxTime.FromWire)
-	canonical.Struct(d, "branching", w.Branching, v.Branching.FromWire)
-	v.States = canonical.Structs(d, "states", w.States, (*StateDependency).FromWire)
-	v.Routes = canonical.Structs(d, "routes", w.Routes, (*Route).FromWire)
+	if n := d.List("by", 4); n > 0 {
+		v.By = make([]Expression, n)
+		for i := 0; d.Element(i); i++ {
+			v.By[i] = ExpressionFromWire(d)
+		}
+	}
+	if d.Enter("max_time", 5) {
+		DurationFromWire(d, &v.MaxTime)
+		d.Leave()
+	}
+	if d.Enter("branching", 6) {
+		BranchingFromWire(d, &v.Branching)
+		d.Leave()
+	}
+	if n := d.List("states", 7); n > 0 {
+		v.States = make([]StateDependency, n)
+		for i := 0; d.Element(i); i++ {
+			StateDependencyFromWire(d, &v.States[i])
+		}
+	}
+	if n := d.List("routes", 8); n > 0 {
+		v.Routes = make([]Route, n)
+		for i := 0; d.Element(i); i++ {
+			RouteFromWire(d, &v.Routes[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *WindowBound) ToWire(w modelwire.WindowBound, e *canonical.Encoder) {
-	w.SetMessages(v.Messages)
-	if v.Duration != nil {
-		canonical.PutStruct(e, "duration", w.NewDuration, v.Duration.ToWire)
+// WindowBoundToWire fills the wire form of the record.
+func WindowBoundToWire(e *canonical.Encoder, v *WindowBound) {
+	e.Uint64(0, v.Messages)
+	if v.Duration != nil && e.Enter("duration", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, v.Duration)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *WindowBound) FromWire(w modelwire.WindowBound, d *canonical.Decoder) {
-	v.Messages = w.Messages()
-	if w.HasDuration() {
+// WindowBoundFromWire reads the wire form of the record.
+func WindowBoundFromWire(d *canonical.Decoder, v *WindowBound) {
+	v.Messages = d.Uint64(0)
+	if d.Has(0) && d.Enter("duration", 0) {
 		v.Duration = new(Duration)
-		canonical.Struct(d, "duration", w.Duration, v.Duration.FromWire)
+		DurationFromWire(d, v.Duration)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *WindowAlignment) ToWire(w modelwire.WindowAlignment, e *canonical.Encoder) {
-	if v.Offset != nil {
-		canonical.PutStruct(e, "offset", w.NewOffset, v.Offset.ToWire)
+// WindowAlignmentToWire fills the wire form of the record.
+func WindowAlignmentToWire(e *canonical.Encoder, v *WindowAlignment) {
+	if v.Offset != nil && e.Enter("offset", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, v.Offset)
+		e.Leave()
 	}
-	if v.Lateness != nil {
-		canonical.PutStruct(e, "lateness", w.NewLateness, v.Lateness.ToWire)
+	if v.Lateness != nil && e.Enter("lateness", 1, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, v.Lateness)
+		e.Leave()
 	}
-	if v.LatenessAll {
-		w.SetLatenessAll(v.LatenessAll)
-	}
+	e.Bool(0, v.LatenessAll)
 }
 
-// FromWire reads the wire form of the record.
-func (v *WindowAlignment) FromWire(w modelwire.WindowAlignment, d *canonical.Decoder) {
-	if w.HasOffset() {
+// WindowAlignmentFromWire reads the wire form of the record.
+func WindowAlignmentFromWire(d *canonical.Decoder, v *WindowAlignment) {
+	if d.Has(0) && d.Enter("offset", 0) {
 		v.Offset = new(Duration)
-		canonical.Struct(d, "offset", w.Offset, v.Offset.FromWire)
+		DurationFromWire(d, v.Offset)
+		d.Leave()
 	}
-	if w.HasLateness() {
+	if d.Has(1) && d.Enter("lateness", 1) {
 		v.Lateness = new(Duration)
-		canonical.Struct(d, "lateness", w.Lateness, v.Lateness.FromWire)
+		DurationFromWire(d, v.Lateness)
+		d.Leave()
 	}
-	v.LatenessAll = w.LatenessAll()
+	v.LatenessAll = d.Bool(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *WindowSession) ToWire(w modelwire.WindowSession, e *canonical.Encoder) {
-	canonical.PutStruct(e, "gap", w.NewGap, v.Gap.ToWire)
-	canonical.PutStruct(e, "lateness", w.NewLateness, v.Lateness.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *WindowSession) FromWire(w modelwire.WindowSession, d *canonical.Decoder) {
-	canonical.Struct(d, "gap", w.Gap, v.Gap.FromWire)
-	canonical.Struct(d, "lateness", w.Lateness, v.Lateness.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *RankingKey) ToWire(w modelwire.RankingKey, e *canonical.Encoder) {
-	canonical.PutUnion(e, "value", v.Value, w.NewValue, ExpressionToWire)
-	w.SetDescending(v.Descending)
-}
-
-// FromWire reads the wire form of the record.
-func (v *RankingKey) FromWire(w modelwire.RankingKey, d *canonical.Decoder) {
-	v.Value = canonical.Union(d, "value", w.Value, ExpressionFromWire)
-	v.Descending = w.Descending()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Ranking) ToWire(w modelwire.Ranking, e *canonical.Encoder) {
-	canonical.PutStructs(e, "keys", v.Keys, w.NewKeys, (*RankingKey).ToWire)
-	w.SetLimit(v.Limit)
-	e.Text("field", v.Field, w.SetField)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Ranking) FromWire(w modelwire.Ranking, d *canonical.Decoder) {
-	v.Keys = canonical.Structs(d, "keys", w.Keys, (*RankingKey).FromWire)
-	v.Limit = w.Limit()
-	v.Field = d.Text("field", w.Field)
-}
-
-// ToWire fills the wire form of the record.
-func (v *WindowRoute) ToWire(w modelwire.WindowRoute, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	canonical.PutStructs(e, "set", v.Set, w.NewSet, (*Assignment).ToWire)
-	if v.Where != nil {
-		canonical.PutUnion(e, "where", v.Where, w.NewWhere, ExpressionToWire)
+// WindowSessionToWire fills the wire form of the record.
+func WindowSessionToWire(e *canonical.Encoder, v *WindowSession) {
+	if e.Enter("gap", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Gap)
+		e.Leave()
 	}
-	canonical.PutUnion(e, "message_error", v.MessageError, w.NewMessageError, MessageErrorToWire)
-	if v.Ranking != nil {
-		canonical.PutStruct(e, "ranking", w.NewRanking, v.Ranking.ToWire)
+	if e.Enter("lateness", 1, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Lateness)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *WindowRoute) FromWire(w modelwire.WindowRoute, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	v.Set = canonical.Structs(d, "set", w.Set, (*Assignment).FromWire)
-	if w.HasWhere() {
-		v.Where = canonical.Union(d, "where", w.Where, ExpressionFromWire)
+// WindowSessionFromWire reads the wire form of the record.
+func WindowSessionFromWire(d *canonical.Decoder, v *WindowSession) {
+	if d.Enter("gap", 0) {
+		DurationFromWire(d, &v.Gap)
+		d.Leave()
 	}
-	v.MessageError = canonical.Union(d, "message_error", w.MessageError, MessageErrorFromWire)
-	if w.HasRanking() {
+	if d.Enter("lateness", 1) {
+		DurationFromWire(d, &v.Lateness)
+		d.Leave()
+	}
+}
+
+// RankingKeyToWire fills the wire form of the record.
+func RankingKeyToWire(e *canonical.Encoder, v *RankingKey) {
+	if e.Enter("value", 0, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Value)
+		e.Leave()
+	}
+	e.Bool(0, v.Descending)
+}
+
+// RankingKeyFromWire reads the wire form of the record.
+func RankingKeyFromWire(d *canonical.Decoder, v *RankingKey) {
+	if d.Enter("value", 0) {
+		v.Value = ExpressionFromWire(d)
+		d.Leave()
+	}
+	v.Descending = d.Bool(0)
+}
+
+// RankingToWire fills the wire form of the record.
+func RankingToWire(e *canonical.Encoder, v *Ranking) {
+	if e.List("keys", 0, len(v.Keys), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			RankingKeyToWire(e, &v.Keys[i])
+		}
+	}
+	e.Uint64(0, v.Limit)
+	e.Text("field", 1, v.Field)
+}
+
+// RankingFromWire reads the wire form of the record.
+func RankingFromWire(d *canonical.Decoder, v *Ranking) {
+	if n := d.List("keys", 0); n > 0 {
+		v.Keys = make([]RankingKey, n)
+		for i := 0; d.Element(i); i++ {
+			RankingKeyFromWire(d, &v.Keys[i])
+		}
+	}
+	v.Limit = d.Uint64(0)
+	v.Field = d.Text("field", 1)
+}
+
+// WindowRouteToWire fills the wire form of the record.
+func WindowRouteToWire(e *canonical.Encoder, v *WindowRoute) {
+	e.Text("relay", 0, v.Relay)
+	if e.List("set", 1, len(v.Set), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			AssignmentToWire(e, &v.Set[i])
+		}
+	}
+	if v.Where != nil && e.Enter("where", 2, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Where)
+		e.Leave()
+	}
+	if e.Enter("message_error", 3, canonical.UnionSize()) {
+		MessageErrorToWire(e, v.MessageError)
+		e.Leave()
+	}
+	if v.Ranking != nil && e.Enter("ranking", 4, canonical.SizeOf(1, 2)) {
+		RankingToWire(e, v.Ranking)
+		e.Leave()
+	}
+}
+
+// WindowRouteFromWire reads the wire form of the record.
+func WindowRouteFromWire(d *canonical.Decoder, v *WindowRoute) {
+	v.Relay = d.Text("relay", 0)
+	if n := d.List("set", 1); n > 0 {
+		v.Set = make([]Assignment, n)
+		for i := 0; d.Element(i); i++ {
+			AssignmentFromWire(d, &v.Set[i])
+		}
+	}
+	if d.Has(2) && d.Enter("where", 2) {
+		v.Where = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("message_error", 3) {
+		v.MessageError = MessageErrorFromWire(d)
+		d.Leave()
+	}
+	if d.Has(4) && d.Enter("ranking", 4) {
 		v.Ranking = new(Ranking)
-		canonical.Struct(d, "ranking", w.Ranking, v.Ranking.FromWire)
+		RankingFromWire(d, v.Ranking)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *WindowProcessor) ToWire(w modelwire.WindowProcessor, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetDetached(v.Detached)
-	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*Input).ToWire)
-	if v.Collect != nil {
-		canonical.PutStruct(e, "collect", w.NewCollect, v.Collect.ToWire)
+// WindowProcessorToWire fills the wire form of the record.
+func WindowProcessorToWire(e *canonical.Encoder, v *WindowProcessor) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.Detached)
+	if e.List("inputs", 1, len(v.Inputs), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			InputToWire(e, &v.Inputs[i])
+		}
 	}
-	if v.Filter != nil {
-		canonical.PutUnion(e, "filter", v.Filter, w.NewFilter, ExpressionToWire)
+	if v.Collect != nil && e.Enter("collect", 2, canonical.SizeOf(0, 2)) {
+		CollectToWire(e, v.Collect)
+		e.Leave()
 	}
-	canonical.PutStruct(e, "width", w.NewWidth, v.Width.ToWire)
-	canonical.PutStruct(e, "step", w.NewStep, v.Step.ToWire)
-	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
-	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
-	canonical.PutStructs(e, "routes", v.Routes, canonical.SizedList(w.Segment(), v.Routes, (*WindowRoute).WireSize, w.SetRoutes), (*WindowRoute).ToWire)
-	if v.Alignment != nil {
-		canonical.PutStruct(e, "alignment", canonical.Sized(w.Segment(), v.Alignment.WireSize(), w.SetAlignment), v.Alignment.ToWire)
+	if v.Filter != nil && e.Enter("filter", 3, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Filter)
+		e.Leave()
 	}
-	canonical.PutTexts(e, "groups", v.Groups, w.NewGroups)
-	if v.All {
-		w.SetAll(v.All)
+	if e.Enter("width", 4, canonical.SizeOf(1, 1)) {
+		WindowBoundToWire(e, &v.Width)
+		e.Leave()
 	}
-	if v.Session != nil {
-		canonical.PutStruct(e, "session", w.NewSession, v.Session.ToWire)
+	if e.Enter("step", 5, canonical.SizeOf(1, 1)) {
+		WindowBoundToWire(e, &v.Step)
+		e.Leave()
+	}
+	if e.Enter("branching", 6, canonical.SizeOf(0, 1)) {
+		BranchingToWire(e, &v.Branching)
+		e.Leave()
+	}
+	if e.List("states", 7, len(v.States), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			StateDependencyToWire(e, &v.States[i])
+		}
+	}
+	if e.List("routes", 8, len(v.Routes), canonical.Longest(v.Routes, (*WindowRoute).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			WindowRouteToWire(e, &v.Routes[i])
+		}
+	}
+	if v.Alignment != nil && e.Enter("alignment", 9, v.Alignment.WireSize()) {
+		WindowAlignmentToWire(e, v.Alignment)
+		e.Leave()
+	}
+	e.TextList("groups", 10, v.Groups)
+	e.Bool(1, v.All)
+	if v.Session != nil && e.Enter("session", 11, canonical.SizeOf(0, 2)) {
+		WindowSessionToWire(e, v.Session)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *WindowProcessor) FromWire(w modelwire.WindowProcessor, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Detached = w.Detached()
-	v.Inputs = canonical.Structs(d, "inputs", w.Inputs, (*Input).FromWire)
-	if w.HasCollect() {
+// WindowProcessorFromWire reads the wire form of the record.
+func WindowProcessorFromWire(d *canonical.Decoder, v *WindowProcessor) {
+	v.Name = d.Text("name", 0)
+	v.Detached = d.Bool(0)
+	if n := d.List("inputs", 1); n > 0 {
+		v.Inputs = make([]Input, n)
+		for i := 0; d.Element(i); i++ {
+			InputFromWire(d, &v.Inputs[i])
+		}
+	}
+	if d.Has(2) && d.Enter("collect", 2) {
 		v.Collect = new(Collect)
-		canonical.Struct(d, "collect", w.Collect, v.Collect.FromWire)
+		CollectFromWire(d, v.Collect)
+		d.Leave()
 	}
-	if w.HasFilter() {
-		v.Filter = canonical.Union(d, "filter", w.Filter, ExpressionFromWire)
+	if d.Has(3) && d.Enter("filter", 3) {
+		v.Filter = ExpressionFromWire(d)
+		d.Leave()
 	}
-	canonical.Struct(d, "width", w.Width, v.Width.FromWire)
-	canonical.Struct(d, "step", w.Step, v.Step.FromWire)
-	canonical.Struct(d, "branching", w.Branching, v.Branching.FromWire)
-	v.States = canonical.Structs(d, "states", w.States, (*StateDependency).FromWire)
-	v.Routes = canonical.Structs(d, "routes", w.Routes, (*WindowRoute).FromWire)
-	if w.HasAlignment() {
+	if d.Enter("width", 4) {
+		WindowBoundFromWire(d, &v.Width)
+		d.Leave()
+	}
+	if d.Enter("step", 5) {
+		WindowBoundFromWire(d, &v.Step)
+		d.Leave()
+	}
+	if d.Enter("branching", 6) {
+		BranchingFromWire(d, &v.Branching)
+		d.Leave()
+	}
+	if n := d.List("states", 7); n > 0 {
+		v.States = make([]StateDependency, n)
+		for i := 0; d.Element(i); i++ {
+			StateDependencyFromWire(d, &v.States[i])
+		}
+	}
+	if n := d.List("routes", 8); n > 0 {
+		v.Routes = make([]WindowRoute, n)
+		for i := 0; d.Element(i); i++ {
+			WindowRouteFromWire(d, &v.Routes[i])
+		}
+	}
+	if d.Has(9) && d.Enter("alignment", 9) {
 		v.Alignment = new(WindowAlignment)
-		canonical.Struct(d, "alignment", w.Alignment, v.Alignment.FromWire)
+		WindowAlignmentFromWire(d, v.Alignment)
+		d.Leave()
 	}
-	v.Groups = canonical.Texts(d, "groups", w.Groups)
-	v.All = w.All()
-	if w.HasSession() {
+	v.Groups = d.TextList("groups", 10)
+	v.All = d.Bool(1)
+	if d.Has(11) && d.Enter("session", 11) {
 		v.Session = new(WindowSession)
-		canonical.Struct(d, "session", w.Session, v.Session.FromWire)
+		WindowSessionFromWire(d, v.Session)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (*TimeoutDrop) ToWire(w modelwire.TimeoutDrop, e *canonical.Encoder) {}
+// TimeoutDropToWire fills the wire form of the record.
+func TimeoutDropToWire(e *canonical.Encoder, v *TimeoutDrop) {}
 
-// FromWire reads the wire form of the record.
-func (*TimeoutDrop) FromWire(w modelwire.TimeoutDrop, d *canonical.Decoder) {}
+// TimeoutDropFromWire reads the wire form of the record.
+func TimeoutDropFromWire(d *canonical.Decoder, v *TimeoutDrop) {}
 
-// ToWire fills the wire form of the record.
-func (v *TimeoutSend) ToWire(w modelwire.TimeoutSend, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
+// TimeoutSendToWire fills the wire form of the record.
+func TimeoutSendToWire(e *canonical.Encoder, v *TimeoutSend) {
+	e.Text("relay", 0, v.Relay)
 }
 
-// FromWire reads the wire form of the record.
-func (v *TimeoutSend) FromWire(w modelwire.TimeoutSend, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
+// TimeoutSendFromWire reads the wire form of the record.
+func TimeoutSendFromWire(d *canonical.Decoder, v *TimeoutSend) {
+	v.Relay = d.Text("relay", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *CorrelatorSide) ToWire(w modelwire.CorrelatorSide, e *canonical.Encoder) {
-	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*Input).ToWire)
-	if v.Collect != nil {
-		canonical.PutStruct(e, "collect", w.NewCollect, v.Collect.ToWire)
+// CorrelatorSideToWire fills the wire form of the record.
+func CorrelatorSideToWire(e *canonical.Encoder, v *CorrelatorSide) {
+	if e.List("inputs", 0, len(v.Inputs), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			InputToWire(e, &v.Inputs[i])
+		}
 	}
-	canonical.PutUnion(e, "timeout", v.Timeout, w.NewTimeout, TimeoutActionToWire)
+	if v.Collect != nil && e.Enter("collect", 1, canonical.SizeOf(0, 2)) {
+		CollectToWire(e, v.Collect)
+		e.Leave()
+	}
+	if e.Enter("timeout", 2, canonical.UnionSize()) {
+		TimeoutActionToWire(e, v.Timeout)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *CorrelatorSide) FromWire(w modelwire.CorrelatorSide, d *canonical.Decoder) {
-	v.Inputs = canonical.Structs(d, "inputs", w.Inputs, (*Input).FromWire)
-	if w.HasCollect() {
+// CorrelatorSideFromWire reads the wire form of the record.
+func CorrelatorSideFromWire(d *canonical.Decoder, v *CorrelatorSide) {
+	if n := d.List("inputs", 0); n > 0 {
+		v.Inputs = make([]Input, n)
+		for i := 0; d.Element(i); i++ {
+			InputFromWire(d, &v.Inputs[i])
+		}
+	}
+	if d.Has(1) && d.Enter("collect", 1) {
 		v.Collect = new(Collect)
-		canonical.Struct(d, "collect", w.Collect, v.Collect.FromWire)
+		CollectFromWire(d, v.Collect)
+		d.Leave()
 	}
-	v.Timeout = canonical.Union(d, "timeout", w.Timeout, TimeoutActionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Correlator) ToWire(w modelwire.Correlator, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetDetached(v.Detached)
-	canonical.PutStruct(e, "left", w.NewLeft, v.Left.ToWire)
-	canonical.PutStruct(e, "right", w.NewRight, v.Right.ToWire)
-	canonical.PutUnion(e, "where", v.Where, w.NewWhere, ExpressionToWire)
-	canonical.PutEnum(e, "match", v.Match, w.SetMatch)
-	canonical.PutStruct(e, "max_time", w.NewMaxTime, v.MaxTime.ToWire)
-	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
-	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
-	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*SetRoute).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Correlator) FromWire(w modelwire.Correlator, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Detached = w.Detached()
-	canonical.Struct(d, "left", w.Left, v.Left.FromWire)
-	canonical.Struct(d, "right", w.Right, v.Right.FromWire)
-	v.Where = canonical.Union(d, "where", w.Where, ExpressionFromWire)
-	v.Match = canonical.Enum[MatchOrder](d, "match", w.Match())
-	canonical.Struct(d, "max_time", w.MaxTime, v.MaxTime.FromWire)
-	canonical.Struct(d, "branching", w.Branching, v.Branching.FromWire)
-	v.States = canonical.Structs(d, "states", w.States, (*StateDependency).FromWire)
-	v.Routes = canonical.Structs(d, "routes", w.Routes, (*SetRoute).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *TensorDimension) ToWire(w modelwire.TensorDimension, e *canonical.Encoder) {
-	canonical.PutEnum(e, "kind", v.Kind, w.SetKind)
-	w.SetLength(v.Length)
-}
-
-// FromWire reads the wire form of the record.
-func (v *TensorDimension) FromWire(w modelwire.TensorDimension, d *canonical.Decoder) {
-	v.Kind = canonical.Enum[DimensionKind](d, "kind", w.Kind())
-	v.Length = w.Length()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Tensor) ToWire(w modelwire.Tensor, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutStructs(e, "dimensions", v.Dimensions, w.NewDimensions, (*TensorDimension).ToWire)
-	if v.Element != 0 {
-		canonical.PutEnum(e, "element", v.Element, w.SetElement)
+	if d.Enter("timeout", 2) {
+		v.Timeout = TimeoutActionFromWire(d)
+		d.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Tensor) FromWire(w modelwire.Tensor, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Dimensions = canonical.Structs(d, "dimensions", w.Dimensions, (*TensorDimension).FromWire)
-	v.Element = canonical.Enum[TensorElement](d, "element", w.Element())
-}
-
-// ToWire fills the wire form of the record.
-func (v *TensorInput) ToWire(w modelwire.TensorInput, e *canonical.Encoder) {
-	canonical.PutStruct(e, "tensor", canonical.Sized(w.Segment(), v.Tensor.WireSize(), w.SetTensor), v.Tensor.ToWire)
-	canonical.PutUnion(e, "value", v.Value, w.NewValue, ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *TensorInput) FromWire(w modelwire.TensorInput, d *canonical.Decoder) {
-	canonical.Struct(d, "tensor", w.Tensor, v.Tensor.FromWire)
-	v.Value = canonical.Union(d, "value", w.Value, ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Inferencer) ToWire(w modelwire.Inferencer, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetDetached(v.Detached)
-	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*Input).ToWire)
-	if v.Collect != nil {
-		canonical.PutStruct(e, "collect", w.NewCollect, v.Collect.ToWire)
+// CorrelatorToWire fills the wire form of the record.
+func CorrelatorToWire(e *canonical.Encoder, v *Correlator) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.Detached)
+	if e.Enter("left", 1, canonical.SizeOf(0, 3)) {
+		CorrelatorSideToWire(e, &v.Left)
+		e.Leave()
 	}
-	if v.Filter != nil {
-		canonical.PutUnion(e, "filter", v.Filter, w.NewFilter, ExpressionToWire)
+	if e.Enter("right", 2, canonical.SizeOf(0, 3)) {
+		CorrelatorSideToWire(e, &v.Right)
+		e.Leave()
 	}
-	canonical.PutStruct(e, "resource", w.NewResource, v.Resource.ToWire)
-	e.Text("file", v.File, w.SetFile)
-	canonical.PutStructs(e, "tensors", v.Tensors, w.NewTensors, (*TensorInput).ToWire)
-	canonical.PutStructs(e, "outputs", v.Outputs, canonical.SizedList(w.Segment(), v.Outputs, (*Tensor).WireSize, w.SetOutputs), (*Tensor).ToWire)
-	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
-	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
-	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*Route).ToWire)
+	if e.Enter("where", 3, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Where)
+		e.Leave()
+	}
+	e.Enum("match", 2, uint8(v.Match), 2)
+	if e.Enter("max_time", 4, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.MaxTime)
+		e.Leave()
+	}
+	if e.Enter("branching", 5, canonical.SizeOf(0, 1)) {
+		BranchingToWire(e, &v.Branching)
+		e.Leave()
+	}
+	if e.List("states", 6, len(v.States), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			StateDependencyToWire(e, &v.States[i])
+		}
+	}
+	if e.List("routes", 7, len(v.Routes), canonical.SizeOf(0, 5)) {
+		for i := 0; e.Element(i); i++ {
+			SetRouteToWire(e, &v.Routes[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Inferencer) FromWire(w modelwire.Inferencer, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Detached = w.Detached()
-	v.Inputs = canonical.Structs(d, "inputs", w.Inputs, (*Input).FromWire)
-	if w.HasCollect() {
+// CorrelatorFromWire reads the wire form of the record.
+func CorrelatorFromWire(d *canonical.Decoder, v *Correlator) {
+	v.Name = d.Text("name", 0)
+	v.Detached = d.Bool(0)
+	if d.Enter("left", 1) {
+		CorrelatorSideFromWire(d, &v.Left)
+		d.Leave()
+	}
+	if d.Enter("right", 2) {
+		CorrelatorSideFromWire(d, &v.Right)
+		d.Leave()
+	}
+	if d.Enter("where", 3) {
+		v.Where = ExpressionFromWire(d)
+		d.Leave()
+	}
+	v.Match = MatchOrder(d.Enum("match", 2, 2))
+	if d.Enter("max_time", 4) {
+		DurationFromWire(d, &v.MaxTime)
+		d.Leave()
+	}
+	if d.Enter("branching", 5) {
+		BranchingFromWire(d, &v.Branching)
+		d.Leave()
+	}
+	if n := d.List("states", 6); n > 0 {
+		v.States = make([]StateDependency, n)
+		for i := 0; d.Element(i); i++ {
+			StateDependencyFromWire(d, &v.States[i])
+		}
+	}
+	if n := d.List("routes", 7); n > 0 {
+		v.Routes = make([]SetRoute, n)
+		for i := 0; d.Element(i); i++ {
+			SetRouteFromWire(d, &v.Routes[i])
+		}
+	}
+}
+
+// TensorDimensionToWire fills the wire form of the record.
+func TensorDimensionToWire(e *canonical.Encoder, v *TensorDimension) {
+	e.Enum("kind", 0, uint8(v.Kind), 3)
+	e.Uint32(4, v.Length)
+}
+
+// TensorDimensionFromWire reads the wire form of the record.
+func TensorDimensionFromWire(d *canonical.Decoder, v *TensorDimension) {
+	v.Kind = DimensionKind(d.Enum("kind", 0, 3))
+	v.Length = d.Uint32(4)
+}
+
+// TensorToWire fills the wire form of the record.
+func TensorToWire(e *canonical.Encoder, v *Tensor) {
+	e.Text("name", 0, v.Name)
+	if e.List("dimensions", 1, len(v.Dimensions), canonical.SizeOf(1, 0)) {
+		for i := 0; e.Element(i); i++ {
+			TensorDimensionToWire(e, &v.Dimensions[i])
+		}
+	}
+	e.Enum("element", 0, uint8(v.Element), 3)
+}
+
+// TensorFromWire reads the wire form of the record.
+func TensorFromWire(d *canonical.Decoder, v *Tensor) {
+	v.Name = d.Text("name", 0)
+	if n := d.List("dimensions", 1); n > 0 {
+		v.Dimensions = make([]TensorDimension, n)
+		for i := 0; d.Element(i); i++ {
+			TensorDimensionFromWire(d, &v.Dimensions[i])
+		}
+	}
+	v.Element = TensorElement(d.Enum("element", 0, 3))
+}
+
+// TensorInputToWire fills the wire form of the record.
+func TensorInputToWire(e *canonical.Encoder, v *TensorInput) {
+	if e.Enter("tensor", 0, v.Tensor.WireSize()) {
+		TensorToWire(e, &v.Tensor)
+		e.Leave()
+	}
+	if e.Enter("value", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Value)
+		e.Leave()
+	}
+}
+
+// TensorInputFromWire reads the wire form of the record.
+func TensorInputFromWire(d *canonical.Decoder, v *TensorInput) {
+	if d.Enter("tensor", 0) {
+		TensorFromWire(d, &v.Tensor)
+		d.Leave()
+	}
+	if d.Enter("value", 1) {
+		v.Value = ExpressionFromWire(d)
+		d.Leave()
+	}
+}
+
+// InferencerToWire fills the wire form of the record.
+func InferencerToWire(e *canonical.Encoder, v *Inferencer) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.Detached)
+	if e.List("inputs", 1, len(v.Inputs), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			InputToWire(e, &v.Inputs[i])
+		}
+	}
+	if v.Collect != nil && e.Enter("collect", 2, canonical.SizeOf(0, 2)) {
+		CollectToWire(e, v.Collect)
+		e.Leave()
+	}
+	if v.Filter != nil && e.Enter("filter", 3, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Filter)
+		e.Leave()
+	}
+	if e.Enter("resource", 4, canonical.SizeOf(1, 1)) {
+		ResourceBindingToWire(e, &v.Resource)
+		e.Leave()
+	}
+	e.Text("file", 5, v.File)
+	if e.List("tensors", 6, len(v.Tensors), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			TensorInputToWire(e, &v.Tensors[i])
+		}
+	}
+	if e.List("outputs", 7, len(v.Outputs), canonical.Longest(v.Outputs, (*Tensor).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			TensorToWire(e, &v.Outputs[i])
+		}
+	}
+	if e.Enter("branching", 8, canonical.SizeOf(0, 1)) {
+		BranchingToWire(e, &v.Branching)
+		e.Leave()
+	}
+	if e.List("states", 9, len(v.States), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			StateDependencyToWire(e, &v.States[i])
+		}
+	}
+	if e.List("routes", 10, len(v.Routes), canonical.SizeOf(0, 4)) {
+		for i := 0; e.Element(i); i++ {
+			RouteToWire(e, &v.Routes[i])
+		}
+	}
+}
+
+// InferencerFromWire reads the wire form of the record.
+func InferencerFromWire(d *canonical.Decoder, v *Inferencer) {
+	v.Name = d.Text("name", 0)
+	v.Detached = d.Bool(0)
+	if n := d.List("inputs", 1); n > 0 {
+		v.Inputs = make([]Input, n)
+		for i := 0; d.Element(i); i++ {
+			InputFromWire(d, &v.Inputs[i])
+		}
+	}
+	if d.Has(2) && d.Enter("collect", 2) {
 		v.Collect = new(Collect)
-		canonical.Struct(d, "collect", w.Collect, v.Collect.FromWire)
+		CollectFromWire(d, v.Collect)
+		d.Leave()
 	}
-	if w.HasFilter() {
-		v.Filter = canonical.Union(d, "filter", w.Filter, ExpressionFromWire)
+	if d.Has(3) && d.Enter("filter", 3) {
+		v.Filter = ExpressionFromWire(d)
+		d.Leave()
 	}
-	canonical.Struct(d, "resource", w.Resource, v.Resource.FromWire)
-	v.File = d.Text("file", w.File)
-	v.Tensors = canonical.Structs(d, "tensors", w.Tensors, (*TensorInput).FromWire)
-	v.Outputs = canonical.Structs(d, "outputs", w.Outputs, (*Tensor).FromWire)
-	canonical.Struct(d, "branching", w.Branching, v.Branching.FromWire)
-	v.States = canonical.Structs(d, "states", w.States, (*StateDependency).FromWire)
-	v.Routes = canonical.Structs(d, "routes", w.Routes, (*Route).FromWire)
+	if d.Enter("resource", 4) {
+		ResourceBindingFromWire(d, &v.Resource)
+		d.Leave()
+	}
+	v.File = d.Text("file", 5)
+	if n := d.List("tensors", 6); n > 0 {
+		v.Tensors = make([]TensorInput, n)
+		for i := 0; d.Element(i); i++ {
+			TensorInputFromWire(d, &v.Tensors[i])
+		}
+	}
+	if n := d.List("outputs", 7); n > 0 {
+		v.Outputs = make([]Tensor, n)
+		for i := 0; d.Element(i); i++ {
+			TensorFromWire(d, &v.Outputs[i])
+		}
+	}
+	if d.Enter("branching", 8) {
+		BranchingFromWire(d, &v.Branching)
+		d.Leave()
+	}
+	if n := d.List("states", 9); n > 0 {
+		v.States = make([]StateDependency, n)
+		for i := 0; d.Element(i); i++ {
+			StateDependencyFromWire(d, &v.States[i])
+		}
+	}
+	if n := d.List("routes", 10); n > 0 {
+		v.Routes = make([]Route, n)
+		for i := 0; d.Element(i); i++ {
+			RouteFromWire(d, &v.Routes[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *GuestRoute) ToWire(w modelwire.GuestRoute, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	canonical.PutStructs(e, "set", v.Set, w.NewSet, (*Assignment).ToWire)
-	if v.Where != nil {
-		canonical.PutUnion(e, "where", v.Where, w.NewWhere, ExpressionToWire)
+// GuestRouteToWire fills the wire form of the record.
+func GuestRouteToWire(e *canonical.Encoder, v *GuestRoute) {
+	e.Text("relay", 0, v.Relay)
+	if e.List("set", 1, len(v.Set), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			AssignmentToWire(e, &v.Set[i])
+		}
 	}
-	canonical.PutUnion(e, "message_error", v.MessageError, w.NewMessageError, MessageErrorToWire)
+	if v.Where != nil && e.Enter("where", 2, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Where)
+		e.Leave()
+	}
+	if e.Enter("message_error", 3, canonical.UnionSize()) {
+		MessageErrorToWire(e, v.MessageError)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *GuestRoute) FromWire(w modelwire.GuestRoute, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	v.Set = canonical.Structs(d, "set", w.Set, (*Assignment).FromWire)
-	if w.HasWhere() {
-		v.Where = canonical.Union(d, "where", w.Where, ExpressionFromWire)
+// GuestRouteFromWire reads the wire form of the record.
+func GuestRouteFromWire(d *canonical.Decoder, v *GuestRoute) {
+	v.Relay = d.Text("relay", 0)
+	if n := d.List("set", 1); n > 0 {
+		v.Set = make([]Assignment, n)
+		for i := 0; d.Element(i); i++ {
+			AssignmentFromWire(d, &v.Set[i])
+		}
 	}
-	v.MessageError = canonical.Union(d, "message_error", w.MessageError, MessageErrorFromWire)
+	if d.Has(2) && d.Enter("where", 2) {
+		v.Where = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("message_error", 3) {
+		v.MessageError = MessageErrorFromWire(d)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *WASMProcessor) ToWire(w modelwire.WASMProcessor, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetDetached(v.Detached)
-	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*Input).ToWire)
-	if v.Collect != nil {
-		canonical.PutStruct(e, "collect", w.NewCollect, v.Collect.ToWire)
+// WASMProcessorToWire fills the wire form of the record.
+func WASMProcessorToWire(e *canonical.Encoder, v *WASMProcessor) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.Detached)
+	if e.List("inputs", 1, len(v.Inputs), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			InputToWire(e, &v.Inputs[i])
+		}
 	}
-	if v.Filter != nil {
-		canonical.PutUnion(e, "filter", v.Filter, w.NewFilter, ExpressionToWire)
+	if v.Collect != nil && e.Enter("collect", 2, canonical.SizeOf(0, 2)) {
+		CollectToWire(e, v.Collect)
+		e.Leave()
 	}
-	canonical.PutStruct(e, "resource", w.NewResource, v.Resource.ToWire)
-	e.Text("file", v.File, w.SetFile)
-	w.SetMaxFuel(v.MaxFuel)
-	w.SetMaxMemory(v.MaxMemory)
-	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
-	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
-	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*GuestRoute).ToWire)
-	w.SetResetRejected(v.ResetRejected)
-	canonical.PutEnum(e, "global_error", v.GlobalError, w.SetGlobalError)
+	if v.Filter != nil && e.Enter("filter", 3, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Filter)
+		e.Leave()
+	}
+	if e.Enter("resource", 4, canonical.SizeOf(1, 1)) {
+		ResourceBindingToWire(e, &v.Resource)
+		e.Leave()
+	}
+	e.Text("file", 5, v.File)
+	e.Uint64(8, v.MaxFuel)
+	e.Uint64(16, v.MaxMemory)
+	if e.Enter("branching", 6, canonical.SizeOf(0, 1)) {
+		BranchingToWire(e, &v.Branching)
+		e.Leave()
+	}
+	if e.List("states", 7, len(v.States), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			StateDependencyToWire(e, &v.States[i])
+		}
+	}
+	if e.List("routes", 8, len(v.Routes), canonical.SizeOf(0, 4)) {
+		for i := 0; e.Element(i); i++ {
+			GuestRouteToWire(e, &v.Routes[i])
+		}
+	}
+	e.Bool(1, v.ResetRejected)
+	e.Enum("global_error", 2, uint8(v.GlobalError), 2)
 }
 
-// FromWire reads the wire form of the record.
-func (v *WASMProcessor) FromWire(w modelwire.WASMProcessor, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Detached = w.Detached()
-	v.Inputs = canonical.Structs(d, "inputs", w.Inputs, (*Input).FromWire)
-	if w.HasCollect() {
+// WASMProcessorFromWire reads the wire form of the record.
+func WASMProcessorFromWire(d *canonical.Decoder, v *WASMProcessor) {
+	v.Name = d.Text("name", 0)
+	v.Detached = d.Bool(0)
+	if n := d.List("inputs", 1); n > 0 {
+		v.Inputs = make([]Input, n)
+		for i := 0; d.Element(i); i++ {
+			InputFromWire(d, &v.Inputs[i])
+		}
+	}
+	if d.Has(2) && d.Enter("collect", 2) {
 		v.Collect = new(Collect)
-		canonical.Struct(d, "collect", w.Collect, v.Collect.FromWire)
+		CollectFromWire(d, v.Collect)
+		d.Leave()
 	}
-	if w.HasFilter() {
-		v.Filter = canonical.Union(d, "filter", w.Filter, ExpressionFromWire)
+	if d.Has(3) && d.Enter("filter", 3) {
+		v.Filter = ExpressionFromWire(d)
+		d.Leave()
 	}
-	canonical.Struct(d, "resource", w.Resource, v.Resource.FromWire)
-	v.File = d.Text("file", w.File)
-	v.MaxFuel = w.MaxFuel()
-	v.MaxMemory = w.MaxMemory()
-	canonical.Struct(d, "branching", w.Branching, v.Branching.FromWire)
-	v.States = canonical.Structs(d, "states", w.States, (*StateDependency).FromWire)
-	v.Routes = canonical.Structs(d, "routes", w.Routes, (*GuestRoute).FromWire)
-	v.ResetRejected = w.ResetRejected()
-	v.GlobalError = canonical.Enum[ErrorAction](d, "global_error", w.GlobalError())
+	if d.Enter("resource", 4) {
+		ResourceBindingFromWire(d, &v.Resource)
+		d.Leave()
+	}
+	v.File = d.Text("file", 5)
+	v.MaxFuel = d.Uint64(8)
+	v.MaxMemory = d.Uint64(16)
+	if d.Enter("branching", 6) {
+		BranchingFromWire(d, &v.Branching)
+		d.Leave()
+	}
+	if n := d.List("states", 7); n > 0 {
+		v.States = make([]StateDependency, n)
+		for i := 0; d.Element(i); i++ {
+			StateDependencyFromWire(d, &v.States[i])
+		}
+	}
+	if n := d.List("routes", 8); n > 0 {
+		v.Routes = make([]GuestRoute, n)
+		for i := 0; d.Element(i); i++ {
+			GuestRouteFromWire(d, &v.Routes[i])
+		}
+	}
+	v.ResetRejected = d.Bool(1)
+	v.GlobalError = ErrorAction(d.Enum("global_error", 2, 2))
 }
 
-// ToWire fills the wire form of the record.
-func (v *SinkNoAck) ToWire(w modelwire.SinkNoAck, e *canonical.Encoder) {
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
+// SinkNoAckToWire fills the wire form of the record.
+func SinkNoAckToWire(e *canonical.Encoder, v *SinkNoAck) {
+	if e.Enter("retry", 0, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SinkNoAck) FromWire(w modelwire.SinkNoAck, d *canonical.Decoder) {
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
+// SinkNoAckFromWire reads the wire form of the record.
+func SinkNoAckFromWire(d *canonical.Decoder, v *SinkNoAck) {
+	if d.Enter("retry", 0) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *SinkAckSequential) ToWire(w modelwire.SinkAckSequential, e *canonical.Encoder) {
-	canonical.PutStruct(e, "timeout", w.NewTimeout, v.Timeout.ToWire)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
+// SinkAckSequentialToWire fills the wire form of the record.
+func SinkAckSequentialToWire(e *canonical.Encoder, v *SinkAckSequential) {
+	if e.Enter("timeout", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Timeout)
+		e.Leave()
+	}
+	if e.Enter("retry", 1, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SinkAckSequential) FromWire(w modelwire.SinkAckSequential, d *canonical.Decoder) {
-	canonical.Struct(d, "timeout", w.Timeout, v.Timeout.FromWire)
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
+// SinkAckSequentialFromWire reads the wire form of the record.
+func SinkAckSequentialFromWire(d *canonical.Decoder, v *SinkAckSequential) {
+	if d.Enter("timeout", 0) {
+		DurationFromWire(d, &v.Timeout)
+		d.Leave()
+	}
+	if d.Enter("retry", 1) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *SinkAckParallel) ToWire(w modelwire.SinkAckParallel, e *canonical.Encoder) {
-	w.SetMax(v.Max)
-	canonical.PutStruct(e, "timeout", w.NewTimeout, v.Timeout.ToWire)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
+// SinkAckParallelToWire fills the wire form of the record.
+func SinkAckParallelToWire(e *canonical.Encoder, v *SinkAckParallel) {
+	e.Uint64(0, v.Max)
+	if e.Enter("timeout", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Timeout)
+		e.Leave()
+	}
+	if e.Enter("retry", 1, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SinkAckParallel) FromWire(w modelwire.SinkAckParallel, d *canonical.Decoder) {
-	v.Max = w.Max()
-	canonical.Struct(d, "timeout", w.Timeout, v.Timeout.FromWire)
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
+// SinkAckParallelFromWire reads the wire form of the record.
+func SinkAckParallelFromWire(d *canonical.Decoder, v *SinkAckParallel) {
+	v.Max = d.Uint64(0)
+	if d.Enter("timeout", 0) {
+		DurationFromWire(d, &v.Timeout)
+		d.Leave()
+	}
+	if d.Enter("retry", 1) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *KafkaSink) ToWire(w modelwire.KafkaSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("topic", v.Topic, w.SetTopic)
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SinkModeToWire)
+// KafkaSinkToWire fills the wire form of the record.
+func KafkaSinkToWire(e *canonical.Encoder, v *KafkaSink) {
+	e.Text("client", 0, v.Client)
+	e.Text("topic", 1, v.Topic)
+	if e.Enter("mode", 2, canonical.UnionSize()) {
+		SinkModeToWire(e, v.Mode)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *KafkaSink) FromWire(w modelwire.KafkaSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Topic = d.Text("topic", w.Topic)
-	v.Mode = canonical.Union(d, "mode", w.Mode, SinkModeFromWire)
+// KafkaSinkFromWire reads the wire form of the record.
+func KafkaSinkFromWire(d *canonical.Decoder, v *KafkaSink) {
+	v.Client = d.Text("client", 0)
+	v.Topic = d.Text("topic", 1)
+	if d.Enter("mode", 2) {
+		v.Mode = SinkModeFromWire(d)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *NatsSink) ToWire(w modelwire.NatsSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("subject", v.Subject, w.SetSubject)
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SinkModeToWire)
+// NatsSinkToWire fills the wire form of the record.
+func NatsSinkToWire(e *canonical.Encoder, v *NatsSink) {
+	e.Text("client", 0, v.Client)
+	e.Text("subject", 1, v.Subject)
+	if e.Enter("mode", 2, canonical.UnionSize()) {
+		SinkModeToWire(e, v.Mode)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *NatsSink) FromWire(w modelwire.NatsSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Subject = d.Text("subject", w.Subject)
-	v.Mode = canonical.Union(d, "mode", w.Mode, SinkModeFromWire)
+// NatsSinkFromWire reads the wire form of the record.
+func NatsSinkFromWire(d *canonical.Decoder, v *NatsSink) {
+	v.Client = d.Text("client", 0)
+	v.Subject = d.Text("subject", 1)
+	if d.Enter("mode", 2) {
+		v.Mode = SinkModeFromWire(d)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *PulsarSink) ToWire(w modelwire.PulsarSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("topic", v.Topic, w.SetTopic)
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SinkModeToWire)
+// PulsarSinkToWire fills the wire form of the record.
+func PulsarSinkToWire(e *canonical.Encoder, v *PulsarSink) {
+	e.Text("client", 0, v.Client)
+	e.Text("topic", 1, v.Topic)
+	if e.Enter("mode", 2, canonical.UnionSize()) {
+		SinkModeToWire(e, v.Mode)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *PulsarSink) FromWire(w modelwire.PulsarSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Topic = d.Text("topic", w.Topic)
-	v.Mode = canonical.Union(d, "mode", w.Mode, SinkModeFromWire)
+// PulsarSinkFromWire reads the wire form of the record.
+func PulsarSinkFromWire(d *canonical.Decoder, v *PulsarSink) {
+	v.Client = d.Text("client", 0)
+	v.Topic = d.Text("topic", 1)
+	if d.Enter("mode", 2) {
+		v.Mode = SinkModeFromWire(d)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *RabbitMQSink) ToWire(w modelwire.RabbitMQSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("queue", v.Queue, w.SetQueue)
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SinkModeToWire)
+// RabbitMQSinkToWire fills the wire form of the record.
+func RabbitMQSinkToWire(e *canonical.Encoder, v *RabbitMQSink) {
+	e.Text("client", 0, v.Client)
+	e.Text("queue", 1, v.Queue)
+	if e.Enter("mode", 2, canonical.UnionSize()) {
+		SinkModeToWire(e, v.Mode)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *RabbitMQSink) FromWire(w modelwire.RabbitMQSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Queue = d.Text("queue", w.Queue)
-	v.Mode = canonical.Union(d, "mode", w.Mode, SinkModeFromWire)
+// RabbitMQSinkFromWire reads the wire form of the record.
+func RabbitMQSinkFromWire(d *canonical.Decoder, v *RabbitMQSink) {
+	v.Client = d.Text("client", 0)
+	v.Queue = d.Text("queue", 1)
+	if d.Enter("mode", 2) {
+		v.Mode = SinkModeFromWire(d)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *RedisSink) ToWire(w modelwire.RedisSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("channel", v.Channel, w.SetChannel)
-	canonical.PutStruct(e, "mode", w.NewMode, v.Mode.ToWire)
+// RedisSinkToWire fills the wire form of the record.
+func RedisSinkToWire(e *canonical.Encoder, v *RedisSink) {
+	e.Text("client", 0, v.Client)
+	e.Text("channel", 1, v.Channel)
+	if e.Enter("mode", 2, canonical.SizeOf(0, 1)) {
+		SinkNoAckToWire(e, &v.Mode)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *RedisSink) FromWire(w modelwire.RedisSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Channel = d.Text("channel", w.Channel)
-	canonical.Struct(d, "mode", w.Mode, v.Mode.FromWire)
+// RedisSinkFromWire reads the wire form of the record.
+func RedisSinkFromWire(d *canonical.Decoder, v *RedisSink) {
+	v.Client = d.Text("client", 0)
+	v.Channel = d.Text("channel", 1)
+	if d.Enter("mode", 2) {
+		SinkNoAckFromWire(d, &v.Mode)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *RedisStreamSink) ToWire(w modelwire.RedisStreamSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("stream", v.Stream, w.SetStream)
-	e.Text("field", v.Field, w.SetField)
+// RedisStreamSinkToWire fills the wire form of the record.
+func RedisStreamSinkToWire(e *canonical.Encoder, v *RedisStreamSink) {
+	e.Text("client", 0, v.Client)
+	e.Text("stream", 1, v.Stream)
+	e.Text("field", 2, v.Field)
 	if v.Keep != nil {
-		w.SetKeepPresent(true)
-		w.SetKeep(*v.Keep)
+		e.Bool(0, true)
+		e.Uint64(8, *v.Keep)
 	}
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SinkModeToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *RedisStreamSink) FromWire(w modelwire.RedisStreamSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Stream = d.Text("stream", w.Stream)
-	v.Field = d.Text("field", w.Field)
-	if w.KeepPresent() {
-		value := w.Keep()
-		v.Keep = &value
+	if e.Enter("mode", 3, canonical.UnionSize()) {
+		SinkModeToWire(e, v.Mode)
+		e.Leave()
 	}
-	v.Mode = canonical.Union(d, "mode", w.Mode, SinkModeFromWire)
 }
 
-// ToWire fills the wire form of the record.
-func (v *MQTTSink) ToWire(w modelwire.MQTTSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("topic", v.Topic, w.SetTopic)
-	w.SetQoS(v.QoS)
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SinkModeToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *MQTTSink) FromWire(w modelwire.MQTTSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Topic = d.Text("topic", w.Topic)
-	v.QoS = w.QoS()
-	v.Mode = canonical.Union(d, "mode", w.Mode, SinkModeFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ZeroMQSink) ToWire(w modelwire.ZeroMQSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	canonical.PutStruct(e, "mode", w.NewMode, v.Mode.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ZeroMQSink) FromWire(w modelwire.ZeroMQSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	canonical.Struct(d, "mode", w.Mode, v.Mode.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (*FIFOGroupBranch) ToWire(w modelwire.FIFOGroupBranch, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*FIFOGroupBranch) FromWire(w modelwire.FIFOGroupBranch, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (v *FIFOGroupValue) ToWire(w modelwire.FIFOGroupValue, e *canonical.Encoder) {
-	canonical.PutUnion(e, "value", v.Value, w.NewValue, ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *FIFOGroupValue) FromWire(w modelwire.FIFOGroupValue, d *canonical.Decoder) {
-	v.Value = canonical.Union(d, "value", w.Value, ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SQSSink) ToWire(w modelwire.SQSSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("queue", v.Queue, w.SetQueue)
-	if v.Group != nil {
-		canonical.PutUnion(e, "group", v.Group, w.NewGroup, FIFOGroupToWire)
+// RedisStreamSinkFromWire reads the wire form of the record.
+func RedisStreamSinkFromWire(d *canonical.Decoder, v *RedisStreamSink) {
+	v.Client = d.Text("client", 0)
+	v.Stream = d.Text("stream", 1)
+	v.Field = d.Text("field", 2)
+	if d.Bool(0) {
+		v.Keep = new(d.Uint64(8))
 	}
-	w.SetBatch(v.Batch)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SQSSink) FromWire(w modelwire.SQSSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Queue = d.Text("queue", w.Queue)
-	if w.HasGroup() {
-		v.Group = canonical.Union(d, "group", w.Group, FIFOGroupFromWire)
+	if d.Enter("mode", 3) {
+		v.Mode = SinkModeFromWire(d)
+		d.Leave()
 	}
-	v.Batch = w.Batch()
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SentrySink) ToWire(w modelwire.SentrySink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
+// MQTTSinkToWire fills the wire form of the record.
+func MQTTSinkToWire(e *canonical.Encoder, v *MQTTSink) {
+	e.Text("client", 0, v.Client)
+	e.Text("topic", 1, v.Topic)
+	e.Uint8(0, v.QoS)
+	if e.Enter("mode", 2, canonical.UnionSize()) {
+		SinkModeToWire(e, v.Mode)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SentrySink) FromWire(w modelwire.SentrySink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
+// MQTTSinkFromWire reads the wire form of the record.
+func MQTTSinkFromWire(d *canonical.Decoder, v *MQTTSink) {
+	v.Client = d.Text("client", 0)
+	v.Topic = d.Text("topic", 1)
+	v.QoS = d.Uint8(0)
+	if d.Enter("mode", 2) {
+		v.Mode = SinkModeFromWire(d)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *SyslogSink) ToWire(w modelwire.SyslogSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	canonical.PutStruct(e, "mode", w.NewMode, v.Mode.ToWire)
+// ZeroMQSinkToWire fills the wire form of the record.
+func ZeroMQSinkToWire(e *canonical.Encoder, v *ZeroMQSink) {
+	e.Text("client", 0, v.Client)
+	if e.Enter("mode", 1, canonical.SizeOf(0, 1)) {
+		SinkNoAckToWire(e, &v.Mode)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SyslogSink) FromWire(w modelwire.SyslogSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	canonical.Struct(d, "mode", w.Mode, v.Mode.FromWire)
+// ZeroMQSinkFromWire reads the wire form of the record.
+func ZeroMQSinkFromWire(d *canonical.Decoder, v *ZeroMQSink) {
+	v.Client = d.Text("client", 0)
+	if d.Enter("mode", 1) {
+		SinkNoAckFromWire(d, &v.Mode)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *ColumnValue) ToWire(w modelwire.ColumnValue, e *canonical.Encoder) {
-	e.Text("column", v.Column, w.SetColumn)
-	canonical.PutUnion(e, "value", v.Value, w.NewValue, ExpressionToWire)
+// FIFOGroupBranchToWire fills the wire form of the record.
+func FIFOGroupBranchToWire(e *canonical.Encoder, v *FIFOGroupBranch) {}
+
+// FIFOGroupBranchFromWire reads the wire form of the record.
+func FIFOGroupBranchFromWire(d *canonical.Decoder, v *FIFOGroupBranch) {}
+
+// FIFOGroupValueToWire fills the wire form of the record.
+func FIFOGroupValueToWire(e *canonical.Encoder, v *FIFOGroupValue) {
+	if e.Enter("value", 0, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Value)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *ColumnValue) FromWire(w modelwire.ColumnValue, d *canonical.Decoder) {
-	v.Column = d.Text("column", w.Column)
-	v.Value = canonical.Union(d, "value", w.Value, ExpressionFromWire)
+// FIFOGroupValueFromWire reads the wire form of the record.
+func FIFOGroupValueFromWire(d *canonical.Decoder, v *FIFOGroupValue) {
+	if d.Enter("value", 0) {
+		v.Value = ExpressionFromWire(d)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Conflict) ToWire(w modelwire.Conflict, e *canonical.Encoder) {
-	canonical.PutTexts(e, "columns", v.Columns, w.NewColumns)
-	w.SetUpdate(v.Update)
+// SQSSinkToWire fills the wire form of the record.
+func SQSSinkToWire(e *canonical.Encoder, v *SQSSink) {
+	e.Text("client", 0, v.Client)
+	e.Text("queue", 1, v.Queue)
+	if v.Group != nil && e.Enter("group", 2, canonical.UnionSize()) {
+		FIFOGroupToWire(e, v.Group)
+		e.Leave()
+	}
+	e.Bool(0, v.Batch)
+	if e.Enter("retry", 3, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
+}
+
+// SQSSinkFromWire reads the wire form of the record.
+func SQSSinkFromWire(d *canonical.Decoder, v *SQSSink) {
+	v.Client = d.Text("client", 0)
+	v.Queue = d.Text("queue", 1)
+	if d.Has(2) && d.Enter("group", 2) {
+		v.Group = FIFOGroupFromWire(d)
+		d.Leave()
+	}
+	v.Batch = d.Bool(0)
+	if d.Enter("retry", 3) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
+}
+
+// SentrySinkToWire fills the wire form of the record.
+func SentrySinkToWire(e *canonical.Encoder, v *SentrySink) {
+	e.Text("client", 0, v.Client)
+	if e.Enter("retry", 1, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
+}
+
+// SentrySinkFromWire reads the wire form of the record.
+func SentrySinkFromWire(d *canonical.Decoder, v *SentrySink) {
+	v.Client = d.Text("client", 0)
+	if d.Enter("retry", 1) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
+}
+
+// SyslogSinkToWire fills the wire form of the record.
+func SyslogSinkToWire(e *canonical.Encoder, v *SyslogSink) {
+	e.Text("client", 0, v.Client)
+	if e.Enter("mode", 1, canonical.SizeOf(0, 1)) {
+		SinkNoAckToWire(e, &v.Mode)
+		e.Leave()
+	}
+}
+
+// SyslogSinkFromWire reads the wire form of the record.
+func SyslogSinkFromWire(d *canonical.Decoder, v *SyslogSink) {
+	v.Client = d.Text("client", 0)
+	if d.Enter("mode", 1) {
+		SinkNoAckFromWire(d, &v.Mode)
+		d.Leave()
+	}
+}
+
+// ColumnValueToWire fills the wire form of the record.
+func ColumnValueToWire(e *canonical.Encoder, v *ColumnValue) {
+	e.Text("column", 0, v.Column)
+	if e.Enter("value", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Value)
+		e.Leave()
+	}
+}
+
+// ColumnValueFromWire reads the wire form of the record.
+func ColumnValueFromWire(d *canonical.Decoder, v *ColumnValue) {
+	v.Column = d.Text("column", 0)
+	if d.Enter("value", 1) {
+		v.Value = ExpressionFromWire(d)
+		d.Leave()
+	}
+}
+
+// ConflictToWire fills the wire form of the record.
+func ConflictToWire(e *canonical.Encoder, v *Conflict) {
+	e.TextList("columns", 0, v.Columns)
+	e.Bool(0, v.Update)
 	if v.Newer != nil {
-		w.SetNewerPresent(true)
-		e.Text("newer", *v.Newer, w.SetNewer)
+		e.Bool(1, true)
+		e.Text("newer", 1, *v.Newer)
 	}
-	if v.Delete != nil {
-		canonical.PutUnion(e, "delete", v.Delete, w.NewDelete, ExpressionToWire)
-	}
-}
-
-// FromWire reads the wire form of the record.
-func (v *Conflict) FromWire(w modelwire.Conflict, d *canonical.Decoder) {
-	v.Columns = canonical.Texts(d, "columns", w.Columns)
-	v.Update = w.Update()
-	if w.NewerPresent() {
-		value := d.Text("newer", w.Newer)
-		v.Newer = &value
-	}
-	if w.HasDelete() {
-		v.Delete = canonical.Union(d, "delete", w.Delete, ExpressionFromWire)
+	if v.Delete != nil && e.Enter("delete", 2, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Delete)
+		e.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *ClickhouseSink) ToWire(w modelwire.ClickhouseSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("table", v.Table, w.SetTable)
-	canonical.PutStructs(e, "values", v.Values, w.NewValues, (*ColumnValue).ToWire)
-	w.SetMaxBatch(v.MaxBatch)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ClickhouseSink) FromWire(w modelwire.ClickhouseSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Table = d.Text("table", w.Table)
-	v.Values = canonical.Structs(d, "values", w.Values, (*ColumnValue).FromWire)
-	v.MaxBatch = w.MaxBatch()
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *PostgresSink) ToWire(w modelwire.PostgresSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("table", v.Table, w.SetTable)
-	canonical.PutStructs(e, "values", v.Values, w.NewValues, (*ColumnValue).ToWire)
-	if v.Conflict != nil {
-		canonical.PutStruct(e, "conflict", canonical.Sized(w.Segment(), v.Conflict.WireSize(), w.SetConflict), v.Conflict.ToWire)
+// ConflictFromWire reads the wire form of the record.
+func ConflictFromWire(d *canonical.Decoder, v *Conflict) {
+	v.Columns = d.TextList("columns", 0)
+	v.Update = d.Bool(0)
+	if d.Bool(1) {
+		v.Newer = new(d.Text("newer", 1))
 	}
-	w.SetMaxBatch(v.MaxBatch)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
+	if d.Has(2) && d.Enter("delete", 2) {
+		v.Delete = ExpressionFromWire(d)
+		d.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *PostgresSink) FromWire(w modelwire.PostgresSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Table = d.Text("table", w.Table)
-	v.Values = canonical.Structs(d, "values", w.Values, (*ColumnValue).FromWire)
-	if w.HasConflict() {
+// ClickhouseSinkToWire fills the wire form of the record.
+func ClickhouseSinkToWire(e *canonical.Encoder, v *ClickhouseSink) {
+	e.Text("client", 0, v.Client)
+	e.Text("table", 1, v.Table)
+	if e.List("values", 2, len(v.Values), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ColumnValueToWire(e, &v.Values[i])
+		}
+	}
+	e.Uint64(0, v.MaxBatch)
+	if e.Enter("retry", 3, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
+}
+
+// ClickhouseSinkFromWire reads the wire form of the record.
+func ClickhouseSinkFromWire(d *canonical.Decoder, v *ClickhouseSink) {
+	v.Client = d.Text("client", 0)
+	v.Table = d.Text("table", 1)
+	if n := d.List("values", 2); n > 0 {
+		v.Values = make([]ColumnValue, n)
+		for i := 0; d.Element(i); i++ {
+			ColumnValueFromWire(d, &v.Values[i])
+		}
+	}
+	v.MaxBatch = d.Uint64(0)
+	if d.Enter("retry", 3) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
+}
+
+// PostgresSinkToWire fills the wire form of the record.
+func PostgresSinkToWire(e *canonical.Encoder, v *PostgresSink) {
+	e.Text("client", 0, v.Client)
+	e.Text("table", 1, v.Table)
+	if e.List("values", 2, len(v.Values), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ColumnValueToWire(e, &v.Values[i])
+		}
+	}
+	if v.Conflict != nil && e.Enter("conflict", 3, v.Conflict.WireSize()) {
+		ConflictToWire(e, v.Conflict)
+		e.Leave()
+	}
+	e.Uint64(0, v.MaxBatch)
+	if e.Enter("retry", 4, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
+}
+
+// PostgresSinkFromWire reads the wire form of the record.
+func PostgresSinkFromWire(d *canonical.Decoder, v *PostgresSink) {
+	v.Client = d.Text("client", 0)
+	v.Table = d.Text("table", 1)
+	if n := d.List("values", 2); n > 0 {
+		v.Values = make([]ColumnValue, n)
+		for i := 0; d.Element(i); i++ {
+			ColumnValueFromWire(d, &v.Values[i])
+		}
+	}
+	if d.Has(3) && d.Enter("conflict", 3) {
 		v.Conflict = new(Conflict)
-		canonical.Struct(d, "conflict", w.Conflict, v.Conflict.FromWire)
+		ConflictFromWire(d, v.Conflict)
+		d.Leave()
 	}
-	v.MaxBatch = w.MaxBatch()
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
+	v.MaxBatch = d.Uint64(0)
+	if d.Enter("retry", 4) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *MySQLSink) ToWire(w modelwire.MySQLSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("table", v.Table, w.SetTable)
-	canonical.PutStructs(e, "values", v.Values, w.NewValues, (*ColumnValue).ToWire)
-	if v.Conflict != nil {
-		canonical.PutStruct(e, "conflict", canonical.Sized(w.Segment(), v.Conflict.WireSize(), w.SetConflict), v.Conflict.ToWire)
+// MySQLSinkToWire fills the wire form of the record.
+func MySQLSinkToWire(e *canonical.Encoder, v *MySQLSink) {
+	e.Text("client", 0, v.Client)
+	e.Text("table", 1, v.Table)
+	if e.List("values", 2, len(v.Values), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ColumnValueToWire(e, &v.Values[i])
+		}
 	}
-	w.SetMaxBatch(v.MaxBatch)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
+	if v.Conflict != nil && e.Enter("conflict", 3, v.Conflict.WireSize()) {
+		ConflictToWire(e, v.Conflict)
+		e.Leave()
+	}
+	e.Uint64(0, v.MaxBatch)
+	if e.Enter("retry", 4, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *MySQLSink) FromWire(w modelwire.MySQLSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Table = d.Text("table", w.Table)
-	v.Values = canonical.Structs(d, "values", w.Values, (*ColumnValue).FromWire)
-	if w.HasConflict() {
+// MySQLSinkFromWire reads the wire form of the record.
+func MySQLSinkFromWire(d *canonical.Decoder, v *MySQLSink) {
+	v.Client = d.Text("client", 0)
+	v.Table = d.Text("table", 1)
+	if n := d.List("values", 2); n > 0 {
+		v.Values = make([]ColumnValue, n)
+		for i := 0; d.Element(i); i++ {
+			ColumnValueFromWire(d, &v.Values[i])
+		}
+	}
+	if d.Has(3) && d.Enter("conflict", 3) {
 		v.Conflict = new(Conflict)
-		canonical.Struct(d, "conflict", w.Conflict, v.Conflict.FromWire)
+		ConflictFromWire(d, v.Conflict)
+		d.Leave()
 	}
-	v.MaxBatch = w.MaxBatch()
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
+	v.MaxBatch = d.Uint64(0)
+	if d.Enter("retry", 4) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *MongoDBSink) ToWire(w modelwire.MongoDBSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("collection", v.Collection, w.SetCollection)
-	canonical.PutStructs(e, "values", v.Values, w.NewValues, (*ColumnValue).ToWire)
-	if v.Conflict != nil {
-		canonical.PutStruct(e, "conflict", canonical.Sized(w.Segment(), v.Conflict.WireSize(), w.SetConflict), v.Conflict.ToWire)
+// MongoDBSinkToWire fills the wire form of the record.
+func MongoDBSinkToWire(e *canonical.Encoder, v *MongoDBSink) {
+	e.Text("client", 0, v.Client)
+	e.Text("collection", 1, v.Collection)
+	if e.List("values", 2, len(v.Values), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ColumnValueToWire(e, &v.Values[i])
+		}
 	}
-	w.SetMaxBatch(v.MaxBatch)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
+	if v.Conflict != nil && e.Enter("conflict", 3, v.Conflict.WireSize()) {
+		ConflictToWire(e, v.Conflict)
+		e.Leave()
+	}
+	e.Uint64(0, v.MaxBatch)
+	if e.Enter("retry", 4, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *MongoDBSink) FromWire(w modelwire.MongoDBSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Collection = d.Text("collection", w.Collection)
-	v.Values = canonical.Structs(d, "values", w.Values, (*ColumnValue).FromWire)
-	if w.HasConflict() {
+// MongoDBSinkFromWire reads the wire form of the record.
+func MongoDBSinkFromWire(d *canonical.Decoder, v *MongoDBSink) {
+	v.Client = d.Text("client", 0)
+	v.Collection = d.Text("collection", 1)
+	if n := d.List("values", 2); n > 0 {
+		v.Values = make([]ColumnValue, n)
+		for i := 0; d.Element(i); i++ {
+			ColumnValueFromWire(d, &v.Values[i])
+		}
+	}
+	if d.Has(3) && d.Enter("conflict", 3) {
 		v.Conflict = new(Conflict)
-		canonical.Struct(d, "conflict", w.Conflict, v.Conflict.FromWire)
+		ConflictFromWire(d, v.Conflict)
+		d.Leave()
 	}
-	v.MaxBatch = w.MaxBatch()
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *CommitPolicy) ToWire(w modelwire.CommitPolicy, e *canonical.Encoder) {
-	canonical.PutStruct(e, "interval", w.NewInterval, v.Interval.ToWire)
-	canonical.PutStruct(e, "max_size", w.NewMaxSize, v.MaxSize.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *CommitPolicy) FromWire(w modelwire.CommitPolicy, d *canonical.Decoder) {
-	canonical.Struct(d, "interval", w.Interval, v.Interval.FromWire)
-	canonical.Struct(d, "max_size", w.MaxSize, v.MaxSize.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *IcebergSink) ToWire(w modelwire.IcebergSink, e *canonical.Encoder) {
-	canonical.PutEnum(e, "storage", v.Storage, w.SetStorage)
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("table", v.Table, w.SetTable)
-	canonical.PutStructs(e, "values", v.Values, w.NewValues, (*ColumnValue).ToWire)
-	e.Text("location", v.Location, w.SetLocation)
-	e.Text("catalog", v.Catalog, w.SetCatalog)
-	canonical.PutStruct(e, "commit", w.NewCommit, v.Commit.ToWire)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *IcebergSink) FromWire(w modelwire.IcebergSink, d *canonical.Decoder) {
-	v.Storage = canonical.Enum[IcebergStorage](d, "storage", w.Storage())
-	v.Client = d.Text("client", w.Client)
-	v.Table = d.Text("table", w.Table)
-	v.Values = canonical.Structs(d, "values", w.Values, (*ColumnValue).FromWire)
-	v.Location = d.Text("location", w.Location)
-	v.Catalog = d.Text("catalog", w.Catalog)
-	canonical.Struct(d, "commit", w.Commit, v.Commit.FromWire)
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Objects) ToWire(w modelwire.Objects, e *canonical.Encoder) {
-	e.Text("location", v.Location, w.SetLocation)
-	canonical.PutStructs(e, "partitions", v.Partitions, w.NewPartitions, (*ColumnValue).ToWire)
-	canonical.PutEnum(e, "compression", v.Compression, w.SetCompression)
-	canonical.PutStruct(e, "commit", w.NewCommit, v.Commit.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Objects) FromWire(w modelwire.Objects, d *canonical.Decoder) {
-	v.Location = d.Text("location", w.Location)
-	v.Partitions = canonical.Structs(d, "partitions", w.Partitions, (*ColumnValue).FromWire)
-	v.Compression = canonical.Enum[Compression](d, "compression", w.Compression())
-	canonical.Struct(d, "commit", w.Commit, v.Commit.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ParquetSink) ToWire(w modelwire.ParquetSink, e *canonical.Encoder) {
-	canonical.PutEnum(e, "storage", v.Storage, w.SetStorage)
-	e.Text("client", v.Client, w.SetClient)
-	canonical.PutStructs(e, "values", v.Values, w.NewValues, (*ColumnValue).ToWire)
-	canonical.PutStruct(e, "objects", w.NewObjects, v.Objects.ToWire)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ParquetSink) FromWire(w modelwire.ParquetSink, d *canonical.Decoder) {
-	v.Storage = canonical.Enum[ObjectStorage](d, "storage", w.Storage())
-	v.Client = d.Text("client", w.Client)
-	v.Values = canonical.Structs(d, "values", w.Values, (*ColumnValue).FromWire)
-	canonical.Struct(d, "objects", w.Objects, v.Objects.FromWire)
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *LinesSink) ToWire(w modelwire.LinesSink, e *canonical.Encoder) {
-	canonical.PutEnum(e, "storage", v.Storage, w.SetStorage)
-	e.Text("client", v.Client, w.SetClient)
-	canonical.PutStruct(e, "objects", w.NewObjects, v.Objects.ToWire)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *LinesSink) FromWire(w modelwire.LinesSink, d *canonical.Decoder) {
-	v.Storage = canonical.Enum[ObjectStorage](d, "storage", w.Storage())
-	v.Client = d.Text("client", w.Client)
-	canonical.Struct(d, "objects", w.Objects, v.Objects.FromWire)
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *HTTPSink) ToWire(w modelwire.HTTPSink, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	canonical.PutUnion(e, "method", v.Method, w.NewMethod, ExpressionToWire)
-	canonical.PutUnion(e, "path", v.Path, w.NewPath, ExpressionToWire)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *HTTPSink) FromWire(w modelwire.HTTPSink, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Method = canonical.Union(d, "method", w.Method, ExpressionFromWire)
-	v.Path = canonical.Union(d, "path", w.Path, ExpressionFromWire)
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ClientSink) ToWire(w modelwire.ClientSink, e *canonical.Encoder) {
-	e.Text("schema", v.Schema, w.SetSchema)
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SinkModeToWire)
-	canonical.PutTexts(e, "users", v.Users, w.NewUsers)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ClientSink) FromWire(w modelwire.ClientSink, d *canonical.Decoder) {
-	v.Schema = d.Text("schema", w.Schema)
-	v.Mode = canonical.Union(d, "mode", w.Mode, SinkModeFromWire)
-	v.Users = canonical.Texts(d, "users", w.Users)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ClientBatch) ToWire(w modelwire.ClientBatch, e *canonical.Encoder) {
-	w.SetMaxMessages(v.MaxMessages)
-	canonical.PutStruct(e, "max_size", w.NewMaxSize, v.MaxSize.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ClientBatch) FromWire(w modelwire.ClientBatch, d *canonical.Decoder) {
-	v.MaxMessages = w.MaxMessages()
-	canonical.Struct(d, "max_size", w.MaxSize, v.MaxSize.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Emitter) ToWire(w modelwire.Emitter, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetDetached(v.Detached)
-	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*EmitterInput).ToWire)
-	if v.Collect != nil {
-		canonical.PutStruct(e, "collect", w.NewCollect, v.Collect.ToWire)
-	}
-	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
-	canonical.PutUnion(e, "sink", v.Sink, w.NewSink, SinkToWire)
-	e.Text("codec", v.Codec, w.SetCodec)
-	canonical.PutStruct(e, "construction", w.NewConstruction, v.Construction.ToWire)
-	if v.Batch != nil {
-		canonical.PutStruct(e, "batch", w.NewBatch, v.Batch.ToWire)
-	}
-	canonical.PutUnion(e, "flush", v.Flush, w.NewFlush, FlushToWire)
-	canonical.PutUnion(e, "message_error", v.MessageError, w.NewMessageError, MessageErrorToWire)
-	canonical.PutEnum(e, "general_error", v.GeneralError, w.SetGeneralError)
-	if v.PerPartition {
-		w.SetPerPartition(v.PerPartition)
+	v.MaxBatch = d.Uint64(0)
+	if d.Enter("retry", 4) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Emitter) FromWire(w modelwire.Emitter, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Detached = w.Detached()
-	v.Inputs = canonical.Structs(d, "inputs", w.Inputs, (*EmitterInput).FromWire)
-	if w.HasCollect() {
+// CommitPolicyToWire fills the wire form of the record.
+func CommitPolicyToWire(e *canonical.Encoder, v *CommitPolicy) {
+	if e.Enter("interval", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Interval)
+		e.Leave()
+	}
+	if e.Enter("max_size", 1, canonical.SizeOf(1, 1)) {
+		ByteSizeToWire(e, &v.MaxSize)
+		e.Leave()
+	}
+}
+
+// CommitPolicyFromWire reads the wire form of the record.
+func CommitPolicyFromWire(d *canonical.Decoder, v *CommitPolicy) {
+	if d.Enter("interval", 0) {
+		DurationFromWire(d, &v.Interval)
+		d.Leave()
+	}
+	if d.Enter("max_size", 1) {
+		ByteSizeFromWire(d, &v.MaxSize)
+		d.Leave()
+	}
+}
+
+// IcebergSinkToWire fills the wire form of the record.
+func IcebergSinkToWire(e *canonical.Encoder, v *IcebergSink) {
+	e.Enum("storage", 0, uint8(v.Storage), 3)
+	e.Text("client", 0, v.Client)
+	e.Text("table", 1, v.Table)
+	if e.List("values", 2, len(v.Values), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ColumnValueToWire(e, &v.Values[i])
+		}
+	}
+	e.Text("location", 3, v.Location)
+	e.Text("catalog", 4, v.Catalog)
+	if e.Enter("commit", 5, canonical.SizeOf(0, 2)) {
+		CommitPolicyToWire(e, &v.Commit)
+		e.Leave()
+	}
+	if e.Enter("retry", 6, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
+}
+
+// IcebergSinkFromWire reads the wire form of the record.
+func IcebergSinkFromWire(d *canonical.Decoder, v *IcebergSink) {
+	v.Storage = IcebergStorage(d.Enum("storage", 0, 3))
+	v.Client = d.Text("client", 0)
+	v.Table = d.Text("table", 1)
+	if n := d.List("values", 2); n > 0 {
+		v.Values = make([]ColumnValue, n)
+		for i := 0; d.Element(i); i++ {
+			ColumnValueFromWire(d, &v.Values[i])
+		}
+	}
+	v.Location = d.Text("location", 3)
+	v.Catalog = d.Text("catalog", 4)
+	if d.Enter("commit", 5) {
+		CommitPolicyFromWire(d, &v.Commit)
+		d.Leave()
+	}
+	if d.Enter("retry", 6) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
+}
+
+// ObjectsToWire fills the wire form of the record.
+func ObjectsToWire(e *canonical.Encoder, v *Objects) {
+	e.Text("location", 0, v.Location)
+	if e.List("partitions", 1, len(v.Partitions), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ColumnValueToWire(e, &v.Partitions[i])
+		}
+	}
+	e.Enum("compression", 0, uint8(v.Compression), 4)
+	if e.Enter("commit", 2, canonical.SizeOf(0, 2)) {
+		CommitPolicyToWire(e, &v.Commit)
+		e.Leave()
+	}
+}
+
+// ObjectsFromWire reads the wire form of the record.
+func ObjectsFromWire(d *canonical.Decoder, v *Objects) {
+	v.Location = d.Text("location", 0)
+	if n := d.List("partitions", 1); n > 0 {
+		v.Partitions = make([]ColumnValue, n)
+		for i := 0; d.Element(i); i++ {
+			ColumnValueFromWire(d, &v.Partitions[i])
+		}
+	}
+	v.Compression = Compression(d.Enum("compression", 0, 4))
+	if d.Enter("commit", 2) {
+		CommitPolicyFromWire(d, &v.Commit)
+		d.Leave()
+	}
+}
+
+// ParquetSinkToWire fills the wire form of the record.
+func ParquetSinkToWire(e *canonical.Encoder, v *ParquetSink) {
+	e.Enum("storage", 0, uint8(v.Storage), 4)
+	e.Text("client", 0, v.Client)
+	if e.List("values", 1, len(v.Values), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ColumnValueToWire(e, &v.Values[i])
+		}
+	}
+	if e.Enter("objects", 2, canonical.SizeOf(1, 3)) {
+		ObjectsToWire(e, &v.Objects)
+		e.Leave()
+	}
+	if e.Enter("retry", 3, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
+}
+
+// ParquetSinkFromWire reads the wire form of the record.
+func ParquetSinkFromWire(d *canonical.Decoder, v *ParquetSink) {
+	v.Storage = ObjectStorage(d.Enum("storage", 0, 4))
+	v.Client = d.Text("client", 0)
+	if n := d.List("values", 1); n > 0 {
+		v.Values = make([]ColumnValue, n)
+		for i := 0; d.Element(i); i++ {
+			ColumnValueFromWire(d, &v.Values[i])
+		}
+	}
+	if d.Enter("objects", 2) {
+		ObjectsFromWire(d, &v.Objects)
+		d.Leave()
+	}
+	if d.Enter("retry", 3) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
+}
+
+// LinesSinkToWire fills the wire form of the record.
+func LinesSinkToWire(e *canonical.Encoder, v *LinesSink) {
+	e.Enum("storage", 0, uint8(v.Storage), 4)
+	e.Text("client", 0, v.Client)
+	if e.Enter("objects", 1, canonical.SizeOf(1, 3)) {
+		ObjectsToWire(e, &v.Objects)
+		e.Leave()
+	}
+	if e.Enter("retry", 2, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
+}
+
+// LinesSinkFromWire reads the wire form of the record.
+func LinesSinkFromWire(d *canonical.Decoder, v *LinesSink) {
+	v.Storage = ObjectStorage(d.Enum("storage", 0, 4))
+	v.Client = d.Text("client", 0)
+	if d.Enter("objects", 1) {
+		ObjectsFromWire(d, &v.Objects)
+		d.Leave()
+	}
+	if d.Enter("retry", 2) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
+}
+
+// HTTPSinkToWire fills the wire form of the record.
+func HTTPSinkToWire(e *canonical.Encoder, v *HTTPSink) {
+	e.Text("client", 0, v.Client)
+	if e.Enter("method", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Method)
+		e.Leave()
+	}
+	if e.Enter("path", 2, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Path)
+		e.Leave()
+	}
+	if e.Enter("retry", 3, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
+}
+
+// HTTPSinkFromWire reads the wire form of the record.
+func HTTPSinkFromWire(d *canonical.Decoder, v *HTTPSink) {
+	v.Client = d.Text("client", 0)
+	if d.Enter("method", 1) {
+		v.Method = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("path", 2) {
+		v.Path = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("retry", 3) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
+}
+
+// ClientSinkToWire fills the wire form of the record.
+func ClientSinkToWire(e *canonical.Encoder, v *ClientSink) {
+	e.Text("schema", 0, v.Schema)
+	if e.Enter("mode", 1, canonical.UnionSize()) {
+		SinkModeToWire(e, v.Mode)
+		e.Leave()
+	}
+	e.TextList("users", 2, v.Users)
+}
+
+// ClientSinkFromWire reads the wire form of the record.
+func ClientSinkFromWire(d *canonical.Decoder, v *ClientSink) {
+	v.Schema = d.Text("schema", 0)
+	if d.Enter("mode", 1) {
+		v.Mode = SinkModeFromWire(d)
+		d.Leave()
+	}
+	v.Users = d.TextList("users", 2)
+}
+
+// ClientBatchToWire fills the wire form of the record.
+func ClientBatchToWire(e *canonical.Encoder, v *ClientBatch) {
+	e.Uint64(0, v.MaxMessages)
+	if e.Enter("max_size", 0, canonical.SizeOf(1, 1)) {
+		ByteSizeToWire(e, &v.MaxSize)
+		e.Leave()
+	}
+}
+
+// ClientBatchFromWire reads the wire form of the record.
+func ClientBatchFromWire(d *canonical.Decoder, v *ClientBatch) {
+	v.MaxMessages = d.Uint64(0)
+	if d.Enter("max_size", 0) {
+		ByteSizeFromWire(d, &v.MaxSize)
+		d.Leave()
+	}
+}
+
+// EmitterToWire fills the wire form of the record.
+func EmitterToWire(e *canonical.Encoder, v *Emitter) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.Detached)
+	if e.List("inputs", 1, len(v.Inputs), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			EmitterInputToWire(e, &v.Inputs[i])
+		}
+	}
+	if v.Collect != nil && e.Enter("collect", 2, canonical.SizeOf(0, 2)) {
+		CollectToWire(e, v.Collect)
+		e.Leave()
+	}
+	if e.List("states", 3, len(v.States), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			StateDependencyToWire(e, &v.States[i])
+		}
+	}
+	if e.Enter("sink", 4, canonical.UnionSize()) {
+		SinkToWire(e, v.Sink)
+		e.Leave()
+	}
+	e.Text("codec", 5, v.Codec)
+	if e.Enter("construction", 6, canonical.SizeOf(0, 4)) {
+		ConstructionToWire(e, &v.Construction)
+		e.Leave()
+	}
+	if v.Batch != nil && e.Enter("batch", 7, canonical.SizeOf(1, 1)) {
+		ClientBatchToWire(e, v.Batch)
+		e.Leave()
+	}
+	if e.Enter("flush", 8, canonical.UnionSize()) {
+		FlushToWire(e, v.Flush)
+		e.Leave()
+	}
+	if e.Enter("message_error", 9, canonical.UnionSize()) {
+		MessageErrorToWire(e, v.MessageError)
+		e.Leave()
+	}
+	e.Enum("general_error", 2, uint8(v.GeneralError), 2)
+	e.Bool(1, v.PerPartition)
+}
+
+// EmitterFromWire reads the wire form of the record.
+func EmitterFromWire(d *canonical.Decoder, v *Emitter) {
+	v.Name = d.Text("name", 0)
+	v.Detached = d.Bool(0)
+	if n := d.List("inputs", 1); n > 0 {
+		v.Inputs = make([]EmitterInput, n)
+		for i := 0; d.Element(i); i++ {
+			EmitterInputFromWire(d, &v.Inputs[i])
+		}
+	}
+	if d.Has(2) && d.Enter("collect", 2) {
 		v.Collect = new(Collect)
-		canonical.Struct(d, "collect", w.Collect, v.Collect.FromWire)
+		CollectFromWire(d, v.Collect)
+		d.Leave()
 	}
-	v.States = canonical.Structs(d, "states", w.States, (*StateDependency).FromWire)
-	v.Sink = canonical.Union(d, "sink", w.Sink, SinkFromWire)
-	v.Codec = d.Text("codec", w.Codec)
-	canonical.Struct(d, "construction", w.Construction, v.Construction.FromWire)
-	if w.HasBatch() {
+	if n := d.List("states", 3); n > 0 {
+		v.States = make([]StateDependency, n)
+		for i := 0; d.Element(i); i++ {
+			StateDependencyFromWire(d, &v.States[i])
+		}
+	}
+	if d.Enter("sink", 4) {
+		v.Sink = SinkFromWire(d)
+		d.Leave()
+	}
+	v.Codec = d.Text("codec", 5)
+	if d.Enter("construction", 6) {
+		ConstructionFromWire(d, &v.Construction)
+		d.Leave()
+	}
+	if d.Has(7) && d.Enter("batch", 7) {
 		v.Batch = new(ClientBatch)
-		canonical.Struct(d, "batch", w.Batch, v.Batch.FromWire)
+		ClientBatchFromWire(d, v.Batch)
+		d.Leave()
 	}
-	v.Flush = canonical.Union(d, "flush", w.Flush, FlushFromWire)
-	v.MessageError = canonical.Union(d, "message_error", w.MessageError, MessageErrorFromWire)
-	v.GeneralError = canonical.Enum[ErrorAction](d, "general_error", w.GeneralError())
-	v.PerPartition = w.PerPartition()
+	if d.Enter("flush", 8) {
+		v.Flush = FlushFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("message_error", 9) {
+		v.MessageError = MessageErrorFromWire(d)
+		d.Leave()
+	}
+	v.GeneralError = ErrorAction(d.Enum("general_error", 2, 2))
+	v.PerPartition = d.Bool(1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *EmitterInput) ToWire(w modelwire.EmitterInput, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	if v.Where != nil {
-		canonical.PutUnion(e, "where", v.Where, w.NewWhere, ExpressionToWire)
+// EmitterInputToWire fills the wire form of the record.
+func EmitterInputToWire(e *canonical.Encoder, v *EmitterInput) {
+	e.Text("relay", 0, v.Relay)
+	if v.Where != nil && e.Enter("where", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Where)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *EmitterInput) FromWire(w modelwire.EmitterInput, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	if w.HasWhere() {
-		v.Where = canonical.Union(d, "where", w.Where, ExpressionFromWire)
+// EmitterInputFromWire reads the wire form of the record.
+func EmitterInputFromWire(d *canonical.Decoder, v *EmitterInput) {
+	v.Relay = d.Text("relay", 0)
+	if d.Has(1) && d.Enter("where", 1) {
+		v.Where = ExpressionFromWire(d)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *AckSequential) ToWire(w modelwire.AckSequential, e *canonical.Encoder) {
-	canonical.PutStruct(e, "timeout", w.NewTimeout, v.Timeout.ToWire)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *AckSequential) FromWire(w modelwire.AckSequential, d *canonical.Decoder) {
-	canonical.Struct(d, "timeout", w.Timeout, v.Timeout.FromWire)
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *AckParallel) ToWire(w modelwire.AckParallel, e *canonical.Encoder) {
-	w.SetMax(v.Max)
-	if v.BatchTimeout != nil {
-		canonical.PutStruct(e, "batch_timeout", w.NewBatchTimeout, v.BatchTimeout.ToWire)
+// AckSequentialToWire fills the wire form of the record.
+func AckSequentialToWire(e *canonical.Encoder, v *AckSequential) {
+	if e.Enter("timeout", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Timeout)
+		e.Leave()
 	}
-	canonical.PutStruct(e, "timeout", w.NewTimeout, v.Timeout.ToWire)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
+	if e.Enter("retry", 1, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *AckParallel) FromWire(w modelwire.AckParallel, d *canonical.Decoder) {
-	v.Max = w.Max()
-	if w.HasBatchTimeout() {
+// AckSequentialFromWire reads the wire form of the record.
+func AckSequentialFromWire(d *canonical.Decoder, v *AckSequential) {
+	if d.Enter("timeout", 0) {
+		DurationFromWire(d, &v.Timeout)
+		d.Leave()
+	}
+	if d.Enter("retry", 1) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
+}
+
+// AckParallelToWire fills the wire form of the record.
+func AckParallelToWire(e *canonical.Encoder, v *AckParallel) {
+	e.Uint64(0, v.Max)
+	if v.BatchTimeout != nil && e.Enter("batch_timeout", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, v.BatchTimeout)
+		e.Leave()
+	}
+	if e.Enter("timeout", 1, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Timeout)
+		e.Leave()
+	}
+	if e.Enter("retry", 2, canonical.SizeOf(0, 2)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
+}
+
+// AckParallelFromWire reads the wire form of the record.
+func AckParallelFromWire(d *canonical.Decoder, v *AckParallel) {
+	v.Max = d.Uint64(0)
+	if d.Has(0) && d.Enter("batch_timeout", 0) {
 		v.BatchTimeout = new(Duration)
-		canonical.Struct(d, "batch_timeout", w.BatchTimeout, v.BatchTimeout.FromWire)
+		DurationFromWire(d, v.BatchTimeout)
+		d.Leave()
 	}
-	canonical.Struct(d, "timeout", w.Timeout, v.Timeout.FromWire)
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (*NoAckSequential) ToWire(w modelwire.NoAckSequential, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*NoAckSequential) FromWire(w modelwire.NoAckSequential, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (*NoAckParallel) ToWire(w modelwire.NoAckParallel, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*NoAckParallel) FromWire(w modelwire.NoAckParallel, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (v *EndpointAck) ToWire(w modelwire.EndpointAck, e *canonical.Encoder) {
-	w.SetMax(v.Max)
-	canonical.PutStruct(e, "timeout", w.NewTimeout, v.Timeout.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *EndpointAck) FromWire(w modelwire.EndpointAck, d *canonical.Decoder) {
-	v.Max = w.Max()
-	canonical.Struct(d, "timeout", w.Timeout, v.Timeout.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *EndpointSource) ToWire(w modelwire.EndpointSource, e *canonical.Encoder) {
-	e.Text("endpoint", v.Endpoint, w.SetEndpoint)
-	if v.Ack != nil {
-		canonical.PutStruct(e, "ack", w.NewAck, v.Ack.ToWire)
+	if d.Enter("timeout", 1) {
+		DurationFromWire(d, &v.Timeout)
+		d.Leave()
+	}
+	if d.Enter("retry", 2) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *EndpointSource) FromWire(w modelwire.EndpointSource, d *canonical.Decoder) {
-	v.Endpoint = d.Text("endpoint", w.Endpoint)
-	if w.HasAck() {
+// NoAckSequentialToWire fills the wire form of the record.
+func NoAckSequentialToWire(e *canonical.Encoder, v *NoAckSequential) {}
+
+// NoAckSequentialFromWire reads the wire form of the record.
+func NoAckSequentialFromWire(d *canonical.Decoder, v *NoAckSequential) {}
+
+// NoAckParallelToWire fills the wire form of the record.
+func NoAckParallelToWire(e *canonical.Encoder, v *NoAckParallel) {}
+
+// NoAckParallelFromWire reads the wire form of the record.
+func NoAckParallelFromWire(d *canonical.Decoder, v *NoAckParallel) {}
+
+// EndpointAckToWire fills the wire form of the record.
+func EndpointAckToWire(e *canonical.Encoder, v *EndpointAck) {
+	e.Uint64(0, v.Max)
+	if e.Enter("timeout", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Timeout)
+		e.Leave()
+	}
+}
+
+// EndpointAckFromWire reads the wire form of the record.
+func EndpointAckFromWire(d *canonical.Decoder, v *EndpointAck) {
+	v.Max = d.Uint64(0)
+	if d.Enter("timeout", 0) {
+		DurationFromWire(d, &v.Timeout)
+		d.Leave()
+	}
+}
+
+// EndpointSourceToWire fills the wire form of the record.
+func EndpointSourceToWire(e *canonical.Encoder, v *EndpointSource) {
+	e.Text("endpoint", 0, v.Endpoint)
+	if v.Ack != nil && e.Enter("ack", 1, canonical.SizeOf(1, 1)) {
+		EndpointAckToWire(e, v.Ack)
+		e.Leave()
+	}
+}
+
+// EndpointSourceFromWire reads the wire form of the record.
+func EndpointSourceFromWire(d *canonical.Decoder, v *EndpointSource) {
+	v.Endpoint = d.Text("endpoint", 0)
+	if d.Has(1) && d.Enter("ack", 1) {
 		v.Ack = new(EndpointAck)
-		canonical.Struct(d, "ack", w.Ack, v.Ack.FromWire)
+		EndpointAckFromWire(d, v.Ack)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *NatsSource) ToWire(w modelwire.NatsSource, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("subject", v.Subject, w.SetSubject)
-	e.Text("queue_group", v.QueueGroup, w.SetQueueGroup)
-	w.SetInstances(v.Instances)
+// NatsSourceToWire fills the wire form of the record.
+func NatsSourceToWire(e *canonical.Encoder, v *NatsSource) {
+	e.Text("client", 0, v.Client)
+	e.Text("subject", 1, v.Subject)
+	e.Text("queue_group", 2, v.QueueGroup)
+	e.Uint64(0, v.Instances)
 }
 
-// FromWire reads the wire form of the record.
-func (v *NatsSource) FromWire(w modelwire.NatsSource, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Subject = d.Text("subject", w.Subject)
-	v.QueueGroup = d.Text("queue_group", w.QueueGroup)
-	v.Instances = w.Instances()
+// NatsSourceFromWire reads the wire form of the record.
+func NatsSourceFromWire(d *canonical.Decoder, v *NatsSource) {
+	v.Client = d.Text("client", 0)
+	v.Subject = d.Text("subject", 1)
+	v.QueueGroup = d.Text("queue_group", 2)
+	v.Instances = d.Uint64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *KafkaSource) ToWire(w modelwire.KafkaSource, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("topic", v.Topic, w.SetTopic)
+// KafkaSourceToWire fills the wire form of the record.
+func KafkaSourceToWire(e *canonical.Encoder, v *KafkaSource) {
+	e.Text("client", 0, v.Client)
+	e.Text("topic", 1, v.Topic)
 	if v.ConsumerGroup != nil {
-		w.SetConsumerGroupPresent(true)
-		e.Text("consumer_group", *v.ConsumerGroup, w.SetConsumerGroup)
+		e.Bool(0, true)
+		e.Text("consumer_group", 2, *v.ConsumerGroup)
 	}
-	w.SetInstances(v.Instances)
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SourceModeToWire)
-	if v.Tombstones != 0 {
-		canonical.PutEnum(e, "tombstones", v.Tombstones, w.SetTombstones)
+	e.Uint64(8, v.Instances)
+	if e.Enter("mode", 3, canonical.UnionSize()) {
+		SourceModeToWire(e, v.Mode)
+		e.Leave()
+	}
+	e.Enum("tombstones", 2, uint8(v.Tombstones), 3)
+}
+
+// KafkaSourceFromWire reads the wire form of the record.
+func KafkaSourceFromWire(d *canonical.Decoder, v *KafkaSource) {
+	v.Client = d.Text("client", 0)
+	v.Topic = d.Text("topic", 1)
+	if d.Bool(0) {
+		v.ConsumerGroup = new(d.Text("consumer_group", 2))
+	}
+	v.Instances = d.Uint64(8)
+	if d.Enter("mode", 3) {
+		v.Mode = SourceModeFromWire(d)
+		d.Leave()
+	}
+	v.Tombstones = Tombstones(d.Enum("tombstones", 2, 3))
+}
+
+// HTTPSourceToWire fills the wire form of the record.
+func HTTPSourceToWire(e *canonical.Encoder, v *HTTPSource) {
+	e.Text("client", 0, v.Client)
+	if e.Enter("every", 1, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Every)
+		e.Leave()
+	}
+	if v.Page != nil && e.Enter("page", 2, canonical.SizeOf(1, 2)) {
+		NextPageToWire(e, v.Page)
+		e.Leave()
+	}
+	if v.Cursor != nil && e.Enter("cursor", 3, canonical.SizeOf(0, 2)) {
+		PollCursorToWire(e, v.Cursor)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *KafkaSource) FromWire(w modelwire.KafkaSource, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Topic = d.Text("topic", w.Topic)
-	if w.ConsumerGroupPresent() {
-		value := d.Text("consumer_group", w.ConsumerGroup)
-		v.ConsumerGroup = &value
+// HTTPSourceFromWire reads the wire form of the record.
+func HTTPSourceFromWire(d *canonical.Decoder, v *HTTPSource) {
+	v.Client = d.Text("client", 0)
+	if d.Enter("every", 1) {
+		DurationFromWire(d, &v.Every)
+		d.Leave()
 	}
-	v.Instances = w.Instances()
-	v.Mode = canonical.Union(d, "mode", w.Mode, SourceModeFromWire)
-	v.Tombstones = canonical.Enum[Tombstones](d, "tombstones", w.Tombstones())
-}
-
-// ToWire fills the wire form of the record.
-func (v *HTTPSource) ToWire(w modelwire.HTTPSource, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	canonical.PutStruct(e, "every", w.NewEvery, v.Every.ToWire)
-	if v.Page != nil {
-		canonical.PutStruct(e, "page", w.NewPage, v.Page.ToWire)
-	}
-	if v.Cursor != nil {
-		canonical.PutStruct(e, "cursor", w.NewCursor, v.Cursor.ToWire)
-	}
-}
-
-// FromWire reads the wire form of the record.
-func (v *HTTPSource) FromWire(w modelwire.HTTPSource, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	canonical.Struct(d, "every", w.Every, v.Every.FromWire)
-	if w.HasPage() {
+	if d.Has(2) && d.Enter("page", 2) {
 		v.Page = new(NextPage)
-		canonical.Struct(d, "page", w.Page, v.Page.FromWire)
+		NextPageFromWire(d, v.Page)
+		d.Leave()
 	}
-	if w.HasCursor() {
+	if d.Has(3) && d.Enter("cursor", 3) {
 		v.Cursor = new(PollCursor)
-		canonical.Struct(d, "cursor", w.Cursor, v.Cursor.FromWire)
+		PollCursorFromWire(d, v.Cursor)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *NextPage) ToWire(w modelwire.NextPage, e *canonical.Encoder) {
+// NextPageToWire fills the wire form of the record.
+func NextPageToWire(e *canonical.Encoder, v *NextPage) {
 	if v.Program != nil {
-		w.SetProgramPresent(true)
-		e.Text("program", *v.Program, w.SetProgram)
+		e.Bool(0, true)
+		e.Text("program", 0, *v.Program)
 	}
 	if v.Parameter != nil {
-		w.SetParameterPresent(true)
-		e.Text("parameter", *v.Parameter, w.SetParameter)
+		e.Bool(1, true)
+		e.Text("parameter", 1, *v.Parameter)
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *NextPage) FromWire(w modelwire.NextPage, d *canonical.Decoder) {
-	if w.ProgramPresent() {
-		value := d.Text("program", w.Program)
-		v.Program = &value
+// NextPageFromWire reads the wire form of the record.
+func NextPageFromWire(d *canonical.Decoder, v *NextPage) {
+	if d.Bool(0) {
+		v.Program = new(d.Text("program", 0))
 	}
-	if w.ParameterPresent() {
-		value := d.Text("parameter", w.Parameter)
-		v.Parameter = &value
+	if d.Bool(1) {
+		v.Parameter = new(d.Text("parameter", 1))
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *PollCursor) ToWire(w modelwire.PollCursor, e *canonical.Encoder) {
-	e.Text("program", v.Program, w.SetProgram)
-	e.Text("parameter", v.Parameter, w.SetParameter)
+// PollCursorToWire fills the wire form of the record.
+func PollCursorToWire(e *canonical.Encoder, v *PollCursor) {
+	e.Text("program", 0, v.Program)
+	e.Text("parameter", 1, v.Parameter)
 }
 
-// FromWire reads the wire form of the record.
-func (v *PollCursor) FromWire(w modelwire.PollCursor, d *canonical.Decoder) {
-	v.Program = d.Text("program", w.Program)
-	v.Parameter = d.Text("parameter", w.Parameter)
+// PollCursorFromWire reads the wire form of the record.
+func PollCursorFromWire(d *canonical.Decoder, v *PollCursor) {
+	v.Program = d.Text("program", 0)
+	v.Parameter = d.Text("parameter", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *JetStreamSource) ToWire(w modelwire.JetStreamSource, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("stream", v.Stream, w.SetStream)
-	e.Text("consumer", v.Consumer, w.SetConsumer)
+// JetStreamSourceToWire fills the wire form of the record.
+func JetStreamSourceToWire(e *canonical.Encoder, v *JetStreamSource) {
+	e.Text("client", 0, v.Client)
+	e.Text("stream", 1, v.Stream)
+	e.Text("consumer", 2, v.Consumer)
 	if v.Subject != nil {
-		w.SetSubjectPresent(true)
-		e.Text("subject", *v.Subject, w.SetSubject)
+		e.Bool(0, true)
+		e.Text("subject", 3, *v.Subject)
 	}
-	w.SetInstances(v.Instances)
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SourceModeToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *JetStreamSource) FromWire(w modelwire.JetStreamSource, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Stream = d.Text("stream", w.Stream)
-	v.Consumer = d.Text("consumer", w.Consumer)
-	if w.SubjectPresent() {
-		value := d.Text("subject", w.Subject)
-		v.Subject = &value
-	}
-	v.Instances = w.Instances()
-	v.Mode = canonical.Union(d, "mode", w.Mode, SourceModeFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *RedisStreamSource) ToWire(w modelwire.RedisStreamSource, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("stream", v.Stream, w.SetStream)
-	e.Text("group", v.Group, w.SetGroup)
-	e.Text("field", v.Field, w.SetField)
-	w.SetInstances(v.Instances)
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SourceModeToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *RedisStreamSource) FromWire(w modelwire.RedisStreamSource, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Stream = d.Text("stream", w.Stream)
-	v.Group = d.Text("group", w.Group)
-	v.Field = d.Text("field", w.Field)
-	v.Instances = w.Instances()
-	v.Mode = canonical.Union(d, "mode", w.Mode, SourceModeFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *PrometheusSource) ToWire(w modelwire.PrometheusSource, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("query", v.Query, w.SetQuery)
-	canonical.PutStruct(e, "every", w.NewEvery, v.Every.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *PrometheusSource) FromWire(w modelwire.PrometheusSource, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Query = d.Text("query", w.Query)
-	canonical.Struct(d, "every", w.Every, v.Every.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *PulsarSource) ToWire(w modelwire.PulsarSource, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("topic", v.Topic, w.SetTopic)
-	e.Text("subscription", v.Subscription, w.SetSubscription)
-	w.SetInstances(v.Instances)
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SourceModeToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *PulsarSource) FromWire(w modelwire.PulsarSource, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Topic = d.Text("topic", w.Topic)
-	v.Subscription = d.Text("subscription", w.Subscription)
-	v.Instances = w.Instances()
-	v.Mode = canonical.Union(d, "mode", w.Mode, SourceModeFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *RabbitMQSource) ToWire(w modelwire.RabbitMQSource, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("queue", v.Queue, w.SetQueue)
-	w.SetInstances(v.Instances)
-	canonical.PutStruct(e, "mode", w.NewMode, v.Mode.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *RabbitMQSource) FromWire(w modelwire.RabbitMQSource, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Queue = d.Text("queue", w.Queue)
-	v.Instances = w.Instances()
-	canonical.Struct(d, "mode", w.Mode, v.Mode.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SQSSource) ToWire(w modelwire.SQSSource, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("queue", v.Queue, w.SetQueue)
-	w.SetInstances(v.Instances)
-	canonical.PutStruct(e, "mode", w.NewMode, v.Mode.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SQSSource) FromWire(w modelwire.SQSSource, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Queue = d.Text("queue", w.Queue)
-	v.Instances = w.Instances()
-	canonical.Struct(d, "mode", w.Mode, v.Mode.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *RedisSource) ToWire(w modelwire.RedisSource, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("channel", v.Channel, w.SetChannel)
-}
-
-// FromWire reads the wire form of the record.
-func (v *RedisSource) FromWire(w modelwire.RedisSource, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Channel = d.Text("channel", w.Channel)
-}
-
-// ToWire fills the wire form of the record.
-func (v *MQTTSource) ToWire(w modelwire.MQTTSource, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-	e.Text("topic", v.Topic, w.SetTopic)
-	w.SetInstances(v.Instances)
-	w.SetPersistent(v.Persistent)
-	w.SetQoS(v.QoS)
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SourceModeToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *MQTTSource) FromWire(w modelwire.MQTTSource, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-	v.Topic = d.Text("topic", w.Topic)
-	v.Instances = w.Instances()
-	v.Persistent = w.Persistent()
-	v.QoS = w.QoS()
-	v.Mode = canonical.Union(d, "mode", w.Mode, SourceModeFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ZeroMQSource) ToWire(w modelwire.ZeroMQSource, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ZeroMQSource) FromWire(w modelwire.ZeroMQSource, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-}
-
-// ToWire fills the wire form of the record.
-func (v *WebsocketsSource) ToWire(w modelwire.WebsocketsSource, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-}
-
-// FromWire reads the wire form of the record.
-func (v *WebsocketsSource) FromWire(w modelwire.WebsocketsSource, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SyslogSource) ToWire(w modelwire.SyslogSource, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SyslogSource) FromWire(w modelwire.SyslogSource, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ClientSource) ToWire(w modelwire.ClientSource, e *canonical.Encoder) {
-	e.Text("schema", v.Schema, w.SetSchema)
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, SourceModeToWire)
-	canonical.PutTexts(e, "users", v.Users, w.NewUsers)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ClientSource) FromWire(w modelwire.ClientSource, d *canonical.Decoder) {
-	v.Schema = d.Text("schema", w.Schema)
-	v.Mode = canonical.Union(d, "mode", w.Mode, SourceModeFromWire)
-	v.Users = canonical.Texts(d, "users", w.Users)
-}
-
-// ToWire fills the wire form of the record.
-func (*QuiesceSuspend) ToWire(w modelwire.QuiesceSuspend, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*QuiesceSuspend) FromWire(w modelwire.QuiesceSuspend, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (v *QuiesceBuffer) ToWire(w modelwire.QuiesceBuffer, e *canonical.Encoder) {
-	canonical.PutStruct(e, "max_size", w.NewMaxSize, v.MaxSize.ToWire)
-	canonical.PutEnum(e, "overflow", v.Overflow, w.SetOverflow)
-}
-
-// FromWire reads the wire form of the record.
-func (v *QuiesceBuffer) FromWire(w modelwire.QuiesceBuffer, d *canonical.Decoder) {
-	canonical.Struct(d, "max_size", w.MaxSize, v.MaxSize.FromWire)
-	v.Overflow = canonical.Enum[Overflow](d, "overflow", w.Overflow())
-}
-
-// ToWire fills the wire form of the record.
-func (*QuiesceDrop) ToWire(w modelwire.QuiesceDrop, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*QuiesceDrop) FromWire(w modelwire.QuiesceDrop, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (v *QuiesceReject) ToWire(w modelwire.QuiesceReject, e *canonical.Encoder) {
-	canonical.PutStruct(e, "retry_after", w.NewRetryAfter, v.RetryAfter.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *QuiesceReject) FromWire(w modelwire.QuiesceReject, d *canonical.Decoder) {
-	canonical.Struct(d, "retry_after", w.RetryAfter, v.RetryAfter.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (*TimestampNow) ToWire(w modelwire.TimestampNow, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*TimestampNow) FromWire(w modelwire.TimestampNow, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (v *TimestampAt) ToWire(w modelwire.TimestampAt, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
-}
-
-// FromWire reads the wire form of the record.
-func (v *TimestampAt) FromWire(w modelwire.TimestampAt, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
-}
-
-// ToWire fills the wire form of the record.
-func (v *BranchAssignment) ToWire(w modelwire.BranchAssignment, e *canonical.Encoder) {
-	canonical.PutEnum(e, "scope", v.Scope, w.SetScope)
-	e.Text("target", v.Target, w.SetTarget)
-	canonical.PutUnion(e, "value", v.Value, w.NewValue, ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *BranchAssignment) FromWire(w modelwire.BranchAssignment, d *canonical.Decoder) {
-	v.Scope = canonical.Enum[Scope](d, "scope", w.Scope())
-	v.Target = d.Text("target", w.Target)
-	v.Value = canonical.Union(d, "value", w.Value, ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *EntryRoute) ToWire(w modelwire.EntryRoute, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	canonical.PutStruct(e, "construction", w.NewConstruction, v.Construction.ToWire)
-	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
-	canonical.PutStructs(e, "keys", v.Keys, w.NewKeys, (*BranchAssignment).ToWire)
-	canonical.PutUnion(e, "flush", v.Flush, w.NewFlush, FlushToWire)
-	canonical.PutUnion(e, "message_error", v.MessageError, w.NewMessageError, MessageErrorToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *EntryRoute) FromWire(w modelwire.EntryRoute, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	canonical.Struct(d, "construction", w.Construction, v.Construction.FromWire)
-	canonical.Struct(d, "branching", w.Branching, v.Branching.FromWire)
-	v.Keys = canonical.Structs(d, "keys", w.Keys, (*BranchAssignment).FromWire)
-	v.Flush = canonical.Union(d, "flush", w.Flush, FlushFromWire)
-	v.MessageError = canonical.Union(d, "message_error", w.MessageError, MessageErrorFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *GeneralRoute) ToWire(w modelwire.GeneralRoute, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	canonical.PutStructs(e, "set", v.Set, w.NewSet, (*Assignment).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *GeneralRoute) FromWire(w modelwire.GeneralRoute, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	v.Set = canonical.Structs(d, "set", w.Set, (*Assignment).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Ingestor) ToWire(w modelwire.Ingestor, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutUnion(e, "source", v.Source, w.NewSource, SourceToWire)
-	if v.Quiesce != nil {
-		canonical.PutUnion(e, "quiesce", v.Quiesce, w.NewQuiesce, QuiesceToWire)
-	}
-	e.Text("codec", v.Codec, w.SetCodec)
-	if v.Timestamp != nil {
-		canonical.PutUnion(e, "timestamp", v.Timestamp, w.NewTimestamp, TimestampToWire)
-	}
-	if v.Filter != nil {
-		canonical.PutUnion(e, "filter", v.Filter, w.NewFilter, ExpressionToWire)
-	}
-	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*EntryRoute).ToWire)
-	canonical.PutEnum(e, "general_error", v.GeneralError, w.SetGeneralError)
-	if v.GeneralRoute != nil {
-		canonical.PutStruct(e, "general_route", w.NewGeneralRoute, v.GeneralRoute.ToWire)
+	e.Uint64(8, v.Instances)
+	if e.Enter("mode", 4, canonical.UnionSize()) {
+		SourceModeToWire(e, v.Mode)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Ingestor) FromWire(w modelwire.Ingestor, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Source = canonical.Union(d, "source", w.Source, SourceFromWire)
-	if w.HasQuiesce() {
-		v.Quiesce = canonical.Union(d, "quiesce", w.Quiesce, QuiesceFromWire)
+// JetStreamSourceFromWire reads the wire form of the record.
+func JetStreamSourceFromWire(d *canonical.Decoder, v *JetStreamSource) {
+	v.Client = d.Text("client", 0)
+	v.Stream = d.Text("stream", 1)
+	v.Consumer = d.Text("consumer", 2)
+	if d.Bool(0) {
+		v.Subject = new(d.Text("subject", 3))
 	}
-	v.Codec = d.Text("codec", w.Codec)
-	if w.HasTimestamp() {
-		v.Timestamp = canonical.Union(d, "timestamp", w.Timestamp, TimestampFromWire)
+	v.Instances = d.Uint64(8)
+	if d.Enter("mode", 4) {
+		v.Mode = SourceModeFromWire(d)
+		d.Leave()
 	}
-	if w.HasFilter() {
-		v.Filter = canonical.Union(d, "filter", w.Filter, ExpressionFromWire)
+}
+
+// RedisStreamSourceToWire fills the wire form of the record.
+func RedisStreamSourceToWire(e *canonical.Encoder, v *RedisStreamSource) {
+	e.Text("client", 0, v.Client)
+	e.Text("stream", 1, v.Stream)
+	e.Text("group", 2, v.Group)
+	e.Text("field", 3, v.Field)
+	e.Uint64(0, v.Instances)
+	if e.Enter("mode", 4, canonical.UnionSize()) {
+		SourceModeToWire(e, v.Mode)
+		e.Leave()
 	}
-	v.Routes = canonical.Structs(d, "routes", w.Routes, (*EntryRoute).FromWire)
-	v.GeneralError = canonical.Enum[ErrorAction](d, "general_error", w.GeneralError())
-	if w.HasGeneralRoute() {
+}
+
+// RedisStreamSourceFromWire reads the wire form of the record.
+func RedisStreamSourceFromWire(d *canonical.Decoder, v *RedisStreamSource) {
+	v.Client = d.Text("client", 0)
+	v.Stream = d.Text("stream", 1)
+	v.Group = d.Text("group", 2)
+	v.Field = d.Text("field", 3)
+	v.Instances = d.Uint64(0)
+	if d.Enter("mode", 4) {
+		v.Mode = SourceModeFromWire(d)
+		d.Leave()
+	}
+}
+
+// PrometheusSourceToWire fills the wire form of the record.
+func PrometheusSourceToWire(e *canonical.Encoder, v *PrometheusSource) {
+	e.Text("client", 0, v.Client)
+	e.Text("query", 1, v.Query)
+	if e.Enter("every", 2, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Every)
+		e.Leave()
+	}
+}
+
+// PrometheusSourceFromWire reads the wire form of the record.
+func PrometheusSourceFromWire(d *canonical.Decoder, v *PrometheusSource) {
+	v.Client = d.Text("client", 0)
+	v.Query = d.Text("query", 1)
+	if d.Enter("every", 2) {
+		DurationFromWire(d, &v.Every)
+		d.Leave()
+	}
+}
+
+// PulsarSourceToWire fills the wire form of the record.
+func PulsarSourceToWire(e *canonical.Encoder, v *PulsarSource) {
+	e.Text("client", 0, v.Client)
+	e.Text("topic", 1, v.Topic)
+	e.Text("subscription", 2, v.Subscription)
+	e.Uint64(0, v.Instances)
+	if e.Enter("mode", 3, canonical.UnionSize()) {
+		SourceModeToWire(e, v.Mode)
+		e.Leave()
+	}
+}
+
+// PulsarSourceFromWire reads the wire form of the record.
+func PulsarSourceFromWire(d *canonical.Decoder, v *PulsarSource) {
+	v.Client = d.Text("client", 0)
+	v.Topic = d.Text("topic", 1)
+	v.Subscription = d.Text("subscription", 2)
+	v.Instances = d.Uint64(0)
+	if d.Enter("mode", 3) {
+		v.Mode = SourceModeFromWire(d)
+		d.Leave()
+	}
+}
+
+// RabbitMQSourceToWire fills the wire form of the record.
+func RabbitMQSourceToWire(e *canonical.Encoder, v *RabbitMQSource) {
+	e.Text("client", 0, v.Client)
+	e.Text("queue", 1, v.Queue)
+	e.Uint64(0, v.Instances)
+	if e.Enter("mode", 2, canonical.SizeOf(0, 2)) {
+		AckSequentialToWire(e, &v.Mode)
+		e.Leave()
+	}
+}
+
+// RabbitMQSourceFromWire reads the wire form of the record.
+func RabbitMQSourceFromWire(d *canonical.Decoder, v *RabbitMQSource) {
+	v.Client = d.Text("client", 0)
+	v.Queue = d.Text("queue", 1)
+	v.Instances = d.Uint64(0)
+	if d.Enter("mode", 2) {
+		AckSequentialFromWire(d, &v.Mode)
+		d.Leave()
+	}
+}
+
+// SQSSourceToWire fills the wire form of the record.
+func SQSSourceToWire(e *canonical.Encoder, v *SQSSource) {
+	e.Text("client", 0, v.Client)
+	e.Text("queue", 1, v.Queue)
+	e.Uint64(0, v.Instances)
+	if e.Enter("mode", 2, canonical.SizeOf(0, 2)) {
+		AckSequentialToWire(e, &v.Mode)
+		e.Leave()
+	}
+}
+
+// SQSSourceFromWire reads the wire form of the record.
+func SQSSourceFromWire(d *canonical.Decoder, v *SQSSource) {
+	v.Client = d.Text("client", 0)
+	v.Queue = d.Text("queue", 1)
+	v.Instances = d.Uint64(0)
+	if d.Enter("mode", 2) {
+		AckSequentialFromWire(d, &v.Mode)
+		d.Leave()
+	}
+}
+
+// RedisSourceToWire fills the wire form of the record.
+func RedisSourceToWire(e *canonical.Encoder, v *RedisSource) {
+	e.Text("client", 0, v.Client)
+	e.Text("channel", 1, v.Channel)
+}
+
+// RedisSourceFromWire reads the wire form of the record.
+func RedisSourceFromWire(d *canonical.Decoder, v *RedisSource) {
+	v.Client = d.Text("client", 0)
+	v.Channel = d.Text("channel", 1)
+}
+
+// MQTTSourceToWire fills the wire form of the record.
+func MQTTSourceToWire(e *canonical.Encoder, v *MQTTSource) {
+	e.Text("client", 0, v.Client)
+	e.Text("topic", 1, v.Topic)
+	e.Uint64(0, v.Instances)
+	e.Bool(64, v.Persistent)
+	e.Uint8(9, v.QoS)
+	if e.Enter("mode", 2, canonical.UnionSize()) {
+		SourceModeToWire(e, v.Mode)
+		e.Leave()
+	}
+}
+
+// MQTTSourceFromWire reads the wire form of the record.
+func MQTTSourceFromWire(d *canonical.Decoder, v *MQTTSource) {
+	v.Client = d.Text("client", 0)
+	v.Topic = d.Text("topic", 1)
+	v.Instances = d.Uint64(0)
+	v.Persistent = d.Bool(64)
+	v.QoS = d.Uint8(9)
+	if d.Enter("mode", 2) {
+		v.Mode = SourceModeFromWire(d)
+		d.Leave()
+	}
+}
+
+// ZeroMQSourceToWire fills the wire form of the record.
+func ZeroMQSourceToWire(e *canonical.Encoder, v *ZeroMQSource) {
+	e.Text("client", 0, v.Client)
+}
+
+// ZeroMQSourceFromWire reads the wire form of the record.
+func ZeroMQSourceFromWire(d *canonical.Decoder, v *ZeroMQSource) {
+	v.Client = d.Text("client", 0)
+}
+
+// WebsocketsSourceToWire fills the wire form of the record.
+func WebsocketsSourceToWire(e *canonical.Encoder, v *WebsocketsSource) {
+	e.Text("client", 0, v.Client)
+}
+
+// WebsocketsSourceFromWire reads the wire form of the record.
+func WebsocketsSourceFromWire(d *canonical.Decoder, v *WebsocketsSource) {
+	v.Client = d.Text("client", 0)
+}
+
+// SyslogSourceToWire fills the wire form of the record.
+func SyslogSourceToWire(e *canonical.Encoder, v *SyslogSource) {
+	e.Text("client", 0, v.Client)
+}
+
+// SyslogSourceFromWire reads the wire form of the record.
+func SyslogSourceFromWire(d *canonical.Decoder, v *SyslogSource) {
+	v.Client = d.Text("client", 0)
+}
+
+// ClientSourceToWire fills the wire form of the record.
+func ClientSourceToWire(e *canonical.Encoder, v *ClientSource) {
+	e.Text("schema", 0, v.Schema)
+	if e.Enter("mode", 1, canonical.UnionSize()) {
+		SourceModeToWire(e, v.Mode)
+		e.Leave()
+	}
+	e.TextList("users", 2, v.Users)
+}
+
+// ClientSourceFromWire reads the wire form of the record.
+func ClientSourceFromWire(d *canonical.Decoder, v *ClientSource) {
+	v.Schema = d.Text("schema", 0)
+	if d.Enter("mode", 1) {
+		v.Mode = SourceModeFromWire(d)
+		d.Leave()
+	}
+	v.Users = d.TextList("users", 2)
+}
+
+// QuiesceSuspendToWire fills the wire form of the record.
+func QuiesceSuspendToWire(e *canonical.Encoder, v *QuiesceSuspend) {}
+
+// QuiesceSuspendFromWire reads the wire form of the record.
+func QuiesceSuspendFromWire(d *canonical.Decoder, v *QuiesceSuspend) {}
+
+// QuiesceBufferToWire fills the wire form of the record.
+func QuiesceBufferToWire(e *canonical.Encoder, v *QuiesceBuffer) {
+	if e.Enter("max_size", 0, canonical.SizeOf(1, 1)) {
+		ByteSizeToWire(e, &v.MaxSize)
+		e.Leave()
+	}
+	e.Enum("overflow", 0, uint8(v.Overflow), 3)
+}
+
+// QuiesceBufferFromWire reads the wire form of the record.
+func QuiesceBufferFromWire(d *canonical.Decoder, v *QuiesceBuffer) {
+	if d.Enter("max_size", 0) {
+		ByteSizeFromWire(d, &v.MaxSize)
+		d.Leave()
+	}
+	v.Overflow = Overflow(d.Enum("overflow", 0, 3))
+}
+
+// QuiesceDropToWire fills the wire form of the record.
+func QuiesceDropToWire(e *canonical.Encoder, v *QuiesceDrop) {}
+
+// QuiesceDropFromWire reads the wire form of the record.
+func QuiesceDropFromWire(d *canonical.Decoder, v *QuiesceDrop) {}
+
+// QuiesceRejectToWire fills the wire form of the record.
+func QuiesceRejectToWire(e *canonical.Encoder, v *QuiesceReject) {
+	if e.Enter("retry_after", 0, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.RetryAfter)
+		e.Leave()
+	}
+}
+
+// QuiesceRejectFromWire reads the wire form of the record.
+func QuiesceRejectFromWire(d *canonical.Decoder, v *QuiesceReject) {
+	if d.Enter("retry_after", 0) {
+		DurationFromWire(d, &v.RetryAfter)
+		d.Leave()
+	}
+}
+
+// TimestampNowToWire fills the wire form of the record.
+func TimestampNowToWire(e *canonical.Encoder, v *TimestampNow) {}
+
+// TimestampNowFromWire reads the wire form of the record.
+func TimestampNowFromWire(d *canonical.Decoder, v *TimestampNow) {}
+
+// TimestampAtToWire fills the wire form of the record.
+func TimestampAtToWire(e *canonical.Encoder, v *TimestampAt) {
+	e.Text("field", 0, v.Field)
+}
+
+// TimestampAtFromWire reads the wire form of the record.
+func TimestampAtFromWire(d *canonical.Decoder, v *TimestampAt) {
+	v.Field = d.Text("field", 0)
+}
+
+// BranchAssignmentToWire fills the wire form of the record.
+func BranchAssignmentToWire(e *canonical.Encoder, v *BranchAssignment) {
+	e.Enum("scope", 0, uint8(v.Scope), 11)
+	e.Text("target", 0, v.Target)
+	if e.Enter("value", 1, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Value)
+		e.Leave()
+	}
+}
+
+// BranchAssignmentFromWire reads the wire form of the record.
+func BranchAssignmentFromWire(d *canonical.Decoder, v *BranchAssignment) {
+	v.Scope = Scope(d.Enum("scope", 0, 11))
+	v.Target = d.Text("target", 0)
+	if d.Enter("value", 1) {
+		v.Value = ExpressionFromWire(d)
+		d.Leave()
+	}
+}
+
+// EntryRouteToWire fills the wire form of the record.
+func EntryRouteToWire(e *canonical.Encoder, v *EntryRoute) {
+	e.Text("relay", 0, v.Relay)
+	if e.Enter("construction", 1, canonical.SizeOf(0, 4)) {
+		ConstructionToWire(e, &v.Construction)
+		e.Leave()
+	}
+	if e.Enter("branching", 2, canonical.SizeOf(0, 1)) {
+		BranchingToWire(e, &v.Branching)
+		e.Leave()
+	}
+	if e.List("keys", 3, len(v.Keys), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			BranchAssignmentToWire(e, &v.Keys[i])
+		}
+	}
+	if e.Enter("flush", 4, canonical.UnionSize()) {
+		FlushToWire(e, v.Flush)
+		e.Leave()
+	}
+	if e.Enter("message_error", 5, canonical.UnionSize()) {
+		MessageErrorToWire(e, v.MessageError)
+		e.Leave()
+	}
+}
+
+// EntryRouteFromWire reads the wire form of the record.
+func EntryRouteFromWire(d *canonical.Decoder, v *EntryRoute) {
+	v.Relay = d.Text("relay", 0)
+	if d.Enter("construction", 1) {
+		ConstructionFromWire(d, &v.Construction)
+		d.Leave()
+	}
+	if d.Enter("branching", 2) {
+		BranchingFromWire(d, &v.Branching)
+		d.Leave()
+	}
+	if n := d.List("keys", 3); n > 0 {
+		v.Keys = make([]BranchAssignment, n)
+		for i := 0; d.Element(i); i++ {
+			BranchAssignmentFromWire(d, &v.Keys[i])
+		}
+	}
+	if d.Enter("flush", 4) {
+		v.Flush = FlushFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("message_error", 5) {
+		v.MessageError = MessageErrorFromWire(d)
+		d.Leave()
+	}
+}
+
+// GeneralRouteToWire fills the wire form of the record.
+func GeneralRouteToWire(e *canonical.Encoder, v *GeneralRoute) {
+	e.Text("relay", 0, v.Relay)
+	if e.List("set", 1, len(v.Set), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			AssignmentToWire(e, &v.Set[i])
+		}
+	}
+}
+
+// GeneralRouteFromWire reads the wire form of the record.
+func GeneralRouteFromWire(d *canonical.Decoder, v *GeneralRoute) {
+	v.Relay = d.Text("relay", 0)
+	if n := d.List("set", 1); n > 0 {
+		v.Set = make([]Assignment, n)
+		for i := 0; d.Element(i); i++ {
+			AssignmentFromWire(d, &v.Set[i])
+		}
+	}
+}
+
+// IngestorToWire fills the wire form of the record.
+func IngestorToWire(e *canonical.Encoder, v *Ingestor) {
+	e.Text("name", 0, v.Name)
+	if e.Enter("source", 1, canonical.UnionSize()) {
+		SourceToWire(e, v.Source)
+		e.Leave()
+	}
+	if v.Quiesce != nil && e.Enter("quiesce", 2, canonical.UnionSize()) {
+		QuiesceToWire(e, v.Quiesce)
+		e.Leave()
+	}
+	e.Text("codec", 3, v.Codec)
+	if v.Timestamp != nil && e.Enter("timestamp", 4, canonical.UnionSize()) {
+		TimestampToWire(e, v.Timestamp)
+		e.Leave()
+	}
+	if v.Filter != nil && e.Enter("filter", 5, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Filter)
+		e.Leave()
+	}
+	if e.List("routes", 6, len(v.Routes), canonical.SizeOf(0, 6)) {
+		for i := 0; e.Element(i); i++ {
+			EntryRouteToWire(e, &v.Routes[i])
+		}
+	}
+	e.Enum("general_error", 0, uint8(v.GeneralError), 2)
+	if v.GeneralRoute != nil && e.Enter("general_route", 7, canonical.SizeOf(0, 2)) {
+		GeneralRouteToWire(e, v.GeneralRoute)
+		e.Leave()
+	}
+}
+
+// IngestorFromWire reads the wire form of the record.
+func IngestorFromWire(d *canonical.Decoder, v *Ingestor) {
+	v.Name = d.Text("name", 0)
+	if d.Enter("source", 1) {
+		v.Source = SourceFromWire(d)
+		d.Leave()
+	}
+	if d.Has(2) && d.Enter("quiesce", 2) {
+		v.Quiesce = QuiesceFromWire(d)
+		d.Leave()
+	}
+	v.Codec = d.Text("codec", 3)
+	if d.Has(4) && d.Enter("timestamp", 4) {
+		v.Timestamp = TimestampFromWire(d)
+		d.Leave()
+	}
+	if d.Has(5) && d.Enter("filter", 5) {
+		v.Filter = ExpressionFromWire(d)
+		d.Leave()
+	}
+	if n := d.List("routes", 6); n > 0 {
+		v.Routes = make([]EntryRoute, n)
+		for i := 0; d.Element(i); i++ {
+			EntryRouteFromWire(d, &v.Routes[i])
+		}
+	}
+	v.GeneralError = ErrorAction(d.Enum("general_error", 0, 2))
+	if d.Has(7) && d.Enter("general_route", 7) {
 		v.GeneralRoute = new(GeneralRoute)
-		canonical.Struct(d, "general_route", w.GeneralRoute, v.GeneralRoute.FromWire)
+		GeneralRouteFromWire(d, v.GeneralRoute)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Reingestor) ToWire(w modelwire.Reingestor, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetDetached(v.Detached)
-	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*Input).ToWire)
-	if v.Collect != nil {
-		canonical.PutStruct(e, "collect", w.NewCollect, v.Collect.ToWire)
+// ReingestorToWire fills the wire form of the record.
+func ReingestorToWire(e *canonical.Encoder, v *Reingestor) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.Detached)
+	if e.List("inputs", 1, len(v.Inputs), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			InputToWire(e, &v.Inputs[i])
+		}
 	}
-	if v.Filter != nil {
-		canonical.PutUnion(e, "filter", v.Filter, w.NewFilter, ExpressionToWire)
+	if v.Collect != nil && e.Enter("collect", 2, canonical.SizeOf(0, 2)) {
+		CollectToWire(e, v.Collect)
+		e.Leave()
 	}
-	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
-	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*EntryRoute).ToWire)
+	if v.Filter != nil && e.Enter("filter", 3, canonical.UnionSize()) {
+		ExpressionToWire(e, v.Filter)
+		e.Leave()
+	}
+	if e.List("states", 4, len(v.States), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			StateDependencyToWire(e, &v.States[i])
+		}
+	}
+	if e.List("routes", 5, len(v.Routes), canonical.SizeOf(0, 6)) {
+		for i := 0; e.Element(i); i++ {
+			EntryRouteToWire(e, &v.Routes[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Reingestor) FromWire(w modelwire.Reingestor, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Detached = w.Detached()
-	v.Inputs = canonical.Structs(d, "inputs", w.Inputs, (*Input).FromWire)
-	if w.HasCollect() {
+// ReingestorFromWire reads the wire form of the record.
+func ReingestorFromWire(d *canonical.Decoder, v *Reingestor) {
+	v.Name = d.Text("name", 0)
+	v.Detached = d.Bool(0)
+	if n := d.List("inputs", 1); n > 0 {
+		v.Inputs = make([]Input, n)
+		for i := 0; d.Element(i); i++ {
+			InputFromWire(d, &v.Inputs[i])
+		}
+	}
+	if d.Has(2) && d.Enter("collect", 2) {
 		v.Collect = new(Collect)
-		canonical.Struct(d, "collect", w.Collect, v.Collect.FromWire)
+		CollectFromWire(d, v.Collect)
+		d.Leave()
 	}
-	if w.HasFilter() {
-		v.Filter = canonical.Union(d, "filter", w.Filter, ExpressionFromWire)
+	if d.Has(3) && d.Enter("filter", 3) {
+		v.Filter = ExpressionFromWire(d)
+		d.Leave()
 	}
-	v.States = canonical.Structs(d, "states", w.States, (*StateDependency).FromWire)
-	v.Routes = canonical.Structs(d, "routes", w.Routes, (*EntryRoute).FromWire)
+	if n := d.List("states", 4); n > 0 {
+		v.States = make([]StateDependency, n)
+		for i := 0; d.Element(i); i++ {
+			StateDependencyFromWire(d, &v.States[i])
+		}
+	}
+	if n := d.List("routes", 5); n > 0 {
+		v.Routes = make([]EntryRoute, n)
+		for i := 0; d.Element(i); i++ {
+			EntryRouteFromWire(d, &v.Routes[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Generator) ToWire(w modelwire.Generator, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("state", v.State, w.SetState)
-	canonical.PutStruct(e, "interval", w.NewInterval, v.Interval.ToWire)
-	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
-	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*SetRoute).ToWire)
+// GeneratorToWire fills the wire form of the record.
+func GeneratorToWire(e *canonical.Encoder, v *Generator) {
+	e.Text("name", 0, v.Name)
+	e.Text("state", 1, v.State)
+	if e.Enter("interval", 2, canonical.SizeOf(1, 1)) {
+		DurationToWire(e, &v.Interval)
+		e.Leave()
+	}
+	if e.Enter("branching", 3, canonical.SizeOf(0, 1)) {
+		BranchingToWire(e, &v.Branching)
+		e.Leave()
+	}
+	if e.List("routes", 4, len(v.Routes), canonical.SizeOf(0, 5)) {
+		for i := 0; e.Element(i); i++ {
+			SetRouteToWire(e, &v.Routes[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Generator) FromWire(w modelwire.Generator, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.State = d.Text("state", w.State)
-	canonical.Struct(d, "interval", w.Interval, v.Interval.FromWire)
-	canonical.Struct(d, "branching", w.Branching, v.Branching.FromWire)
-	v.Routes = canonical.Structs(d, "routes", w.Routes, (*SetRoute).FromWire)
+// GeneratorFromWire reads the wire form of the record.
+func GeneratorFromWire(d *canonical.Decoder, v *Generator) {
+	v.Name = d.Text("name", 0)
+	v.State = d.Text("state", 1)
+	if d.Enter("interval", 2) {
+		DurationFromWire(d, &v.Interval)
+		d.Leave()
+	}
+	if d.Enter("branching", 3) {
+		BranchingFromWire(d, &v.Branching)
+		d.Leave()
+	}
+	if n := d.List("routes", 4); n > 0 {
+		v.Routes = make([]SetRoute, n)
+		for i := 0; d.Element(i); i++ {
+			SetRouteFromWire(d, &v.Routes[i])
+		}
+	}
 }
 
 // CodecWireToWire fills the wire form of the union.
-func CodecWireToWire(value CodecWire, w modelwire.CodecWire, e *canonical.Encoder) {
+func CodecWireToWire(e *canonical.Encoder, value CodecWire) {
 	switch v := value.(type) {
 	case *WireJSON:
-		canonical.PutVariant(e, w.NewWireJson, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 1))
+		WireJSONToWire(e, v)
 	case *WireCBOR:
-		canonical.PutVariant(e, w.NewWireCbor, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 1))
+		WireCBORToWire(e, v)
 	case *WireAVRO:
-		canonical.PutVariant(e, w.NewWireAvro, v.ToWire)
+		e.Variant(3, canonical.SizeOf(0, 1))
+		WireAVROToWire(e, v)
 	case *WireNative:
-		canonical.PutVariant(e, w.NewWireNative, v.ToWire)
+		e.Variant(4, canonical.SizeOf(1, 1))
+		WireNativeToWire(e, v)
 	case *WireProtobuf:
-		canonical.PutVariant(e, w.NewWireProtobuf, v.ToWire)
+		e.Variant(5, canonical.SizeOf(0, 4))
+		WireProtobufToWire(e, v)
 	case *WireSyslog:
-		canonical.PutVariant(e, w.NewWireSyslog, v.ToWire)
+		e.Variant(6, canonical.SizeOf(0, 0))
+		WireSyslogToWire(e, v)
 	case *WireText:
-		canonical.PutVariant(e, w.NewWireText, v.ToWire)
+		e.Variant(7, canonical.SizeOf(1, 1))
+		WireTextToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // CodecWireFromWire reads the wire form of the union.
-func CodecWireFromWire(w modelwire.CodecWire, d *canonical.Decoder) CodecWire {
-	switch w.Which() {
-	case modelwire.CodecWire_Which_wireJson:
+func CodecWireFromWire(d *canonical.Decoder) CodecWire {
+	switch d.Variant(7) {
+	case 1:
 		v := new(WireJSON)
-		canonical.Variant(d, w.WireJson, v.FromWire)
+		WireJSONFromWire(d, v)
 		return v
-	case modelwire.CodecWire_Which_wireCbor:
+	case 2:
 		v := new(WireCBOR)
-		canonical.Variant(d, w.WireCbor, v.FromWire)
+		WireCBORFromWire(d, v)
 		return v
-	case modelwire.CodecWire_Which_wireAvro:
+	case 3:
 		v := new(WireAVRO)
-		canonical.Variant(d, w.WireAvro, v.FromWire)
+		WireAVROFromWire(d, v)
 		return v
-	case modelwire.CodecWire_Which_wireNative:
+	case 4:
 		v := new(WireNative)
-		canonical.Variant(d, w.WireNative, v.FromWire)
+		WireNativeFromWire(d, v)
 		return v
-	case modelwire.CodecWire_Which_wireProtobuf:
+	case 5:
 		v := new(WireProtobuf)
-		canonical.Variant(d, w.WireProtobuf, v.FromWire)
+		WireProtobufFromWire(d, v)
 		return v
-	case modelwire.CodecWire_Which_wireSyslog:
+	case 6:
 		v := new(WireSyslog)
-		canonical.Variant(d, w.WireSyslog, v.FromWire)
+		WireSyslogFromWire(d, v)
 		return v
-	case modelwire.CodecWire_Which_wireText:
+	case 7:
 		v := new(WireText)
-		canonical.Variant(d, w.WireText, v.FromWire)
+		WireTextFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // SignalingStepToWire fills the wire form of the union.
-func SignalingStepToWire(value SignalingStep, w modelwire.SignalingStep, e *canonical.Encoder) {
+func SignalingStepToWire(e *canonical.Encoder, value SignalingStep) {
 	switch v := value.(type) {
 	case *SignalingSend:
-		canonical.PutVariant(e, w.NewSignalingSend, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 1))
+		SignalingSendToWire(e, v)
 	case *SignalingWait:
-		canonical.PutVariant(e, w.NewSignalingWait, v.ToWire)
+		e.Variant(2, canonical.SizeOf(1, 3))
+		SignalingWaitToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // SignalingStepFromWire reads the wire form of the union.
-func SignalingStepFromWire(w modelwire.SignalingStep, d *canonical.Decoder) SignalingStep {
-	switch w.Which() {
-	case modelwire.SignalingStep_Which_signalingSend:
+func SignalingStepFromWire(d *canonical.Decoder) SignalingStep {
+	switch d.Variant(2) {
+	case 1:
 		v := new(SignalingSend)
-		canonical.Variant(d, w.SignalingSend, v.FromWire)
+		SignalingSendFromWire(d, v)
 		return v
-	case modelwire.SignalingStep_Which_signalingWait:
+	case 2:
 		v := new(SignalingWait)
-		canonical.Variant(d, w.SignalingWait, v.FromWire)
+		SignalingWaitFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // ExpressionToWire fills the wire form of the union.
-func ExpressionToWire(value Expression, w modelwire.Expression, e *canonical.Encoder) {
+func ExpressionToWire(e *canonical.Encoder, value Expression) {
 	switch v := value.(type) {
 	case *IntegerLiteral:
-		canonical.PutVariant(e, w.NewIntegerLiteral, v.ToWire)
+		e.Variant(1, canonical.SizeOf(1, 0))
+		IntegerLiteralToWire(e, v)
 	case *FloatLiteral:
-		canonical.PutVariant(e, w.NewFloatLiteral, v.ToWire)
+		e.Variant(2, canonical.SizeOf(1, 0))
+		FloatLiteralToWire(e, v)
 	case *StringLiteral:
-		canonical.PutVariant(e, w.NewStringLiteral, v.ToWire)
+		e.Variant(3, canonical.SizeOf(0, 1))
+		StringLiteralToWire(e, v)
 	case *BoolLiteral:
-		canonical.PutVariant(e, w.NewBoolLiteral, v.ToWire)
+		e.Variant(4, canonical.SizeOf(1, 0))
+		BoolLiteralToWire(e, v)
 	case *NullLiteral:
-		canonical.PutVariant(e, w.NewNullLiteral, v.ToWire)
+		e.Variant(5, canonical.SizeOf(0, 0))
+		NullLiteralToWire(e, v)
 	case *FieldReference:
-		canonical.PutVariant(e, w.NewFieldReference, v.ToWire)
+		e.Variant(6, canonical.SizeOf(1, 2))
+		FieldReferenceToWire(e, v)
 	case *Unary:
-		canonical.PutVariant(e, w.NewUnary, v.ToWire)
+		e.Variant(7, canonical.SizeOf(1, 1))
+		UnaryToWire(e, v)
 	case *Binary:
-		canonical.PutVariant(e, w.NewBinary, v.ToWire)
+		e.Variant(8, canonical.SizeOf(1, 2))
+		BinaryToWire(e, v)
 	case *Cast:
-		canonical.PutVariant(e, w.NewCast, v.ToWire)
+		e.Variant(9, canonical.SizeOf(1, 1))
+		CastToWire(e, v)
 	case *Call:
-		canonical.PutVariant(e, w.NewCall, v.ToWire)
+		e.Variant(10, canonical.SizeOf(0, 2))
+		CallToWire(e, v)
 	case *UDFCall:
-		canonical.PutVariant(e, w.NewUdfCall, v.ToWire)
+		e.Variant(11, canonical.SizeOf(0, 2))
+		UDFCallToWire(e, v)
 	case *ArrayLiteral:
-		canonical.PutVariant(e, w.NewArrayLiteral, v.ToWire)
+		e.Variant(12, canonical.SizeOf(0, 1))
+		ArrayLiteralToWire(e, v)
 	case *If:
-		canonical.PutVariant(e, w.NewIf, v.ToWire)
+		e.Variant(13, canonical.SizeOf(0, 3))
+		IfToWire(e, v)
 	case *Case:
-		canonical.PutVariant(e, w.NewCase, v.ToWire)
+		e.Variant(14, canonical.SizeOf(0, 3))
+		CaseToWire(e, v)
 	case *TryCast:
-		canonical.PutVariant(e, w.NewTryCast, v.ToWire)
+		e.Variant(15, canonical.SizeOf(1, 1))
+		TryCastToWire(e, v)
 	case *In:
-		canonical.PutVariant(e, w.NewIn, v.ToWire)
+		e.Variant(16, canonical.SizeOf(1, 2))
+		InToWire(e, v)
 	case *Between:
-		canonical.PutVariant(e, w.NewBetween, v.ToWire)
+		e.Variant(17, canonical.SizeOf(1, 3))
+		BetweenToWire(e, v)
 	case *JSONValue:
-		canonical.PutVariant(e, w.NewJsonValue, v.ToWire)
+		e.Variant(18, canonical.SizeOf(1, 3))
+		JSONValueToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // ExpressionFromWire reads the wire form of the union.
-func ExpressionFromWire(w modelwire.Expression, d *canonical.Decoder) Expression {
-	switch w.Which() {
-	case modelwire.Expression_Which_integerLiteral:
+func ExpressionFromWire(d *canonical.Decoder) Expression {
+	switch d.Variant(18) {
+	case 1:
 		v := new(IntegerLiteral)
-		canonical.Variant(d, w.IntegerLiteral, v.FromWire)
+		IntegerLiteralFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_floatLiteral:
+	case 2:
 		v := new(FloatLiteral)
-		canonical.Variant(d, w.FloatLiteral, v.FromWire)
+		FloatLiteralFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_stringLiteral:
+	case 3:
 		v := new(StringLiteral)
-		canonical.Variant(d, w.StringLiteral, v.FromWire)
+		StringLiteralFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_boolLiteral:
+	case 4:
 		v := new(BoolLiteral)
-		canonical.Variant(d, w.BoolLiteral, v.FromWire)
+		BoolLiteralFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_nullLiteral:
+	case 5:
 		v := new(NullLiteral)
-		canonical.Variant(d, w.NullLiteral, v.FromWire)
+		NullLiteralFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_fieldReference:
+	case 6:
 		v := new(FieldReference)
-		canonical.Variant(d, w.FieldReference, v.FromWire)
+		FieldReferenceFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_unary:
+	case 7:
 		v := new(Unary)
-		canonical.Variant(d, w.Unary, v.FromWire)
+		UnaryFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_binary:
+	case 8:
 		v := new(Binary)
-		canonical.Variant(d, w.Binary, v.FromWire)
+		BinaryFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_cast:
+	case 9:
 		v := new(Cast)
-		canonical.Variant(d, w.Cast, v.FromWire)
+		CastFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_call:
+	case 10:
 		v := new(Call)
-		canonical.Variant(d, w.Call, v.FromWire)
+		CallFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_udfCall:
+	case 11:
 		v := new(UDFCall)
-		canonical.Variant(d, w.UdfCall, v.FromWire)
+		UDFCallFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_arrayLiteral:
+	case 12:
 		v := new(ArrayLiteral)
-		canonical.Variant(d, w.ArrayLiteral, v.FromWire)
+		ArrayLiteralFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_if:
+	case 13:
 		v := new(If)
-		canonical.Variant(d, w.If, v.FromWire)
+		IfFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_case:
+	case 14:
 		v := new(Case)
-		canonical.Variant(d, w.Case, v.FromWire)
+		CaseFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_tryCast:
+	case 15:
 		v := new(TryCast)
-		canonical.Variant(d, w.TryCast, v.FromWire)
+		TryCastFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_in:
+	case 16:
 		v := new(In)
-		canonical.Variant(d, w.In, v.FromWire)
+		InFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_between:
+	case 17:
 		v := new(Between)
-		canonical.Variant(d, w.Between, v.FromWire)
+		BetweenFromWire(d, v)
 		return v
-	case modelwire.Expression_Which_jsonValue:
+	case 18:
 		v := new(JSONValue)
-		canonical.Variant(d, w.JsonValue, v.FromWire)
+		JSONValueFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // InheritToWire fills the wire form of the union.
-func InheritToWire(value Inherit, w modelwire.Inherit, e *canonical.Encoder) {
+func InheritToWire(e *canonical.Encoder, value Inherit) {
 	switch v := value.(type) {
 	case *InheritAll:
-		canonical.PutVariant(e, w.NewInheritAll, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 1))
+		InheritAllToWire(e, v)
 	case *InheritFields:
-		canonical.PutVariant(e, w.NewInheritFields, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 1))
+		InheritFieldsToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // InheritFromWire reads the wire form of the union.
-func InheritFromWire(w modelwire.Inherit, d *canonical.Decoder) Inherit {
-	switch w.Which() {
-	case modelwire.Inherit_Which_inheritAll:
+func InheritFromWire(d *canonical.Decoder) Inherit {
+	switch d.Variant(2) {
+	case 1:
 		v := new(InheritAll)
-		canonical.Variant(d, w.InheritAll, v.FromWire)
+		InheritAllFromWire(d, v)
 		return v
-	case modelwire.Inherit_Which_inheritFields:
+	case 2:
 		v := new(InheritFields)
-		canonical.Variant(d, w.InheritFields, v.FromWire)
+		InheritFieldsFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // FlushToWire fills the wire form of the union.
-func FlushToWire(value Flush, w modelwire.Flush, e *canonical.Encoder) {
+func FlushToWire(e *canonical.Encoder, value Flush) {
 	switch v := value.(type) {
 	case *FlushImmediate:
-		canonical.PutVariant(e, w.NewFlushImmediate, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 0))
+		FlushImmediateToWire(e, v)
 	case *FlushEach:
-		canonical.PutVariant(e, w.NewFlushEach, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 2))
+		FlushEachToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // FlushFromWire reads the wire form of the union.
-func FlushFromWire(w modelwire.Flush, d *canonical.Decoder) Flush {
-	switch w.Which() {
-	case modelwire.Flush_Which_flushImmediate:
+func FlushFromWire(d *canonical.Decoder) Flush {
+	switch d.Variant(2) {
+	case 1:
 		v := new(FlushImmediate)
-		canonical.Variant(d, w.FlushImmediate, v.FromWire)
+		FlushImmediateFromWire(d, v)
 		return v
-	case modelwire.Flush_Which_flushEach:
+	case 2:
 		v := new(FlushEach)
-		canonical.Variant(d, w.FlushEach, v.FromWire)
+		FlushEachFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // MessageErrorToWire fills the wire form of the union.
-func MessageErrorToWire(value MessageError, w modelwire.MessageError, e *canonical.Encoder) {
+func MessageErrorToWire(e *canonical.Encoder, value MessageError) {
 	switch v := value.(type) {
 	case *IgnoreError:
-		canonical.PutVariant(e, w.NewIgnoreError, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 0))
+		IgnoreErrorToWire(e, v)
 	case *LogError:
-		canonical.PutVariant(e, w.NewLogError, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 0))
+		LogErrorToWire(e, v)
 	case *SendError:
-		canonical.PutVariant(e, w.NewSendError, v.ToWire)
+		e.Variant(3, canonical.SizeOf(0, 2))
+		SendErrorToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // MessageErrorFromWire reads the wire form of the union.
-func MessageErrorFromWire(w modelwire.MessageError, d *canonical.Decoder) MessageError {
-	switch w.Which() {
-	case modelwire.MessageError_Which_ignoreError:
+func MessageErrorFromWire(d *canonical.Decoder) MessageError {
+	switch d.Variant(3) {
+	case 1:
 		v := new(IgnoreError)
-		canonical.Variant(d, w.IgnoreError, v.FromWire)
+		IgnoreErrorFromWire(d, v)
 		return v
-	case modelwire.MessageError_Which_logError:
+	case 2:
 		v := new(LogError)
-		canonical.Variant(d, w.LogError, v.FromWire)
+		LogErrorFromWire(d, v)
 		return v
-	case modelwire.MessageError_Which_sendError:
+	case 3:
 		v := new(SendError)
-		canonical.Variant(d, w.SendError, v.FromWire)
+		SendErrorFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // StatePolicyToWire fills the wire form of the union.
-func StatePolicyToWire(value StatePolicy, w modelwire.StatePolicy, e *canonical.Encoder) {
+func StatePolicyToWire(e *canonical.Encoder, value StatePolicy) {
 	switch v := value.(type) {
 	case *RequiredSkip:
-		canonical.PutVariant(e, w.NewRequiredSkip, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 0))
+		RequiredSkipToWire(e, v)
 	case *RequiredWait:
-		canonical.PutVariant(e, w.NewRequiredWait, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 0))
+		RequiredWaitToWire(e, v)
 	case *DefaultState:
-		canonical.PutVariant(e, w.NewDefaultState, v.ToWire)
+		e.Variant(3, canonical.SizeOf(0, 1))
+		DefaultStateToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // StatePolicyFromWire reads the wire form of the union.
-func StatePolicyFromWire(w modelwire.StatePolicy, d *canonical.Decoder) StatePolicy {
-	switch w.Which() {
-	case modelwire.StatePolicy_Which_requiredSkip:
+func StatePolicyFromWire(d *canonical.Decoder) StatePolicy {
+	switch d.Variant(3) {
+	case 1:
 		v := new(RequiredSkip)
-		canonical.Variant(d, w.RequiredSkip, v.FromWire)
+		RequiredSkipFromWire(d, v)
 		return v
-	case modelwire.StatePolicy_Which_requiredWait:
+	case 2:
 		v := new(RequiredWait)
-		canonical.Variant(d, w.RequiredWait, v.FromWire)
+		RequiredWaitFromWire(d, v)
 		return v
-	case modelwire.StatePolicy_Which_defaultState:
+	case 3:
 		v := new(DefaultState)
-		canonical.Variant(d, w.DefaultState, v.FromWire)
+		DefaultStateFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // ModelToWire fills the wire form of the union.
-func ModelToWire(value Model, w modelwire.Model, e *canonical.Encoder) {
+func ModelToWire(e *canonical.Encoder, value Model) {
 	switch v := value.(type) {
 	case *Schema:
-		canonical.PutVariant(e, w.NewSchema, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 2))
+		SchemaToWire(e, v)
 	case *WireJSONSchema:
-		canonical.PutVariant(e, w.NewWireJsonSchema, v.ToWire)
+		e.Variant(2, canonical.SizeOf(1, 2))
+		WireJSONSchemaToWire(e, v)
 	case *WireCBORSchema:
-		canonical.PutVariant(e, w.NewWireCborSchema, v.ToWire)
+		e.Variant(3, canonical.SizeOf(1, 2))
+		WireCBORSchemaToWire(e, v)
 	case *WireAVROSchema:
-		canonical.PutVariant(e, w.NewWireAvroSchema, v.ToWire)
+		e.Variant(4, canonical.SizeOf(1, 2))
+		WireAVROSchemaToWire(e, v)
 	case *Codec:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetCodec), v.ToWire)
+		e.Variant(5, v.WireSize())
+		CodecToWire(e, v)
 	case *Client:
-		canonical.PutVariant(e, w.NewClient, v.ToWire)
+		e.Variant(6, canonical.SizeOf(1, 4))
+		ClientToWire(e, v)
 	case *Vhost:
-		canonical.PutVariant(e, w.NewVhost, v.ToWire)
+		e.Variant(7, canonical.SizeOf(0, 3))
+		VhostToWire(e, v)
 	case *Endpoint:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetEndpoint), v.ToWire)
+		e.Variant(8, v.WireSize())
+		EndpointToWire(e, v)
 	case *SignalingProtocol:
-		canonical.PutVariant(e, w.NewSignalingProtocol, v.ToWire)
+		e.Variant(9, canonical.SizeOf(1, 5))
+		SignalingProtocolToWire(e, v)
 	case *Branch:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetBranch), v.ToWire)
+		e.Variant(10, v.WireSize())
+		BranchToWire(e, v)
 	case *Relay:
-		canonical.PutVariant(e, w.NewRelay, v.ToWire)
+		e.Variant(11, canonical.SizeOf(2, 3))
+		RelayToWire(e, v)
 	case *HashMap:
-		canonical.PutVariant(e, w.NewHashMap, v.ToWire)
+		e.Variant(12, canonical.SizeOf(0, 5))
+		HashMapToWire(e, v)
 	case *UDF:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetUdf), v.ToWire)
+		e.Variant(13, v.WireSize())
+		UDFToWire(e, v)
 	case *Ingestor:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetIngestor), v.ToWire)
+		e.Variant(14, v.WireSize())
+		IngestorToWire(e, v)
 	case *Reingestor:
-		canonical.PutVariant(e, w.NewReingestor, v.ToWire)
+		e.Variant(15, canonical.SizeOf(1, 6))
+		ReingestorToWire(e, v)
 	case *Generator:
-		canonical.PutVariant(e, w.NewGenerator, v.ToWire)
+		e.Variant(16, canonical.SizeOf(0, 5))
+		GeneratorToWire(e, v)
 	case *Junction:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetJunction), v.ToWire)
+		e.Variant(17, v.WireSize())
+		JunctionToWire(e, v)
 	case *Deduplicator:
-		canonical.PutVariant(e, w.NewDeduplicator, v.ToWire)
+		e.Variant(18, canonical.SizeOf(1, 9))
+		DeduplicatorToWire(e, v)
 	case *Reorderer:
-		canonical.PutVariant(e, w.NewReorderer, v.ToWire)
+		e.Variant(19, canonical.SizeOf(1, 9))
+		ReordererToWire(e, v)
 	case *WindowProcessor:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetWindowProcessor), v.ToWire)
+		e.Variant(20, v.WireSize())
+		WindowProcessorToWire(e, v)
 	case *Correlator:
-		canonical.PutVariant(e, w.NewCorrelator, v.ToWire)
+		e.Variant(21, canonical.SizeOf(1, 8))
+		CorrelatorToWire(e, v)
 	case *Inferencer:
-		canonical.PutVariant(e, w.NewInferencer, v.ToWire)
+		e.Variant(22, canonical.SizeOf(1, 11))
+		InferencerToWire(e, v)
 	case *WASMProcessor:
-		canonical.PutVariant(e, w.NewWasmProcessor, v.ToWire)
+		e.Variant(23, canonical.SizeOf(3, 9))
+		WASMProcessorToWire(e, v)
 	case *Emitter:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetEmitter), v.ToWire)
+		e.Variant(24, v.WireSize())
+		EmitterToWire(e, v)
 	case *Placement:
-		canonical.PutVariant(e, w.NewPlacement, v.ToWire)
+		e.Variant(25, canonical.SizeOf(2, 3))
+		PlacementToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // ModelFromWire reads the wire form of the union.
-func ModelFromWire(w modelwire.Model, d *canonical.Decoder) Model {
-	switch w.Which() {
-	case modelwire.Model_Which_schema:
+func ModelFromWire(d *canonical.Decoder) Model {
+	switch d.Variant(25) {
+	case 1:
 		v := new(Schema)
-		canonical.Variant(d, w.Schema, v.FromWire)
+		SchemaFromWire(d, v)
 		return v
-	case modelwire.Model_Which_wireJsonSchema:
+	case 2:
 		v := new(WireJSONSchema)
-		canonical.Variant(d, w.WireJsonSchema, v.FromWire)
+		WireJSONSchemaFromWire(d, v)
 		return v
-	case modelwire.Model_Which_wireCborSchema:
+	case 3:
 		v := new(WireCBORSchema)
-		canonical.Variant(d, w.WireCborSchema, v.FromWire)
+		WireCBORSchemaFromWire(d, v)
 		return v
-	case modelwire.Model_Which_wireAvroSchema:
+	case 4:
 		v := new(WireAVROSchema)
-		canonical.Variant(d, w.WireAvroSchema, v.FromWire)
+		WireAVROSchemaFromWire(d, v)
 		return v
-	case modelwire.Model_Which_codec:
+	case 5:
 		v := new(Codec)
-		canonical.Variant(d, w.Codec, v.FromWire)
+		CodecFromWire(d, v)
 		return v
-	case modelwire.Model_Which_client:
+	case 6:
 		v := new(Client)
-		canonical.Variant(d, w.Client, v.FromWire)
+		ClientFromWire(d, v)
 		return v
-	case modelwire.Model_Which_vhost:
+	case 7:
 		v := new(Vhost)
-		canonical.Variant(d, w.Vhost, v.FromWire)
+		VhostFromWire(d, v)
 		return v
-	case modelwire.Model_Which_endpoint:
+	case 8:
 		v := new(Endpoint)
-		canonical.Variant(d, w.Endpoint, v.FromWire)
+		EndpointFromWire(d, v)
 		return v
-	case modelwire.Model_Which_signalingProtocol:
+	case 9:
 		v := new(SignalingProtocol)
-		canonical.Variant(d, w.SignalingProtocol, v.FromWire)
+		SignalingProtocolFromWire(d, v)
 		return v
-	case modelwire.Model_Which_branch:
+	case 10:
 		v := new(Branch)
-		canonical.Variant(d, w.Branch, v.FromWire)
+		BranchFromWire(d, v)
 		return v
-	case modelwire.Model_Which_relay:
+	case 11:
 		v := new(Relay)
-		canonical.Variant(d, w.Relay, v.FromWire)
+		RelayFromWire(d, v)
 		return v
-	case modelwire.Model_Which_hashMap:
+	case 12:
 		v := new(HashMap)
-		canonical.Variant(d, w.HashMap, v.FromWire)
+		HashMapFromWire(d, v)
 		return v
-	case modelwire.Model_Which_udf:
+	case 13:
 		v := new(UDF)
-		canonical.Variant(d, w.Udf, v.FromWire)
+		UDFFromWire(d, v)
 		return v
-	case modelwire.Model_Which_ingestor:
+	case 14:
 		v := new(Ingestor)
-		canonical.Variant(d, w.Ingestor, v.FromWire)
+		IngestorFromWire(d, v)
 		return v
-	case modelwire.Model_Which_reingestor:
+	case 15:
 		v := new(Reingestor)
-		canonical.Variant(d, w.Reingestor, v.FromWire)
+		ReingestorFromWire(d, v)
 		return v
-	case modelwire.Model_Which_generator:
+	case 16:
 		v := new(Generator)
-		canonical.Variant(d, w.Generator, v.FromWire)
+		GeneratorFromWire(d, v)
 		return v
-	case modelwire.Model_Which_junction:
+	case 17:
 		v := new(Junction)
-		canonical.Variant(d, w.Junction, v.FromWire)
+		JunctionFromWire(d, v)
 		return v
-	case modelwire.Model_Which_deduplicator:
+	case 18:
 		v := new(Deduplicator)
-		canonical.Variant(d, w.Deduplicator, v.FromWire)
+		DeduplicatorFromWire(d, v)
 		return v
-	case modelwire.Model_Which_reorderer:
+	case 19:
 		v := new(Reorderer)
-		canonical.Variant(d, w.Reorderer, v.FromWire)
+		ReordererFromWire(d, v)
 		return v
-	case modelwire.Model_Which_windowProcessor:
+	case 20:
 		v := new(WindowProcessor)
-		canonical.Variant(d, w.WindowProcessor, v.FromWire)
+		WindowProcessorFromWire(d, v)
 		return v
-	case modelwire.Model_Which_correlator:
+	case 21:
 		v := new(Correlator)
-		canonical.Variant(d, w.Correlator, v.FromWire)
+		CorrelatorFromWire(d, v)
 		return v
-	case modelwire.Model_Which_inferencer:
+	case 22:
 		v := new(Inferencer)
-		canonical.Variant(d, w.Inferencer, v.FromWire)
+		InferencerFromWire(d, v)
 		return v
-	case modelwire.Model_Which_wasmProcessor:
+	case 23:
 		v := new(WASMProcessor)
-		canonical.Variant(d, w.WasmProcessor, v.FromWire)
+		WASMProcessorFromWire(d, v)
 		return v
-	case modelwire.Model_Which_emitter:
+	case 24:
 		v := new(Emitter)
-		canonical.Variant(d, w.Emitter, v.FromWire)
+		EmitterFromWire(d, v)
 		return v
-	case modelwire.Model_Which_placement:
+	case 25:
 		v := new(Placement)
-		canonical.Variant(d, w.Placement, v.FromWire)
+		PlacementFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // TimeoutActionToWire fills the wire form of the union.
-func TimeoutActionToWire(value TimeoutAction, w modelwire.TimeoutAction, e *canonical.Encoder) {
+func TimeoutActionToWire(e *canonical.Encoder, value TimeoutAction) {
 	switch v := value.(type) {
 	case *TimeoutDrop:
-		canonical.PutVariant(e, w.NewTimeoutDrop, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 0))
+		TimeoutDropToWire(e, v)
 	case *TimeoutSend:
-		canonical.PutVariant(e, w.NewTimeoutSend, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 1))
+		TimeoutSendToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // TimeoutActionFromWire reads the wire form of the union.
-func TimeoutActionFromWire(w modelwire.TimeoutAction, d *canonical.Decoder) TimeoutAction {
-	switch w.Which() {
-	case modelwire.TimeoutAction_Which_timeoutDrop:
+func TimeoutActionFromWire(d *canonical.Decoder) TimeoutAction {
+	switch d.Variant(2) {
+	case 1:
 		v := new(TimeoutDrop)
-		canonical.Variant(d, w.TimeoutDrop, v.FromWire)
+		TimeoutDropFromWire(d, v)
 		return v
-	case modelwire.TimeoutAction_Which_timeoutSend:
+	case 2:
 		v := new(TimeoutSend)
-		canonical.Variant(d, w.TimeoutSend, v.FromWire)
+		TimeoutSendFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // SinkModeToWire fills the wire form of the union.
-func SinkModeToWire(value SinkMode, w modelwire.SinkMode, e *canonical.Encoder) {
+func SinkModeToWire(e *canonical.Encoder, value SinkMode) {
 	switch v := value.(type) {
 	case *SinkNoAck:
-		canonical.PutVariant(e, w.NewSinkNoAck, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 1))
+		SinkNoAckToWire(e, v)
 	case *SinkAckSequential:
-		canonical.PutVariant(e, w.NewSinkAckSequential, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 2))
+		SinkAckSequentialToWire(e, v)
 	case *SinkAckParallel:
-		canonical.PutVariant(e, w.NewSinkAckParallel, v.ToWire)
+		e.Variant(3, canonical.SizeOf(1, 2))
+		SinkAckParallelToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // SinkModeFromWire reads the wire form of the union.
-func SinkModeFromWire(w modelwire.SinkMode, d *canonical.Decoder) SinkMode {
-	switch w.Which() {
-	case modelwire.SinkMode_Which_sinkNoAck:
+func SinkModeFromWire(d *canonical.Decoder) SinkMode {
+	switch d.Variant(3) {
+	case 1:
 		v := new(SinkNoAck)
-		canonical.Variant(d, w.SinkNoAck, v.FromWire)
+		SinkNoAckFromWire(d, v)
 		return v
-	case modelwire.SinkMode_Which_sinkAckSequential:
+	case 2:
 		v := new(SinkAckSequential)
-		canonical.Variant(d, w.SinkAckSequential, v.FromWire)
+		SinkAckSequentialFromWire(d, v)
 		return v
-	case modelwire.SinkMode_Which_sinkAckParallel:
+	case 3:
 		v := new(SinkAckParallel)
-		canonical.Variant(d, w.SinkAckParallel, v.FromWire)
+		SinkAckParallelFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // FIFOGroupToWire fills the wire form of the union.
-func FIFOGroupToWire(value FIFOGroup, w modelwire.FIFOGroup, e *canonical.Encoder) {
+func FIFOGroupToWire(e *canonical.Encoder, value FIFOGroup) {
 	switch v := value.(type) {
 	case *FIFOGroupBranch:
-		canonical.PutVariant(e, w.NewFifoGroupBranch, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 0))
+		FIFOGroupBranchToWire(e, v)
 	case *FIFOGroupValue:
-		canonical.PutVariant(e, w.NewFifoGroupValue, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 1))
+		FIFOGroupValueToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // FIFOGroupFromWire reads the wire form of the union.
-func FIFOGroupFromWire(w modelwire.FIFOGroup, d *canonical.Decoder) FIFOGroup {
-	switch w.Which() {
-	case modelwire.FIFOGroup_Which_fifoGroupBranch:
+func FIFOGroupFromWire(d *canonical.Decoder) FIFOGroup {
+	switch d.Variant(2) {
+	case 1:
 		v := new(FIFOGroupBranch)
-		canonical.Variant(d, w.FifoGroupBranch, v.FromWire)
+		FIFOGroupBranchFromWire(d, v)
 		return v
-	case modelwire.FIFOGroup_Which_fifoGroupValue:
+	case 2:
 		v := new(FIFOGroupValue)
-		canonical.Variant(d, w.FifoGroupValue, v.FromWire)
+		FIFOGroupValueFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // SinkToWire fills the wire form of the union.
-func SinkToWire(value Sink, w modelwire.Sink, e *canonical.Encoder) {
+func SinkToWire(e *canonical.Encoder, value Sink) {
 	switch v := value.(type) {
 	case *KafkaSink:
-		canonical.PutVariant(e, w.NewKafkaSink, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 3))
+		KafkaSinkToWire(e, v)
 	case *NatsSink:
-		canonical.PutVariant(e, w.NewNatsSink, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 3))
+		NatsSinkToWire(e, v)
 	case *PulsarSink:
-		canonical.PutVariant(e, w.NewPulsarSink, v.ToWire)
+		e.Variant(3, canonical.SizeOf(0, 3))
+		PulsarSinkToWire(e, v)
 	case *RabbitMQSink:
-		canonical.PutVariant(e, w.NewRabbitMqSink, v.ToWire)
+		e.Variant(4, canonical.SizeOf(0, 3))
+		RabbitMQSinkToWire(e, v)
 	case *RedisSink:
-		canonical.PutVariant(e, w.NewRedisSink, v.ToWire)
+		e.Variant(5, canonical.SizeOf(0, 3))
+		RedisSinkToWire(e, v)
 	case *MQTTSink:
-		canonical.PutVariant(e, w.NewMqttSink, v.ToWire)
+		e.Variant(6, canonical.SizeOf(1, 3))
+		MQTTSinkToWire(e, v)
 	case *ZeroMQSink:
-		canonical.PutVariant(e, w.NewZeroMqSink, v.ToWire)
+		e.Variant(7, canonical.SizeOf(0, 2))
+		ZeroMQSinkToWire(e, v)
 	case *SQSSink:
-		canonical.PutVariant(e, w.NewSqsSink, v.ToWire)
+		e.Variant(8, canonical.SizeOf(1, 4))
+		SQSSinkToWire(e, v)
 	case *SentrySink:
-		canonical.PutVariant(e, w.NewSentrySink, v.ToWire)
+		e.Variant(9, canonical.SizeOf(0, 2))
+		SentrySinkToWire(e, v)
 	case *SyslogSink:
-		canonical.PutVariant(e, w.NewSyslogSink, v.ToWire)
+		e.Variant(10, canonical.SizeOf(0, 2))
+		SyslogSinkToWire(e, v)
 	case *ClickhouseSink:
-		canonical.PutVariant(e, w.NewClickhouseSink, v.ToWire)
+		e.Variant(11, canonical.SizeOf(1, 4))
+		ClickhouseSinkToWire(e, v)
 	case *PostgresSink:
-		canonical.PutVariant(e, w.NewPostgresSink, v.ToWire)
+		e.Variant(12, canonical.SizeOf(1, 5))
+		PostgresSinkToWire(e, v)
 	case *MySQLSink:
-		canonical.PutVariant(e, w.NewMySqlSink, v.ToWire)
+		e.Variant(13, canonical.SizeOf(1, 5))
+		MySQLSinkToWire(e, v)
 	case *MongoDBSink:
-		canonical.PutVariant(e, w.NewMongoDbSink, v.ToWire)
+		e.Variant(14, canonical.SizeOf(1, 5))
+		MongoDBSinkToWire(e, v)
 	case *IcebergSink:
-		canonical.PutVariant(e, w.NewIcebergSink, v.ToWire)
+		e.Variant(15, canonical.SizeOf(1, 7))
+		IcebergSinkToWire(e, v)
 	case *HTTPSink:
-		canonical.PutVariant(e, w.NewHttpSink, v.ToWire)
+		e.Variant(16, canonical.SizeOf(0, 4))
+		HTTPSinkToWire(e, v)
 	case *ClientSink:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetClientSink), v.ToWire)
+		e.Variant(17, v.WireSize())
+		ClientSinkToWire(e, v)
 	case *ParquetSink:
-		canonical.PutVariant(e, w.NewParquetSink, v.ToWire)
+		e.Variant(18, canonical.SizeOf(1, 4))
+		ParquetSinkToWire(e, v)
 	case *LinesSink:
-		canonical.PutVariant(e, w.NewLinesSink, v.ToWire)
+		e.Variant(19, canonical.SizeOf(1, 3))
+		LinesSinkToWire(e, v)
 	case *RedisStreamSink:
-		canonical.PutVariant(e, w.NewRedisStreamSink, v.ToWire)
+		e.Variant(20, canonical.SizeOf(2, 4))
+		RedisStreamSinkToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // SinkFromWire reads the wire form of the union.
-func SinkFromWire(w modelwire.Sink, d *canonical.Decoder) Sink {
-	switch w.Which() {
-	case modelwire.Sink_Which_kafkaSink:
+func SinkFromWire(d *canonical.Decoder) Sink {
+	switch d.Variant(20) {
+	case 1:
 		v := new(KafkaSink)
-		canonical.Variant(d, w.KafkaSink, v.FromWire)
+		KafkaSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_natsSink:
+	case 2:
 		v := new(NatsSink)
-		canonical.Variant(d, w.NatsSink, v.FromWire)
+		NatsSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_pulsarSink:
+	case 3:
 		v := new(PulsarSink)
-		canonical.Variant(d, w.PulsarSink, v.FromWire)
+		PulsarSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_rabbitMqSink:
+	case 4:
 		v := new(RabbitMQSink)
-		canonical.Variant(d, w.RabbitMqSink, v.FromWire)
+		RabbitMQSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_redisSink:
+	case 5:
 		v := new(RedisSink)
-		canonical.Variant(d, w.RedisSink, v.FromWire)
+		RedisSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_mqttSink:
+	case 6:
 		v := new(MQTTSink)
-		canonical.Variant(d, w.MqttSink, v.FromWire)
+		MQTTSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_zeroMqSink:
+	case 7:
 		v := new(ZeroMQSink)
-		canonical.Variant(d, w.ZeroMqSink, v.FromWire)
+		ZeroMQSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_sqsSink:
+	case 8:
 		v := new(SQSSink)
-		canonical.Variant(d, w.SqsSink, v.FromWire)
+		SQSSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_sentrySink:
+	case 9:
 		v := new(SentrySink)
-		canonical.Variant(d, w.SentrySink, v.FromWire)
+		SentrySinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_syslogSink:
+	case 10:
 		v := new(SyslogSink)
-		canonical.Variant(d, w.SyslogSink, v.FromWire)
+		SyslogSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_clickhouseSink:
+	case 11:
 		v := new(ClickhouseSink)
-		canonical.Variant(d, w.ClickhouseSink, v.FromWire)
+		ClickhouseSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_postgresSink:
+	case 12:
 		v := new(PostgresSink)
-		canonical.Variant(d, w.PostgresSink, v.FromWire)
+		PostgresSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_mySqlSink:
+	case 13:
 		v := new(MySQLSink)
-		canonical.Variant(d, w.MySqlSink, v.FromWire)
+		MySQLSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_mongoDbSink:
+	case 14:
 		v := new(MongoDBSink)
-		canonical.Variant(d, w.MongoDbSink, v.FromWire)
+		MongoDBSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_icebergSink:
+	case 15:
 		v := new(IcebergSink)
-		canonical.Variant(d, w.IcebergSink, v.FromWire)
+		IcebergSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_httpSink:
+	case 16:
 		v := new(HTTPSink)
-		canonical.Variant(d, w.HttpSink, v.FromWire)
+		HTTPSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_clientSink:
+	case 17:
 		v := new(ClientSink)
-		canonical.Variant(d, w.ClientSink, v.FromWire)
+		ClientSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_parquetSink:
+	case 18:
 		v := new(ParquetSink)
-		canonical.Variant(d, w.ParquetSink, v.FromWire)
+		ParquetSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_linesSink:
+	case 19:
 		v := new(LinesSink)
-		canonical.Variant(d, w.LinesSink, v.FromWire)
+		LinesSinkFromWire(d, v)
 		return v
-	case modelwire.Sink_Which_redisStreamSink:
+	case 20:
 		v := new(RedisStreamSink)
-		canonical.Variant(d, w.RedisStreamSink, v.FromWire)
+		RedisStreamSinkFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // SourceModeToWire fills the wire form of the union.
-func SourceModeToWire(value SourceMode, w modelwire.SourceMode, e *canonical.Encoder) {
+func SourceModeToWire(e *canonical.Encoder, value SourceMode) {
 	switch v := value.(type) {
 	case *AckSequential:
-		canonical.PutVariant(e, w.NewAckSequential, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 2))
+		AckSequentialToWire(e, v)
 	case *AckParallel:
-		canonical.PutVariant(e, w.NewAckParallel, v.ToWire)
+		e.Variant(2, canonical.SizeOf(1, 3))
+		AckParallelToWire(e, v)
 	case *NoAckSequential:
-		canonical.PutVariant(e, w.NewNoAckSequential, v.ToWire)
+		e.Variant(3, canonical.SizeOf(0, 0))
+		NoAckSequentialToWire(e, v)
 	case *NoAckParallel:
-		canonical.PutVariant(e, w.NewNoAckParallel, v.ToWire)
+		e.Variant(4, canonical.SizeOf(0, 0))
+		NoAckParallelToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // SourceModeFromWire reads the wire form of the union.
-func SourceModeFromWire(w modelwire.SourceMode, d *canonical.Decoder) SourceMode {
-	switch w.Which() {
-	case modelwire.SourceMode_Which_ackSequential:
+func SourceModeFromWire(d *canonical.Decoder) SourceMode {
+	switch d.Variant(4) {
+	case 1:
 		v := new(AckSequential)
-		canonical.Variant(d, w.AckSequential, v.FromWire)
+		AckSequentialFromWire(d, v)
 		return v
-	case modelwire.SourceMode_Which_ackParallel:
+	case 2:
 		v := new(AckParallel)
-		canonical.Variant(d, w.AckParallel, v.FromWire)
+		AckParallelFromWire(d, v)
 		return v
-	case modelwire.SourceMode_Which_noAckSequential:
+	case 3:
 		v := new(NoAckSequential)
-		canonical.Variant(d, w.NoAckSequential, v.FromWire)
+		NoAckSequentialFromWire(d, v)
 		return v
-	case modelwire.SourceMode_Which_noAckParallel:
+	case 4:
 		v := new(NoAckParallel)
-		canonical.Variant(d, w.NoAckParallel, v.FromWire)
+		NoAckParallelFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // SourceToWire fills the wire form of the union.
-func SourceToWire(value Source, w modelwire.Source, e *canonical.Encoder) {
+func SourceToWire(e *canonical.Encoder, value Source) {
 	switch v := value.(type) {
 	case *EndpointSource:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetEndpointSource), v.ToWire)
+		e.Variant(1, v.WireSize())
+		EndpointSourceToWire(e, v)
 	case *NatsSource:
-		canonical.PutVariant(e, w.NewNatsSource, v.ToWire)
+		e.Variant(2, canonical.SizeOf(1, 3))
+		NatsSourceToWire(e, v)
 	case *KafkaSource:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetKafkaSource), v.ToWire)
+		e.Variant(3, v.WireSize())
+		KafkaSourceToWire(e, v)
 	case *HTTPSource:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetHttpSource), v.ToWire)
+		e.Variant(4, v.WireSize())
+		HTTPSourceToWire(e, v)
 	case *PrometheusSource:
-		canonical.PutVariant(e, w.NewPrometheusSource, v.ToWire)
+		e.Variant(5, canonical.SizeOf(0, 3))
+		PrometheusSourceToWire(e, v)
 	case *PulsarSource:
-		canonical.PutVariant(e, w.NewPulsarSource, v.ToWire)
+		e.Variant(6, canonical.SizeOf(1, 4))
+		PulsarSourceToWire(e, v)
 	case *RabbitMQSource:
-		canonical.PutVariant(e, w.NewRabbitMqSource, v.ToWire)
+		e.Variant(7, canonical.SizeOf(1, 3))
+		RabbitMQSourceToWire(e, v)
 	case *SQSSource:
-		canonical.PutVariant(e, w.NewSqsSource, v.ToWire)
+		e.Variant(8, canonical.SizeOf(1, 3))
+		SQSSourceToWire(e, v)
 	case *RedisSource:
-		canonical.PutVariant(e, w.NewRedisSource, v.ToWire)
+		e.Variant(9, canonical.SizeOf(0, 2))
+		RedisSourceToWire(e, v)
 	case *MQTTSource:
-		canonical.PutVariant(e, w.NewMqttSource, v.ToWire)
+		e.Variant(10, canonical.SizeOf(2, 3))
+		MQTTSourceToWire(e, v)
 	case *ZeroMQSource:
-		canonical.PutVariant(e, w.NewZeroMqSource, v.ToWire)
+		e.Variant(11, canonical.SizeOf(0, 1))
+		ZeroMQSourceToWire(e, v)
 	case *WebsocketsSource:
-		canonical.PutVariant(e, w.NewWebsocketsSource, v.ToWire)
+		e.Variant(12, canonical.SizeOf(0, 1))
+		WebsocketsSourceToWire(e, v)
 	case *SyslogSource:
-		canonical.PutVariant(e, w.NewSyslogSource, v.ToWire)
+		e.Variant(13, canonical.SizeOf(0, 1))
+		SyslogSourceToWire(e, v)
 	case *ClientSource:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetClientSource), v.ToWire)
+		e.Variant(14, v.WireSize())
+		ClientSourceToWire(e, v)
 	case *JetStreamSource:
-		canonical.PutVariant(e, w.NewJetStreamSource, v.ToWire)
+		e.Variant(15, canonical.SizeOf(2, 5))
+		JetStreamSourceToWire(e, v)
 	case *RedisStreamSource:
-		canonical.PutVariant(e, w.NewRedisStreamSource, v.ToWire)
+		e.Variant(16, canonical.SizeOf(1, 5))
+		RedisStreamSourceToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // SourceFromWire reads the wire form of the union.
-func SourceFromWire(w modelwire.Source, d *canonical.Decoder) Source {
-	switch w.Which() {
-	case modelwire.Source_Which_endpointSource:
+func SourceFromWire(d *canonical.Decoder) Source {
+	switch d.Variant(16) {
+	case 1:
 		v := new(EndpointSource)
-		canonical.Variant(d, w.EndpointSource, v.FromWire)
+		EndpointSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_natsSource:
+	case 2:
 		v := new(NatsSource)
-		canonical.Variant(d, w.NatsSource, v.FromWire)
+		NatsSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_kafkaSource:
+	case 3:
 		v := new(KafkaSource)
-		canonical.Variant(d, w.KafkaSource, v.FromWire)
+		KafkaSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_httpSource:
+	case 4:
 		v := new(HTTPSource)
-		canonical.Variant(d, w.HttpSource, v.FromWire)
+		HTTPSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_prometheusSource:
+	case 5:
 		v := new(PrometheusSource)
-		canonical.Variant(d, w.PrometheusSource, v.FromWire)
+		PrometheusSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_pulsarSource:
+	case 6:
 		v := new(PulsarSource)
-		canonical.Variant(d, w.PulsarSource, v.FromWire)
+		PulsarSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_rabbitMqSource:
+	case 7:
 		v := new(RabbitMQSource)
-		canonical.Variant(d, w.RabbitMqSource, v.FromWire)
+		RabbitMQSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_sqsSource:
+	case 8:
 		v := new(SQSSource)
-		canonical.Variant(d, w.SqsSource, v.FromWire)
+		SQSSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_redisSource:
+	case 9:
 		v := new(RedisSource)
-		canonical.Variant(d, w.RedisSource, v.FromWire)
+		RedisSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_mqttSource:
+	case 10:
 		v := new(MQTTSource)
-		canonical.Variant(d, w.MqttSource, v.FromWire)
+		MQTTSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_zeroMqSource:
+	case 11:
 		v := new(ZeroMQSource)
-		canonical.Variant(d, w.ZeroMqSource, v.FromWire)
+		ZeroMQSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_websocketsSource:
+	case 12:
 		v := new(WebsocketsSource)
-		canonical.Variant(d, w.WebsocketsSource, v.FromWire)
+		WebsocketsSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_syslogSource:
+	case 13:
 		v := new(SyslogSource)
-		canonical.Variant(d, w.SyslogSource, v.FromWire)
+		SyslogSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_clientSource:
+	case 14:
 		v := new(ClientSource)
-		canonical.Variant(d, w.ClientSource, v.FromWire)
+		ClientSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_jetStreamSource:
+	case 15:
 		v := new(JetStreamSource)
-		canonical.Variant(d, w.JetStreamSource, v.FromWire)
+		JetStreamSourceFromWire(d, v)
 		return v
-	case modelwire.Source_Which_redisStreamSource:
+	case 16:
 		v := new(RedisStreamSource)
-		canonical.Variant(d, w.RedisStreamSource, v.FromWire)
+		RedisStreamSourceFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // QuiesceToWire fills the wire form of the union.
-func QuiesceToWire(value Quiesce, w modelwire.Quiesce, e *canonical.Encoder) {
+func QuiesceToWire(e *canonical.Encoder, value Quiesce) {
 	switch v := value.(type) {
 	case *QuiesceSuspend:
-		canonical.PutVariant(e, w.NewQuiesceSuspend, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 0))
+		QuiesceSuspendToWire(e, v)
 	case *QuiesceBuffer:
-		canonical.PutVariant(e, w.NewQuiesceBuffer, v.ToWire)
+		e.Variant(2, canonical.SizeOf(1, 1))
+		QuiesceBufferToWire(e, v)
 	case *QuiesceDrop:
-		canonical.PutVariant(e, w.NewQuiesceDrop, v.ToWire)
+		e.Variant(3, canonical.SizeOf(0, 0))
+		QuiesceDropToWire(e, v)
 	case *QuiesceReject:
-		canonical.PutVariant(e, w.NewQuiesceReject, v.ToWire)
+		e.Variant(4, canonical.SizeOf(0, 1))
+		QuiesceRejectToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // QuiesceFromWire reads the wire form of the union.
-func QuiesceFromWire(w modelwire.Quiesce, d *canonical.Decoder) Quiesce {
-	switch w.Which() {
-	case modelwire.Quiesce_Which_quiesceSuspend:
+func QuiesceFromWire(d *canonical.Decoder) Quiesce {
+	switch d.Variant(4) {
+	case 1:
 		v := new(QuiesceSuspend)
-		canonical.Variant(d, w.QuiesceSuspend, v.FromWire)
+		QuiesceSuspendFromWire(d, v)
 		return v
-	case modelwire.Quiesce_Which_quiesceBuffer:
+	case 2:
 		v := new(QuiesceBuffer)
-		canonical.Variant(d, w.QuiesceBuffer, v.FromWire)
+		QuiesceBufferFromWire(d, v)
 		return v
-	case modelwire.Quiesce_Which_quiesceDrop:
+	case 3:
 		v := new(QuiesceDrop)
-		canonical.Variant(d, w.QuiesceDrop, v.FromWire)
+		QuiesceDropFromWire(d, v)
 		return v
-	case modelwire.Quiesce_Which_quiesceReject:
+	case 4:
 		v := new(QuiesceReject)
-		canonical.Variant(d, w.QuiesceReject, v.FromWire)
+		QuiesceRejectFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // TimestampToWire fills the wire form of the union.
-func TimestampToWire(value Timestamp, w modelwire.Timestamp, e *canonical.Encoder) {
+func TimestampToWire(e *canonical.Encoder, value Timestamp) {
 	switch v := value.(type) {
 	case *TimestampNow:
-		canonical.PutVariant(e, w.NewTimestampNow, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 0))
+		TimestampNowToWire(e, v)
 	case *TimestampAt:
-		canonical.PutVariant(e, w.NewTimestampAt, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 1))
+		TimestampAtToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // TimestampFromWire reads the wire form of the union.
-func TimestampFromWire(w modelwire.Timestamp, d *canonical.Decoder) Timestamp {
-	switch w.Which() {
-	case modelwire.Timestamp_Which_timestampNow:
+func TimestampFromWire(d *canonical.Decoder) Timestamp {
+	switch d.Variant(2) {
+	case 1:
 		v := new(TimestampNow)
-		canonical.Variant(d, w.TimestampNow, v.FromWire)
+		TimestampNowFromWire(d, v)
 		return v
-	case modelwire.Timestamp_Which_timestampAt:
+	case 2:
 		v := new(TimestampAt)
-		canonical.Variant(d, w.TimestampAt, v.FromWire)
+		TimestampAtFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }

@@ -5,7 +5,6 @@ package record
 import (
 	"nervix/generated/model"
 	"nervix/generated/statement"
-	"slices"
 )
 
 // Clone copies the record deeply; nil gives nil.
@@ -23,8 +22,8 @@ func (v *Progress) Clone() *Progress {
 		return nil
 	}
 	c := *v
-	c.Membership = slices.Clone(v.Membership)
-	c.Cordoned = slices.Clone(v.Cordoned)
+	c.Membership = append(v.Membership[:0:0], v.Membership...)
+	c.Cordoned = append(v.Cordoned[:0:0], v.Cordoned...)
 	return &c
 }
 
@@ -35,14 +34,8 @@ func (v *User) Clone() *User {
 	}
 	c := *v
 	c.Secret = v.Secret.Clone()
-	c.Grants = slices.Clone(v.Grants)
-	for i := range c.Grants {
-		c.Grants[i] = *v.Grants[i].Clone()
-	}
-	c.Tokens = slices.Clone(v.Tokens)
-	for i := range c.Tokens {
-		c.Tokens[i] = *v.Tokens[i].Clone()
-	}
+	c.Grants = append(v.Grants[:0:0], v.Grants...)
+	c.Tokens = append(v.Tokens[:0:0], v.Tokens...)
 	return &c
 }
 
@@ -70,8 +63,8 @@ func (v *Secret) Clone() *Secret {
 		return nil
 	}
 	c := *v
-	c.Salt = slices.Clone(v.Salt)
-	c.Hash = slices.Clone(v.Hash)
+	c.Salt = append(v.Salt[:0:0], v.Salt...)
+	c.Hash = append(v.Hash[:0:0], v.Hash...)
 	return &c
 }
 
@@ -84,7 +77,7 @@ func (v *Domain) Clone() *Domain {
 	c.Pace = v.Pace.Clone()
 	c.Clock = v.Clock.Clone()
 	c.Origin = v.Origin.Clone()
-	c.Nodes = slices.Clone(v.Nodes)
+	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
 	}
@@ -97,7 +90,7 @@ func (v *Resource) Clone() *Resource {
 		return nil
 	}
 	c := *v
-	c.Versions = slices.Clone(v.Versions)
+	c.Versions = append(v.Versions[:0:0], v.Versions...)
 	for i := range c.Versions {
 		c.Versions[i] = *v.Versions[i].Clone()
 	}
@@ -110,31 +103,8 @@ func (v *ResourceVersion) Clone() *ResourceVersion {
 		return nil
 	}
 	c := *v
-	c.Root = slices.Clone(v.Root)
-	c.Manifest = slices.Clone(v.Manifest)
-	return &c
-}
-
-// Clone copies the record deeply; nil gives nil.
-func (v *Manifest) Clone() *Manifest {
-	if v == nil {
-		return nil
-	}
-	c := *v
-	c.Files = slices.Clone(v.Files)
-	for i := range c.Files {
-		c.Files[i] = *v.Files[i].Clone()
-	}
-	return &c
-}
-
-// Clone copies the record deeply; nil gives nil.
-func (v *ManifestFile) Clone() *ManifestFile {
-	if v == nil {
-		return nil
-	}
-	c := *v
-	c.SHA256 = slices.Clone(v.SHA256)
+	c.Root = append(v.Root[:0:0], v.Root...)
+	c.Manifest = append(v.Manifest[:0:0], v.Manifest...)
 	return &c
 }
 
@@ -144,11 +114,8 @@ func (v *Fault) Clone() *Fault {
 		return nil
 	}
 	c := *v
-	c.Fields = slices.Clone(v.Fields)
-	for i := range c.Fields {
-		c.Fields[i] = *v.Fields[i].Clone()
-	}
-	c.Causes = slices.Clone(v.Causes)
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
+	c.Causes = append(v.Causes[:0:0], v.Causes...)
 	for i := range c.Causes {
 		c.Causes[i] = *v.Causes[i].Clone()
 	}
@@ -170,7 +137,7 @@ func (v *Preview) Clone() *Preview {
 		return nil
 	}
 	c := *v
-	c.Basis = slices.Clone(v.Basis)
+	c.Basis = append(v.Basis[:0:0], v.Basis...)
 	return &c
 }
 
@@ -180,12 +147,12 @@ func (v *Outcome) Clone() *Outcome {
 		return nil
 	}
 	c := *v
-	c.Lines = slices.Clone(v.Lines)
+	c.Lines = append(v.Lines[:0:0], v.Lines...)
 	if v.Level != nil {
 		copied := *v.Level
 		c.Level = &copied
 	}
-	c.Faults = slices.Clone(v.Faults)
+	c.Faults = append(v.Faults[:0:0], v.Faults...)
 	for i := range c.Faults {
 		c.Faults[i] = *v.Faults[i].Clone()
 	}
@@ -200,7 +167,7 @@ func (v *Execution) Clone() *Execution {
 		return nil
 	}
 	c := *v
-	c.Content = slices.Clone(v.Content)
+	c.Content = append(v.Content[:0:0], v.Content...)
 	c.Statement = statement.CloneStatement(v.Statement)
 	c.Secret = v.Secret.Clone()
 	c.Upload = v.Upload.Clone()
@@ -234,7 +201,7 @@ func (v *Operation) Clone() *Operation {
 		return nil
 	}
 	c := *v
-	c.Content = slices.Clone(v.Content)
+	c.Content = append(v.Content[:0:0], v.Content...)
 	c.Statement = statement.CloneStatement(v.Statement)
 	c.Key = v.Key.Clone()
 	c.Admitted = *v.Admitted.Clone()
@@ -255,9 +222,9 @@ func (v *Step) Clone() *Step {
 	c.Effect = CloneEffect(v.Effect)
 	c.Replaced = v.Replaced.Clone()
 	c.Impact = *v.Impact.Clone()
-	c.Before = slices.Clone(v.Before)
-	c.After = slices.Clone(v.After)
-	c.Notes = slices.Clone(v.Notes)
+	c.Before = append(v.Before[:0:0], v.Before...)
+	c.After = append(v.After[:0:0], v.After...)
+	c.Notes = append(v.Notes[:0:0], v.Notes...)
 	return &c
 }
 
@@ -267,20 +234,11 @@ func (v *Engagement) Clone() *Engagement {
 		return nil
 	}
 	c := *v
-	c.States = slices.Clone(v.States)
-	c.Gates = slices.Clone(v.Gates)
-	for i := range c.Gates {
-		c.Gates[i] = *v.Gates[i].Clone()
-	}
-	c.Ingestors = slices.Clone(v.Ingestors)
-	c.Nodes = slices.Clone(v.Nodes)
-	for i := range c.Nodes {
-		c.Nodes[i] = *v.Nodes[i].Clone()
-	}
-	c.Rebuilt = slices.Clone(v.Rebuilt)
-	for i := range c.Rebuilt {
-		c.Rebuilt[i] = *v.Rebuilt[i].Clone()
-	}
+	c.States = append(v.States[:0:0], v.States...)
+	c.Gates = append(v.Gates[:0:0], v.Gates...)
+	c.Ingestors = append(v.Ingestors[:0:0], v.Ingestors...)
+	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
+	c.Rebuilt = append(v.Rebuilt[:0:0], v.Rebuilt...)
 	return &c
 }
 
@@ -290,11 +248,11 @@ func (v *Topology) Clone() *Topology {
 		return nil
 	}
 	c := *v
-	c.Nodes = slices.Clone(v.Nodes)
+	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
 	}
-	c.Edges = slices.Clone(v.Edges)
+	c.Edges = append(v.Edges[:0:0], v.Edges...)
 	for i := range c.Edges {
 		c.Edges[i] = *v.Edges[i].Clone()
 	}
@@ -307,7 +265,7 @@ func (v *TopologyHeader) Clone() *TopologyHeader {
 		return nil
 	}
 	c := *v
-	c.Topology = slices.Clone(v.Topology)
+	c.Topology = append(v.Topology[:0:0], v.Topology...)
 	return &c
 }
 
@@ -317,10 +275,9 @@ func (v *TopologyNode) Clone() *TopologyNode {
 		return nil
 	}
 	c := *v
-	c.Topology = slices.Clone(v.Topology)
-	c.Key = *v.Key.Clone()
-	c.Operations = slices.Clone(v.Operations)
-	c.Bitmap = slices.Clone(v.Bitmap)
+	c.Topology = append(v.Topology[:0:0], v.Topology...)
+	c.Operations = append(v.Operations[:0:0], v.Operations...)
+	c.Bitmap = append(v.Bitmap[:0:0], v.Bitmap...)
 	return &c
 }
 
@@ -330,11 +287,9 @@ func (v *TopologyEdge) Clone() *TopologyEdge {
 		return nil
 	}
 	c := *v
-	c.Topology = slices.Clone(v.Topology)
-	c.From = *v.From.Clone()
-	c.To = *v.To.Clone()
-	c.Operations = slices.Clone(v.Operations)
-	c.Bitmap = slices.Clone(v.Bitmap)
+	c.Topology = append(v.Topology[:0:0], v.Topology...)
+	c.Operations = append(v.Operations[:0:0], v.Operations...)
+	c.Bitmap = append(v.Bitmap[:0:0], v.Bitmap...)
 	return &c
 }
 
@@ -344,55 +299,19 @@ func (v *Impact) Clone() *Impact {
 		return nil
 	}
 	c := *v
-	c.Created = slices.Clone(v.Created)
-	for i := range c.Created {
-		c.Created[i] = *v.Created[i].Clone()
-	}
-	c.Dropped = slices.Clone(v.Dropped)
-	for i := range c.Dropped {
-		c.Dropped[i] = *v.Dropped[i].Clone()
-	}
-	c.Changed = slices.Clone(v.Changed)
-	for i := range c.Changed {
-		c.Changed[i] = *v.Changed[i].Clone()
-	}
-	c.Moved = slices.Clone(v.Moved)
-	for i := range c.Moved {
-		c.Moved[i] = *v.Moved[i].Clone()
-	}
-	c.Gates = slices.Clone(v.Gates)
-	for i := range c.Gates {
-		c.Gates[i] = *v.Gates[i].Clone()
-	}
-	c.Ingestors = slices.Clone(v.Ingestors)
-	c.Paused = slices.Clone(v.Paused)
-	for i := range c.Paused {
-		c.Paused[i] = *v.Paused[i].Clone()
-	}
-	c.Flushed = slices.Clone(v.Flushed)
-	for i := range c.Flushed {
-		c.Flushed[i] = *v.Flushed[i].Clone()
-	}
-	c.Activated = slices.Clone(v.Activated)
-	for i := range c.Activated {
-		c.Activated[i] = *v.Activated[i].Clone()
-	}
-	c.Rebuilt = slices.Clone(v.Rebuilt)
-	for i := range c.Rebuilt {
-		c.Rebuilt[i] = *v.Rebuilt[i].Clone()
-	}
-	c.Purged = slices.Clone(v.Purged)
-	for i := range c.Purged {
-		c.Purged[i] = *v.Purged[i].Clone()
-	}
-	c.Refreshed = slices.Clone(v.Refreshed)
-	for i := range c.Refreshed {
-		c.Refreshed[i] = *v.Refreshed[i].Clone()
-	}
-	c.Forced = slices.Clone(v.Forced)
-	for i := range c.Forced {
-		c.Forced[i] = *v.Forced[i].Clone()
-	}
+	c.Created = append(v.Created[:0:0], v.Created...)
+	c.Dropped = append(v.Dropped[:0:0], v.Dropped...)
+	c.Changed = append(v.Changed[:0:0], v.Changed...)
+	c.Moved = append(v.Moved[:0:0], v.Moved...)
+	c.Gates = append(v.Gates[:0:0], v.Gates...)
+	c.Ingestors = append(v.Ingestors[:0:0], v.Ingestors...)
+	c.Paused = append(v.Paused[:0:0], v.Paused...)
+	c.Flushed = append(v.Flushed[:0:0], v.Flushed...)
+	c.Activated = append(v.Activated[:0:0], v.Activated...)
+	c.Rebuilt = append(v.Rebuilt[:0:0], v.Rebuilt...)
+	c.Purged = append(v.Purged[:0:0], v.Purged...)
+	c.Refreshed = append(v.Refreshed[:0:0], v.Refreshed...)
+	c.Forced = append(v.Forced[:0:0], v.Forced...)
 	return &c
 }
 
@@ -411,7 +330,6 @@ func (v *ChangedAspect) Clone() *ChangedAspect {
 		return nil
 	}
 	c := *v
-	c.Key = *v.Key.Clone()
 	return &c
 }
 
@@ -421,15 +339,12 @@ func (v *ModelChange) Clone() *ModelChange {
 		return nil
 	}
 	c := *v
-	c.Put = slices.Clone(v.Put)
+	c.Put = append(v.Put[:0:0], v.Put...)
 	for i := range c.Put {
 		c.Put[i] = model.CloneModel(v.Put[i])
 	}
-	c.Drop = slices.Clone(v.Drop)
-	for i := range c.Drop {
-		c.Drop[i] = *v.Drop[i].Clone()
-	}
-	c.Nodes = slices.Clone(v.Nodes)
+	c.Drop = append(v.Drop[:0:0], v.Drop...)
+	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
 	}
@@ -443,7 +358,7 @@ func (v *Replacement) Clone() *Replacement {
 	}
 	c := *v
 	c.Change = *v.Change.Clone()
-	c.After = slices.Clone(v.After)
+	c.After = append(v.After[:0:0], v.After...)
 	return &c
 }
 
@@ -454,7 +369,7 @@ func (v *LifecycleChange) Clone() *LifecycleChange {
 	}
 	c := *v
 	c.At = v.At.Clone()
-	c.Nodes = slices.Clone(v.Nodes)
+	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
 	}
@@ -467,7 +382,7 @@ func (v *DomainAlteration) Clone() *DomainAlteration {
 		return nil
 	}
 	c := *v
-	c.Nodes = slices.Clone(v.Nodes)
+	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
 	}
@@ -537,7 +452,6 @@ func (v *Configure) Clone() *Configure {
 		return nil
 	}
 	c := *v
-	c.Settings = *v.Settings.Clone()
 	return &c
 }
 
@@ -589,11 +503,11 @@ func (v *Append) Clone() *Append {
 	}
 	c := *v
 	c.Operation = *v.Operation.Clone()
-	c.Steps = slices.Clone(v.Steps)
+	c.Steps = append(v.Steps[:0:0], v.Steps...)
 	for i := range c.Steps {
 		c.Steps[i] = *v.Steps[i].Clone()
 	}
-	c.Topologies = slices.Clone(v.Topologies)
+	c.Topologies = append(v.Topologies[:0:0], v.Topologies...)
 	for i := range c.Topologies {
 		c.Topologies[i] = *v.Topologies[i].Clone()
 	}
@@ -615,7 +529,6 @@ func (v *Discard) Clone() *Discard {
 		return nil
 	}
 	c := *v
-	c.Reversal = *v.Reversal.Clone()
 	return &c
 }
 
@@ -626,11 +539,11 @@ func (v *AdmitCommit) Clone() *AdmitCommit {
 	}
 	c := *v
 	c.Preview = *v.Preview.Clone()
-	c.Steps = slices.Clone(v.Steps)
+	c.Steps = append(v.Steps[:0:0], v.Steps...)
 	for i := range c.Steps {
 		c.Steps[i] = *v.Steps[i].Clone()
 	}
-	c.Topologies = slices.Clone(v.Topologies)
+	c.Topologies = append(v.Topologies[:0:0], v.Topologies...)
 	for i := range c.Topologies {
 		c.Topologies[i] = *v.Topologies[i].Clone()
 	}
@@ -645,7 +558,7 @@ func (v *RecordEngagement) Clone() *RecordEngagement {
 	}
 	c := *v
 	c.Engagement = *v.Engagement.Clone()
-	c.Events = slices.Clone(v.Events)
+	c.Events = append(v.Events[:0:0], v.Events...)
 	return &c
 }
 
@@ -665,7 +578,7 @@ func (v *FinishStep) Clone() *FinishStep {
 	}
 	c := *v
 	c.Outcome = *v.Outcome.Clone()
-	c.Notes = slices.Clone(v.Notes)
+	c.Notes = append(v.Notes[:0:0], v.Notes...)
 	return &c
 }
 
@@ -706,11 +619,11 @@ func (v *StoreReport) Clone() *StoreReport {
 	}
 	c := *v
 	c.Preview = *v.Preview.Clone()
-	c.Steps = slices.Clone(v.Steps)
+	c.Steps = append(v.Steps[:0:0], v.Steps...)
 	for i := range c.Steps {
 		c.Steps[i] = *v.Steps[i].Clone()
 	}
-	c.Topologies = slices.Clone(v.Topologies)
+	c.Topologies = append(v.Topologies[:0:0], v.Topologies...)
 	for i := range c.Topologies {
 		c.Topologies[i] = *v.Topologies[i].Clone()
 	}
@@ -760,7 +673,7 @@ func (v *Reassignment) Clone() *Reassignment {
 		return nil
 	}
 	c := *v
-	c.Nodes = slices.Clone(v.Nodes)
+	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
 	}
@@ -774,8 +687,8 @@ func (v *Premises) Clone() *Premises {
 		return nil
 	}
 	c := *v
-	c.Voters = slices.Clone(v.Voters)
-	c.Cordoned = slices.Clone(v.Cordoned)
+	c.Voters = append(v.Voters[:0:0], v.Voters...)
+	c.Cordoned = append(v.Cordoned[:0:0], v.Cordoned...)
 	return &c
 }
 
@@ -785,7 +698,7 @@ func (v *RaiseRelease) Clone() *RaiseRelease {
 		return nil
 	}
 	c := *v
-	c.Members = slices.Clone(v.Members)
+	c.Members = append(v.Members[:0:0], v.Members...)
 	return &c
 }
 
@@ -795,9 +708,8 @@ func (v *Copies) Clone() *Copies {
 		return nil
 	}
 	c := *v
-	c.Key = *v.Key.Clone()
-	c.Holders = slices.Clone(v.Holders)
-	c.Ancestors = slices.Clone(v.Ancestors)
+	c.Holders = append(v.Holders[:0:0], v.Holders...)
+	c.Ancestors = append(v.Ancestors[:0:0], v.Ancestors...)
 	return &c
 }
 
@@ -807,7 +719,6 @@ func (v *BeginReign) Clone() *BeginReign {
 		return nil
 	}
 	c := *v
-	c.Key = *v.Key.Clone()
 	return &c
 }
 
@@ -817,8 +728,7 @@ func (v *SetHolders) Clone() *SetHolders {
 		return nil
 	}
 	c := *v
-	c.Key = *v.Key.Clone()
-	c.Holders = slices.Clone(v.Holders)
+	c.Holders = append(v.Holders[:0:0], v.Holders...)
 	return &c
 }
 
@@ -837,7 +747,7 @@ func (v *Relocation) Clone() *Relocation {
 		return nil
 	}
 	c := *v
-	c.Nodes = slices.Clone(v.Nodes)
+	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
 	}
@@ -850,7 +760,7 @@ func (v *Restoration) Clone() *Restoration {
 		return nil
 	}
 	c := *v
-	c.BLAKE3 = slices.Clone(v.BLAKE3)
+	c.BLAKE3 = append(v.BLAKE3[:0:0], v.BLAKE3...)
 	return &c
 }
 
@@ -870,7 +780,7 @@ func (v *UserImport) Clone() *UserImport {
 		return nil
 	}
 	c := *v
-	c.Users = slices.Clone(v.Users)
+	c.Users = append(v.Users[:0:0], v.Users...)
 	for i := range c.Users {
 		c.Users[i] = *v.Users[i].Clone()
 	}
@@ -893,7 +803,7 @@ func (v *VersionImport) Clone() *VersionImport {
 		return nil
 	}
 	c := *v
-	c.Resources = slices.Clone(v.Resources)
+	c.Resources = append(v.Resources[:0:0], v.Resources...)
 	for i := range c.Resources {
 		c.Resources[i] = *v.Resources[i].Clone()
 	}
@@ -925,12 +835,12 @@ func (v *DomainCompletion) Clone() *DomainCompletion {
 		return nil
 	}
 	c := *v
-	c.Copies = slices.Clone(v.Copies)
+	c.Copies = append(v.Copies[:0:0], v.Copies...)
 	for i := range c.Copies {
 		c.Copies[i] = *v.Copies[i].Clone()
 	}
 	c.Clock = v.Clock.Clone()
-	c.Nodes = slices.Clone(v.Nodes)
+	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
 	}
@@ -974,7 +884,7 @@ func (v *Reset) Clone() *Reset {
 		return nil
 	}
 	c := *v
-	c.Branch = slices.Clone(v.Branch)
+	c.Branch = append(v.Branch[:0:0], v.Branch...)
 	return &c
 }
 
@@ -984,11 +894,10 @@ func (v *ScheduledNode) Clone() *ScheduledNode {
 		return nil
 	}
 	c := *v
-	c.Key = *v.Key.Clone()
-	c.Replicas = slices.Clone(v.Replicas)
-	c.Former = slices.Clone(v.Former)
-	c.Listeners = slices.Clone(v.Listeners)
-	c.Resets = slices.Clone(v.Resets)
+	c.Replicas = append(v.Replicas[:0:0], v.Replicas...)
+	c.Former = append(v.Former[:0:0], v.Former...)
+	c.Listeners = append(v.Listeners[:0:0], v.Listeners...)
+	c.Resets = append(v.Resets[:0:0], v.Resets...)
 	for i := range c.Resets {
 		c.Resets[i] = *v.Resets[i].Clone()
 	}
@@ -1003,11 +912,11 @@ func (v *DomainSchedule) Clone() *DomainSchedule {
 	c := *v
 	c.Clock = v.Clock.Clone()
 	c.Origin = v.Origin.Clone()
-	c.Models = slices.Clone(v.Models)
+	c.Models = append(v.Models[:0:0], v.Models...)
 	for i := range c.Models {
 		c.Models[i] = model.CloneModel(v.Models[i])
 	}
-	c.Nodes = slices.Clone(v.Nodes)
+	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
 	}

@@ -3,6 +3,7 @@
 package record_test
 
 import (
+	"nervix/generated/canonical"
 	"nervix/generated/canonical/canonicaltest"
 	"nervix/generated/record"
 	"nervix/generated/record/recordtest"
@@ -38,31 +39,13 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Token", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Token]{
-			Clone:  (*record.Token).Clone,
-			Decode: record.DecodeToken,
-			Draw:   recordtest.Token(),
-			Encode: (*record.Token).Encode,
-			Equal:  (*record.Token).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Token(), canonical.SizeOf(1, 2), record.TokenToWire, record.TokenFromWire, (*record.Token).Equal, (*record.Token).Clone))
 	})
 	t.Run("Client", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Client]{
-			Clone:  (*record.Client).Clone,
-			Decode: record.DecodeClient,
-			Draw:   recordtest.Client(),
-			Encode: (*record.Client).Encode,
-			Equal:  (*record.Client).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Client(), canonical.SizeOf(0, 3), record.ClientToWire, record.ClientFromWire, (*record.Client).Equal, (*record.Client).Clone))
 	})
 	t.Run("Secret", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Secret]{
-			Clone:  (*record.Secret).Clone,
-			Decode: record.DecodeSecret,
-			Draw:   recordtest.Secret(),
-			Encode: (*record.Secret).Encode,
-			Equal:  (*record.Secret).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Secret(), canonical.SizeOf(2, 2), record.SecretToWire, record.SecretFromWire, (*record.Secret).Equal, (*record.Secret).Clone))
 	})
 	t.Run("Domain", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Domain]{
@@ -83,49 +66,13 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("ResourceVersion", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.ResourceVersion]{
-			Clone:  (*record.ResourceVersion).Clone,
-			Decode: record.DecodeResourceVersion,
-			Draw:   recordtest.ResourceVersion(),
-			Encode: (*record.ResourceVersion).Encode,
-			Equal:  (*record.ResourceVersion).Equal,
-		})
-	})
-	t.Run("Manifest", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Manifest]{
-			Clone:  (*record.Manifest).Clone,
-			Decode: record.DecodeManifest,
-			Draw:   recordtest.Manifest(),
-			Encode: (*record.Manifest).Encode,
-			Equal:  (*record.Manifest).Equal,
-		})
-	})
-	t.Run("ManifestFile", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.ManifestFile]{
-			Clone:  (*record.ManifestFile).Clone,
-			Decode: record.DecodeManifestFile,
-			Draw:   recordtest.ManifestFile(),
-			Encode: (*record.ManifestFile).Encode,
-			Equal:  (*record.ManifestFile).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.ResourceVersion(), canonical.SizeOf(3, 3), record.ResourceVersionToWire, record.ResourceVersionFromWire, (*record.ResourceVersion).Equal, (*record.ResourceVersion).Clone))
 	})
 	t.Run("Fault", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Fault]{
-			Clone:  (*record.Fault).Clone,
-			Decode: record.DecodeFault,
-			Draw:   recordtest.Fault(),
-			Encode: (*record.Fault).Encode,
-			Equal:  (*record.Fault).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Fault(), canonical.SizeOf(2, 7), record.FaultToWire, record.FaultFromWire, (*record.Fault).Equal, (*record.Fault).Clone))
 	})
 	t.Run("FaultField", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.FaultField]{
-			Clone:  (*record.FaultField).Clone,
-			Decode: record.DecodeFaultField,
-			Draw:   recordtest.FaultField(),
-			Encode: (*record.FaultField).Encode,
-			Equal:  (*record.FaultField).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.FaultField(), canonical.SizeOf(0, 2), record.FaultFieldToWire, record.FaultFieldFromWire, (*record.FaultField).Equal, (*record.FaultField).Clone))
 	})
 	t.Run("Preview", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Preview]{
@@ -227,238 +174,82 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Impact", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Impact]{
-			Clone:  (*record.Impact).Clone,
-			Decode: record.DecodeImpact,
-			Draw:   recordtest.Impact(),
-			Encode: (*record.Impact).Encode,
-			Equal:  (*record.Impact).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Impact(), canonical.SizeOf(1, 14), record.ImpactToWire, record.ImpactFromWire, (*record.Impact).Equal, (*record.Impact).Clone))
 	})
 	t.Run("Gate", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Gate]{
-			Clone:  (*record.Gate).Clone,
-			Decode: record.DecodeGate,
-			Draw:   recordtest.Gate(),
-			Encode: (*record.Gate).Encode,
-			Equal:  (*record.Gate).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Gate(), canonical.SizeOf(0, 3), record.GateToWire, record.GateFromWire, (*record.Gate).Equal, (*record.Gate).Clone))
 	})
 	t.Run("ChangedAspect", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.ChangedAspect]{
-			Clone:  (*record.ChangedAspect).Clone,
-			Decode: record.DecodeChangedAspect,
-			Draw:   recordtest.ChangedAspect(),
-			Encode: (*record.ChangedAspect).Encode,
-			Equal:  (*record.ChangedAspect).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.ChangedAspect(), canonical.SizeOf(1, 3), record.ChangedAspectToWire, record.ChangedAspectFromWire, (*record.ChangedAspect).Equal, (*record.ChangedAspect).Clone))
 	})
 	t.Run("ModelChange", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.ModelChange]{
-			Clone:  (*record.ModelChange).Clone,
-			Decode: record.DecodeModelChange,
-			Draw:   recordtest.ModelChange(),
-			Encode: (*record.ModelChange).Encode,
-			Equal:  (*record.ModelChange).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.ModelChange(), canonical.SizeOf(2, 4), record.ModelChangeToWire, record.ModelChangeFromWire, (*record.ModelChange).Equal, (*record.ModelChange).Clone))
 	})
 	t.Run("Replacement", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Replacement]{
-			Clone:  (*record.Replacement).Clone,
-			Decode: record.DecodeReplacement,
-			Draw:   recordtest.Replacement(),
-			Encode: (*record.Replacement).Encode,
-			Equal:  (*record.Replacement).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Replacement(), canonical.SizeOf(0, 2), record.ReplacementToWire, record.ReplacementFromWire, (*record.Replacement).Equal, (*record.Replacement).Clone))
 	})
 	t.Run("LifecycleChange", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.LifecycleChange]{
-			Clone:  (*record.LifecycleChange).Clone,
-			Decode: record.DecodeLifecycleChange,
-			Draw:   recordtest.LifecycleChange(),
-			Encode: (*record.LifecycleChange).Encode,
-			Equal:  (*record.LifecycleChange).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.LifecycleChange(), canonical.SizeOf(2, 3), record.LifecycleChangeToWire, record.LifecycleChangeFromWire, (*record.LifecycleChange).Equal, (*record.LifecycleChange).Clone))
 	})
 	t.Run("DomainAlteration", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainAlteration]{
-			Clone:  (*record.DomainAlteration).Clone,
-			Decode: record.DecodeDomainAlteration,
-			Draw:   recordtest.DomainAlteration(),
-			Encode: (*record.DomainAlteration).Encode,
-			Equal:  (*record.DomainAlteration).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.DomainAlteration(), canonical.SizeOf(2, 2), record.DomainAlterationToWire, record.DomainAlterationFromWire, (*record.DomainAlteration).Equal, (*record.DomainAlteration).Clone))
 	})
 	t.Run("ResourceCreation", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.ResourceCreation]{
-			Clone:  (*record.ResourceCreation).Clone,
-			Decode: record.DecodeResourceCreation,
-			Draw:   recordtest.ResourceCreation(),
-			Encode: (*record.ResourceCreation).Encode,
-			Equal:  (*record.ResourceCreation).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.ResourceCreation(), canonical.SizeOf(1, 2), record.ResourceCreationToWire, record.ResourceCreationFromWire, (*record.ResourceCreation).Equal, (*record.ResourceCreation).Clone))
 	})
 	t.Run("ResourceImport", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.ResourceImport]{
-			Clone:  (*record.ResourceImport).Clone,
-			Decode: record.DecodeResourceImport,
-			Draw:   recordtest.ResourceImport(),
-			Encode: (*record.ResourceImport).Encode,
-			Equal:  (*record.ResourceImport).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.ResourceImport(), canonical.SizeOf(1, 3), record.ResourceImportToWire, record.ResourceImportFromWire, (*record.ResourceImport).Equal, (*record.ResourceImport).Clone))
 	})
 	t.Run("DomainCreation", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainCreation]{
-			Clone:  (*record.DomainCreation).Clone,
-			Decode: record.DecodeDomainCreation,
-			Draw:   recordtest.DomainCreation(),
-			Encode: (*record.DomainCreation).Encode,
-			Equal:  (*record.DomainCreation).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.DomainCreation(), canonical.SizeOf(1, 2), record.DomainCreationToWire, record.DomainCreationFromWire, (*record.DomainCreation).Equal, (*record.DomainCreation).Clone))
 	})
 	t.Run("UserCreation", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.UserCreation]{
-			Clone:  (*record.UserCreation).Clone,
-			Decode: record.DecodeUserCreation,
-			Draw:   recordtest.UserCreation(),
-			Encode: (*record.UserCreation).Encode,
-			Equal:  (*record.UserCreation).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.UserCreation(), canonical.SizeOf(0, 2), record.UserCreationToWire, record.UserCreationFromWire, (*record.UserCreation).Equal, (*record.UserCreation).Clone))
 	})
 	t.Run("TransactionOpening", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.TransactionOpening]{
-			Clone:  (*record.TransactionOpening).Clone,
-			Decode: record.DecodeTransactionOpening,
-			Draw:   recordtest.TransactionOpening(),
-			Encode: (*record.TransactionOpening).Encode,
-			Equal:  (*record.TransactionOpening).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.TransactionOpening(), canonical.SizeOf(0, 3), record.TransactionOpeningToWire, record.TransactionOpeningFromWire, (*record.TransactionOpening).Equal, (*record.TransactionOpening).Clone))
 	})
 	t.Run("TransactionReversal", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.TransactionReversal]{
-			Clone:  (*record.TransactionReversal).Clone,
-			Decode: record.DecodeTransactionReversal,
-			Draw:   recordtest.TransactionReversal(),
-			Encode: (*record.TransactionReversal).Encode,
-			Equal:  (*record.TransactionReversal).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.TransactionReversal(), canonical.SizeOf(1, 2), record.TransactionReversalToWire, record.TransactionReversalFromWire, (*record.TransactionReversal).Equal, (*record.TransactionReversal).Clone))
 	})
 	t.Run("Configure", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Configure]{
-			Clone:  (*record.Configure).Clone,
-			Decode: record.DecodeConfigure,
-			Draw:   recordtest.Configure(),
-			Encode: (*record.Configure).Encode,
-			Equal:  (*record.Configure).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Configure(), canonical.SizeOf(0, 1), record.ConfigureToWire, record.ConfigureFromWire, (*record.Configure).Equal, (*record.Configure).Clone))
 	})
 	t.Run("Enrol", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Enrol]{
-			Clone:  (*record.Enrol).Clone,
-			Decode: record.DecodeEnrol,
-			Draw:   recordtest.Enrol(),
-			Encode: (*record.Enrol).Encode,
-			Equal:  (*record.Enrol).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Enrol(), canonical.SizeOf(0, 1), record.EnrolToWire, record.EnrolFromWire, (*record.Enrol).Equal, (*record.Enrol).Clone))
 	})
 	t.Run("Admit", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Admit]{
-			Clone:  (*record.Admit).Clone,
-			Decode: record.DecodeAdmit,
-			Draw:   recordtest.Admit(),
-			Encode: (*record.Admit).Encode,
-			Equal:  (*record.Admit).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Admit(), canonical.SizeOf(0, 1), record.AdmitToWire, record.AdmitFromWire, (*record.Admit).Equal, (*record.Admit).Clone))
 	})
 	t.Run("Record", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Record]{
-			Clone:  (*record.Record).Clone,
-			Decode: record.DecodeRecord,
-			Draw:   recordtest.Record(),
-			Encode: (*record.Record).Encode,
-			Equal:  (*record.Record).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Record(), canonical.SizeOf(1, 3), record.RecordToWire, record.RecordFromWire, (*record.Record).Equal, (*record.Record).Clone))
 	})
 	t.Run("Finish", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Finish]{
-			Clone:  (*record.Finish).Clone,
-			Decode: record.DecodeFinish,
-			Draw:   recordtest.Finish(),
-			Encode: (*record.Finish).Encode,
-			Equal:  (*record.Finish).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Finish(), canonical.SizeOf(1, 2), record.FinishToWire, record.FinishFromWire, (*record.Finish).Equal, (*record.Finish).Clone))
 	})
 	t.Run("Append", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Append]{
-			Clone:  (*record.Append).Clone,
-			Decode: record.DecodeAppend,
-			Draw:   recordtest.Append(),
-			Encode: (*record.Append).Encode,
-			Equal:  (*record.Append).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Append(), canonical.SizeOf(1, 5), record.AppendToWire, record.AppendFromWire, (*record.Append).Equal, (*record.Append).Clone))
 	})
 	t.Run("Touch", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Touch]{
-			Clone:  (*record.Touch).Clone,
-			Decode: record.DecodeTouch,
-			Draw:   recordtest.Touch(),
-			Encode: (*record.Touch).Encode,
-			Equal:  (*record.Touch).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Touch(), canonical.SizeOf(0, 2), record.TouchToWire, record.TouchFromWire, (*record.Touch).Equal, (*record.Touch).Clone))
 	})
 	t.Run("Discard", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Discard]{
-			Clone:  (*record.Discard).Clone,
-			Decode: record.DecodeDiscard,
-			Draw:   recordtest.Discard(),
-			Encode: (*record.Discard).Encode,
-			Equal:  (*record.Discard).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Discard(), canonical.SizeOf(0, 1), record.DiscardToWire, record.DiscardFromWire, (*record.Discard).Equal, (*record.Discard).Clone))
 	})
 	t.Run("AdmitCommit", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.AdmitCommit]{
-			Clone:  (*record.AdmitCommit).Clone,
-			Decode: record.DecodeAdmitCommit,
-			Draw:   recordtest.AdmitCommit(),
-			Encode: (*record.AdmitCommit).Encode,
-			Equal:  (*record.AdmitCommit).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.AdmitCommit(), canonical.SizeOf(2, 6), record.AdmitCommitToWire, record.AdmitCommitFromWire, (*record.AdmitCommit).Equal, (*record.AdmitCommit).Clone))
 	})
 	t.Run("RecordEngagement", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.RecordEngagement]{
-			Clone:  (*record.RecordEngagement).Clone,
-			Decode: record.DecodeRecordEngagement,
-			Draw:   recordtest.RecordEngagement(),
-			Encode: (*record.RecordEngagement).Encode,
-			Equal:  (*record.RecordEngagement).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.RecordEngagement(), canonical.SizeOf(0, 2), record.RecordEngagementToWire, record.RecordEngagementFromWire, (*record.RecordEngagement).Equal, (*record.RecordEngagement).Clone))
 	})
 	t.Run("RecordStep", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.RecordStep]{
-			Clone:  (*record.RecordStep).Clone,
-			Decode: record.DecodeRecordStep,
-			Draw:   recordtest.RecordStep(),
-			Encode: (*record.RecordStep).Encode,
-			Equal:  (*record.RecordStep).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.RecordStep(), canonical.SizeOf(1, 1), record.RecordStepToWire, record.RecordStepFromWire, (*record.RecordStep).Equal, (*record.RecordStep).Clone))
 	})
 	t.Run("FinishStep", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.FinishStep]{
-			Clone:  (*record.FinishStep).Clone,
-			Decode: record.DecodeFinishStep,
-			Draw:   recordtest.FinishStep(),
-			Encode: (*record.FinishStep).Encode,
-			Equal:  (*record.FinishStep).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.FinishStep(), canonical.SizeOf(2, 3), record.FinishStepToWire, record.FinishStepFromWire, (*record.FinishStep).Equal, (*record.FinishStep).Clone))
 	})
 	t.Run("Sweep", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Sweep]{
-			Clone:  (*record.Sweep).Clone,
-			Decode: record.DecodeSweep,
-			Draw:   recordtest.Sweep(),
-			Encode: (*record.Sweep).Encode,
-			Equal:  (*record.Sweep).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Sweep(), canonical.SizeOf(1, 0), record.SweepToWire, record.SweepFromWire, (*record.Sweep).Equal, (*record.Sweep).Clone))
 	})
 	t.Run("Envelope", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Envelope]{
@@ -470,85 +261,31 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Freeze", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Freeze]{
-			Clone:  (*record.Freeze).Clone,
-			Decode: record.DecodeFreeze,
-			Draw:   recordtest.Freeze(),
-			Encode: (*record.Freeze).Encode,
-			Equal:  (*record.Freeze).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Freeze(), canonical.SizeOf(0, 3), record.FreezeToWire, record.FreezeFromWire, (*record.Freeze).Equal, (*record.Freeze).Clone))
 	})
 	t.Run("StoreReport", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.StoreReport]{
-			Clone:  (*record.StoreReport).Clone,
-			Decode: record.DecodeStoreReport,
-			Draw:   recordtest.StoreReport(),
-			Encode: (*record.StoreReport).Encode,
-			Equal:  (*record.StoreReport).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.StoreReport(), canonical.SizeOf(0, 4), record.StoreReportToWire, record.StoreReportFromWire, (*record.StoreReport).Equal, (*record.StoreReport).Clone))
 	})
 	t.Run("UserChange", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.UserChange]{
-			Clone:  (*record.UserChange).Clone,
-			Decode: record.DecodeUserChange,
-			Draw:   recordtest.UserChange(),
-			Encode: (*record.UserChange).Encode,
-			Equal:  (*record.UserChange).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.UserChange(), canonical.SizeOf(1, 2), record.UserChangeToWire, record.UserChangeFromWire, (*record.UserChange).Equal, (*record.UserChange).Clone))
 	})
 	t.Run("Takeover", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Takeover]{
-			Clone:  (*record.Takeover).Clone,
-			Decode: record.DecodeTakeover,
-			Draw:   recordtest.Takeover(),
-			Encode: (*record.Takeover).Encode,
-			Equal:  (*record.Takeover).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Takeover(), canonical.SizeOf(0, 1), record.TakeoverToWire, record.TakeoverFromWire, (*record.Takeover).Equal, (*record.Takeover).Clone))
 	})
 	t.Run("DomainRemoval", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainRemoval]{
-			Clone:  (*record.DomainRemoval).Clone,
-			Decode: record.DecodeDomainRemoval,
-			Draw:   recordtest.DomainRemoval(),
-			Encode: (*record.DomainRemoval).Encode,
-			Equal:  (*record.DomainRemoval).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.DomainRemoval(), canonical.SizeOf(1, 1), record.DomainRemovalToWire, record.DomainRemovalFromWire, (*record.DomainRemoval).Equal, (*record.DomainRemoval).Clone))
 	})
 	t.Run("ResourceRemoval", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.ResourceRemoval]{
-			Clone:  (*record.ResourceRemoval).Clone,
-			Decode: record.DecodeResourceRemoval,
-			Draw:   recordtest.ResourceRemoval(),
-			Encode: (*record.ResourceRemoval).Encode,
-			Equal:  (*record.ResourceRemoval).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.ResourceRemoval(), canonical.SizeOf(1, 2), record.ResourceRemovalToWire, record.ResourceRemovalFromWire, (*record.ResourceRemoval).Equal, (*record.ResourceRemoval).Clone))
 	})
 	t.Run("Reassignment", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Reassignment]{
-			Clone:  (*record.Reassignment).Clone,
-			Decode: record.DecodeReassignment,
-			Draw:   recordtest.Reassignment(),
-			Encode: (*record.Reassignment).Encode,
-			Equal:  (*record.Reassignment).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Reassignment(), canonical.SizeOf(1, 3), record.ReassignmentToWire, record.ReassignmentFromWire, (*record.Reassignment).Equal, (*record.Reassignment).Clone))
 	})
 	t.Run("Premises", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Premises]{
-			Clone:  (*record.Premises).Clone,
-			Decode: record.DecodePremises,
-			Draw:   recordtest.Premises(),
-			Encode: (*record.Premises).Encode,
-			Equal:  (*record.Premises).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Premises(), canonical.SizeOf(1, 2), record.PremisesToWire, record.PremisesFromWire, (*record.Premises).Equal, (*record.Premises).Clone))
 	})
 	t.Run("RaiseRelease", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.RaiseRelease]{
-			Clone:  (*record.RaiseRelease).Clone,
-			Decode: record.DecodeRaiseRelease,
-			Draw:   recordtest.RaiseRelease(),
-			Encode: (*record.RaiseRelease).Encode,
-			Equal:  (*record.RaiseRelease).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.RaiseRelease(), canonical.SizeOf(1, 1), record.RaiseReleaseToWire, record.RaiseReleaseFromWire, (*record.RaiseRelease).Equal, (*record.RaiseRelease).Clone))
 	})
 	t.Run("Copies", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Copies]{
@@ -560,157 +297,55 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("BeginReign", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.BeginReign]{
-			Clone:  (*record.BeginReign).Clone,
-			Decode: record.DecodeBeginReign,
-			Draw:   recordtest.BeginReign(),
-			Encode: (*record.BeginReign).Encode,
-			Equal:  (*record.BeginReign).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.BeginReign(), canonical.SizeOf(1, 3), record.BeginReignToWire, record.BeginReignFromWire, (*record.BeginReign).Equal, (*record.BeginReign).Clone))
 	})
 	t.Run("SetHolders", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.SetHolders]{
-			Clone:  (*record.SetHolders).Clone,
-			Decode: record.DecodeSetHolders,
-			Draw:   recordtest.SetHolders(),
-			Encode: (*record.SetHolders).Encode,
-			Equal:  (*record.SetHolders).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.SetHolders(), canonical.SizeOf(2, 4), record.SetHoldersToWire, record.SetHoldersFromWire, (*record.SetHolders).Equal, (*record.SetHolders).Clone))
 	})
 	t.Run("Cordoning", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Cordoning]{
-			Clone:  (*record.Cordoning).Clone,
-			Decode: record.DecodeCordoning,
-			Draw:   recordtest.Cordoning(),
-			Encode: (*record.Cordoning).Encode,
-			Equal:  (*record.Cordoning).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Cordoning(), canonical.SizeOf(1, 1), record.CordoningToWire, record.CordoningFromWire, (*record.Cordoning).Equal, (*record.Cordoning).Clone))
 	})
 	t.Run("Relocation", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Relocation]{
-			Clone:  (*record.Relocation).Clone,
-			Decode: record.DecodeRelocation,
-			Draw:   recordtest.Relocation(),
-			Encode: (*record.Relocation).Encode,
-			Equal:  (*record.Relocation).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Relocation(), canonical.SizeOf(1, 2), record.RelocationToWire, record.RelocationFromWire, (*record.Relocation).Equal, (*record.Relocation).Clone))
 	})
 	t.Run("Restoration", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Restoration]{
-			Clone:  (*record.Restoration).Clone,
-			Decode: record.DecodeRestoration,
-			Draw:   recordtest.Restoration(),
-			Encode: (*record.Restoration).Encode,
-			Equal:  (*record.Restoration).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Restoration(), canonical.SizeOf(4, 1), record.RestorationToWire, record.RestorationFromWire, (*record.Restoration).Equal, (*record.Restoration).Clone))
 	})
 	t.Run("AdvanceRestore", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.AdvanceRestore]{
-			Clone:  (*record.AdvanceRestore).Clone,
-			Decode: record.DecodeAdvanceRestore,
-			Draw:   recordtest.AdvanceRestore(),
-			Encode: (*record.AdvanceRestore).Encode,
-			Equal:  (*record.AdvanceRestore).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.AdvanceRestore(), canonical.SizeOf(1, 2), record.AdvanceRestoreToWire, record.AdvanceRestoreFromWire, (*record.AdvanceRestore).Equal, (*record.AdvanceRestore).Clone))
 	})
 	t.Run("UserImport", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.UserImport]{
-			Clone:  (*record.UserImport).Clone,
-			Decode: record.DecodeUserImport,
-			Draw:   recordtest.UserImport(),
-			Encode: (*record.UserImport).Encode,
-			Equal:  (*record.UserImport).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.UserImport(), canonical.SizeOf(2, 1), record.UserImportToWire, record.UserImportFromWire, (*record.UserImport).Equal, (*record.UserImport).Clone))
 	})
 	t.Run("DomainImport", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainImport]{
-			Clone:  (*record.DomainImport).Clone,
-			Decode: record.DecodeDomainImport,
-			Draw:   recordtest.DomainImport(),
-			Encode: (*record.DomainImport).Encode,
-			Equal:  (*record.DomainImport).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.DomainImport(), canonical.SizeOf(0, 1), record.DomainImportToWire, record.DomainImportFromWire, (*record.DomainImport).Equal, (*record.DomainImport).Clone))
 	})
 	t.Run("VersionImport", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.VersionImport]{
-			Clone:  (*record.VersionImport).Clone,
-			Decode: record.DecodeVersionImport,
-			Draw:   recordtest.VersionImport(),
-			Encode: (*record.VersionImport).Encode,
-			Equal:  (*record.VersionImport).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.VersionImport(), canonical.SizeOf(0, 2), record.VersionImportToWire, record.VersionImportFromWire, (*record.VersionImport).Equal, (*record.VersionImport).Clone))
 	})
 	t.Run("ModelImport", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.ModelImport]{
-			Clone:  (*record.ModelImport).Clone,
-			Decode: record.DecodeModelImport,
-			Draw:   recordtest.ModelImport(),
-			Encode: (*record.ModelImport).Encode,
-			Equal:  (*record.ModelImport).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.ModelImport(), canonical.SizeOf(0, 1), record.ModelImportToWire, record.ModelImportFromWire, (*record.ModelImport).Equal, (*record.ModelImport).Clone))
 	})
 	t.Run("StateImport", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.StateImport]{
-			Clone:  (*record.StateImport).Clone,
-			Decode: record.DecodeStateImport,
-			Draw:   recordtest.StateImport(),
-			Encode: (*record.StateImport).Encode,
-			Equal:  (*record.StateImport).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.StateImport(), canonical.SizeOf(0, 1), record.StateImportToWire, record.StateImportFromWire, (*record.StateImport).Equal, (*record.StateImport).Clone))
 	})
 	t.Run("DomainCompletion", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainCompletion]{
-			Clone:  (*record.DomainCompletion).Clone,
-			Decode: record.DecodeDomainCompletion,
-			Draw:   recordtest.DomainCompletion(),
-			Encode: (*record.DomainCompletion).Encode,
-			Equal:  (*record.DomainCompletion).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.DomainCompletion(), canonical.SizeOf(2, 4), record.DomainCompletionToWire, record.DomainCompletionFromWire, (*record.DomainCompletion).Equal, (*record.DomainCompletion).Clone))
 	})
 	t.Run("HolderRemoval", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.HolderRemoval]{
-			Clone:  (*record.HolderRemoval).Clone,
-			Decode: record.DecodeHolderRemoval,
-			Draw:   recordtest.HolderRemoval(),
-			Encode: (*record.HolderRemoval).Encode,
-			Equal:  (*record.HolderRemoval).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.HolderRemoval(), canonical.SizeOf(0, 1), record.HolderRemovalToWire, record.HolderRemovalFromWire, (*record.HolderRemoval).Equal, (*record.HolderRemoval).Clone))
 	})
 	t.Run("DomainClock", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainClock]{
-			Clone:  (*record.DomainClock).Clone,
-			Decode: record.DecodeDomainClock,
-			Draw:   recordtest.DomainClock(),
-			Encode: (*record.DomainClock).Encode,
-			Equal:  (*record.DomainClock).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.DomainClock(), canonical.SizeOf(5, 0), record.DomainClockToWire, record.DomainClockFromWire, (*record.DomainClock).Equal, (*record.DomainClock).Clone))
 	})
 	t.Run("SourceOrigin", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.SourceOrigin]{
-			Clone:  (*record.SourceOrigin).Clone,
-			Decode: record.DecodeSourceOrigin,
-			Draw:   recordtest.SourceOrigin(),
-			Encode: (*record.SourceOrigin).Encode,
-			Equal:  (*record.SourceOrigin).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.SourceOrigin(), canonical.SizeOf(3, 0), record.SourceOriginToWire, record.SourceOriginFromWire, (*record.SourceOrigin).Equal, (*record.SourceOrigin).Clone))
 	})
 	t.Run("Reset", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.Reset]{
-			Clone:  (*record.Reset).Clone,
-			Decode: record.DecodeReset,
-			Draw:   recordtest.Reset(),
-			Encode: (*record.Reset).Encode,
-			Equal:  (*record.Reset).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.Reset(), canonical.SizeOf(2, 1), record.ResetToWire, record.ResetFromWire, (*record.Reset).Equal, (*record.Reset).Clone))
 	})
 	t.Run("ScheduledNode", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.ScheduledNode]{
-			Clone:  (*record.ScheduledNode).Clone,
-			Decode: record.DecodeScheduledNode,
-			Draw:   recordtest.ScheduledNode(),
-			Encode: (*record.ScheduledNode).Encode,
-			Equal:  (*record.ScheduledNode).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(recordtest.ScheduledNode(), canonical.SizeOf(3, 6), record.ScheduledNodeToWire, record.ScheduledNodeFromWire, (*record.ScheduledNode).Equal, (*record.ScheduledNode).Clone))
 	})
 	t.Run("DomainSchedule", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*record.DomainSchedule]{
@@ -722,31 +357,13 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("RestoreChange", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[record.RestoreChange]{
-			Clone:  record.CloneRestoreChange,
-			Decode: record.DecodeRestoreChange,
-			Draw:   recordtest.RestoreChange(),
-			Encode: record.EncodeRestoreChange,
-			Equal:  record.EqualRestoreChange,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(recordtest.RestoreChange(), record.RestoreChangeToWire, record.RestoreChangeFromWire, record.EqualRestoreChange, record.CloneRestoreChange))
 	})
 	t.Run("Effect", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[record.Effect]{
-			Clone:  record.CloneEffect,
-			Decode: record.DecodeEffect,
-			Draw:   recordtest.Effect(),
-			Encode: record.EncodeEffect,
-			Equal:  record.EqualEffect,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(recordtest.Effect(), record.EffectToWire, record.EffectFromWire, record.EqualEffect, record.CloneEffect))
 	})
 	t.Run("Command", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[record.Command]{
-			Clone:  record.CloneCommand,
-			Decode: record.DecodeCommand,
-			Draw:   recordtest.Command(),
-			Encode: record.EncodeCommand,
-			Equal:  record.EqualCommand,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(recordtest.Command(), record.CommandToWire, record.CommandFromWire, record.EqualCommand, record.CloneCommand))
 	})
 }
 func FuzzDecodeProgress(f *testing.F) {
@@ -756,15 +373,6 @@ func FuzzDecodeProgress(f *testing.F) {
 		Draw:   recordtest.Progress(),
 		Encode: (*record.Progress).Encode,
 		Equal:  (*record.Progress).Equal,
-	})
-}
-func FuzzDecodeManifest(f *testing.F) {
-	canonicaltest.Fuzz(f, canonicaltest.Codec[*record.Manifest]{
-		Clone:  (*record.Manifest).Clone,
-		Decode: record.DecodeManifest,
-		Draw:   recordtest.Manifest(),
-		Encode: (*record.Manifest).Encode,
-		Equal:  (*record.Manifest).Equal,
 	})
 }
 func FuzzDecodeTransaction(f *testing.F) {

@@ -7,7 +7,6 @@ import (
 	"math"
 	"nervix/generated/model"
 	"nervix/generated/statement"
-	"slices"
 )
 
 // Equal compares all fields deeply.
@@ -38,7 +37,7 @@ func (a *Progress) Equal(b *Progress) bool {
 		a.IntakeRevision == b.IntakeRevision &&
 		a.Fence == b.Fence &&
 		a.UserRevision == b.UserRevision &&
-		slices.Equal(a.Cordoned, b.Cordoned) &&
+		equalTextLists(a.Cordoned, b.Cordoned) &&
 		a.Release == b.Release
 }
 
@@ -51,12 +50,8 @@ func (a *User) Equal(b *User) bool {
 		a.Secret.Equal(b.Secret) &&
 		a.Revision == b.Revision &&
 		a.Limited == b.Limited &&
-		slices.EqualFunc(a.Grants, b.Grants, func(x, y statement.Grant) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Tokens, b.Tokens, func(x, y Token) bool {
-			return x.Equal(&y)
-		}) &&
+		equalStatementGrantLists(a.Grants, b.Grants) &&
+		equalRecordTokenLists(a.Tokens, b.Tokens) &&
 		a.SetBy == b.SetBy
 }
 
@@ -106,9 +101,7 @@ func (a *Domain) Equal(b *Domain) bool {
 		a.Origin.Equal(b.Origin) &&
 		a.Revision == b.Revision &&
 		a.Fence == b.Fence &&
-		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScheduledNode) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRecordScheduledNodeLists(a.Nodes, b.Nodes) &&
 		a.Born == b.Born &&
 		a.Restoring == b.Restoring
 }
@@ -120,9 +113,7 @@ func (a *Resource) Equal(b *Resource) bool {
 	}
 	return a.Domain == b.Domain &&
 		a.Name == b.Name &&
-		slices.EqualFunc(a.Versions, b.Versions, func(x, y ResourceVersion) bool {
-			return x.Equal(&y)
-		})
+		equalRecordResourceVersionLists(a.Versions, b.Versions)
 }
 
 // Equal compares all fields deeply.
@@ -139,26 +130,6 @@ func (a *ResourceVersion) Equal(b *ResourceVersion) bool {
 }
 
 // Equal compares all fields deeply.
-func (a *Manifest) Equal(b *Manifest) bool {
-	if a == nil || b == nil {
-		return a == b
-	}
-	return slices.EqualFunc(a.Files, b.Files, func(x, y ManifestFile) bool {
-		return x.Equal(&y)
-	})
-}
-
-// Equal compares all fields deeply.
-func (a *ManifestFile) Equal(b *ManifestFile) bool {
-	if a == nil || b == nil {
-		return a == b
-	}
-	return a.Path == b.Path &&
-		a.Size == b.Size &&
-		bytes.Equal(a.SHA256, b.SHA256)
-}
-
-// Equal compares all fields deeply.
 func (a *Fault) Equal(b *Fault) bool {
 	if a == nil || b == nil {
 		return a == b
@@ -170,12 +141,8 @@ func (a *Fault) Equal(b *Fault) bool {
 		a.Path == b.Path &&
 		a.Start == b.Start &&
 		a.End == b.End &&
-		slices.EqualFunc(a.Fields, b.Fields, func(x, y FaultField) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Causes, b.Causes, func(x, y Fault) bool {
-			return x.Equal(&y)
-		})
+		equalRecordFaultFieldLists(a.Fields, b.Fields) &&
+		equalRecordFaultLists(a.Causes, b.Causes)
 }
 
 // Equal compares all fields deeply.
@@ -202,13 +169,11 @@ func (a *Outcome) Equal(b *Outcome) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.Equal(a.Lines, b.Lines) &&
+	return equalTextLists(a.Lines, b.Lines) &&
 		a.AlreadyExisted == b.AlreadyExisted &&
 		(a.Level == nil) == (b.Level == nil) && (a.Level == nil || *a.Level == *b.Level) &&
 		a.Transaction == b.Transaction &&
-		slices.EqualFunc(a.Faults, b.Faults, func(x, y Fault) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRecordFaultLists(a.Faults, b.Faults) &&
 		a.Expected.Equal(b.Expected) &&
 		a.Current.Equal(b.Current) &&
 		a.Document == b.Document &&
@@ -301,7 +266,7 @@ func (a *Step) Equal(b *Step) bool {
 		a.Impact.Equal(&b.Impact) &&
 		bytes.Equal(a.Before, b.Before) &&
 		bytes.Equal(a.After, b.After) &&
-		slices.Equal(a.Notes, b.Notes)
+		equalTextLists(a.Notes, b.Notes)
 }
 
 // Equal compares all fields deeply.
@@ -312,19 +277,13 @@ func (a *Engagement) Equal(b *Engagement) bool {
 	return a.Transaction == b.Transaction &&
 		a.Step == b.Step &&
 		a.Number == b.Number &&
-		slices.Equal(a.States, b.States) &&
+		equalUint8Lists(a.States, b.States) &&
 		a.Level == b.Level &&
 		a.Recovery == b.Recovery &&
-		slices.EqualFunc(a.Gates, b.Gates, func(x, y Gate) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.Equal(a.Ingestors, b.Ingestors) &&
-		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Rebuilt, b.Rebuilt, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRecordGateLists(a.Gates, b.Gates) &&
+		equalTextLists(a.Ingestors, b.Ingestors) &&
+		equalModelKeyLists(a.Nodes, b.Nodes) &&
+		equalModelKeyLists(a.Rebuilt, b.Rebuilt) &&
 		a.Attempts == b.Attempts
 }
 
@@ -333,12 +292,8 @@ func (a *Topology) Equal(b *Topology) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Nodes, b.Nodes, func(x, y TopologyNode) bool {
-		return x.Equal(&y)
-	}) &&
-		slices.EqualFunc(a.Edges, b.Edges, func(x, y TopologyEdge) bool {
-			return x.Equal(&y)
-		})
+	return equalRecordTopologyNodeLists(a.Nodes, b.Nodes) &&
+		equalRecordTopologyEdgeLists(a.Edges, b.Edges)
 }
 
 // Equal compares all fields deeply.
@@ -359,7 +314,7 @@ func (a *TopologyNode) Equal(b *TopologyNode) bool {
 	return bytes.Equal(a.Topology, b.Topology) &&
 		a.Number == b.Number &&
 		a.Key.Equal(&b.Key) &&
-		slices.Equal(a.Operations, b.Operations) &&
+		equalUint32Lists(a.Operations, b.Operations) &&
 		bytes.Equal(a.Bitmap, b.Bitmap)
 }
 
@@ -374,7 +329,7 @@ func (a *TopologyEdge) Equal(b *TopologyEdge) bool {
 		a.From.Equal(&b.From) &&
 		a.To.Equal(&b.To) &&
 		a.Path == b.Path &&
-		slices.Equal(a.Operations, b.Operations) &&
+		equalUint32Lists(a.Operations, b.Operations) &&
 		bytes.Equal(a.Bitmap, b.Bitmap)
 }
 
@@ -385,43 +340,19 @@ func (a *Impact) Equal(b *Impact) bool {
 	}
 	return a.Kind == b.Kind &&
 		a.Subject == b.Subject &&
-		slices.EqualFunc(a.Created, b.Created, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Dropped, b.Dropped, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Changed, b.Changed, func(x, y ChangedAspect) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Moved, b.Moved, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Gates, b.Gates, func(x, y Gate) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.Equal(a.Ingestors, b.Ingestors) &&
-		slices.EqualFunc(a.Paused, b.Paused, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Flushed, b.Flushed, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Activated, b.Activated, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Rebuilt, b.Rebuilt, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Purged, b.Purged, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Refreshed, b.Refreshed, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Forced, b.Forced, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		})
+		equalModelKeyLists(a.Created, b.Created) &&
+		equalModelKeyLists(a.Dropped, b.Dropped) &&
+		equalRecordChangedAspectLists(a.Changed, b.Changed) &&
+		equalModelKeyLists(a.Moved, b.Moved) &&
+		equalRecordGateLists(a.Gates, b.Gates) &&
+		equalTextLists(a.Ingestors, b.Ingestors) &&
+		equalModelKeyLists(a.Paused, b.Paused) &&
+		equalModelKeyLists(a.Flushed, b.Flushed) &&
+		equalModelKeyLists(a.Activated, b.Activated) &&
+		equalModelKeyLists(a.Rebuilt, b.Rebuilt) &&
+		equalModelKeyLists(a.Purged, b.Purged) &&
+		equalModelKeyLists(a.Refreshed, b.Refreshed) &&
+		equalModelKeyLists(a.Forced, b.Forced)
 }
 
 // Equal compares all fields deeply.
@@ -453,15 +384,9 @@ func (a *ModelChange) Equal(b *ModelChange) bool {
 	return a.Domain == b.Domain &&
 		a.Base == b.Base &&
 		a.Intakes == b.Intakes &&
-		slices.EqualFunc(a.Put, b.Put, func(x, y model.Model) bool {
-			return model.EqualModel(x, y)
-		}) &&
-		slices.EqualFunc(a.Drop, b.Drop, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScheduledNode) bool {
-			return x.Equal(&y)
-		})
+		equalModelModelLists(a.Put, b.Put) &&
+		equalModelKeyLists(a.Drop, b.Drop) &&
+		equalRecordScheduledNodeLists(a.Nodes, b.Nodes)
 }
 
 // Equal compares all fields deeply.
@@ -482,9 +407,7 @@ func (a *LifecycleChange) Equal(b *LifecycleChange) bool {
 		a.Base == b.Base &&
 		a.To == b.To &&
 		a.At.Equal(b.At) &&
-		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScheduledNode) bool {
-			return x.Equal(&y)
-		})
+		equalRecordScheduledNodeLists(a.Nodes, b.Nodes)
 }
 
 // Equal compares all fields deeply.
@@ -495,9 +418,7 @@ func (a *DomainAlteration) Equal(b *DomainAlteration) bool {
 	return a.Domain == b.Domain &&
 		a.Base == b.Base &&
 		a.Placement == b.Placement &&
-		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScheduledNode) bool {
-			return x.Equal(&y)
-		})
+		equalRecordScheduledNodeLists(a.Nodes, b.Nodes)
 }
 
 // Equal compares all fields deeply.
@@ -613,13 +534,9 @@ func (a *Append) Equal(b *Append) bool {
 	return a.Owner == b.Owner &&
 		a.Base == b.Base &&
 		a.Operation.Equal(&b.Operation) &&
-		slices.EqualFunc(a.Steps, b.Steps, func(x, y Step) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRecordStepLists(a.Steps, b.Steps) &&
 		a.Incomplete == b.Incomplete &&
-		slices.EqualFunc(a.Topologies, b.Topologies, func(x, y Topology) bool {
-			return x.Equal(&y)
-		})
+		equalRecordTopologyLists(a.Topologies, b.Topologies)
 }
 
 // Equal compares all fields deeply.
@@ -649,12 +566,8 @@ func (a *AdmitCommit) Equal(b *AdmitCommit) bool {
 		a.Base == b.Base &&
 		a.Intakes == b.Intakes &&
 		a.Preview.Equal(&b.Preview) &&
-		slices.EqualFunc(a.Steps, b.Steps, func(x, y Step) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Topologies, b.Topologies, func(x, y Topology) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRecordStepLists(a.Steps, b.Steps) &&
+		equalRecordTopologyLists(a.Topologies, b.Topologies) &&
 		a.Outcome.Equal(&b.Outcome)
 }
 
@@ -664,7 +577,7 @@ func (a *RecordEngagement) Equal(b *RecordEngagement) bool {
 		return a == b
 	}
 	return a.Engagement.Equal(&b.Engagement) &&
-		slices.Equal(a.Events, b.Events)
+		equalUint8Lists(a.Events, b.Events)
 }
 
 // Equal compares all fields deeply.
@@ -685,7 +598,7 @@ func (a *FinishStep) Equal(b *FinishStep) bool {
 		a.Number == b.Number &&
 		a.Outcome.Equal(&b.Outcome) &&
 		a.Restore == b.Restore &&
-		slices.Equal(a.Notes, b.Notes)
+		equalTextLists(a.Notes, b.Notes)
 }
 
 // Equal compares all fields deeply.
@@ -722,12 +635,8 @@ func (a *StoreReport) Equal(b *StoreReport) bool {
 	}
 	return a.Preview.Equal(&b.Preview) &&
 		a.Incomplete == b.Incomplete &&
-		slices.EqualFunc(a.Steps, b.Steps, func(x, y Step) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Topologies, b.Topologies, func(x, y Topology) bool {
-			return x.Equal(&y)
-		})
+		equalRecordStepLists(a.Steps, b.Steps) &&
+		equalRecordTopologyLists(a.Topologies, b.Topologies)
 }
 
 // Equal compares all fields deeply.
@@ -774,9 +683,7 @@ func (a *Reassignment) Equal(b *Reassignment) bool {
 	}
 	return a.Domain == b.Domain &&
 		a.Base == b.Base &&
-		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScheduledNode) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRecordScheduledNodeLists(a.Nodes, b.Nodes) &&
 		a.Premises.Equal(b.Premises)
 }
 
@@ -786,8 +693,8 @@ func (a *Premises) Equal(b *Premises) bool {
 		return a == b
 	}
 	return a.Term == b.Term &&
-		slices.Equal(a.Voters, b.Voters) &&
-		slices.Equal(a.Cordoned, b.Cordoned)
+		equalUint64Lists(a.Voters, b.Voters) &&
+		equalTextLists(a.Cordoned, b.Cordoned)
 }
 
 // Equal compares all fields deeply.
@@ -796,7 +703,7 @@ func (a *RaiseRelease) Equal(b *RaiseRelease) bool {
 		return a == b
 	}
 	return a.Release == b.Release &&
-		slices.Equal(a.Members, b.Members)
+		equalUint64Lists(a.Members, b.Members)
 }
 
 // Equal compares all fields deeply.
@@ -809,9 +716,9 @@ func (a *Copies) Equal(b *Copies) bool {
 		a.Born == b.Born &&
 		a.Owned == b.Owned &&
 		a.Reign == b.Reign &&
-		slices.Equal(a.Holders, b.Holders) &&
+		equalTextLists(a.Holders, b.Holders) &&
 		a.Changed == b.Changed &&
-		slices.Equal(a.Ancestors, b.Ancestors)
+		equalTextLists(a.Ancestors, b.Ancestors)
 }
 
 // Equal compares all fields deeply.
@@ -835,7 +742,7 @@ func (a *SetHolders) Equal(b *SetHolders) bool {
 		a.Node == b.Node &&
 		a.Reign == b.Reign &&
 		a.Base == b.Base &&
-		slices.Equal(a.Holders, b.Holders)
+		equalTextLists(a.Holders, b.Holders)
 }
 
 // Equal compares all fields deeply.
@@ -854,9 +761,7 @@ func (a *Relocation) Equal(b *Relocation) bool {
 	}
 	return a.Domain == b.Domain &&
 		a.Base == b.Base &&
-		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScheduledNode) bool {
-			return x.Equal(&y)
-		})
+		equalRecordScheduledNodeLists(a.Nodes, b.Nodes)
 }
 
 // Equal compares all fields deeply.
@@ -889,9 +794,7 @@ func (a *UserImport) Equal(b *UserImport) bool {
 		return a == b
 	}
 	return a.Base == b.Base &&
-		slices.EqualFunc(a.Users, b.Users, func(x, y User) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRecordUserLists(a.Users, b.Users) &&
 		a.Skipped == b.Skipped
 }
 
@@ -909,9 +812,7 @@ func (a *VersionImport) Equal(b *VersionImport) bool {
 		return a == b
 	}
 	return a.Domain == b.Domain &&
-		slices.EqualFunc(a.Resources, b.Resources, func(x, y Resource) bool {
-			return x.Equal(&y)
-		})
+		equalRecordResourceLists(a.Resources, b.Resources)
 }
 
 // Equal compares all fields deeply.
@@ -936,15 +837,11 @@ func (a *DomainCompletion) Equal(b *DomainCompletion) bool {
 		return a == b
 	}
 	return a.Domain == b.Domain &&
-		slices.EqualFunc(a.Copies, b.Copies, func(x, y Copies) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRecordCopiesLists(a.Copies, b.Copies) &&
 		a.Resume == b.Resume &&
 		a.Clock.Equal(b.Clock) &&
 		a.Base == b.Base &&
-		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScheduledNode) bool {
-			return x.Equal(&y)
-		})
+		equalRecordScheduledNodeLists(a.Nodes, b.Nodes)
 }
 
 // Equal compares all fields deeply.
@@ -993,15 +890,13 @@ func (a *ScheduledNode) Equal(b *ScheduledNode) bool {
 	}
 	return a.Key.Equal(&b.Key) &&
 		a.Primary == b.Primary &&
-		slices.Equal(a.Replicas, b.Replicas) &&
+		equalTextLists(a.Replicas, b.Replicas) &&
 		a.EveryNode == b.EveryNode &&
-		slices.Equal(a.Former, b.Former) &&
-		slices.Equal(a.Listeners, b.Listeners) &&
+		equalTextLists(a.Former, b.Former) &&
+		equalTextLists(a.Listeners, b.Listeners) &&
 		a.Failovers == b.Failovers &&
 		a.Recoveries == b.Recoveries &&
-		slices.EqualFunc(a.Resets, b.Resets, func(x, y Reset) bool {
-			return x.Equal(&y)
-		})
+		equalRecordResetLists(a.Resets, b.Resets)
 }
 
 // Equal compares all fields deeply.
@@ -1014,12 +909,8 @@ func (a *DomainSchedule) Equal(b *DomainSchedule) bool {
 		a.StartVersion == b.StartVersion &&
 		a.Clock.Equal(b.Clock) &&
 		a.Origin.Equal(b.Origin) &&
-		slices.EqualFunc(a.Models, b.Models, func(x, y model.Model) bool {
-			return model.EqualModel(x, y)
-		}) &&
-		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScheduledNode) bool {
-			return x.Equal(&y)
-		})
+		equalModelModelLists(a.Models, b.Models) &&
+		equalRecordScheduledNodeLists(a.Nodes, b.Nodes)
 }
 
 // EqualRestoreChange compares two values of the union deeply; nil equals nil alone.
@@ -1167,4 +1058,202 @@ func EqualCommand(a, b Command) bool {
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
+}
+
+//go:noinline
+func equalTextLists(a, b []string) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalStatementGrantLists(a, b []statement.Grant) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordTokenLists(a, b []Token) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordScheduledNodeLists(a, b []ScheduledNode) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordResourceVersionLists(a, b []ResourceVersion) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordFaultFieldLists(a, b []FaultField) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordFaultLists(a, b []Fault) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalUint8Lists(a, b []uint8) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordGateLists(a, b []Gate) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelKeyLists(a, b []model.Key) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordTopologyNodeLists(a, b []TopologyNode) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordTopologyEdgeLists(a, b []TopologyEdge) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalUint32Lists(a, b []uint32) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordChangedAspectLists(a, b []ChangedAspect) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelModelLists(a, b []model.Model) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = model.EqualModel(a[i], b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordStepLists(a, b []Step) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordTopologyLists(a, b []Topology) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalUint64Lists(a, b []uint64) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordUserLists(a, b []User) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordResourceLists(a, b []Resource) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordCopiesLists(a, b []Copies) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRecordResetLists(a, b []Reset) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
 }

@@ -5,1872 +5,2498 @@ package record
 import (
 	"nervix/generated/canonical"
 	"nervix/generated/model"
-	"nervix/generated/record/recordwire"
 	"nervix/generated/statement"
 )
 
-// ToWire fills the wire form of the record.
-func (v *Settings) ToWire(w recordwire.Settings, e *canonical.Encoder) {
-	w.SetRetryValidity(v.RetryValidity)
-	w.SetHistoryCapacity(v.HistoryCapacity)
-	w.SetTransactionIdle(v.TransactionIdle)
-	w.SetTransactionStatements(v.TransactionStatements)
-	w.SetTransactionSource(v.TransactionSource)
-	w.SetTransactionsLive(v.TransactionsLive)
-	w.SetTransactionsOwned(v.TransactionsOwned)
-	w.SetTombstoneRetention(v.TombstoneRetention)
-	if v.ReplicaCount != 0 {
-		w.SetReplicaCount(v.ReplicaCount)
-	}
+// SettingsToWire fills the wire form of the record.
+func SettingsToWire(e *canonical.Encoder, v *Settings) {
+	e.Int64(0, v.RetryValidity)
+	e.Uint64(8, v.HistoryCapacity)
+	e.Int64(16, v.TransactionIdle)
+	e.Uint64(24, v.TransactionStatements)
+	e.Uint64(32, v.TransactionSource)
+	e.Uint64(40, v.TransactionsLive)
+	e.Uint64(48, v.TransactionsOwned)
+	e.Int64(56, v.TombstoneRetention)
+	e.Uint32(64, v.ReplicaCount)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Settings) FromWire(w recordwire.Settings, d *canonical.Decoder) {
-	v.RetryValidity = w.RetryValidity()
-	v.HistoryCapacity = w.HistoryCapacity()
-	v.TransactionIdle = w.TransactionIdle()
-	v.TransactionStatements = w.TransactionStatements()
-	v.TransactionSource = w.TransactionSource()
-	v.TransactionsLive = w.TransactionsLive()
-	v.TransactionsOwned = w.TransactionsOwned()
-	v.TombstoneRetention = w.TombstoneRetention()
-	v.ReplicaCount = w.ReplicaCount()
+// SettingsFromWire reads the wire form of the record.
+func SettingsFromWire(d *canonical.Decoder, v *Settings) {
+	v.RetryValidity = d.Int64(0)
+	v.HistoryCapacity = d.Uint64(8)
+	v.TransactionIdle = d.Int64(16)
+	v.TransactionStatements = d.Uint64(24)
+	v.TransactionSource = d.Uint64(32)
+	v.TransactionsLive = d.Uint64(40)
+	v.TransactionsOwned = d.Uint64(48)
+	v.TombstoneRetention = d.Int64(56)
+	v.ReplicaCount = d.Uint32(64)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Progress) ToWire(w recordwire.Progress, e *canonical.Encoder) {
-	w.SetIndex(v.Index)
-	w.SetTerm(v.Term)
-	e.Bytes("membership", v.Membership, w.SetMembership)
-	w.SetRevision(v.Revision)
-	w.SetIntakeRevision(v.IntakeRevision)
-	w.SetFence(v.Fence)
-	if v.UserRevision != 0 {
-		w.SetUserRevision(v.UserRevision)
-	}
-	canonical.PutTexts(e, "cordoned", v.Cordoned, w.NewCordoned)
-	if v.Release != 0 {
-		w.SetRelease(v.Release)
-	}
+// ProgressToWire fills the wire form of the record.
+func ProgressToWire(e *canonical.Encoder, v *Progress) {
+	e.Uint64(0, v.Index)
+	e.Uint64(8, v.Term)
+	e.Bytes("membership", 0, v.Membership)
+	e.Uint64(16, v.Revision)
+	e.Uint64(24, v.IntakeRevision)
+	e.Int64(32, v.Fence)
+	e.Uint64(40, v.UserRevision)
+	e.TextList("cordoned", 1, v.Cordoned)
+	e.Uint32(48, v.Release)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Progress) FromWire(w recordwire.Progress, d *canonical.Decoder) {
-	v.Index = w.Index()
-	v.Term = w.Term()
-	v.Membership = d.Bytes("membership", w.Membership)
-	v.Revision = w.Revision()
-	v.IntakeRevision = w.IntakeRevision()
-	v.Fence = w.Fence()
-	v.UserRevision = w.UserRevision()
-	v.Cordoned = canonical.Texts(d, "cordoned", w.Cordoned)
-	v.Release = w.Release()
+// ProgressFromWire reads the wire form of the record.
+func ProgressFromWire(d *canonical.Decoder, v *Progress) {
+	v.Index = d.Uint64(0)
+	v.Term = d.Uint64(8)
+	v.Membership = d.Bytes("membership", 0)
+	v.Revision = d.Uint64(16)
+	v.IntakeRevision = d.Uint64(24)
+	v.Fence = d.Int64(32)
+	v.UserRevision = d.Uint64(40)
+	v.Cordoned = d.TextList("cordoned", 1)
+	v.Release = d.Uint32(48)
 }
 
-// ToWire fills the wire form of the record.
-func (v *User) ToWire(w recordwire.User, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	if v.Secret != nil {
-		canonical.PutStruct(e, "secret", w.NewSecret, v.Secret.ToWire)
+// UserToWire fills the wire form of the record.
+func UserToWire(e *canonical.Encoder, v *User) {
+	e.Text("name", 0, v.Name)
+	if v.Secret != nil && e.Enter("secret", 1, canonical.SizeOf(2, 2)) {
+		SecretToWire(e, v.Secret)
+		e.Leave()
 	}
-	w.SetRevision(v.Revision)
-	if v.Limited {
-		w.SetLimited(v.Limited)
+	e.Uint64(0, v.Revision)
+	e.Bool(64, v.Limited)
+	if e.List("grants", 2, len(v.Grants), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			statement.GrantToWire(e, &v.Grants[i])
+		}
 	}
-	canonical.PutStructs(e, "grants", v.Grants, w.NewGrants, (*statement.Grant).ToWire)
-	canonical.PutStructs(e, "tokens", v.Tokens, w.NewTokens, (*Token).ToWire)
-	if v.SetBy != "" {
-		e.Text("set_by", v.SetBy, w.SetSetBy)
+	if e.List("tokens", 3, len(v.Tokens), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			TokenToWire(e, &v.Tokens[i])
+		}
 	}
+	e.Text("set_by", 4, v.SetBy)
 }
 
-// FromWire reads the wire form of the record.
-func (v *User) FromWire(w recordwire.User, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	if w.HasSecret() {
+// UserFromWire reads the wire form of the record.
+func UserFromWire(d *canonical.Decoder, v *User) {
+	v.Name = d.Text("name", 0)
+	if d.Has(1) && d.Enter("secret", 1) {
 		v.Secret = new(Secret)
-		canonical.Struct(d, "secret", w.Secret, v.Secret.FromWire)
+		SecretFromWire(d, v.Secret)
+		d.Leave()
 	}
-	v.Revision = w.Revision()
-	v.Limited = w.Limited()
-	v.Grants = canonical.Structs(d, "grants", w.Grants, (*statement.Grant).FromWire)
-	v.Tokens = canonical.Structs(d, "tokens", w.Tokens, (*Token).FromWire)
-	v.SetBy = d.Text("set_by", w.SetBy)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Token) ToWire(w recordwire.Token, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("hash", v.Hash, w.SetHash)
-	w.SetExpires(v.Expires)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Token) FromWire(w recordwire.Token, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Hash = d.Text("hash", w.Hash)
-	v.Expires = w.Expires()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Client) ToWire(w recordwire.Client, e *canonical.Encoder) {
-	e.Text("session", v.Session, w.SetSession)
-	e.Text("address", v.Address, w.SetAddress)
-	e.Text("token", v.Token, w.SetToken)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Client) FromWire(w recordwire.Client, d *canonical.Decoder) {
-	v.Session = d.Text("session", w.Session)
-	v.Address = d.Text("address", w.Address)
-	v.Token = d.Text("token", w.Token)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Secret) ToWire(w recordwire.Secret, e *canonical.Encoder) {
-	e.Bytes("salt", v.Salt, w.SetSalt)
-	e.Bytes("hash", v.Hash, w.SetHash)
-	w.SetTime(v.Time)
-	w.SetMemory(v.Memory)
-	w.SetThreads(v.Threads)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Secret) FromWire(w recordwire.Secret, d *canonical.Decoder) {
-	v.Salt = d.Bytes("salt", w.Salt)
-	v.Hash = d.Bytes("hash", w.Hash)
-	v.Time = w.Time()
-	v.Memory = w.Memory()
-	v.Threads = w.Threads()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Domain) ToWire(w recordwire.Domain, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	if v.Pace != nil {
-		canonical.PutStruct(e, "pace", w.NewPace, v.Pace.ToWire)
+	v.Revision = d.Uint64(0)
+	v.Limited = d.Bool(64)
+	if n := d.List("grants", 2); n > 0 {
+		v.Grants = make([]statement.Grant, n)
+		for i := 0; d.Element(i); i++ {
+			statement.GrantFromWire(d, &v.Grants[i])
+		}
 	}
-	canonical.PutEnum(e, "placement", v.Placement, w.SetPlacement)
-	canonical.PutEnum(e, "status", v.Status, w.SetStatus)
-	w.SetStartVersion(v.StartVersion)
-	if v.Clock != nil {
-		canonical.PutStruct(e, "clock", w.NewClock, v.Clock.ToWire)
+	if n := d.List("tokens", 3); n > 0 {
+		v.Tokens = make([]Token, n)
+		for i := 0; d.Element(i); i++ {
+			TokenFromWire(d, &v.Tokens[i])
+		}
 	}
-	if v.Origin != nil {
-		canonical.PutStruct(e, "origin", w.NewOrigin, v.Origin.ToWire)
-	}
-	w.SetRevision(v.Revision)
-	e.Text("fence", v.Fence, w.SetFence)
-	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
-	if v.Born != 0 {
-		w.SetBorn(v.Born)
-	}
-	if v.Restoring != "" {
-		e.Text("restoring", v.Restoring, w.SetRestoring)
-	}
+	v.SetBy = d.Text("set_by", 4)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Domain) FromWire(w recordwire.Domain, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	if w.HasPace() {
+// TokenToWire fills the wire form of the record.
+func TokenToWire(e *canonical.Encoder, v *Token) {
+	e.Text("name", 0, v.Name)
+	e.Text("hash", 1, v.Hash)
+	e.Int64(0, v.Expires)
+}
+
+// TokenFromWire reads the wire form of the record.
+func TokenFromWire(d *canonical.Decoder, v *Token) {
+	v.Name = d.Text("name", 0)
+	v.Hash = d.Text("hash", 1)
+	v.Expires = d.Int64(0)
+}
+
+// ClientToWire fills the wire form of the record.
+func ClientToWire(e *canonical.Encoder, v *Client) {
+	e.Text("session", 0, v.Session)
+	e.Text("address", 1, v.Address)
+	e.Text("token", 2, v.Token)
+}
+
+// ClientFromWire reads the wire form of the record.
+func ClientFromWire(d *canonical.Decoder, v *Client) {
+	v.Session = d.Text("session", 0)
+	v.Address = d.Text("address", 1)
+	v.Token = d.Text("token", 2)
+}
+
+// SecretToWire fills the wire form of the record.
+func SecretToWire(e *canonical.Encoder, v *Secret) {
+	e.Bytes("salt", 0, v.Salt)
+	e.Bytes("hash", 1, v.Hash)
+	e.Uint32(0, v.Time)
+	e.Uint32(4, v.Memory)
+	e.Uint8(8, v.Threads)
+}
+
+// SecretFromWire reads the wire form of the record.
+func SecretFromWire(d *canonical.Decoder, v *Secret) {
+	v.Salt = d.Bytes("salt", 0)
+	v.Hash = d.Bytes("hash", 1)
+	v.Time = d.Uint32(0)
+	v.Memory = d.Uint32(4)
+	v.Threads = d.Uint8(8)
+}
+
+// DomainToWire fills the wire form of the record.
+func DomainToWire(e *canonical.Encoder, v *Domain) {
+	e.Text("name", 0, v.Name)
+	if v.Pace != nil && e.Enter("pace", 1, canonical.SizeOf(0, 2)) {
+		statement.PaceToWire(e, v.Pace)
+		e.Leave()
+	}
+	e.Enum("placement", 0, uint8(v.Placement), 4)
+	e.Enum("status", 2, uint8(v.Status), 3)
+	e.Uint64(8, v.StartVersion)
+	if v.Clock != nil && e.Enter("clock", 2, canonical.SizeOf(5, 0)) {
+		DomainClockToWire(e, v.Clock)
+		e.Leave()
+	}
+	if v.Origin != nil && e.Enter("origin", 3, canonical.SizeOf(3, 0)) {
+		SourceOriginToWire(e, v.Origin)
+		e.Leave()
+	}
+	e.Uint64(16, v.Revision)
+	e.Text("fence", 4, v.Fence)
+	if e.List("nodes", 5, len(v.Nodes), canonical.Longest(v.Nodes, (*ScheduledNode).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			ScheduledNodeToWire(e, &v.Nodes[i])
+		}
+	}
+	e.Uint64(24, v.Born)
+	e.Text("restoring", 6, v.Restoring)
+}
+
+// DomainFromWire reads the wire form of the record.
+func DomainFromWire(d *canonical.Decoder, v *Domain) {
+	v.Name = d.Text("name", 0)
+	if d.Has(1) && d.Enter("pace", 1) {
 		v.Pace = new(statement.Pace)
-		canonical.Struct(d, "pace", w.Pace, v.Pace.FromWire)
+		statement.PaceFromWire(d, v.Pace)
+		d.Leave()
 	}
-	v.Placement = canonical.Enum[model.PlacementPolicy](d, "placement", w.Placement())
-	v.Status = canonical.Enum[DomainStatus](d, "status", w.Status())
-	v.StartVersion = w.StartVersion()
-	if w.HasClock() {
+	v.Placement = model.PlacementPolicy(d.Enum("placement", 0, 4))
+	v.Status = DomainStatus(d.Enum("status", 2, 3))
+	v.StartVersion = d.Uint64(8)
+	if d.Has(2) && d.Enter("clock", 2) {
 		v.Clock = new(DomainClock)
-		canonical.Struct(d, "clock", w.Clock, v.Clock.FromWire)
+		DomainClockFromWire(d, v.Clock)
+		d.Leave()
 	}
-	if w.HasOrigin() {
+	if d.Has(3) && d.Enter("origin", 3) {
 		v.Origin = new(SourceOrigin)
-		canonical.Struct(d, "origin", w.Origin, v.Origin.FromWire)
+		SourceOriginFromWire(d, v.Origin)
+		d.Leave()
 	}
-	v.Revision = w.Revision()
-	v.Fence = d.Text("fence", w.Fence)
-	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
-	v.Born = w.Born()
-	v.Restoring = d.Text("restoring", w.Restoring)
+	v.Revision = d.Uint64(16)
+	v.Fence = d.Text("fence", 4)
+	if n := d.List("nodes", 5); n > 0 {
+		v.Nodes = make([]ScheduledNode, n)
+		for i := 0; d.Element(i); i++ {
+			ScheduledNodeFromWire(d, &v.Nodes[i])
+		}
+	}
+	v.Born = d.Uint64(24)
+	v.Restoring = d.Text("restoring", 6)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Resource) ToWire(w recordwire.Resource, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutStructs(e, "versions", v.Versions, w.NewVersions, (*ResourceVersion).ToWire)
+// ResourceToWire fills the wire form of the record.
+func ResourceToWire(e *canonical.Encoder, v *Resource) {
+	e.Text("domain", 0, v.Domain)
+	e.Text("name", 1, v.Name)
+	if e.List("versions", 2, len(v.Versions), canonical.SizeOf(3, 3)) {
+		for i := 0; e.Element(i); i++ {
+			ResourceVersionToWire(e, &v.Versions[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Resource) FromWire(w recordwire.Resource, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Name = d.Text("name", w.Name)
-	v.Versions = canonical.Structs(d, "versions", w.Versions, (*ResourceVersion).FromWire)
+// ResourceFromWire reads the wire form of the record.
+func ResourceFromWire(d *canonical.Decoder, v *Resource) {
+	v.Domain = d.Text("domain", 0)
+	v.Name = d.Text("name", 1)
+	if n := d.List("versions", 2); n > 0 {
+		v.Versions = make([]ResourceVersion, n)
+		for i := 0; d.Element(i); i++ {
+			ResourceVersionFromWire(d, &v.Versions[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *ResourceVersion) ToWire(w recordwire.ResourceVersion, e *canonical.Encoder) {
-	e.Bytes("root", v.Root, w.SetRoot)
-	e.Bytes("manifest", v.Manifest, w.SetManifest)
-	w.SetFiles(v.Files)
-	w.SetBytes(v.Bytes)
-	e.Text("node", v.Node, w.SetNode)
-	w.SetCreated(v.Created)
+// ResourceVersionToWire fills the wire form of the record.
+func ResourceVersionToWire(e *canonical.Encoder, v *ResourceVersion) {
+	e.Bytes("root", 0, v.Root)
+	e.Bytes("manifest", 1, v.Manifest)
+	e.Uint64(0, v.Files)
+	e.Uint64(8, v.Bytes)
+	e.Text("node", 2, v.Node)
+	e.Int64(16, v.Created)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ResourceVersion) FromWire(w recordwire.ResourceVersion, d *canonical.Decoder) {
-	v.Root = d.Bytes("root", w.Root)
-	v.Manifest = d.Bytes("manifest", w.Manifest)
-	v.Files = w.Files()
-	v.Bytes = w.Bytes()
-	v.Node = d.Text("node", w.Node)
-	v.Created = w.Created()
+// ResourceVersionFromWire reads the wire form of the record.
+func ResourceVersionFromWire(d *canonical.Decoder, v *ResourceVersion) {
+	v.Root = d.Bytes("root", 0)
+	v.Manifest = d.Bytes("manifest", 1)
+	v.Files = d.Uint64(0)
+	v.Bytes = d.Uint64(8)
+	v.Node = d.Text("node", 2)
+	v.Created = d.Int64(16)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Manifest) ToWire(w recordwire.Manifest, e *canonical.Encoder) {
-	canonical.PutStructs(e, "files", v.Files, w.NewFiles, (*ManifestFile).ToWire)
+// FaultToWire fills the wire form of the record.
+func FaultToWire(e *canonical.Encoder, v *Fault) {
+	e.Text("code", 0, v.Code)
+	e.Text("class", 1, v.Class)
+	e.Text("message", 2, v.Message)
+	e.Text("hint", 3, v.Hint)
+	e.Text("path", 4, v.Path)
+	e.Int64(0, v.Start)
+	e.Int64(8, v.End)
+	if e.List("fields", 5, len(v.Fields), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			FaultFieldToWire(e, &v.Fields[i])
+		}
+	}
+	if e.List("causes", 6, len(v.Causes), canonical.SizeOf(2, 7)) {
+		for i := 0; e.Element(i); i++ {
+			FaultToWire(e, &v.Causes[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Manifest) FromWire(w recordwire.Manifest, d *canonical.Decoder) {
-	v.Files = canonical.Structs(d, "files", w.Files, (*ManifestFile).FromWire)
+// FaultFromWire reads the wire form of the record.
+func FaultFromWire(d *canonical.Decoder, v *Fault) {
+	v.Code = d.Text("code", 0)
+	v.Class = d.Text("class", 1)
+	v.Message = d.Text("message", 2)
+	v.Hint = d.Text("hint", 3)
+	v.Path = d.Text("path", 4)
+	v.Start = d.Int64(0)
+	v.End = d.Int64(8)
+	if n := d.List("fields", 5); n > 0 {
+		v.Fields = make([]FaultField, n)
+		for i := 0; d.Element(i); i++ {
+			FaultFieldFromWire(d, &v.Fields[i])
+		}
+	}
+	if n := d.List("causes", 6); n > 0 {
+		v.Causes = make([]Fault, n)
+		for i := 0; d.Element(i); i++ {
+			FaultFromWire(d, &v.Causes[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *ManifestFile) ToWire(w recordwire.ManifestFile, e *canonical.Encoder) {
-	e.Text("path", v.Path, w.SetPath)
-	w.SetSize(v.Size)
-	e.Bytes("sha256", v.SHA256, w.SetSha256)
+// FaultFieldToWire fills the wire form of the record.
+func FaultFieldToWire(e *canonical.Encoder, v *FaultField) {
+	e.Text("name", 0, v.Name)
+	e.Text("value", 1, v.Value)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ManifestFile) FromWire(w recordwire.ManifestFile, d *canonical.Decoder) {
-	v.Path = d.Text("path", w.Path)
-	v.Size = w.Size()
-	v.SHA256 = d.Bytes("sha256", w.Sha256)
+// FaultFieldFromWire reads the wire form of the record.
+func FaultFieldFromWire(d *canonical.Decoder, v *FaultField) {
+	v.Name = d.Text("name", 0)
+	v.Value = d.Text("value", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Fault) ToWire(w recordwire.Fault, e *canonical.Encoder) {
-	e.Text("code", v.Code, w.SetCode)
-	e.Text("class", v.Class, w.SetClass)
-	e.Text("message", v.Message, w.SetMessageField)
-	e.Text("hint", v.Hint, w.SetHint)
-	e.Text("path", v.Path, w.SetPath)
-	w.SetStart(v.Start)
-	w.SetEnd(v.End)
-	canonical.PutStructs(e, "fields", v.Fields, w.NewFields, (*FaultField).ToWire)
-	canonical.PutStructs(e, "causes", v.Causes, w.NewCauses, (*Fault).ToWire)
+// PreviewToWire fills the wire form of the record.
+func PreviewToWire(e *canonical.Encoder, v *Preview) {
+	e.Text("transaction", 0, v.Transaction)
+	e.Uint64(0, v.Position)
+	e.Bytes("basis", 1, v.Basis)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Fault) FromWire(w recordwire.Fault, d *canonical.Decoder) {
-	v.Code = d.Text("code", w.Code)
-	v.Class = d.Text("class", w.Class)
-	v.Message = d.Text("message", w.MessageField)
-	v.Hint = d.Text("hint", w.Hint)
-	v.Path = d.Text("path", w.Path)
-	v.Start = w.Start()
-	v.End = w.End()
-	v.Fields = canonical.Structs(d, "fields", w.Fields, (*FaultField).FromWire)
-	v.Causes = canonical.Structs(d, "causes", w.Causes, (*Fault).FromWire)
+// PreviewFromWire reads the wire form of the record.
+func PreviewFromWire(d *canonical.Decoder, v *Preview) {
+	v.Transaction = d.Text("transaction", 0)
+	v.Position = d.Uint64(0)
+	v.Basis = d.Bytes("basis", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *FaultField) ToWire(w recordwire.FaultField, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("value", v.Value, w.SetValue)
-}
-
-// FromWire reads the wire form of the record.
-func (v *FaultField) FromWire(w recordwire.FaultField, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Value = d.Text("value", w.Value)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Preview) ToWire(w recordwire.Preview, e *canonical.Encoder) {
-	e.Text("transaction", v.Transaction, w.SetTransaction)
-	w.SetPosition(v.Position)
-	e.Bytes("basis", v.Basis, w.SetBasis)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Preview) FromWire(w recordwire.Preview, d *canonical.Decoder) {
-	v.Transaction = d.Text("transaction", w.Transaction)
-	v.Position = w.Position()
-	v.Basis = d.Bytes("basis", w.Basis)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Outcome) ToWire(w recordwire.Outcome, e *canonical.Encoder) {
-	canonical.PutTexts(e, "lines", v.Lines, w.NewLines)
-	w.SetAlreadyExisted(v.AlreadyExisted)
+// OutcomeToWire fills the wire form of the record.
+func OutcomeToWire(e *canonical.Encoder, v *Outcome) {
+	e.TextList("lines", 0, v.Lines)
+	e.Bool(0, v.AlreadyExisted)
 	if v.Level != nil {
-		w.SetLevelPresent(true)
-		canonical.PutEnum(e, "level", *v.Level, w.SetLevel)
+		e.Bool(1, true)
+		e.Enum("level", 2, uint8(*v.Level), 3)
 	}
-	e.Text("transaction", v.Transaction, w.SetTransaction)
-	canonical.PutStructs(e, "faults", v.Faults, w.NewFaults, (*Fault).ToWire)
-	if v.Expected != nil {
-		canonical.PutStruct(e, "expected", w.NewExpected, v.Expected.ToWire)
+	e.Text("transaction", 1, v.Transaction)
+	if e.List("faults", 2, len(v.Faults), canonical.SizeOf(2, 7)) {
+		for i := 0; e.Element(i); i++ {
+			FaultToWire(e, &v.Faults[i])
+		}
 	}
-	if v.Current != nil {
-		canonical.PutStruct(e, "current", w.NewCurrent, v.Current.ToWire)
+	if v.Expected != nil && e.Enter("expected", 3, canonical.SizeOf(1, 2)) {
+		PreviewToWire(e, v.Expected)
+		e.Leave()
 	}
-	if v.Document != "" {
-		e.Text("document", v.Document, w.SetDocument)
+	if v.Current != nil && e.Enter("current", 4, canonical.SizeOf(1, 2)) {
+		PreviewToWire(e, v.Current)
+		e.Leave()
 	}
-	if v.Stager != "" {
-		e.Text("stager", v.Stager, w.SetStager)
-	}
+	e.Text("document", 5, v.Document)
+	e.Text("stager", 6, v.Stager)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Outcome) FromWire(w recordwire.Outcome, d *canonical.Decoder) {
-	v.Lines = canonical.Texts(d, "lines", w.Lines)
-	v.AlreadyExisted = w.AlreadyExisted()
-	if w.LevelPresent() {
-		value := canonical.Enum[model.Level](d, "level", w.Level())
-		v.Level = &value
+// OutcomeFromWire reads the wire form of the record.
+func OutcomeFromWire(d *canonical.Decoder, v *Outcome) {
+	v.Lines = d.TextList("lines", 0)
+	v.AlreadyExisted = d.Bool(0)
+	if d.Bool(1) {
+		v.Level = new(model.Level(d.Enum("level", 2, 3)))
 	}
-	v.Transaction = d.Text("transaction", w.Transaction)
-	v.Faults = canonical.Structs(d, "faults", w.Faults, (*Fault).FromWire)
-	if w.HasExpected() {
+	v.Transaction = d.Text("transaction", 1)
+	if n := d.List("faults", 2); n > 0 {
+		v.Faults = make([]Fault, n)
+		for i := 0; d.Element(i); i++ {
+			FaultFromWire(d, &v.Faults[i])
+		}
+	}
+	if d.Has(3) && d.Enter("expected", 3) {
 		v.Expected = new(Preview)
-		canonical.Struct(d, "expected", w.Expected, v.Expected.FromWire)
+		PreviewFromWire(d, v.Expected)
+		d.Leave()
 	}
-	if w.HasCurrent() {
+	if d.Has(4) && d.Enter("current", 4) {
 		v.Current = new(Preview)
-		canonical.Struct(d, "current", w.Current, v.Current.FromWire)
+		PreviewFromWire(d, v.Current)
+		d.Leave()
 	}
-	v.Document = d.Text("document", w.Document)
-	v.Stager = d.Text("stager", w.Stager)
+	v.Document = d.Text("document", 5)
+	v.Stager = d.Text("stager", 6)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Execution) ToWire(w recordwire.Execution, e *canonical.Encoder) {
-	e.Text("reference", v.Reference, w.SetReference)
-	w.SetState(v.State)
-	e.Text("owner", v.Owner, w.SetOwner)
-	w.SetCredentials(v.Credentials)
-	e.Text("domain", v.Domain, w.SetDomain)
-	e.Bytes("content", v.Content, w.SetContent)
-	if v.Statement != nil {
-		canonical.PutUnion(e, "statement", v.Statement, w.NewStatement, statement.StatementToWire)
+// ExecutionToWire fills the wire form of the record.
+func ExecutionToWire(e *canonical.Encoder, v *Execution) {
+	e.Text("reference", 0, v.Reference)
+	e.Uint8(0, v.State)
+	e.Text("owner", 1, v.Owner)
+	e.Uint64(8, v.Credentials)
+	e.Text("domain", 2, v.Domain)
+	e.Bytes("content", 3, v.Content)
+	if v.Statement != nil && e.Enter("statement", 4, canonical.UnionSize()) {
+		statement.StatementToWire(e, v.Statement)
+		e.Leave()
 	}
-	if v.Secret != nil {
-		canonical.PutStruct(e, "secret", w.NewSecret, v.Secret.ToWire)
+	if v.Secret != nil && e.Enter("secret", 5, canonical.SizeOf(2, 2)) {
+		SecretToWire(e, v.Secret)
+		e.Leave()
 	}
-	if v.Upload != nil {
-		canonical.PutStruct(e, "upload", w.NewUpload, v.Upload.ToWire)
+	if v.Upload != nil && e.Enter("upload", 6, canonical.SizeOf(3, 3)) {
+		ResourceVersionToWire(e, v.Upload)
+		e.Leave()
 	}
-	e.Text("transaction", v.Transaction, w.SetTransaction)
-	if v.Expected != nil {
-		canonical.PutStruct(e, "expected", w.NewExpected, v.Expected.ToWire)
+	e.Text("transaction", 7, v.Transaction)
+	if v.Expected != nil && e.Enter("expected", 8, canonical.SizeOf(1, 2)) {
+		PreviewToWire(e, v.Expected)
+		e.Leave()
 	}
-	w.SetAttempt(v.Attempt)
-	w.SetStep(v.Step)
-	if v.Planned != nil {
-		canonical.PutStruct(e, "planned", canonical.Sized(w.Segment(), v.Planned.WireSize(), w.SetPlanned), v.Planned.ToWire)
+	e.Uint32(4, v.Attempt)
+	e.Uint8(1, v.Step)
+	if v.Planned != nil && e.Enter("planned", 9, v.Planned.WireSize()) {
+		OutcomeToWire(e, v.Planned)
+		e.Leave()
 	}
-	if v.Replaced != nil {
-		canonical.PutStruct(e, "replaced", w.NewReplaced, v.Replaced.ToWire)
+	if v.Replaced != nil && e.Enter("replaced", 10, canonical.SizeOf(0, 2)) {
+		ReplacementToWire(e, v.Replaced)
+		e.Leave()
 	}
-	if v.Outcome != nil {
-		canonical.PutStruct(e, "outcome", canonical.Sized(w.Segment(), v.Outcome.WireSize(), w.SetOutcome), v.Outcome.ToWire)
+	if v.Outcome != nil && e.Enter("outcome", 11, v.Outcome.WireSize()) {
+		OutcomeToWire(e, v.Outcome)
+		e.Leave()
 	}
-	w.SetFinished(v.Finished)
-	if v.Client != nil {
-		canonical.PutStruct(e, "client", w.NewClient, v.Client.ToWire)
+	e.Int64(16, v.Finished)
+	if v.Client != nil && e.Enter("client", 12, canonical.SizeOf(0, 3)) {
+		ClientToWire(e, v.Client)
+		e.Leave()
 	}
-	if v.Token != "" {
-		e.Text("token", v.Token, w.SetToken)
-	}
-	if v.Deadline != 0 {
-		w.SetDeadline(v.Deadline)
-	}
-	if v.Restoration != nil {
-		canonical.PutStruct(e, "restoration", w.NewRestoration, v.Restoration.ToWire)
+	e.Text("token", 13, v.Token)
+	e.Int64(24, v.Deadline)
+	if v.Restoration != nil && e.Enter("restoration", 14, canonical.SizeOf(4, 1)) {
+		RestorationToWire(e, v.Restoration)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Execution) FromWire(w recordwire.Execution, d *canonical.Decoder) {
-	v.Reference = d.Text("reference", w.Reference)
-	v.State = w.State()
-	v.Owner = d.Text("owner", w.Owner)
-	v.Credentials = w.Credentials()
-	v.Domain = d.Text("domain", w.Domain)
-	v.Content = d.Bytes("content", w.Content)
-	if w.HasStatement() {
-		v.Statement = canonical.Union(d, "statement", w.Statement, statement.StatementFromWire)
+// ExecutionFromWire reads the wire form of the record.
+func ExecutionFromWire(d *canonical.Decoder, v *Execution) {
+	v.Reference = d.Text("reference", 0)
+	v.State = d.Uint8(0)
+	v.Owner = d.Text("owner", 1)
+	v.Credentials = d.Uint64(8)
+	v.Domain = d.Text("domain", 2)
+	v.Content = d.Bytes("content", 3)
+	if d.Has(4) && d.Enter("statement", 4) {
+		v.Statement = statement.StatementFromWire(d)
+		d.Leave()
 	}
-	if w.HasSecret() {
+	if d.Has(5) && d.Enter("secret", 5) {
 		v.Secret = new(Secret)
-		canonical.Struct(d, "secret", w.Secret, v.Secret.FromWire)
+		SecretFromWire(d, v.Secret)
+		d.Leave()
 	}
-	if w.HasUpload() {
+	if d.Has(6) && d.Enter("upload", 6) {
 		v.Upload = new(ResourceVersion)
-		canonical.Struct(d, "upload", w.Upload, v.Upload.FromWire)
+		ResourceVersionFromWire(d, v.Upload)
+		d.Leave()
 	}
-	v.Transaction = d.Text("transaction", w.Transaction)
-	if w.HasExpected() {
+	v.Transaction = d.Text("transaction", 7)
+	if d.Has(8) && d.Enter("expected", 8) {
 		v.Expected = new(Preview)
-		canonical.Struct(d, "expected", w.Expected, v.Expected.FromWire)
+		PreviewFromWire(d, v.Expected)
+		d.Leave()
 	}
-	v.Attempt = w.Attempt()
-	v.Step = w.Step()
-	if w.HasPlanned() {
+	v.Attempt = d.Uint32(4)
+	v.Step = d.Uint8(1)
+	if d.Has(9) && d.Enter("planned", 9) {
 		v.Planned = new(Outcome)
-		canonical.Struct(d, "planned", w.Planned, v.Planned.FromWire)
+		OutcomeFromWire(d, v.Planned)
+		d.Leave()
 	}
-	if w.HasReplaced() {
+	if d.Has(10) && d.Enter("replaced", 10) {
 		v.Replaced = new(Replacement)
-		canonical.Struct(d, "replaced", w.Replaced, v.Replaced.FromWire)
+		ReplacementFromWire(d, v.Replaced)
+		d.Leave()
 	}
-	if w.HasOutcome() {
+	if d.Has(11) && d.Enter("outcome", 11) {
 		v.Outcome = new(Outcome)
-		canonical.Struct(d, "outcome", w.Outcome, v.Outcome.FromWire)
+		OutcomeFromWire(d, v.Outcome)
+		d.Leave()
 	}
-	v.Finished = w.Finished()
-	if w.HasClient() {
+	v.Finished = d.Int64(16)
+	if d.Has(12) && d.Enter("client", 12) {
 		v.Client = new(Client)
-		canonical.Struct(d, "client", w.Client, v.Client.FromWire)
+		ClientFromWire(d, v.Client)
+		d.Leave()
 	}
-	v.Token = d.Text("token", w.Token)
-	v.Deadline = w.Deadline()
-	if w.HasRestoration() {
+	v.Token = d.Text("token", 13)
+	v.Deadline = d.Int64(24)
+	if d.Has(14) && d.Enter("restoration", 14) {
 		v.Restoration = new(Restoration)
-		canonical.Struct(d, "restoration", w.Restoration, v.Restoration.FromWire)
+		RestorationFromWire(d, v.Restoration)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Transaction) ToWire(w recordwire.Transaction, e *canonical.Encoder) {
-	e.Text("id", v.ID, w.SetId)
-	e.Text("owner", v.Owner, w.SetOwner)
-	e.Text("domain", v.Domain, w.SetDomain)
-	w.SetState(v.State)
-	w.SetCreated(v.Created)
-	w.SetActive(v.Active)
-	w.SetDeadline(v.Deadline)
-	w.SetOperations(v.Operations)
-	w.SetSourceBytes(v.SourceBytes)
-	e.Text("commit", v.Commit, w.SetCommit)
-	if v.Preview != nil {
-		canonical.PutStruct(e, "preview", w.NewPreview, v.Preview.ToWire)
+// TransactionToWire fills the wire form of the record.
+func TransactionToWire(e *canonical.Encoder, v *Transaction) {
+	e.Text("id", 0, v.ID)
+	e.Text("owner", 1, v.Owner)
+	e.Text("domain", 2, v.Domain)
+	e.Uint8(0, v.State)
+	e.Int64(8, v.Created)
+	e.Int64(16, v.Active)
+	e.Int64(24, v.Deadline)
+	e.Uint64(32, v.Operations)
+	e.Uint64(40, v.SourceBytes)
+	e.Text("commit", 3, v.Commit)
+	if v.Preview != nil && e.Enter("preview", 4, canonical.SizeOf(1, 2)) {
+		PreviewToWire(e, v.Preview)
+		e.Leave()
 	}
-	e.Text("incomplete", v.Incomplete, w.SetIncomplete)
-	w.SetSteps(v.Steps)
-	w.SetApplied(v.Applied)
+	e.Text("incomplete", 5, v.Incomplete)
+	e.Uint64(48, v.Steps)
+	e.Uint64(56, v.Applied)
 	if v.Level != nil {
-		w.SetLevelPresent(true)
-		canonical.PutEnum(e, "level", *v.Level, w.SetLevel)
+		e.Bool(8, true)
+		e.Enum("level", 2, uint8(*v.Level), 3)
 	}
-	if v.Outcome != nil {
-		canonical.PutStruct(e, "outcome", canonical.Sized(w.Segment(), v.Outcome.WireSize(), w.SetOutcome), v.Outcome.ToWire)
+	if v.Outcome != nil && e.Enter("outcome", 6, v.Outcome.WireSize()) {
+		OutcomeToWire(e, v.Outcome)
+		e.Leave()
 	}
-	w.SetFinished(v.Finished)
+	e.Int64(64, v.Finished)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Transaction) FromWire(w recordwire.Transaction, d *canonical.Decoder) {
-	v.ID = d.Text("id", w.Id)
-	v.Owner = d.Text("owner", w.Owner)
-	v.Domain = d.Text("domain", w.Domain)
-	v.State = w.State()
-	v.Created = w.Created()
-	v.Active = w.Active()
-	v.Deadline = w.Deadline()
-	v.Operations = w.Operations()
-	v.SourceBytes = w.SourceBytes()
-	v.Commit = d.Text("commit", w.Commit)
-	if w.HasPreview() {
+// TransactionFromWire reads the wire form of the record.
+func TransactionFromWire(d *canonical.Decoder, v *Transaction) {
+	v.ID = d.Text("id", 0)
+	v.Owner = d.Text("owner", 1)
+	v.Domain = d.Text("domain", 2)
+	v.State = d.Uint8(0)
+	v.Created = d.Int64(8)
+	v.Active = d.Int64(16)
+	v.Deadline = d.Int64(24)
+	v.Operations = d.Uint64(32)
+	v.SourceBytes = d.Uint64(40)
+	v.Commit = d.Text("commit", 3)
+	if d.Has(4) && d.Enter("preview", 4) {
 		v.Preview = new(Preview)
-		canonical.Struct(d, "preview", w.Preview, v.Preview.FromWire)
+		PreviewFromWire(d, v.Preview)
+		d.Leave()
 	}
-	v.Incomplete = d.Text("incomplete", w.Incomplete)
-	v.Steps = w.Steps()
-	v.Applied = w.Applied()
-	if w.LevelPresent() {
-		value := canonical.Enum[model.Level](d, "level", w.Level())
-		v.Level = &value
+	v.Incomplete = d.Text("incomplete", 5)
+	v.Steps = d.Uint64(48)
+	v.Applied = d.Uint64(56)
+	if d.Bool(8) {
+		v.Level = new(model.Level(d.Enum("level", 2, 3)))
 	}
-	if w.HasOutcome() {
+	if d.Has(6) && d.Enter("outcome", 6) {
 		v.Outcome = new(Outcome)
-		canonical.Struct(d, "outcome", w.Outcome, v.Outcome.FromWire)
+		OutcomeFromWire(d, v.Outcome)
+		d.Leave()
 	}
-	v.Finished = w.Finished()
+	v.Finished = d.Int64(64)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Operation) ToWire(w recordwire.Operation, e *canonical.Encoder) {
-	e.Text("transaction", v.Transaction, w.SetTransaction)
-	w.SetPosition(v.Position)
-	e.Text("reference", v.Reference, w.SetReference)
-	e.Bytes("content", v.Content, w.SetContent)
-	if v.Statement != nil {
-		canonical.PutUnion(e, "statement", v.Statement, w.NewStatement, statement.StatementToWire)
+// OperationToWire fills the wire form of the record.
+func OperationToWire(e *canonical.Encoder, v *Operation) {
+	e.Text("transaction", 0, v.Transaction)
+	e.Uint64(0, v.Position)
+	e.Text("reference", 1, v.Reference)
+	e.Bytes("content", 2, v.Content)
+	if v.Statement != nil && e.Enter("statement", 3, canonical.UnionSize()) {
+		statement.StatementToWire(e, v.Statement)
+		e.Leave()
 	}
-	e.Text("source", v.Source, w.SetSource)
-	e.Text("summary", v.Summary, w.SetSummary)
-	if v.Key != nil {
-		canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
+	e.Text("source", 4, v.Source)
+	e.Text("summary", 5, v.Summary)
+	if v.Key != nil && e.Enter("key", 6, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, v.Key)
+		e.Leave()
 	}
-	canonical.PutStruct(e, "admitted", canonical.Sized(w.Segment(), v.Admitted.WireSize(), w.SetAdmitted), v.Admitted.ToWire)
-	canonical.PutStruct(e, "preview", w.NewPreview, v.Preview.ToWire)
+	if e.Enter("admitted", 7, v.Admitted.WireSize()) {
+		OutcomeToWire(e, &v.Admitted)
+		e.Leave()
+	}
+	if e.Enter("preview", 8, canonical.SizeOf(1, 2)) {
+		PreviewToWire(e, &v.Preview)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Operation) FromWire(w recordwire.Operation, d *canonical.Decoder) {
-	v.Transaction = d.Text("transaction", w.Transaction)
-	v.Position = w.Position()
-	v.Reference = d.Text("reference", w.Reference)
-	v.Content = d.Bytes("content", w.Content)
-	if w.HasStatement() {
-		v.Statement = canonical.Union(d, "statement", w.Statement, statement.StatementFromWire)
+// OperationFromWire reads the wire form of the record.
+func OperationFromWire(d *canonical.Decoder, v *Operation) {
+	v.Transaction = d.Text("transaction", 0)
+	v.Position = d.Uint64(0)
+	v.Reference = d.Text("reference", 1)
+	v.Content = d.Bytes("content", 2)
+	if d.Has(3) && d.Enter("statement", 3) {
+		v.Statement = statement.StatementFromWire(d)
+		d.Leave()
 	}
-	v.Source = d.Text("source", w.Source)
-	v.Summary = d.Text("summary", w.Summary)
-	if w.HasKey() {
+	v.Source = d.Text("source", 4)
+	v.Summary = d.Text("summary", 5)
+	if d.Has(6) && d.Enter("key", 6) {
 		v.Key = new(model.Key)
-		canonical.Struct(d, "key", w.Key, v.Key.FromWire)
+		model.KeyFromWire(d, v.Key)
+		d.Leave()
 	}
-	canonical.Struct(d, "admitted", w.Admitted, v.Admitted.FromWire)
-	canonical.Struct(d, "preview", w.Preview, v.Preview.FromWire)
+	if d.Enter("admitted", 7) {
+		OutcomeFromWire(d, &v.Admitted)
+		d.Leave()
+	}
+	if d.Enter("preview", 8) {
+		PreviewFromWire(d, &v.Preview)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Step) ToWire(w recordwire.Step, e *canonical.Encoder) {
-	e.Text("transaction", v.Transaction, w.SetTransaction)
-	w.SetNumber(v.Number)
-	w.SetFirst(v.First)
-	w.SetLast(v.Last)
-	w.SetState(v.State)
-	canonical.PutEnum(e, "level", v.Level, w.SetLevel)
+// StepToWire fills the wire form of the record.
+func StepToWire(e *canonical.Encoder, v *Step) {
+	e.Text("transaction", 0, v.Transaction)
+	e.Uint64(0, v.Number)
+	e.Uint64(8, v.First)
+	e.Uint64(16, v.Last)
+	e.Uint8(24, v.State)
+	e.Enum("level", 26, uint8(v.Level), 3)
 	if v.Actual != nil {
-		w.SetActualPresent(true)
-		canonical.PutEnum(e, "actual", *v.Actual, w.SetActual)
+		e.Bool(200, true)
+		e.Enum("actual", 28, uint8(*v.Actual), 3)
 	}
-	if v.Effect != nil {
-		canonical.PutUnion(e, "effect", v.Effect, w.NewEffect, EffectToWire)
+	if v.Effect != nil && e.Enter("effect", 1, canonical.UnionSize()) {
+		EffectToWire(e, v.Effect)
+		e.Leave()
 	}
-	if v.Replaced != nil {
-		canonical.PutStruct(e, "replaced", w.NewReplaced, v.Replaced.ToWire)
+	if v.Replaced != nil && e.Enter("replaced", 2, canonical.SizeOf(0, 2)) {
+		ReplacementToWire(e, v.Replaced)
+		e.Leave()
 	}
-	canonical.PutStruct(e, "impact", canonical.Sized(w.Segment(), v.Impact.WireSize(), w.SetImpact), v.Impact.ToWire)
-	e.Bytes("before", v.Before, w.SetBefore)
-	e.Bytes("after", v.After, w.SetAfter)
-	canonical.PutTexts(e, "notes", v.Notes, w.NewNotes)
+	if e.Enter("impact", 3, v.Impact.WireSize()) {
+		ImpactToWire(e, &v.Impact)
+		e.Leave()
+	}
+	e.Bytes("before", 4, v.Before)
+	e.Bytes("after", 5, v.After)
+	e.TextList("notes", 6, v.Notes)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Step) FromWire(w recordwire.Step, d *canonical.Decoder) {
-	v.Transaction = d.Text("transaction", w.Transaction)
-	v.Number = w.Number()
-	v.First = w.First()
-	v.Last = w.Last()
-	v.State = w.State()
-	v.Level = canonical.Enum[model.Level](d, "level", w.Level())
-	if w.ActualPresent() {
-		value := canonical.Enum[model.Level](d, "actual", w.Actual())
-		v.Actual = &value
+// StepFromWire reads the wire form of the record.
+func StepFromWire(d *canonical.Decoder, v *Step) {
+	v.Transaction = d.Text("transaction", 0)
+	v.Number = d.Uint64(0)
+	v.First = d.Uint64(8)
+	v.Last = d.Uint64(16)
+	v.State = d.Uint8(24)
+	v.Level = model.Level(d.Enum("level", 26, 3))
+	if d.Bool(200) {
+		v.Actual = new(model.Level(d.Enum("actual", 28, 3)))
 	}
-	if w.HasEffect() {
-		v.Effect = canonical.Union(d, "effect", w.Effect, EffectFromWire)
+	if d.Has(1) && d.Enter("effect", 1) {
+		v.Effect = EffectFromWire(d)
+		d.Leave()
 	}
-	if w.HasReplaced() {
+	if d.Has(2) && d.Enter("replaced", 2) {
 		v.Replaced = new(Replacement)
-		canonical.Struct(d, "replaced", w.Replaced, v.Replaced.FromWire)
+		ReplacementFromWire(d, v.Replaced)
+		d.Leave()
 	}
-	canonical.Struct(d, "impact", w.Impact, v.Impact.FromWire)
-	v.Before = d.Bytes("before", w.Before)
-	v.After = d.Bytes("after", w.After)
-	v.Notes = canonical.Texts(d, "notes", w.Notes)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Engagement) ToWire(w recordwire.Engagement, e *canonical.Encoder) {
-	e.Text("transaction", v.Transaction, w.SetTransaction)
-	w.SetStep(v.Step)
-	w.SetNumber(v.Number)
-	canonical.PutScalars(e, "states", v.States, w.NewStates)
-	canonical.PutEnum(e, "level", v.Level, w.SetLevel)
-	w.SetRecovery(v.Recovery)
-	canonical.PutStructs(e, "gates", v.Gates, w.NewGates, (*Gate).ToWire)
-	canonical.PutTexts(e, "ingestors", v.Ingestors, w.NewIngestors)
-	canonical.PutStructs(e, "nodes", v.Nodes, w.NewNodes, (*model.Key).ToWire)
-	canonical.PutStructs(e, "rebuilt", v.Rebuilt, w.NewRebuilt, (*model.Key).ToWire)
-	w.SetAttempts(v.Attempts)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Engagement) FromWire(w recordwire.Engagement, d *canonical.Decoder) {
-	v.Transaction = d.Text("transaction", w.Transaction)
-	v.Step = w.Step()
-	v.Number = w.Number()
-	v.States = canonical.Scalars[uint8](d, "states", w.States)
-	v.Level = canonical.Enum[model.Level](d, "level", w.Level())
-	v.Recovery = w.Recovery()
-	v.Gates = canonical.Structs(d, "gates", w.Gates, (*Gate).FromWire)
-	v.Ingestors = canonical.Texts(d, "ingestors", w.Ingestors)
-	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*model.Key).FromWire)
-	v.Rebuilt = canonical.Structs(d, "rebuilt", w.Rebuilt, (*model.Key).FromWire)
-	v.Attempts = w.Attempts()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Topology) ToWire(w recordwire.Topology, e *canonical.Encoder) {
-	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*TopologyNode).WireSize, w.SetNodes), (*TopologyNode).ToWire)
-	canonical.PutStructs(e, "edges", v.Edges, canonical.SizedList(w.Segment(), v.Edges, (*TopologyEdge).WireSize, w.SetEdges), (*TopologyEdge).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Topology) FromWire(w recordwire.Topology, d *canonical.Decoder) {
-	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*TopologyNode).FromWire)
-	v.Edges = canonical.Structs(d, "edges", w.Edges, (*TopologyEdge).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *TopologyHeader) ToWire(w recordwire.TopologyHeader, e *canonical.Encoder) {
-	e.Bytes("topology", v.Topology, w.SetTopology)
-	w.SetNodes(v.Nodes)
-	w.SetEdges(v.Edges)
-}
-
-// FromWire reads the wire form of the record.
-func (v *TopologyHeader) FromWire(w recordwire.TopologyHeader, d *canonical.Decoder) {
-	v.Topology = d.Bytes("topology", w.Topology)
-	v.Nodes = w.Nodes()
-	v.Edges = w.Edges()
-}
-
-// ToWire fills the wire form of the record.
-func (v *TopologyNode) ToWire(w recordwire.TopologyNode, e *canonical.Encoder) {
-	e.Bytes("topology", v.Topology, w.SetTopology)
-	w.SetNumber(v.Number)
-	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
-	canonical.PutScalars(e, "operations", v.Operations, w.NewOperations)
-	if len(v.Bitmap) > 0 {
-		e.Bytes("bitmap", v.Bitmap, w.SetBitmap)
+	if d.Enter("impact", 3) {
+		ImpactFromWire(d, &v.Impact)
+		d.Leave()
 	}
+	v.Before = d.Bytes("before", 4)
+	v.After = d.Bytes("after", 5)
+	v.Notes = d.TextList("notes", 6)
 }
 
-// FromWire reads the wire form of the record.
-func (v *TopologyNode) FromWire(w recordwire.TopologyNode, d *canonical.Decoder) {
-	v.Topology = d.Bytes("topology", w.Topology)
-	v.Number = w.Number()
-	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
-	v.Operations = canonical.Scalars[uint32](d, "operations", w.Operations)
-	v.Bitmap = d.Bytes("bitmap", w.Bitmap)
+// EngagementToWire fills the wire form of the record.
+func EngagementToWire(e *canonical.Encoder, v *Engagement) {
+	e.Text("transaction", 0, v.Transaction)
+	e.Uint64(0, v.Step)
+	e.Uint64(8, v.Number)
+	e.Uint8List("states", 1, v.States)
+	e.Enum("level", 16, uint8(v.Level), 3)
+	e.Bool(144, v.Recovery)
+	if e.List("gates", 2, len(v.Gates), canonical.SizeOf(0, 3)) {
+		for i := 0; e.Element(i); i++ {
+			GateToWire(e, &v.Gates[i])
+		}
+	}
+	e.TextList("ingestors", 3, v.Ingestors)
+	if e.List("nodes", 4, len(v.Nodes), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Nodes[i])
+		}
+	}
+	if e.List("rebuilt", 5, len(v.Rebuilt), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Rebuilt[i])
+		}
+	}
+	e.Uint64(24, v.Attempts)
 }
 
-// ToWire fills the wire form of the record.
-func (v *TopologyEdge) ToWire(w recordwire.TopologyEdge, e *canonical.Encoder) {
-	e.Bytes("topology", v.Topology, w.SetTopology)
-	w.SetNumber(v.Number)
-	canonical.PutEnum(e, "kind", v.Kind, w.SetKind)
-	canonical.PutStruct(e, "from", w.NewFrom, v.From.ToWire)
-	canonical.PutStruct(e, "to", w.NewTo, v.To.ToWire)
-	e.Text("path", v.Path, w.SetPath)
-	canonical.PutScalars(e, "operations", v.Operations, w.NewOperations)
-	if len(v.Bitmap) > 0 {
-		e.Bytes("bitmap", v.Bitmap, w.SetBitmap)
+// EngagementFromWire reads the wire form of the record.
+func EngagementFromWire(d *canonical.Decoder, v *Engagement) {
+	v.Transaction = d.Text("transaction", 0)
+	v.Step = d.Uint64(0)
+	v.Number = d.Uint64(8)
+	v.States = d.Uint8List("states", 1)
+	v.Level = model.Level(d.Enum("level", 16, 3))
+	v.Recovery = d.Bool(144)
+	if n := d.List("gates", 2); n > 0 {
+		v.Gates = make([]Gate, n)
+		for i := 0; d.Element(i); i++ {
+			GateFromWire(d, &v.Gates[i])
+		}
+	}
+	v.Ingestors = d.TextList("ingestors", 3)
+	if n := d.List("nodes", 4); n > 0 {
+		v.Nodes = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Nodes[i])
+		}
+	}
+	if n := d.List("rebuilt", 5); n > 0 {
+		v.Rebuilt = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Rebuilt[i])
+		}
+	}
+	v.Attempts = d.Uint64(24)
+}
+
+// TopologyToWire fills the wire form of the record.
+func TopologyToWire(e *canonical.Encoder, v *Topology) {
+	if e.List("nodes", 0, len(v.Nodes), canonical.Longest(v.Nodes, (*TopologyNode).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			TopologyNodeToWire(e, &v.Nodes[i])
+		}
+	}
+	if e.List("edges", 1, len(v.Edges), canonical.Longest(v.Edges, (*TopologyEdge).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			TopologyEdgeToWire(e, &v.Edges[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *TopologyEdge) FromWire(w recordwire.TopologyEdge, d *canonical.Decoder) {
-	v.Topology = d.Bytes("topology", w.Topology)
-	v.Number = w.Number()
-	v.Kind = canonical.Enum[EdgeKind](d, "kind", w.Kind())
-	canonical.Struct(d, "from", w.From, v.From.FromWire)
-	canonical.Struct(d, "to", w.To, v.To.FromWire)
-	v.Path = d.Text("path", w.Path)
-	v.Operations = canonical.Scalars[uint32](d, "operations", w.Operations)
-	v.Bitmap = d.Bytes("bitmap", w.Bitmap)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Impact) ToWire(w recordwire.Impact, e *canonical.Encoder) {
-	canonical.PutEnum(e, "kind", v.Kind, w.SetKind)
-	e.Text("subject", v.Subject, w.SetSubject)
-	canonical.PutStructs(e, "created", v.Created, w.NewCreated, (*model.Key).ToWire)
-	canonical.PutStructs(e, "dropped", v.Dropped, w.NewDropped, (*model.Key).ToWire)
-	canonical.PutStructs(e, "changed", v.Changed, w.NewChanged, (*ChangedAspect).ToWire)
-	canonical.PutStructs(e, "moved", v.Moved, w.NewMoved, (*model.Key).ToWire)
-	canonical.PutStructs(e, "gates", v.Gates, w.NewGates, (*Gate).ToWire)
-	canonical.PutTexts(e, "ingestors", v.Ingestors, w.NewIngestors)
-	canonical.PutStructs(e, "paused", v.Paused, w.NewPaused, (*model.Key).ToWire)
-	canonical.PutStructs(e, "flushed", v.Flushed, w.NewFlushed, (*model.Key).ToWire)
-	canonical.PutStructs(e, "activated", v.Activated, w.NewActivated, (*model.Key).ToWire)
-	canonical.PutStructs(e, "rebuilt", v.Rebuilt, w.NewRebuilt, (*model.Key).ToWire)
-	canonical.PutStructs(e, "purged", v.Purged, w.NewPurged, (*model.Key).ToWire)
-	canonical.PutStructs(e, "refreshed", v.Refreshed, w.NewRefreshed, (*model.Key).ToWire)
-	canonical.PutStructs(e, "forced", v.Forced, w.NewForced, (*model.Key).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Impact) FromWire(w recordwire.Impact, d *canonical.Decoder) {
-	v.Kind = canonical.Enum[StepKind](d, "kind", w.Kind())
-	v.Subject = d.Text("subject", w.Subject)
-	v.Created = canonical.Structs(d, "created", w.Created, (*model.Key).FromWire)
-	v.Dropped = canonical.Structs(d, "dropped", w.Dropped, (*model.Key).FromWire)
-	v.Changed = canonical.Structs(d, "changed", w.Changed, (*ChangedAspect).FromWire)
-	v.Moved = canonical.Structs(d, "moved", w.Moved, (*model.Key).FromWire)
-	v.Gates = canonical.Structs(d, "gates", w.Gates, (*Gate).FromWire)
-	v.Ingestors = canonical.Texts(d, "ingestors", w.Ingestors)
-	v.Paused = canonical.Structs(d, "paused", w.Paused, (*model.Key).FromWire)
-	v.Flushed = canonical.Structs(d, "flushed", w.Flushed, (*model.Key).FromWire)
-	v.Activated = canonical.Structs(d, "activated", w.Activated, (*model.Key).FromWire)
-	v.Rebuilt = canonical.Structs(d, "rebuilt", w.Rebuilt, (*model.Key).FromWire)
-	v.Purged = canonical.Structs(d, "purged", w.Purged, (*model.Key).FromWire)
-	v.Refreshed = canonical.Structs(d, "refreshed", w.Refreshed, (*model.Key).FromWire)
-	v.Forced = canonical.Structs(d, "forced", w.Forced, (*model.Key).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Gate) ToWire(w recordwire.Gate, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	e.Text("branch", v.Branch, w.SetBranch)
-	e.Text("owner", v.Owner, w.SetOwner)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Gate) FromWire(w recordwire.Gate, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	v.Branch = d.Text("branch", w.Branch)
-	v.Owner = d.Text("owner", w.Owner)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ChangedAspect) ToWire(w recordwire.ChangedAspect, e *canonical.Encoder) {
-	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
-	e.Text("path", v.Path, w.SetPath)
-	e.Text("aspect", v.Aspect, w.SetAspect)
-	canonical.PutEnum(e, "level", v.Level, w.SetLevel)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ChangedAspect) FromWire(w recordwire.ChangedAspect, d *canonical.Decoder) {
-	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
-	v.Path = d.Text("path", w.Path)
-	v.Aspect = d.Text("aspect", w.Aspect)
-	v.Level = canonical.Enum[model.Level](d, "level", w.Level())
-}
-
-// ToWire fills the wire form of the record.
-func (v *ModelChange) ToWire(w recordwire.ModelChange, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	w.SetBase(v.Base)
-	w.SetIntakes(v.Intakes)
-	canonical.PutUnions(e, "put", v.Put, w.NewPut, model.ModelToWire)
-	canonical.PutStructs(e, "drop", v.Drop, w.NewDrop, (*model.Key).ToWire)
-	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ModelChange) FromWire(w recordwire.ModelChange, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Base = w.Base()
-	v.Intakes = w.Intakes()
-	v.Put = canonical.Unions(d, "put", w.Put, model.ModelFromWire)
-	v.Drop = canonical.Structs(d, "drop", w.Drop, (*model.Key).FromWire)
-	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Replacement) ToWire(w recordwire.Replacement, e *canonical.Encoder) {
-	canonical.PutStruct(e, "change", w.NewChange, v.Change.ToWire)
-	e.Bytes("after", v.After, w.SetAfter)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Replacement) FromWire(w recordwire.Replacement, d *canonical.Decoder) {
-	canonical.Struct(d, "change", w.Change, v.Change.FromWire)
-	v.After = d.Bytes("after", w.After)
-}
-
-// ToWire fills the wire form of the record.
-func (v *LifecycleChange) ToWire(w recordwire.LifecycleChange, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	w.SetBase(v.Base)
-	canonical.PutEnum(e, "to", v.To, w.SetTo)
-	if v.At != nil {
-		canonical.PutStruct(e, "at", w.NewAt, v.At.ToWire)
+// TopologyFromWire reads the wire form of the record.
+func TopologyFromWire(d *canonical.Decoder, v *Topology) {
+	if n := d.List("nodes", 0); n > 0 {
+		v.Nodes = make([]TopologyNode, n)
+		for i := 0; d.Element(i); i++ {
+			TopologyNodeFromWire(d, &v.Nodes[i])
+		}
 	}
-	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
+	if n := d.List("edges", 1); n > 0 {
+		v.Edges = make([]TopologyEdge, n)
+		for i := 0; d.Element(i); i++ {
+			TopologyEdgeFromWire(d, &v.Edges[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *LifecycleChange) FromWire(w recordwire.LifecycleChange, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Base = w.Base()
-	v.To = canonical.Enum[Lifecycle](d, "to", w.To())
-	if w.HasAt() {
+// TopologyHeaderToWire fills the wire form of the record.
+func TopologyHeaderToWire(e *canonical.Encoder, v *TopologyHeader) {
+	e.Bytes("topology", 0, v.Topology)
+	e.Uint64(0, v.Nodes)
+	e.Uint64(8, v.Edges)
+}
+
+// TopologyHeaderFromWire reads the wire form of the record.
+func TopologyHeaderFromWire(d *canonical.Decoder, v *TopologyHeader) {
+	v.Topology = d.Bytes("topology", 0)
+	v.Nodes = d.Uint64(0)
+	v.Edges = d.Uint64(8)
+}
+
+// TopologyNodeToWire fills the wire form of the record.
+func TopologyNodeToWire(e *canonical.Encoder, v *TopologyNode) {
+	e.Bytes("topology", 0, v.Topology)
+	e.Uint64(0, v.Number)
+	if e.Enter("key", 1, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, &v.Key)
+		e.Leave()
+	}
+	e.Uint32List("operations", 2, v.Operations)
+	e.Bytes("bitmap", 3, v.Bitmap)
+}
+
+// TopologyNodeFromWire reads the wire form of the record.
+func TopologyNodeFromWire(d *canonical.Decoder, v *TopologyNode) {
+	v.Topology = d.Bytes("topology", 0)
+	v.Number = d.Uint64(0)
+	if d.Enter("key", 1) {
+		model.KeyFromWire(d, &v.Key)
+		d.Leave()
+	}
+	v.Operations = d.Uint32List("operations", 2)
+	v.Bitmap = d.Bytes("bitmap", 3)
+}
+
+// TopologyEdgeToWire fills the wire form of the record.
+func TopologyEdgeToWire(e *canonical.Encoder, v *TopologyEdge) {
+	e.Bytes("topology", 0, v.Topology)
+	e.Uint64(0, v.Number)
+	e.Enum("kind", 8, uint8(v.Kind), 5)
+	if e.Enter("from", 1, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, &v.From)
+		e.Leave()
+	}
+	if e.Enter("to", 2, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, &v.To)
+		e.Leave()
+	}
+	e.Text("path", 3, v.Path)
+	e.Uint32List("operations", 4, v.Operations)
+	e.Bytes("bitmap", 5, v.Bitmap)
+}
+
+// TopologyEdgeFromWire reads the wire form of the record.
+func TopologyEdgeFromWire(d *canonical.Decoder, v *TopologyEdge) {
+	v.Topology = d.Bytes("topology", 0)
+	v.Number = d.Uint64(0)
+	v.Kind = EdgeKind(d.Enum("kind", 8, 5))
+	if d.Enter("from", 1) {
+		model.KeyFromWire(d, &v.From)
+		d.Leave()
+	}
+	if d.Enter("to", 2) {
+		model.KeyFromWire(d, &v.To)
+		d.Leave()
+	}
+	v.Path = d.Text("path", 3)
+	v.Operations = d.Uint32List("operations", 4)
+	v.Bitmap = d.Bytes("bitmap", 5)
+}
+
+// ImpactToWire fills the wire form of the record.
+func ImpactToWire(e *canonical.Encoder, v *Impact) {
+	e.Enum("kind", 0, uint8(v.Kind), 5)
+	e.Text("subject", 0, v.Subject)
+	if e.List("created", 1, len(v.Created), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Created[i])
+		}
+	}
+	if e.List("dropped", 2, len(v.Dropped), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Dropped[i])
+		}
+	}
+	if e.List("changed", 3, len(v.Changed), canonical.SizeOf(1, 3)) {
+		for i := 0; e.Element(i); i++ {
+			ChangedAspectToWire(e, &v.Changed[i])
+		}
+	}
+	if e.List("moved", 4, len(v.Moved), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Moved[i])
+		}
+	}
+	if e.List("gates", 5, len(v.Gates), canonical.SizeOf(0, 3)) {
+		for i := 0; e.Element(i); i++ {
+			GateToWire(e, &v.Gates[i])
+		}
+	}
+	e.TextList("ingestors", 6, v.Ingestors)
+	if e.List("paused", 7, len(v.Paused), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Paused[i])
+		}
+	}
+	if e.List("flushed", 8, len(v.Flushed), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Flushed[i])
+		}
+	}
+	if e.List("activated", 9, len(v.Activated), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Activated[i])
+		}
+	}
+	if e.List("rebuilt", 10, len(v.Rebuilt), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Rebuilt[i])
+		}
+	}
+	if e.List("purged", 11, len(v.Purged), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Purged[i])
+		}
+	}
+	if e.List("refreshed", 12, len(v.Refreshed), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Refreshed[i])
+		}
+	}
+	if e.List("forced", 13, len(v.Forced), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Forced[i])
+		}
+	}
+}
+
+// ImpactFromWire reads the wire form of the record.
+func ImpactFromWire(d *canonical.Decoder, v *Impact) {
+	v.Kind = StepKind(d.Enum("kind", 0, 5))
+	v.Subject = d.Text("subject", 0)
+	if n := d.List("created", 1); n > 0 {
+		v.Created = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Created[i])
+		}
+	}
+	if n := d.List("dropped", 2); n > 0 {
+		v.Dropped = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Dropped[i])
+		}
+	}
+	if n := d.List("changed", 3); n > 0 {
+		v.Changed = make([]ChangedAspect, n)
+		for i := 0; d.Element(i); i++ {
+			ChangedAspectFromWire(d, &v.Changed[i])
+		}
+	}
+	if n := d.List("moved", 4); n > 0 {
+		v.Moved = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Moved[i])
+		}
+	}
+	if n := d.List("gates", 5); n > 0 {
+		v.Gates = make([]Gate, n)
+		for i := 0; d.Element(i); i++ {
+			GateFromWire(d, &v.Gates[i])
+		}
+	}
+	v.Ingestors = d.TextList("ingestors", 6)
+	if n := d.List("paused", 7); n > 0 {
+		v.Paused = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Paused[i])
+		}
+	}
+	if n := d.List("flushed", 8); n > 0 {
+		v.Flushed = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Flushed[i])
+		}
+	}
+	if n := d.List("activated", 9); n > 0 {
+		v.Activated = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Activated[i])
+		}
+	}
+	if n := d.List("rebuilt", 10); n > 0 {
+		v.Rebuilt = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Rebuilt[i])
+		}
+	}
+	if n := d.List("purged", 11); n > 0 {
+		v.Purged = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Purged[i])
+		}
+	}
+	if n := d.List("refreshed", 12); n > 0 {
+		v.Refreshed = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Refreshed[i])
+		}
+	}
+	if n := d.List("forced", 13); n > 0 {
+		v.Forced = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Forced[i])
+		}
+	}
+}
+
+// GateToWire fills the wire form of the record.
+func GateToWire(e *canonical.Encoder, v *Gate) {
+	e.Text("relay", 0, v.Relay)
+	e.Text("branch", 1, v.Branch)
+	e.Text("owner", 2, v.Owner)
+}
+
+// GateFromWire reads the wire form of the record.
+func GateFromWire(d *canonical.Decoder, v *Gate) {
+	v.Relay = d.Text("relay", 0)
+	v.Branch = d.Text("branch", 1)
+	v.Owner = d.Text("owner", 2)
+}
+
+// ChangedAspectToWire fills the wire form of the record.
+func ChangedAspectToWire(e *canonical.Encoder, v *ChangedAspect) {
+	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, &v.Key)
+		e.Leave()
+	}
+	e.Text("path", 1, v.Path)
+	e.Text("aspect", 2, v.Aspect)
+	e.Enum("level", 0, uint8(v.Level), 3)
+}
+
+// ChangedAspectFromWire reads the wire form of the record.
+func ChangedAspectFromWire(d *canonical.Decoder, v *ChangedAspect) {
+	if d.Enter("key", 0) {
+		model.KeyFromWire(d, &v.Key)
+		d.Leave()
+	}
+	v.Path = d.Text("path", 1)
+	v.Aspect = d.Text("aspect", 2)
+	v.Level = model.Level(d.Enum("level", 0, 3))
+}
+
+// ModelChangeToWire fills the wire form of the record.
+func ModelChangeToWire(e *canonical.Encoder, v *ModelChange) {
+	e.Text("domain", 0, v.Domain)
+	e.Uint64(0, v.Base)
+	e.Uint64(8, v.Intakes)
+	if e.List("put", 1, len(v.Put), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			model.ModelToWire(e, v.Put[i])
+		}
+	}
+	if e.List("drop", 2, len(v.Drop), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Drop[i])
+		}
+	}
+	if e.List("nodes", 3, len(v.Nodes), canonical.Longest(v.Nodes, (*ScheduledNode).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			ScheduledNodeToWire(e, &v.Nodes[i])
+		}
+	}
+}
+
+// ModelChangeFromWire reads the wire form of the record.
+func ModelChangeFromWire(d *canonical.Decoder, v *ModelChange) {
+	v.Domain = d.Text("domain", 0)
+	v.Base = d.Uint64(0)
+	v.Intakes = d.Uint64(8)
+	if n := d.List("put", 1); n > 0 {
+		v.Put = make([]model.Model, n)
+		for i := 0; d.Element(i); i++ {
+			v.Put[i] = model.ModelFromWire(d)
+		}
+	}
+	if n := d.List("drop", 2); n > 0 {
+		v.Drop = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Drop[i])
+		}
+	}
+	if n := d.List("nodes", 3); n > 0 {
+		v.Nodes = make([]ScheduledNode, n)
+		for i := 0; d.Element(i); i++ {
+			ScheduledNodeFromWire(d, &v.Nodes[i])
+		}
+	}
+}
+
+// ReplacementToWire fills the wire form of the record.
+func ReplacementToWire(e *canonical.Encoder, v *Replacement) {
+	if e.Enter("change", 0, canonical.SizeOf(2, 4)) {
+		ModelChangeToWire(e, &v.Change)
+		e.Leave()
+	}
+	e.Bytes("after", 1, v.After)
+}
+
+// ReplacementFromWire reads the wire form of the record.
+func ReplacementFromWire(d *canonical.Decoder, v *Replacement) {
+	if d.Enter("change", 0) {
+		ModelChangeFromWire(d, &v.Change)
+		d.Leave()
+	}
+	v.After = d.Bytes("after", 1)
+}
+
+// LifecycleChangeToWire fills the wire form of the record.
+func LifecycleChangeToWire(e *canonical.Encoder, v *LifecycleChange) {
+	e.Text("domain", 0, v.Domain)
+	e.Uint64(0, v.Base)
+	e.Enum("to", 8, uint8(v.To), 2)
+	if v.At != nil && e.Enter("at", 1, canonical.SizeOf(3, 1)) {
+		statement.StartPointToWire(e, v.At)
+		e.Leave()
+	}
+	if e.List("nodes", 2, len(v.Nodes), canonical.Longest(v.Nodes, (*ScheduledNode).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			ScheduledNodeToWire(e, &v.Nodes[i])
+		}
+	}
+}
+
+// LifecycleChangeFromWire reads the wire form of the record.
+func LifecycleChangeFromWire(d *canonical.Decoder, v *LifecycleChange) {
+	v.Domain = d.Text("domain", 0)
+	v.Base = d.Uint64(0)
+	v.To = Lifecycle(d.Enum("to", 8, 2))
+	if d.Has(1) && d.Enter("at", 1) {
 		v.At = new(statement.StartPoint)
-		canonical.Struct(d, "at", w.At, v.At.FromWire)
+		statement.StartPointFromWire(d, v.At)
+		d.Leave()
 	}
-	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *DomainAlteration) ToWire(w recordwire.DomainAlteration, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	w.SetBase(v.Base)
-	canonical.PutEnum(e, "placement", v.Placement, w.SetPlacement)
-	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DomainAlteration) FromWire(w recordwire.DomainAlteration, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Base = w.Base()
-	v.Placement = canonical.Enum[model.PlacementPolicy](d, "placement", w.Placement())
-	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ResourceCreation) ToWire(w recordwire.ResourceCreation, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	w.SetBase(v.Base)
-	e.Text("name", v.Name, w.SetName)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ResourceCreation) FromWire(w recordwire.ResourceCreation, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Base = w.Base()
-	v.Name = d.Text("name", w.Name)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ResourceImport) ToWire(w recordwire.ResourceImport, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	e.Text("name", v.Name, w.SetName)
-	w.SetNumber(v.Number)
-	canonical.PutStruct(e, "version", w.NewVersion, v.Version.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ResourceImport) FromWire(w recordwire.ResourceImport, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Name = d.Text("name", w.Name)
-	v.Number = w.Number()
-	canonical.Struct(d, "version", w.Version, v.Version.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *DomainCreation) ToWire(w recordwire.DomainCreation, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	if v.Pace != nil {
-		canonical.PutStruct(e, "pace", w.NewPace, v.Pace.ToWire)
+	if n := d.List("nodes", 2); n > 0 {
+		v.Nodes = make([]ScheduledNode, n)
+		for i := 0; d.Element(i); i++ {
+			ScheduledNodeFromWire(d, &v.Nodes[i])
+		}
 	}
-	canonical.PutEnum(e, "placement", v.Placement, w.SetPlacement)
 }
 
-// FromWire reads the wire form of the record.
-func (v *DomainCreation) FromWire(w recordwire.DomainCreation, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	if w.HasPace() {
+// DomainAlterationToWire fills the wire form of the record.
+func DomainAlterationToWire(e *canonical.Encoder, v *DomainAlteration) {
+	e.Text("domain", 0, v.Domain)
+	e.Uint64(0, v.Base)
+	e.Enum("placement", 8, uint8(v.Placement), 4)
+	if e.List("nodes", 1, len(v.Nodes), canonical.Longest(v.Nodes, (*ScheduledNode).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			ScheduledNodeToWire(e, &v.Nodes[i])
+		}
+	}
+}
+
+// DomainAlterationFromWire reads the wire form of the record.
+func DomainAlterationFromWire(d *canonical.Decoder, v *DomainAlteration) {
+	v.Domain = d.Text("domain", 0)
+	v.Base = d.Uint64(0)
+	v.Placement = model.PlacementPolicy(d.Enum("placement", 8, 4))
+	if n := d.List("nodes", 1); n > 0 {
+		v.Nodes = make([]ScheduledNode, n)
+		for i := 0; d.Element(i); i++ {
+			ScheduledNodeFromWire(d, &v.Nodes[i])
+		}
+	}
+}
+
+// ResourceCreationToWire fills the wire form of the record.
+func ResourceCreationToWire(e *canonical.Encoder, v *ResourceCreation) {
+	e.Text("domain", 0, v.Domain)
+	e.Uint64(0, v.Base)
+	e.Text("name", 1, v.Name)
+}
+
+// ResourceCreationFromWire reads the wire form of the record.
+func ResourceCreationFromWire(d *canonical.Decoder, v *ResourceCreation) {
+	v.Domain = d.Text("domain", 0)
+	v.Base = d.Uint64(0)
+	v.Name = d.Text("name", 1)
+}
+
+// ResourceImportToWire fills the wire form of the record.
+func ResourceImportToWire(e *canonical.Encoder, v *ResourceImport) {
+	e.Text("domain", 0, v.Domain)
+	e.Text("name", 1, v.Name)
+	e.Uint64(0, v.Number)
+	if e.Enter("version", 2, canonical.SizeOf(3, 3)) {
+		ResourceVersionToWire(e, &v.Version)
+		e.Leave()
+	}
+}
+
+// ResourceImportFromWire reads the wire form of the record.
+func ResourceImportFromWire(d *canonical.Decoder, v *ResourceImport) {
+	v.Domain = d.Text("domain", 0)
+	v.Name = d.Text("name", 1)
+	v.Number = d.Uint64(0)
+	if d.Enter("version", 2) {
+		ResourceVersionFromWire(d, &v.Version)
+		d.Leave()
+	}
+}
+
+// DomainCreationToWire fills the wire form of the record.
+func DomainCreationToWire(e *canonical.Encoder, v *DomainCreation) {
+	e.Text("name", 0, v.Name)
+	if v.Pace != nil && e.Enter("pace", 1, canonical.SizeOf(0, 2)) {
+		statement.PaceToWire(e, v.Pace)
+		e.Leave()
+	}
+	e.Enum("placement", 0, uint8(v.Placement), 4)
+}
+
+// DomainCreationFromWire reads the wire form of the record.
+func DomainCreationFromWire(d *canonical.Decoder, v *DomainCreation) {
+	v.Name = d.Text("name", 0)
+	if d.Has(1) && d.Enter("pace", 1) {
 		v.Pace = new(statement.Pace)
-		canonical.Struct(d, "pace", w.Pace, v.Pace.FromWire)
+		statement.PaceFromWire(d, v.Pace)
+		d.Leave()
 	}
-	v.Placement = canonical.Enum[model.PlacementPolicy](d, "placement", w.Placement())
+	v.Placement = model.PlacementPolicy(d.Enum("placement", 0, 4))
 }
 
-// ToWire fills the wire form of the record.
-func (v *UserCreation) ToWire(w recordwire.UserCreation, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	if v.Secret != nil {
-		canonical.PutStruct(e, "secret", w.NewSecret, v.Secret.ToWire)
+// UserCreationToWire fills the wire form of the record.
+func UserCreationToWire(e *canonical.Encoder, v *UserCreation) {
+	e.Text("name", 0, v.Name)
+	if v.Secret != nil && e.Enter("secret", 1, canonical.SizeOf(2, 2)) {
+		SecretToWire(e, v.Secret)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *UserCreation) FromWire(w recordwire.UserCreation, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	if w.HasSecret() {
+// UserCreationFromWire reads the wire form of the record.
+func UserCreationFromWire(d *canonical.Decoder, v *UserCreation) {
+	v.Name = d.Text("name", 0)
+	if d.Has(1) && d.Enter("secret", 1) {
 		v.Secret = new(Secret)
-		canonical.Struct(d, "secret", w.Secret, v.Secret.FromWire)
+		SecretFromWire(d, v.Secret)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *TransactionOpening) ToWire(w recordwire.TransactionOpening, e *canonical.Encoder) {
-	e.Text("id", v.ID, w.SetId)
-	e.Text("owner", v.Owner, w.SetOwner)
-	e.Text("domain", v.Domain, w.SetDomain)
+// TransactionOpeningToWire fills the wire form of the record.
+func TransactionOpeningToWire(e *canonical.Encoder, v *TransactionOpening) {
+	e.Text("id", 0, v.ID)
+	e.Text("owner", 1, v.Owner)
+	e.Text("domain", 2, v.Domain)
 }
 
-// FromWire reads the wire form of the record.
-func (v *TransactionOpening) FromWire(w recordwire.TransactionOpening, d *canonical.Decoder) {
-	v.ID = d.Text("id", w.Id)
-	v.Owner = d.Text("owner", w.Owner)
-	v.Domain = d.Text("domain", w.Domain)
+// TransactionOpeningFromWire reads the wire form of the record.
+func TransactionOpeningFromWire(d *canonical.Decoder, v *TransactionOpening) {
+	v.ID = d.Text("id", 0)
+	v.Owner = d.Text("owner", 1)
+	v.Domain = d.Text("domain", 2)
 }
 
-// ToWire fills the wire form of the record.
-func (v *TransactionReversal) ToWire(w recordwire.TransactionReversal, e *canonical.Encoder) {
-	e.Text("id", v.ID, w.SetId)
-	e.Text("owner", v.Owner, w.SetOwner)
-	w.SetOperations(v.Operations)
+// TransactionReversalToWire fills the wire form of the record.
+func TransactionReversalToWire(e *canonical.Encoder, v *TransactionReversal) {
+	e.Text("id", 0, v.ID)
+	e.Text("owner", 1, v.Owner)
+	e.Uint64(0, v.Operations)
 }
 
-// FromWire reads the wire form of the record.
-func (v *TransactionReversal) FromWire(w recordwire.TransactionReversal, d *canonical.Decoder) {
-	v.ID = d.Text("id", w.Id)
-	v.Owner = d.Text("owner", w.Owner)
-	v.Operations = w.Operations()
+// TransactionReversalFromWire reads the wire form of the record.
+func TransactionReversalFromWire(d *canonical.Decoder, v *TransactionReversal) {
+	v.ID = d.Text("id", 0)
+	v.Owner = d.Text("owner", 1)
+	v.Operations = d.Uint64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Configure) ToWire(w recordwire.Configure, e *canonical.Encoder) {
-	canonical.PutStruct(e, "settings", canonical.Sized(w.Segment(), v.Settings.WireSize(), w.SetSettings), v.Settings.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Configure) FromWire(w recordwire.Configure, d *canonical.Decoder) {
-	canonical.Struct(d, "settings", w.Settings, v.Settings.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Enrol) ToWire(w recordwire.Enrol, e *canonical.Encoder) {
-	canonical.PutStruct(e, "user", w.NewUser, v.User.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Enrol) FromWire(w recordwire.Enrol, d *canonical.Decoder) {
-	canonical.Struct(d, "user", w.User, v.User.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Admit) ToWire(w recordwire.Admit, e *canonical.Encoder) {
-	canonical.PutStruct(e, "execution", canonical.Sized(w.Segment(), v.Execution.WireSize(), w.SetExecution), v.Execution.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Admit) FromWire(w recordwire.Admit, d *canonical.Decoder) {
-	canonical.Struct(d, "execution", w.Execution, v.Execution.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Record) ToWire(w recordwire.Record, e *canonical.Encoder) {
-	e.Text("reference", v.Reference, w.SetReference)
-	canonical.PutUnion(e, "effect", v.Effect, w.NewEffect, EffectToWire)
-	canonical.PutStruct(e, "outcome", canonical.Sized(w.Segment(), v.Outcome.WireSize(), w.SetOutcome), v.Outcome.ToWire)
-	w.SetFinal(v.Final)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Record) FromWire(w recordwire.Record, d *canonical.Decoder) {
-	v.Reference = d.Text("reference", w.Reference)
-	v.Effect = canonical.Union(d, "effect", w.Effect, EffectFromWire)
-	canonical.Struct(d, "outcome", w.Outcome, v.Outcome.FromWire)
-	v.Final = w.Final()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Finish) ToWire(w recordwire.Finish, e *canonical.Encoder) {
-	e.Text("reference", v.Reference, w.SetReference)
-	canonical.PutStruct(e, "outcome", canonical.Sized(w.Segment(), v.Outcome.WireSize(), w.SetOutcome), v.Outcome.ToWire)
-	w.SetRestore(v.Restore)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Finish) FromWire(w recordwire.Finish, d *canonical.Decoder) {
-	v.Reference = d.Text("reference", w.Reference)
-	canonical.Struct(d, "outcome", w.Outcome, v.Outcome.FromWire)
-	v.Restore = w.Restore()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Append) ToWire(w recordwire.Append, e *canonical.Encoder) {
-	e.Text("owner", v.Owner, w.SetOwner)
-	w.SetBase(v.Base)
-	canonical.PutStruct(e, "operation", w.NewOperation, v.Operation.ToWire)
-	canonical.PutStructs(e, "steps", v.Steps, canonical.SizedList(w.Segment(), v.Steps, (*Step).WireSize, w.SetSteps), (*Step).ToWire)
-	e.Text("incomplete", v.Incomplete, w.SetIncomplete)
-	canonical.PutStructs(e, "topologies", v.Topologies, w.NewTopologies, (*Topology).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Append) FromWire(w recordwire.Append, d *canonical.Decoder) {
-	v.Owner = d.Text("owner", w.Owner)
-	v.Base = w.Base()
-	canonical.Struct(d, "operation", w.Operation, v.Operation.FromWire)
-	v.Steps = canonical.Structs(d, "steps", w.Steps, (*Step).FromWire)
-	v.Incomplete = d.Text("incomplete", w.Incomplete)
-	v.Topologies = canonical.Structs(d, "topologies", w.Topologies, (*Topology).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Touch) ToWire(w recordwire.Touch, e *canonical.Encoder) {
-	e.Text("transaction", v.Transaction, w.SetTransaction)
-	e.Text("owner", v.Owner, w.SetOwner)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Touch) FromWire(w recordwire.Touch, d *canonical.Decoder) {
-	v.Transaction = d.Text("transaction", w.Transaction)
-	v.Owner = d.Text("owner", w.Owner)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Discard) ToWire(w recordwire.Discard, e *canonical.Encoder) {
-	canonical.PutStruct(e, "reversal", w.NewReversal, v.Reversal.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Discard) FromWire(w recordwire.Discard, d *canonical.Decoder) {
-	canonical.Struct(d, "reversal", w.Reversal, v.Reversal.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *AdmitCommit) ToWire(w recordwire.AdmitCommit, e *canonical.Encoder) {
-	e.Text("reference", v.Reference, w.SetReference)
-	e.Text("transaction", v.Transaction, w.SetTransaction)
-	w.SetBase(v.Base)
-	w.SetIntakes(v.Intakes)
-	canonical.PutStruct(e, "preview", w.NewPreview, v.Preview.ToWire)
-	canonical.PutStructs(e, "steps", v.Steps, canonical.SizedList(w.Segment(), v.Steps, (*Step).WireSize, w.SetSteps), (*Step).ToWire)
-	canonical.PutStructs(e, "topologies", v.Topologies, w.NewTopologies, (*Topology).ToWire)
-	canonical.PutStruct(e, "outcome", canonical.Sized(w.Segment(), v.Outcome.WireSize(), w.SetOutcome), v.Outcome.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *AdmitCommit) FromWire(w recordwire.AdmitCommit, d *canonical.Decoder) {
-	v.Reference = d.Text("reference", w.Reference)
-	v.Transaction = d.Text("transaction", w.Transaction)
-	v.Base = w.Base()
-	v.Intakes = w.Intakes()
-	canonical.Struct(d, "preview", w.Preview, v.Preview.FromWire)
-	v.Steps = canonical.Structs(d, "steps", w.Steps, (*Step).FromWire)
-	v.Topologies = canonical.Structs(d, "topologies", w.Topologies, (*Topology).FromWire)
-	canonical.Struct(d, "outcome", w.Outcome, v.Outcome.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *RecordEngagement) ToWire(w recordwire.RecordEngagement, e *canonical.Encoder) {
-	canonical.PutStruct(e, "engagement", w.NewEngagement, v.Engagement.ToWire)
-	canonical.PutScalars(e, "events", v.Events, w.NewEvents)
-}
-
-// FromWire reads the wire form of the record.
-func (v *RecordEngagement) FromWire(w recordwire.RecordEngagement, d *canonical.Decoder) {
-	canonical.Struct(d, "engagement", w.Engagement, v.Engagement.FromWire)
-	v.Events = canonical.Scalars[uint8](d, "events", w.Events)
-}
-
-// ToWire fills the wire form of the record.
-func (v *RecordStep) ToWire(w recordwire.RecordStep, e *canonical.Encoder) {
-	e.Text("transaction", v.Transaction, w.SetTransaction)
-	w.SetNumber(v.Number)
-}
-
-// FromWire reads the wire form of the record.
-func (v *RecordStep) FromWire(w recordwire.RecordStep, d *canonical.Decoder) {
-	v.Transaction = d.Text("transaction", w.Transaction)
-	v.Number = w.Number()
-}
-
-// ToWire fills the wire form of the record.
-func (v *FinishStep) ToWire(w recordwire.FinishStep, e *canonical.Encoder) {
-	e.Text("transaction", v.Transaction, w.SetTransaction)
-	w.SetNumber(v.Number)
-	canonical.PutStruct(e, "outcome", canonical.Sized(w.Segment(), v.Outcome.WireSize(), w.SetOutcome), v.Outcome.ToWire)
-	w.SetRestore(v.Restore)
-	canonical.PutTexts(e, "notes", v.Notes, w.NewNotes)
-}
-
-// FromWire reads the wire form of the record.
-func (v *FinishStep) FromWire(w recordwire.FinishStep, d *canonical.Decoder) {
-	v.Transaction = d.Text("transaction", w.Transaction)
-	v.Number = w.Number()
-	canonical.Struct(d, "outcome", w.Outcome, v.Outcome.FromWire)
-	v.Restore = w.Restore()
-	v.Notes = canonical.Texts(d, "notes", w.Notes)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Sweep) ToWire(w recordwire.Sweep, e *canonical.Encoder) {
-	w.SetLimit(v.Limit)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Sweep) FromWire(w recordwire.Sweep, d *canonical.Decoder) {
-	v.Limit = w.Limit()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Envelope) ToWire(w recordwire.Envelope, e *canonical.Encoder) {
-	w.SetAt(v.At)
-	canonical.PutUnion(e, "command", v.Command, w.NewCommand, CommandToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Envelope) FromWire(w recordwire.Envelope, d *canonical.Decoder) {
-	v.At = w.At()
-	v.Command = canonical.Union(d, "command", w.Command, CommandFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Freeze) ToWire(w recordwire.Freeze, e *canonical.Encoder) {
-	e.Text("reference", v.Reference, w.SetReference)
-	canonical.PutStruct(e, "step", canonical.Sized(w.Segment(), v.Step.WireSize(), w.SetStep), v.Step.ToWire)
-	canonical.PutStruct(e, "outcome", canonical.Sized(w.Segment(), v.Outcome.WireSize(), w.SetOutcome), v.Outcome.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Freeze) FromWire(w recordwire.Freeze, d *canonical.Decoder) {
-	v.Reference = d.Text("reference", w.Reference)
-	canonical.Struct(d, "step", w.Step, v.Step.FromWire)
-	canonical.Struct(d, "outcome", w.Outcome, v.Outcome.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *StoreReport) ToWire(w recordwire.StoreReport, e *canonical.Encoder) {
-	canonical.PutStruct(e, "preview", w.NewPreview, v.Preview.ToWire)
-	e.Text("incomplete", v.Incomplete, w.SetIncomplete)
-	canonical.PutStructs(e, "steps", v.Steps, canonical.SizedList(w.Segment(), v.Steps, (*Step).WireSize, w.SetSteps), (*Step).ToWire)
-	canonical.PutStructs(e, "topologies", v.Topologies, w.NewTopologies, (*Topology).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *StoreReport) FromWire(w recordwire.StoreReport, d *canonical.Decoder) {
-	canonical.Struct(d, "preview", w.Preview, v.Preview.FromWire)
-	v.Incomplete = d.Text("incomplete", w.Incomplete)
-	v.Steps = canonical.Structs(d, "steps", w.Steps, (*Step).FromWire)
-	v.Topologies = canonical.Structs(d, "topologies", w.Topologies, (*Topology).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *UserChange) ToWire(w recordwire.UserChange, e *canonical.Encoder) {
-	w.SetBase(v.Base)
-	e.Text("name", v.Name, w.SetName)
-	if v.User != nil {
-		canonical.PutStruct(e, "user", canonical.Sized(w.Segment(), v.User.WireSize(), w.SetUser), v.User.ToWire)
+// ConfigureToWire fills the wire form of the record.
+func ConfigureToWire(e *canonical.Encoder, v *Configure) {
+	if e.Enter("settings", 0, v.Settings.WireSize()) {
+		SettingsToWire(e, &v.Settings)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *UserChange) FromWire(w recordwire.UserChange, d *canonical.Decoder) {
-	v.Base = w.Base()
-	v.Name = d.Text("name", w.Name)
-	if w.HasUser() {
+// ConfigureFromWire reads the wire form of the record.
+func ConfigureFromWire(d *canonical.Decoder, v *Configure) {
+	if d.Enter("settings", 0) {
+		SettingsFromWire(d, &v.Settings)
+		d.Leave()
+	}
+}
+
+// EnrolToWire fills the wire form of the record.
+func EnrolToWire(e *canonical.Encoder, v *Enrol) {
+	if e.Enter("user", 0, canonical.SizeOf(0, 2)) {
+		UserCreationToWire(e, &v.User)
+		e.Leave()
+	}
+}
+
+// EnrolFromWire reads the wire form of the record.
+func EnrolFromWire(d *canonical.Decoder, v *Enrol) {
+	if d.Enter("user", 0) {
+		UserCreationFromWire(d, &v.User)
+		d.Leave()
+	}
+}
+
+// AdmitToWire fills the wire form of the record.
+func AdmitToWire(e *canonical.Encoder, v *Admit) {
+	if e.Enter("execution", 0, v.Execution.WireSize()) {
+		ExecutionToWire(e, &v.Execution)
+		e.Leave()
+	}
+}
+
+// AdmitFromWire reads the wire form of the record.
+func AdmitFromWire(d *canonical.Decoder, v *Admit) {
+	if d.Enter("execution", 0) {
+		ExecutionFromWire(d, &v.Execution)
+		d.Leave()
+	}
+}
+
+// RecordToWire fills the wire form of the record.
+func RecordToWire(e *canonical.Encoder, v *Record) {
+	e.Text("reference", 0, v.Reference)
+	if e.Enter("effect", 1, canonical.UnionSize()) {
+		EffectToWire(e, v.Effect)
+		e.Leave()
+	}
+	if e.Enter("outcome", 2, v.Outcome.WireSize()) {
+		OutcomeToWire(e, &v.Outcome)
+		e.Leave()
+	}
+	e.Bool(0, v.Final)
+}
+
+// RecordFromWire reads the wire form of the record.
+func RecordFromWire(d *canonical.Decoder, v *Record) {
+	v.Reference = d.Text("reference", 0)
+	if d.Enter("effect", 1) {
+		v.Effect = EffectFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("outcome", 2) {
+		OutcomeFromWire(d, &v.Outcome)
+		d.Leave()
+	}
+	v.Final = d.Bool(0)
+}
+
+// FinishToWire fills the wire form of the record.
+func FinishToWire(e *canonical.Encoder, v *Finish) {
+	e.Text("reference", 0, v.Reference)
+	if e.Enter("outcome", 1, v.Outcome.WireSize()) {
+		OutcomeToWire(e, &v.Outcome)
+		e.Leave()
+	}
+	e.Bool(0, v.Restore)
+}
+
+// FinishFromWire reads the wire form of the record.
+func FinishFromWire(d *canonical.Decoder, v *Finish) {
+	v.Reference = d.Text("reference", 0)
+	if d.Enter("outcome", 1) {
+		OutcomeFromWire(d, &v.Outcome)
+		d.Leave()
+	}
+	v.Restore = d.Bool(0)
+}
+
+// AppendToWire fills the wire form of the record.
+func AppendToWire(e *canonical.Encoder, v *Append) {
+	e.Text("owner", 0, v.Owner)
+	e.Uint64(0, v.Base)
+	if e.Enter("operation", 1, canonical.SizeOf(1, 9)) {
+		OperationToWire(e, &v.Operation)
+		e.Leave()
+	}
+	if e.List("steps", 2, len(v.Steps), canonical.Longest(v.Steps, (*Step).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			StepToWire(e, &v.Steps[i])
+		}
+	}
+	e.Text("incomplete", 3, v.Incomplete)
+	if e.List("topologies", 4, len(v.Topologies), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			TopologyToWire(e, &v.Topologies[i])
+		}
+	}
+}
+
+// AppendFromWire reads the wire form of the record.
+func AppendFromWire(d *canonical.Decoder, v *Append) {
+	v.Owner = d.Text("owner", 0)
+	v.Base = d.Uint64(0)
+	if d.Enter("operation", 1) {
+		OperationFromWire(d, &v.Operation)
+		d.Leave()
+	}
+	if n := d.List("steps", 2); n > 0 {
+		v.Steps = make([]Step, n)
+		for i := 0; d.Element(i); i++ {
+			StepFromWire(d, &v.Steps[i])
+		}
+	}
+	v.Incomplete = d.Text("incomplete", 3)
+	if n := d.List("topologies", 4); n > 0 {
+		v.Topologies = make([]Topology, n)
+		for i := 0; d.Element(i); i++ {
+			TopologyFromWire(d, &v.Topologies[i])
+		}
+	}
+}
+
+// TouchToWire fills the wire form of the record.
+func TouchToWire(e *canonical.Encoder, v *Touch) {
+	e.Text("transaction", 0, v.Transaction)
+	e.Text("owner", 1, v.Owner)
+}
+
+// TouchFromWire reads the wire form of the record.
+func TouchFromWire(d *canonical.Decoder, v *Touch) {
+	v.Transaction = d.Text("transaction", 0)
+	v.Owner = d.Text("owner", 1)
+}
+
+// DiscardToWire fills the wire form of the record.
+func DiscardToWire(e *canonical.Encoder, v *Discard) {
+	if e.Enter("reversal", 0, canonical.SizeOf(1, 2)) {
+		TransactionReversalToWire(e, &v.Reversal)
+		e.Leave()
+	}
+}
+
+// DiscardFromWire reads the wire form of the record.
+func DiscardFromWire(d *canonical.Decoder, v *Discard) {
+	if d.Enter("reversal", 0) {
+		TransactionReversalFromWire(d, &v.Reversal)
+		d.Leave()
+	}
+}
+
+// AdmitCommitToWire fills the wire form of the record.
+func AdmitCommitToWire(e *canonical.Encoder, v *AdmitCommit) {
+	e.Text("reference", 0, v.Reference)
+	e.Text("transaction", 1, v.Transaction)
+	e.Uint64(0, v.Base)
+	e.Uint64(8, v.Intakes)
+	if e.Enter("preview", 2, canonical.SizeOf(1, 2)) {
+		PreviewToWire(e, &v.Preview)
+		e.Leave()
+	}
+	if e.List("steps", 3, len(v.Steps), canonical.Longest(v.Steps, (*Step).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			StepToWire(e, &v.Steps[i])
+		}
+	}
+	if e.List("topologies", 4, len(v.Topologies), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			TopologyToWire(e, &v.Topologies[i])
+		}
+	}
+	if e.Enter("outcome", 5, v.Outcome.WireSize()) {
+		OutcomeToWire(e, &v.Outcome)
+		e.Leave()
+	}
+}
+
+// AdmitCommitFromWire reads the wire form of the record.
+func AdmitCommitFromWire(d *canonical.Decoder, v *AdmitCommit) {
+	v.Reference = d.Text("reference", 0)
+	v.Transaction = d.Text("transaction", 1)
+	v.Base = d.Uint64(0)
+	v.Intakes = d.Uint64(8)
+	if d.Enter("preview", 2) {
+		PreviewFromWire(d, &v.Preview)
+		d.Leave()
+	}
+	if n := d.List("steps", 3); n > 0 {
+		v.Steps = make([]Step, n)
+		for i := 0; d.Element(i); i++ {
+			StepFromWire(d, &v.Steps[i])
+		}
+	}
+	if n := d.List("topologies", 4); n > 0 {
+		v.Topologies = make([]Topology, n)
+		for i := 0; d.Element(i); i++ {
+			TopologyFromWire(d, &v.Topologies[i])
+		}
+	}
+	if d.Enter("outcome", 5) {
+		OutcomeFromWire(d, &v.Outcome)
+		d.Leave()
+	}
+}
+
+// RecordEngagementToWire fills the wire form of the record.
+func RecordEngagementToWire(e *canonical.Encoder, v *RecordEngagement) {
+	if e.Enter("engagement", 0, canonical.SizeOf(4, 6)) {
+		EngagementToWire(e, &v.Engagement)
+		e.Leave()
+	}
+	e.Uint8List("events", 1, v.Events)
+}
+
+// RecordEngagementFromWire reads the wire form of the record.
+func RecordEngagementFromWire(d *canonical.Decoder, v *RecordEngagement) {
+	if d.Enter("engagement", 0) {
+		EngagementFromWire(d, &v.Engagement)
+		d.Leave()
+	}
+	v.Events = d.Uint8List("events", 1)
+}
+
+// RecordStepToWire fills the wire form of the record.
+func RecordStepToWire(e *canonical.Encoder, v *RecordStep) {
+	e.Text("transaction", 0, v.Transaction)
+	e.Uint64(0, v.Number)
+}
+
+// RecordStepFromWire reads the wire form of the record.
+func RecordStepFromWire(d *canonical.Decoder, v *RecordStep) {
+	v.Transaction = d.Text("transaction", 0)
+	v.Number = d.Uint64(0)
+}
+
+// FinishStepToWire fills the wire form of the record.
+func FinishStepToWire(e *canonical.Encoder, v *FinishStep) {
+	e.Text("transaction", 0, v.Transaction)
+	e.Uint64(0, v.Number)
+	if e.Enter("outcome", 1, v.Outcome.WireSize()) {
+		OutcomeToWire(e, &v.Outcome)
+		e.Leave()
+	}
+	e.Bool(64, v.Restore)
+	e.TextList("notes", 2, v.Notes)
+}
+
+// FinishStepFromWire reads the wire form of the record.
+func FinishStepFromWire(d *canonical.Decoder, v *FinishStep) {
+	v.Transaction = d.Text("transaction", 0)
+	v.Number = d.Uint64(0)
+	if d.Enter("outcome", 1) {
+		OutcomeFromWire(d, &v.Outcome)
+		d.Leave()
+	}
+	v.Restore = d.Bool(64)
+	v.Notes = d.TextList("notes", 2)
+}
+
+// SweepToWire fills the wire form of the record.
+func SweepToWire(e *canonical.Encoder, v *Sweep) {
+	e.Uint64(0, v.Limit)
+}
+
+// SweepFromWire reads the wire form of the record.
+func SweepFromWire(d *canonical.Decoder, v *Sweep) {
+	v.Limit = d.Uint64(0)
+}
+
+// EnvelopeToWire fills the wire form of the record.
+func EnvelopeToWire(e *canonical.Encoder, v *Envelope) {
+	e.Int64(0, v.At)
+	if e.Enter("command", 0, canonical.UnionSize()) {
+		CommandToWire(e, v.Command)
+		e.Leave()
+	}
+}
+
+// EnvelopeFromWire reads the wire form of the record.
+func EnvelopeFromWire(d *canonical.Decoder, v *Envelope) {
+	v.At = d.Int64(0)
+	if d.Enter("command", 0) {
+		v.Command = CommandFromWire(d)
+		d.Leave()
+	}
+}
+
+// FreezeToWire fills the wire form of the record.
+func FreezeToWire(e *canonical.Encoder, v *Freeze) {
+	e.Text("reference", 0, v.Reference)
+	if e.Enter("step", 1, v.Step.WireSize()) {
+		StepToWire(e, &v.Step)
+		e.Leave()
+	}
+	if e.Enter("outcome", 2, v.Outcome.WireSize()) {
+		OutcomeToWire(e, &v.Outcome)
+		e.Leave()
+	}
+}
+
+// FreezeFromWire reads the wire form of the record.
+func FreezeFromWire(d *canonical.Decoder, v *Freeze) {
+	v.Reference = d.Text("reference", 0)
+	if d.Enter("step", 1) {
+		StepFromWire(d, &v.Step)
+		d.Leave()
+	}
+	if d.Enter("outcome", 2) {
+		OutcomeFromWire(d, &v.Outcome)
+		d.Leave()
+	}
+}
+
+// StoreReportToWire fills the wire form of the record.
+func StoreReportToWire(e *canonical.Encoder, v *StoreReport) {
+	if e.Enter("preview", 0, canonical.SizeOf(1, 2)) {
+		PreviewToWire(e, &v.Preview)
+		e.Leave()
+	}
+	e.Text("incomplete", 1, v.Incomplete)
+	if e.List("steps", 2, len(v.Steps), canonical.Longest(v.Steps, (*Step).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			StepToWire(e, &v.Steps[i])
+		}
+	}
+	if e.List("topologies", 3, len(v.Topologies), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			TopologyToWire(e, &v.Topologies[i])
+		}
+	}
+}
+
+// StoreReportFromWire reads the wire form of the record.
+func StoreReportFromWire(d *canonical.Decoder, v *StoreReport) {
+	if d.Enter("preview", 0) {
+		PreviewFromWire(d, &v.Preview)
+		d.Leave()
+	}
+	v.Incomplete = d.Text("incomplete", 1)
+	if n := d.List("steps", 2); n > 0 {
+		v.Steps = make([]Step, n)
+		for i := 0; d.Element(i); i++ {
+			StepFromWire(d, &v.Steps[i])
+		}
+	}
+	if n := d.List("topologies", 3); n > 0 {
+		v.Topologies = make([]Topology, n)
+		for i := 0; d.Element(i); i++ {
+			TopologyFromWire(d, &v.Topologies[i])
+		}
+	}
+}
+
+// UserChangeToWire fills the wire form of the record.
+func UserChangeToWire(e *canonical.Encoder, v *UserChange) {
+	e.Uint64(0, v.Base)
+	e.Text("name", 0, v.Name)
+	if v.User != nil && e.Enter("user", 1, v.User.WireSize()) {
+		UserToWire(e, v.User)
+		e.Leave()
+	}
+}
+
+// UserChangeFromWire reads the wire form of the record.
+func UserChangeFromWire(d *canonical.Decoder, v *UserChange) {
+	v.Base = d.Uint64(0)
+	v.Name = d.Text("name", 0)
+	if d.Has(1) && d.Enter("user", 1) {
 		v.User = new(User)
-		canonical.Struct(d, "user", w.User, v.User.FromWire)
+		UserFromWire(d, v.User)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Takeover) ToWire(w recordwire.Takeover, e *canonical.Encoder) {
-	e.Text("node", v.Node, w.SetNode)
+// TakeoverToWire fills the wire form of the record.
+func TakeoverToWire(e *canonical.Encoder, v *Takeover) {
+	e.Text("node", 0, v.Node)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Takeover) FromWire(w recordwire.Takeover, d *canonical.Decoder) {
-	v.Node = d.Text("node", w.Node)
+// TakeoverFromWire reads the wire form of the record.
+func TakeoverFromWire(d *canonical.Decoder, v *Takeover) {
+	v.Node = d.Text("node", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *DomainRemoval) ToWire(w recordwire.DomainRemoval, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	w.SetBase(v.Base)
+// DomainRemovalToWire fills the wire form of the record.
+func DomainRemovalToWire(e *canonical.Encoder, v *DomainRemoval) {
+	e.Text("domain", 0, v.Domain)
+	e.Uint64(0, v.Base)
 }
 
-// FromWire reads the wire form of the record.
-func (v *DomainRemoval) FromWire(w recordwire.DomainRemoval, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Base = w.Base()
+// DomainRemovalFromWire reads the wire form of the record.
+func DomainRemovalFromWire(d *canonical.Decoder, v *DomainRemoval) {
+	v.Domain = d.Text("domain", 0)
+	v.Base = d.Uint64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *ResourceRemoval) ToWire(w recordwire.ResourceRemoval, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	w.SetBase(v.Base)
-	e.Text("name", v.Name, w.SetName)
+// ResourceRemovalToWire fills the wire form of the record.
+func ResourceRemovalToWire(e *canonical.Encoder, v *ResourceRemoval) {
+	e.Text("domain", 0, v.Domain)
+	e.Uint64(0, v.Base)
+	e.Text("name", 1, v.Name)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ResourceRemoval) FromWire(w recordwire.ResourceRemoval, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Base = w.Base()
-	v.Name = d.Text("name", w.Name)
+// ResourceRemovalFromWire reads the wire form of the record.
+func ResourceRemovalFromWire(d *canonical.Decoder, v *ResourceRemoval) {
+	v.Domain = d.Text("domain", 0)
+	v.Base = d.Uint64(0)
+	v.Name = d.Text("name", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Reassignment) ToWire(w recordwire.Reassignment, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	w.SetBase(v.Base)
-	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
-	if v.Premises != nil {
-		canonical.PutStruct(e, "premises", w.NewPremises, v.Premises.ToWire)
+// ReassignmentToWire fills the wire form of the record.
+func ReassignmentToWire(e *canonical.Encoder, v *Reassignment) {
+	e.Text("domain", 0, v.Domain)
+	e.Uint64(0, v.Base)
+	if e.List("nodes", 1, len(v.Nodes), canonical.Longest(v.Nodes, (*ScheduledNode).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			ScheduledNodeToWire(e, &v.Nodes[i])
+		}
+	}
+	if v.Premises != nil && e.Enter("premises", 2, canonical.SizeOf(1, 2)) {
+		PremisesToWire(e, v.Premises)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Reassignment) FromWire(w recordwire.Reassignment, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Base = w.Base()
-	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
-	if w.HasPremises() {
+// ReassignmentFromWire reads the wire form of the record.
+func ReassignmentFromWire(d *canonical.Decoder, v *Reassignment) {
+	v.Domain = d.Text("domain", 0)
+	v.Base = d.Uint64(0)
+	if n := d.List("nodes", 1); n > 0 {
+		v.Nodes = make([]ScheduledNode, n)
+		for i := 0; d.Element(i); i++ {
+			ScheduledNodeFromWire(d, &v.Nodes[i])
+		}
+	}
+	if d.Has(2) && d.Enter("premises", 2) {
 		v.Premises = new(Premises)
-		canonical.Struct(d, "premises", w.Premises, v.Premises.FromWire)
+		PremisesFromWire(d, v.Premises)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Premises) ToWire(w recordwire.Premises, e *canonical.Encoder) {
-	w.SetTerm(v.Term)
-	canonical.PutScalars(e, "voters", v.Voters, w.NewVoters)
-	canonical.PutTexts(e, "cordoned", v.Cordoned, w.NewCordoned)
+// PremisesToWire fills the wire form of the record.
+func PremisesToWire(e *canonical.Encoder, v *Premises) {
+	e.Uint64(0, v.Term)
+	e.Uint64List("voters", 0, v.Voters)
+	e.TextList("cordoned", 1, v.Cordoned)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Premises) FromWire(w recordwire.Premises, d *canonical.Decoder) {
-	v.Term = w.Term()
-	v.Voters = canonical.Scalars[uint64](d, "voters", w.Voters)
-	v.Cordoned = canonical.Texts(d, "cordoned", w.Cordoned)
+// PremisesFromWire reads the wire form of the record.
+func PremisesFromWire(d *canonical.Decoder, v *Premises) {
+	v.Term = d.Uint64(0)
+	v.Voters = d.Uint64List("voters", 0)
+	v.Cordoned = d.TextList("cordoned", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *RaiseRelease) ToWire(w recordwire.RaiseRelease, e *canonical.Encoder) {
-	w.SetRelease(v.Release)
-	canonical.PutScalars(e, "members", v.Members, w.NewMembers)
+// RaiseReleaseToWire fills the wire form of the record.
+func RaiseReleaseToWire(e *canonical.Encoder, v *RaiseRelease) {
+	e.Uint32(0, v.Release)
+	e.Uint64List("members", 0, v.Members)
 }
 
-// FromWire reads the wire form of the record.
-func (v *RaiseRelease) FromWire(w recordwire.RaiseRelease, d *canonical.Decoder) {
-	v.Release = w.Release()
-	v.Members = canonical.Scalars[uint64](d, "members", w.Members)
+// RaiseReleaseFromWire reads the wire form of the record.
+func RaiseReleaseFromWire(d *canonical.Decoder, v *RaiseRelease) {
+	v.Release = d.Uint32(0)
+	v.Members = d.Uint64List("members", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Copies) ToWire(w recordwire.Copies, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
-	w.SetBorn(v.Born)
-	w.SetOwned(v.Owned)
-	w.SetReign(v.Reign)
-	canonical.PutTexts(e, "holders", v.Holders, w.NewHolders)
-	w.SetChanged(v.Changed)
-	canonical.PutTexts(e, "ancestors", v.Ancestors, w.NewAncestors)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Copies) FromWire(w recordwire.Copies, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
-	v.Born = w.Born()
-	v.Owned = w.Owned()
-	v.Reign = w.Reign()
-	v.Holders = canonical.Texts(d, "holders", w.Holders)
-	v.Changed = w.Changed()
-	v.Ancestors = canonical.Texts(d, "ancestors", w.Ancestors)
-}
-
-// ToWire fills the wire form of the record.
-func (v *BeginReign) ToWire(w recordwire.BeginReign, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
-	e.Text("node", v.Node, w.SetNode)
-	w.SetOwned(v.Owned)
-}
-
-// FromWire reads the wire form of the record.
-func (v *BeginReign) FromWire(w recordwire.BeginReign, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
-	v.Node = d.Text("node", w.Node)
-	v.Owned = w.Owned()
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetHolders) ToWire(w recordwire.SetHolders, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
-	e.Text("node", v.Node, w.SetNode)
-	w.SetReign(v.Reign)
-	w.SetBase(v.Base)
-	canonical.PutTexts(e, "holders", v.Holders, w.NewHolders)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetHolders) FromWire(w recordwire.SetHolders, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
-	v.Node = d.Text("node", w.Node)
-	v.Reign = w.Reign()
-	v.Base = w.Base()
-	v.Holders = canonical.Texts(d, "holders", w.Holders)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Cordoning) ToWire(w recordwire.Cordoning, e *canonical.Encoder) {
-	e.Text("node", v.Node, w.SetNode)
-	w.SetCordoned(v.Cordoned)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Cordoning) FromWire(w recordwire.Cordoning, d *canonical.Decoder) {
-	v.Node = d.Text("node", w.Node)
-	v.Cordoned = w.Cordoned()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Relocation) ToWire(w recordwire.Relocation, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	w.SetBase(v.Base)
-	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Relocation) FromWire(w recordwire.Relocation, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Base = w.Base()
-	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Restoration) ToWire(w recordwire.Restoration, e *canonical.Encoder) {
-	w.SetSize(v.Size)
-	e.Bytes("blake3", v.BLAKE3, w.SetBlake3)
-	w.SetState(v.State)
-	w.SetSteps(v.Steps)
-	w.SetCreated(v.Created)
-	w.SetSkipped(v.Skipped)
-	w.SetReplaced(v.Replaced)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Restoration) FromWire(w recordwire.Restoration, d *canonical.Decoder) {
-	v.Size = w.Size()
-	v.BLAKE3 = d.Bytes("blake3", w.Blake3)
-	v.State = w.State()
-	v.Steps = w.Steps()
-	v.Created = w.Created()
-	v.Skipped = w.Skipped()
-	v.Replaced = w.Replaced()
-}
-
-// ToWire fills the wire form of the record.
-func (v *AdvanceRestore) ToWire(w recordwire.AdvanceRestore, e *canonical.Encoder) {
-	e.Text("reference", v.Reference, w.SetReference)
-	w.SetStep(v.Step)
-	canonical.PutUnion(e, "change", v.Change, w.NewChange, RestoreChangeToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *AdvanceRestore) FromWire(w recordwire.AdvanceRestore, d *canonical.Decoder) {
-	v.Reference = d.Text("reference", w.Reference)
-	v.Step = w.Step()
-	v.Change = canonical.Union(d, "change", w.Change, RestoreChangeFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *UserImport) ToWire(w recordwire.UserImport, e *canonical.Encoder) {
-	w.SetBase(v.Base)
-	canonical.PutStructs(e, "users", v.Users, canonical.SizedList(w.Segment(), v.Users, (*User).WireSize, w.SetUsers), (*User).ToWire)
-	w.SetSkipped(v.Skipped)
-}
-
-// FromWire reads the wire form of the record.
-func (v *UserImport) FromWire(w recordwire.UserImport, d *canonical.Decoder) {
-	v.Base = w.Base()
-	v.Users = canonical.Structs(d, "users", w.Users, (*User).FromWire)
-	v.Skipped = w.Skipped()
-}
-
-// ToWire fills the wire form of the record.
-func (v *DomainImport) ToWire(w recordwire.DomainImport, e *canonical.Encoder) {
-	canonical.PutStruct(e, "domain", canonical.Sized(w.Segment(), v.Domain.WireSize(), w.SetDomain), v.Domain.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DomainImport) FromWire(w recordwire.DomainImport, d *canonical.Decoder) {
-	canonical.Struct(d, "domain", w.Domain, v.Domain.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *VersionImport) ToWire(w recordwire.VersionImport, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	canonical.PutStructs(e, "resources", v.Resources, w.NewResources, (*Resource).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *VersionImport) FromWire(w recordwire.VersionImport, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Resources = canonical.Structs(d, "resources", w.Resources, (*Resource).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ModelImport) ToWire(w recordwire.ModelImport, e *canonical.Encoder) {
-	canonical.PutStruct(e, "change", w.NewChange, v.Change.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ModelImport) FromWire(w recordwire.ModelImport, d *canonical.Decoder) {
-	canonical.Struct(d, "change", w.Change, v.Change.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *StateImport) ToWire(w recordwire.StateImport, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-}
-
-// FromWire reads the wire form of the record.
-func (v *StateImport) FromWire(w recordwire.StateImport, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-}
-
-// ToWire fills the wire form of the record.
-func (v *DomainCompletion) ToWire(w recordwire.DomainCompletion, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	canonical.PutStructs(e, "copies", v.Copies, w.NewCopies, (*Copies).ToWire)
-	w.SetResume(v.Resume)
-	if v.Clock != nil {
-		canonical.PutStruct(e, "clock", w.NewClock, v.Clock.ToWire)
+// CopiesToWire fills the wire form of the record.
+func CopiesToWire(e *canonical.Encoder, v *Copies) {
+	e.Text("domain", 0, v.Domain)
+	if e.Enter("key", 1, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, &v.Key)
+		e.Leave()
 	}
-	w.SetBase(v.Base)
-	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
+	e.Uint64(0, v.Born)
+	e.Uint64(8, v.Owned)
+	e.Uint64(16, v.Reign)
+	e.TextList("holders", 2, v.Holders)
+	e.Uint64(24, v.Changed)
+	e.TextList("ancestors", 3, v.Ancestors)
 }
 
-// FromWire reads the wire form of the record.
-func (v *DomainCompletion) FromWire(w recordwire.DomainCompletion, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Copies = canonical.Structs(d, "copies", w.Copies, (*Copies).FromWire)
-	v.Resume = w.Resume()
-	if w.HasClock() {
+// CopiesFromWire reads the wire form of the record.
+func CopiesFromWire(d *canonical.Decoder, v *Copies) {
+	v.Domain = d.Text("domain", 0)
+	if d.Enter("key", 1) {
+		model.KeyFromWire(d, &v.Key)
+		d.Leave()
+	}
+	v.Born = d.Uint64(0)
+	v.Owned = d.Uint64(8)
+	v.Reign = d.Uint64(16)
+	v.Holders = d.TextList("holders", 2)
+	v.Changed = d.Uint64(24)
+	v.Ancestors = d.TextList("ancestors", 3)
+}
+
+// BeginReignToWire fills the wire form of the record.
+func BeginReignToWire(e *canonical.Encoder, v *BeginReign) {
+	e.Text("domain", 0, v.Domain)
+	if e.Enter("key", 1, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, &v.Key)
+		e.Leave()
+	}
+	e.Text("node", 2, v.Node)
+	e.Uint64(0, v.Owned)
+}
+
+// BeginReignFromWire reads the wire form of the record.
+func BeginReignFromWire(d *canonical.Decoder, v *BeginReign) {
+	v.Domain = d.Text("domain", 0)
+	if d.Enter("key", 1) {
+		model.KeyFromWire(d, &v.Key)
+		d.Leave()
+	}
+	v.Node = d.Text("node", 2)
+	v.Owned = d.Uint64(0)
+}
+
+// SetHoldersToWire fills the wire form of the record.
+func SetHoldersToWire(e *canonical.Encoder, v *SetHolders) {
+	e.Text("domain", 0, v.Domain)
+	if e.Enter("key", 1, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, &v.Key)
+		e.Leave()
+	}
+	e.Text("node", 2, v.Node)
+	e.Uint64(0, v.Reign)
+	e.Uint64(8, v.Base)
+	e.TextList("holders", 3, v.Holders)
+}
+
+// SetHoldersFromWire reads the wire form of the record.
+func SetHoldersFromWire(d *canonical.Decoder, v *SetHolders) {
+	v.Domain = d.Text("domain", 0)
+	if d.Enter("key", 1) {
+		model.KeyFromWire(d, &v.Key)
+		d.Leave()
+	}
+	v.Node = d.Text("node", 2)
+	v.Reign = d.Uint64(0)
+	v.Base = d.Uint64(8)
+	v.Holders = d.TextList("holders", 3)
+}
+
+// CordoningToWire fills the wire form of the record.
+func CordoningToWire(e *canonical.Encoder, v *Cordoning) {
+	e.Text("node", 0, v.Node)
+	e.Bool(0, v.Cordoned)
+}
+
+// CordoningFromWire reads the wire form of the record.
+func CordoningFromWire(d *canonical.Decoder, v *Cordoning) {
+	v.Node = d.Text("node", 0)
+	v.Cordoned = d.Bool(0)
+}
+
+// RelocationToWire fills the wire form of the record.
+func RelocationToWire(e *canonical.Encoder, v *Relocation) {
+	e.Text("domain", 0, v.Domain)
+	e.Uint64(0, v.Base)
+	if e.List("nodes", 1, len(v.Nodes), canonical.Longest(v.Nodes, (*ScheduledNode).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			ScheduledNodeToWire(e, &v.Nodes[i])
+		}
+	}
+}
+
+// RelocationFromWire reads the wire form of the record.
+func RelocationFromWire(d *canonical.Decoder, v *Relocation) {
+	v.Domain = d.Text("domain", 0)
+	v.Base = d.Uint64(0)
+	if n := d.List("nodes", 1); n > 0 {
+		v.Nodes = make([]ScheduledNode, n)
+		for i := 0; d.Element(i); i++ {
+			ScheduledNodeFromWire(d, &v.Nodes[i])
+		}
+	}
+}
+
+// RestorationToWire fills the wire form of the record.
+func RestorationToWire(e *canonical.Encoder, v *Restoration) {
+	e.Uint64(0, v.Size)
+	e.Bytes("blake3", 0, v.BLAKE3)
+	e.Uint8(8, v.State)
+	e.Uint32(12, v.Steps)
+	e.Uint32(16, v.Created)
+	e.Uint32(20, v.Skipped)
+	e.Uint32(24, v.Replaced)
+}
+
+// RestorationFromWire reads the wire form of the record.
+func RestorationFromWire(d *canonical.Decoder, v *Restoration) {
+	v.Size = d.Uint64(0)
+	v.BLAKE3 = d.Bytes("blake3", 0)
+	v.State = d.Uint8(8)
+	v.Steps = d.Uint32(12)
+	v.Created = d.Uint32(16)
+	v.Skipped = d.Uint32(20)
+	v.Replaced = d.Uint32(24)
+}
+
+// AdvanceRestoreToWire fills the wire form of the record.
+func AdvanceRestoreToWire(e *canonical.Encoder, v *AdvanceRestore) {
+	e.Text("reference", 0, v.Reference)
+	e.Uint32(0, v.Step)
+	if e.Enter("change", 1, canonical.UnionSize()) {
+		RestoreChangeToWire(e, v.Change)
+		e.Leave()
+	}
+}
+
+// AdvanceRestoreFromWire reads the wire form of the record.
+func AdvanceRestoreFromWire(d *canonical.Decoder, v *AdvanceRestore) {
+	v.Reference = d.Text("reference", 0)
+	v.Step = d.Uint32(0)
+	if d.Enter("change", 1) {
+		v.Change = RestoreChangeFromWire(d)
+		d.Leave()
+	}
+}
+
+// UserImportToWire fills the wire form of the record.
+func UserImportToWire(e *canonical.Encoder, v *UserImport) {
+	e.Uint64(0, v.Base)
+	if e.List("users", 0, len(v.Users), canonical.Longest(v.Users, (*User).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			UserToWire(e, &v.Users[i])
+		}
+	}
+	e.Uint32(8, v.Skipped)
+}
+
+// UserImportFromWire reads the wire form of the record.
+func UserImportFromWire(d *canonical.Decoder, v *UserImport) {
+	v.Base = d.Uint64(0)
+	if n := d.List("users", 0); n > 0 {
+		v.Users = make([]User, n)
+		for i := 0; d.Element(i); i++ {
+			UserFromWire(d, &v.Users[i])
+		}
+	}
+	v.Skipped = d.Uint32(8)
+}
+
+// DomainImportToWire fills the wire form of the record.
+func DomainImportToWire(e *canonical.Encoder, v *DomainImport) {
+	if e.Enter("domain", 0, v.Domain.WireSize()) {
+		DomainToWire(e, &v.Domain)
+		e.Leave()
+	}
+}
+
+// DomainImportFromWire reads the wire form of the record.
+func DomainImportFromWire(d *canonical.Decoder, v *DomainImport) {
+	if d.Enter("domain", 0) {
+		DomainFromWire(d, &v.Domain)
+		d.Leave()
+	}
+}
+
+// VersionImportToWire fills the wire form of the record.
+func VersionImportToWire(e *canonical.Encoder, v *VersionImport) {
+	e.Text("domain", 0, v.Domain)
+	if e.List("resources", 1, len(v.Resources), canonical.SizeOf(0, 3)) {
+		for i := 0; e.Element(i); i++ {
+			ResourceToWire(e, &v.Resources[i])
+		}
+	}
+}
+
+// VersionImportFromWire reads the wire form of the record.
+func VersionImportFromWire(d *canonical.Decoder, v *VersionImport) {
+	v.Domain = d.Text("domain", 0)
+	if n := d.List("resources", 1); n > 0 {
+		v.Resources = make([]Resource, n)
+		for i := 0; d.Element(i); i++ {
+			ResourceFromWire(d, &v.Resources[i])
+		}
+	}
+}
+
+// ModelImportToWire fills the wire form of the record.
+func ModelImportToWire(e *canonical.Encoder, v *ModelImport) {
+	if e.Enter("change", 0, canonical.SizeOf(2, 4)) {
+		ModelChangeToWire(e, &v.Change)
+		e.Leave()
+	}
+}
+
+// ModelImportFromWire reads the wire form of the record.
+func ModelImportFromWire(d *canonical.Decoder, v *ModelImport) {
+	if d.Enter("change", 0) {
+		ModelChangeFromWire(d, &v.Change)
+		d.Leave()
+	}
+}
+
+// StateImportToWire fills the wire form of the record.
+func StateImportToWire(e *canonical.Encoder, v *StateImport) {
+	e.Text("domain", 0, v.Domain)
+}
+
+// StateImportFromWire reads the wire form of the record.
+func StateImportFromWire(d *canonical.Decoder, v *StateImport) {
+	v.Domain = d.Text("domain", 0)
+}
+
+// DomainCompletionToWire fills the wire form of the record.
+func DomainCompletionToWire(e *canonical.Encoder, v *DomainCompletion) {
+	e.Text("domain", 0, v.Domain)
+	if e.List("copies", 1, len(v.Copies), canonical.SizeOf(4, 4)) {
+		for i := 0; e.Element(i); i++ {
+			CopiesToWire(e, &v.Copies[i])
+		}
+	}
+	e.Bool(0, v.Resume)
+	if v.Clock != nil && e.Enter("clock", 2, canonical.SizeOf(5, 0)) {
+		DomainClockToWire(e, v.Clock)
+		e.Leave()
+	}
+	e.Uint64(8, v.Base)
+	if e.List("nodes", 3, len(v.Nodes), canonical.Longest(v.Nodes, (*ScheduledNode).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			ScheduledNodeToWire(e, &v.Nodes[i])
+		}
+	}
+}
+
+// DomainCompletionFromWire reads the wire form of the record.
+func DomainCompletionFromWire(d *canonical.Decoder, v *DomainCompletion) {
+	v.Domain = d.Text("domain", 0)
+	if n := d.List("copies", 1); n > 0 {
+		v.Copies = make([]Copies, n)
+		for i := 0; d.Element(i); i++ {
+			CopiesFromWire(d, &v.Copies[i])
+		}
+	}
+	v.Resume = d.Bool(0)
+	if d.Has(2) && d.Enter("clock", 2) {
 		v.Clock = new(DomainClock)
-		canonical.Struct(d, "clock", w.Clock, v.Clock.FromWire)
+		DomainClockFromWire(d, v.Clock)
+		d.Leave()
 	}
-	v.Base = w.Base()
-	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
+	v.Base = d.Uint64(8)
+	if n := d.List("nodes", 3); n > 0 {
+		v.Nodes = make([]ScheduledNode, n)
+		for i := 0; d.Element(i); i++ {
+			ScheduledNodeFromWire(d, &v.Nodes[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *HolderRemoval) ToWire(w recordwire.HolderRemoval, e *canonical.Encoder) {
-	e.Text("node", v.Node, w.SetNode)
+// HolderRemovalToWire fills the wire form of the record.
+func HolderRemovalToWire(e *canonical.Encoder, v *HolderRemoval) {
+	e.Text("node", 0, v.Node)
 }
 
-// FromWire reads the wire form of the record.
-func (v *HolderRemoval) FromWire(w recordwire.HolderRemoval, d *canonical.Decoder) {
-	v.Node = d.Text("node", w.Node)
+// HolderRemovalFromWire reads the wire form of the record.
+func HolderRemovalFromWire(d *canonical.Decoder, v *HolderRemoval) {
+	v.Node = d.Text("node", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *DomainClock) ToWire(w recordwire.DomainClock, e *canonical.Encoder) {
-	w.SetPeriod(v.Period)
-	w.SetSkew(v.Skew)
-	w.SetWall(v.Wall)
-	w.SetLogical(v.Logical)
-	w.SetRate(v.Rate)
+// DomainClockToWire fills the wire form of the record.
+func DomainClockToWire(e *canonical.Encoder, v *DomainClock) {
+	e.Int64(0, v.Period)
+	e.Int64(8, v.Skew)
+	e.Int64(16, v.Wall)
+	e.Int64(24, v.Logical)
+	e.Float64(32, v.Rate)
 }
 
-// FromWire reads the wire form of the record.
-func (v *DomainClock) FromWire(w recordwire.DomainClock, d *canonical.Decoder) {
-	v.Period = w.Period()
-	v.Skew = w.Skew()
-	v.Wall = w.Wall()
-	v.Logical = w.Logical()
-	v.Rate = w.Rate()
+// DomainClockFromWire reads the wire form of the record.
+func DomainClockFromWire(d *canonical.Decoder, v *DomainClock) {
+	v.Period = d.Int64(0)
+	v.Skew = d.Int64(8)
+	v.Wall = d.Int64(16)
+	v.Logical = d.Int64(24)
+	v.Rate = d.Float64(32)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SourceOrigin) ToWire(w recordwire.SourceOrigin, e *canonical.Encoder) {
-	w.SetVersion(v.Version)
+// SourceOriginToWire fills the wire form of the record.
+func SourceOriginToWire(e *canonical.Encoder, v *SourceOrigin) {
+	e.Uint64(0, v.Version)
 	if v.At != nil {
-		w.SetAtPresent(true)
-		w.SetAt(*v.At)
+		e.Bool(64, true)
+		e.Int64(16, *v.At)
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SourceOrigin) FromWire(w recordwire.SourceOrigin, d *canonical.Decoder) {
-	v.Version = w.Version()
-	if w.AtPresent() {
-		value := w.At()
-		v.At = &value
+// SourceOriginFromWire reads the wire form of the record.
+func SourceOriginFromWire(d *canonical.Decoder, v *SourceOrigin) {
+	v.Version = d.Uint64(0)
+	if d.Bool(64) {
+		v.At = new(d.Int64(16))
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Reset) ToWire(w recordwire.Reset, e *canonical.Encoder) {
-	w.SetNumber(v.Number)
-	e.Bytes("branch", v.Branch, w.SetBranch)
-	w.SetStartVersion(v.StartVersion)
+// ResetToWire fills the wire form of the record.
+func ResetToWire(e *canonical.Encoder, v *Reset) {
+	e.Uint64(0, v.Number)
+	e.Bytes("branch", 0, v.Branch)
+	e.Uint64(8, v.StartVersion)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Reset) FromWire(w recordwire.Reset, d *canonical.Decoder) {
-	v.Number = w.Number()
-	v.Branch = d.Bytes("branch", w.Branch)
-	v.StartVersion = w.StartVersion()
+// ResetFromWire reads the wire form of the record.
+func ResetFromWire(d *canonical.Decoder, v *Reset) {
+	v.Number = d.Uint64(0)
+	v.Branch = d.Bytes("branch", 0)
+	v.StartVersion = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *ScheduledNode) ToWire(w recordwire.ScheduledNode, e *canonical.Encoder) {
-	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
-	e.Text("primary", v.Primary, w.SetPrimary)
-	canonical.PutTexts(e, "replicas", v.Replicas, w.NewReplicas)
-	w.SetEveryNode(v.EveryNode)
-	canonical.PutTexts(e, "former", v.Former, w.NewFormer)
-	canonical.PutTexts(e, "listeners", v.Listeners, w.NewListeners)
-	if v.Failovers != 0 {
-		w.SetFailovers(v.Failovers)
+// ScheduledNodeToWire fills the wire form of the record.
+func ScheduledNodeToWire(e *canonical.Encoder, v *ScheduledNode) {
+	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, &v.Key)
+		e.Leave()
 	}
-	if v.Recoveries != 0 {
-		w.SetRecoveries(v.Recoveries)
+	e.Text("primary", 1, v.Primary)
+	e.TextList("replicas", 2, v.Replicas)
+	e.Bool(0, v.EveryNode)
+	e.TextList("former", 3, v.Former)
+	e.TextList("listeners", 4, v.Listeners)
+	e.Uint64(8, v.Failovers)
+	e.Uint64(16, v.Recoveries)
+	if e.List("resets", 5, len(v.Resets), canonical.SizeOf(2, 1)) {
+		for i := 0; e.Element(i); i++ {
+			ResetToWire(e, &v.Resets[i])
+		}
 	}
-	canonical.PutStructs(e, "resets", v.Resets, w.NewResets, (*Reset).ToWire)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ScheduledNode) FromWire(w recordwire.ScheduledNode, d *canonical.Decoder) {
-	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
-	v.Primary = d.Text("primary", w.Primary)
-	v.Replicas = canonical.Texts(d, "replicas", w.Replicas)
-	v.EveryNode = w.EveryNode()
-	v.Former = canonical.Texts(d, "former", w.Former)
-	v.Listeners = canonical.Texts(d, "listeners", w.Listeners)
-	v.Failovers = w.Failovers()
-	v.Recoveries = w.Recoveries()
-	v.Resets = canonical.Structs(d, "resets", w.Resets, (*Reset).FromWire)
+// ScheduledNodeFromWire reads the wire form of the record.
+func ScheduledNodeFromWire(d *canonical.Decoder, v *ScheduledNode) {
+	if d.Enter("key", 0) {
+		model.KeyFromWire(d, &v.Key)
+		d.Leave()
+	}
+	v.Primary = d.Text("primary", 1)
+	v.Replicas = d.TextList("replicas", 2)
+	v.EveryNode = d.Bool(0)
+	v.Former = d.TextList("former", 3)
+	v.Listeners = d.TextList("listeners", 4)
+	v.Failovers = d.Uint64(8)
+	v.Recoveries = d.Uint64(16)
+	if n := d.List("resets", 5); n > 0 {
+		v.Resets = make([]Reset, n)
+		for i := 0; d.Element(i); i++ {
+			ResetFromWire(d, &v.Resets[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *DomainSchedule) ToWire(w recordwire.DomainSchedule, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	canonical.PutEnum(e, "status", v.Status, w.SetStatus)
-	w.SetStartVersion(v.StartVersion)
-	if v.Clock != nil {
-		canonical.PutStruct(e, "clock", w.NewClock, v.Clock.ToWire)
+// DomainScheduleToWire fills the wire form of the record.
+func DomainScheduleToWire(e *canonical.Encoder, v *DomainSchedule) {
+	e.Text("domain", 0, v.Domain)
+	e.Enum("status", 0, uint8(v.Status), 3)
+	e.Uint64(8, v.StartVersion)
+	if v.Clock != nil && e.Enter("clock", 1, canonical.SizeOf(5, 0)) {
+		DomainClockToWire(e, v.Clock)
+		e.Leave()
 	}
-	if v.Origin != nil {
-		canonical.PutStruct(e, "origin", w.NewOrigin, v.Origin.ToWire)
+	if v.Origin != nil && e.Enter("origin", 2, canonical.SizeOf(3, 0)) {
+		SourceOriginToWire(e, v.Origin)
+		e.Leave()
 	}
-	canonical.PutUnions(e, "models", v.Models, w.NewModels, model.ModelToWire)
-	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*ScheduledNode).WireSize, w.SetNodes), (*ScheduledNode).ToWire)
+	if e.List("models", 3, len(v.Models), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			model.ModelToWire(e, v.Models[i])
+		}
+	}
+	if e.List("nodes", 4, len(v.Nodes), canonical.Longest(v.Nodes, (*ScheduledNode).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			ScheduledNodeToWire(e, &v.Nodes[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *DomainSchedule) FromWire(w recordwire.DomainSchedule, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.Status = canonical.Enum[DomainStatus](d, "status", w.Status())
-	v.StartVersion = w.StartVersion()
-	if w.HasClock() {
+// DomainScheduleFromWire reads the wire form of the record.
+func DomainScheduleFromWire(d *canonical.Decoder, v *DomainSchedule) {
+	v.Domain = d.Text("domain", 0)
+	v.Status = DomainStatus(d.Enum("status", 0, 3))
+	v.StartVersion = d.Uint64(8)
+	if d.Has(1) && d.Enter("clock", 1) {
 		v.Clock = new(DomainClock)
-		canonical.Struct(d, "clock", w.Clock, v.Clock.FromWire)
+		DomainClockFromWire(d, v.Clock)
+		d.Leave()
 	}
-	if w.HasOrigin() {
+	if d.Has(2) && d.Enter("origin", 2) {
 		v.Origin = new(SourceOrigin)
-		canonical.Struct(d, "origin", w.Origin, v.Origin.FromWire)
+		SourceOriginFromWire(d, v.Origin)
+		d.Leave()
 	}
-	v.Models = canonical.Unions(d, "models", w.Models, model.ModelFromWire)
-	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScheduledNode).FromWire)
+	if n := d.List("models", 3); n > 0 {
+		v.Models = make([]model.Model, n)
+		for i := 0; d.Element(i); i++ {
+			v.Models[i] = model.ModelFromWire(d)
+		}
+	}
+	if n := d.List("nodes", 4); n > 0 {
+		v.Nodes = make([]ScheduledNode, n)
+		for i := 0; d.Element(i); i++ {
+			ScheduledNodeFromWire(d, &v.Nodes[i])
+		}
+	}
 }
 
 // RestoreChangeToWire fills the wire form of the union.
-func RestoreChangeToWire(value RestoreChange, w recordwire.RestoreChange, e *canonical.Encoder) {
+func RestoreChangeToWire(e *canonical.Encoder, value RestoreChange) {
 	switch v := value.(type) {
 	case *UserImport:
-		canonical.PutVariant(e, w.NewUserImport, v.ToWire)
+		e.Variant(1, canonical.SizeOf(2, 1))
+		UserImportToWire(e, v)
 	case *DomainImport:
-		canonical.PutVariant(e, w.NewDomainImport, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 1))
+		DomainImportToWire(e, v)
 	case *VersionImport:
-		canonical.PutVariant(e, w.NewVersionImport, v.ToWire)
+		e.Variant(3, canonical.SizeOf(0, 2))
+		VersionImportToWire(e, v)
 	case *ModelImport:
-		canonical.PutVariant(e, w.NewModelImport, v.ToWire)
+		e.Variant(4, canonical.SizeOf(0, 1))
+		ModelImportToWire(e, v)
 	case *StateImport:
-		canonical.PutVariant(e, w.NewStateImport, v.ToWire)
+		e.Variant(5, canonical.SizeOf(0, 1))
+		StateImportToWire(e, v)
 	case *DomainCompletion:
-		canonical.PutVariant(e, w.NewDomainCompletion, v.ToWire)
+		e.Variant(6, canonical.SizeOf(2, 4))
+		DomainCompletionToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // RestoreChangeFromWire reads the wire form of the union.
-func RestoreChangeFromWire(w recordwire.RestoreChange, d *canonical.Decoder) RestoreChange {
-	switch w.Which() {
-	case recordwire.RestoreChange_Which_userImport:
+func RestoreChangeFromWire(d *canonical.Decoder) RestoreChange {
+	switch d.Variant(6) {
+	case 1:
 		v := new(UserImport)
-		canonical.Variant(d, w.UserImport, v.FromWire)
+		UserImportFromWire(d, v)
 		return v
-	case recordwire.RestoreChange_Which_domainImport:
+	case 2:
 		v := new(DomainImport)
-		canonical.Variant(d, w.DomainImport, v.FromWire)
+		DomainImportFromWire(d, v)
 		return v
-	case recordwire.RestoreChange_Which_versionImport:
+	case 3:
 		v := new(VersionImport)
-		canonical.Variant(d, w.VersionImport, v.FromWire)
+		VersionImportFromWire(d, v)
 		return v
-	case recordwire.RestoreChange_Which_modelImport:
+	case 4:
 		v := new(ModelImport)
-		canonical.Variant(d, w.ModelImport, v.FromWire)
+		ModelImportFromWire(d, v)
 		return v
-	case recordwire.RestoreChange_Which_stateImport:
+	case 5:
 		v := new(StateImport)
-		canonical.Variant(d, w.StateImport, v.FromWire)
+		StateImportFromWire(d, v)
 		return v
-	case recordwire.RestoreChange_Which_domainCompletion:
+	case 6:
 		v := new(DomainCompletion)
-		canonical.Variant(d, w.DomainCompletion, v.FromWire)
+		DomainCompletionFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // EffectToWire fills the wire form of the union.
-func EffectToWire(value Effect, w recordwire.Effect, e *canonical.Encoder) {
+func EffectToWire(e *canonical.Encoder, value Effect) {
 	switch v := value.(type) {
 	case *ModelChange:
-		canonical.PutVariant(e, w.NewModelChange, v.ToWire)
+		e.Variant(1, canonical.SizeOf(2, 4))
+		ModelChangeToWire(e, v)
 	case *LifecycleChange:
-		canonical.PutVariant(e, w.NewLifecycleChange, v.ToWire)
+		e.Variant(2, canonical.SizeOf(2, 3))
+		LifecycleChangeToWire(e, v)
 	case *DomainAlteration:
-		canonical.PutVariant(e, w.NewDomainAlteration, v.ToWire)
+		e.Variant(3, canonical.SizeOf(2, 2))
+		DomainAlterationToWire(e, v)
 	case *ResourceCreation:
-		canonical.PutVariant(e, w.NewResourceCreation, v.ToWire)
+		e.Variant(4, canonical.SizeOf(1, 2))
+		ResourceCreationToWire(e, v)
 	case *ResourceImport:
-		canonical.PutVariant(e, w.NewResourceImport, v.ToWire)
+		e.Variant(5, canonical.SizeOf(1, 3))
+		ResourceImportToWire(e, v)
 	case *DomainCreation:
-		canonical.PutVariant(e, w.NewDomainCreation, v.ToWire)
+		e.Variant(6, canonical.SizeOf(1, 2))
+		DomainCreationToWire(e, v)
 	case *UserCreation:
-		canonical.PutVariant(e, w.NewUserCreation, v.ToWire)
+		e.Variant(7, canonical.SizeOf(0, 2))
+		UserCreationToWire(e, v)
 	case *TransactionOpening:
-		canonical.PutVariant(e, w.NewTransactionOpening, v.ToWire)
+		e.Variant(8, canonical.SizeOf(0, 3))
+		TransactionOpeningToWire(e, v)
 	case *TransactionReversal:
-		canonical.PutVariant(e, w.NewTransactionReversal, v.ToWire)
+		e.Variant(9, canonical.SizeOf(1, 2))
+		TransactionReversalToWire(e, v)
 	case *UserChange:
-		canonical.PutVariant(e, w.NewUserChange, v.ToWire)
+		e.Variant(10, canonical.SizeOf(1, 2))
+		UserChangeToWire(e, v)
 	case *DomainRemoval:
-		canonical.PutVariant(e, w.NewDomainRemoval, v.ToWire)
+		e.Variant(11, canonical.SizeOf(1, 1))
+		DomainRemovalToWire(e, v)
 	case *ResourceRemoval:
-		canonical.PutVariant(e, w.NewResourceRemoval, v.ToWire)
+		e.Variant(12, canonical.SizeOf(1, 2))
+		ResourceRemovalToWire(e, v)
 	case *Cordoning:
-		canonical.PutVariant(e, w.NewCordoning, v.ToWire)
+		e.Variant(13, canonical.SizeOf(1, 1))
+		CordoningToWire(e, v)
 	case *Relocation:
-		canonical.PutVariant(e, w.NewRelocation, v.ToWire)
+		e.Variant(14, canonical.SizeOf(1, 2))
+		RelocationToWire(e, v)
 	case *HolderRemoval:
-		canonical.PutVariant(e, w.NewHolderRemoval, v.ToWire)
+		e.Variant(15, canonical.SizeOf(0, 1))
+		HolderRemovalToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // EffectFromWire reads the wire form of the union.
-func EffectFromWire(w recordwire.Effect, d *canonical.Decoder) Effect {
-	switch w.Which() {
-	case recordwire.Effect_Which_modelChange:
+func EffectFromWire(d *canonical.Decoder) Effect {
+	switch d.Variant(15) {
+	case 1:
 		v := new(ModelChange)
-		canonical.Variant(d, w.ModelChange, v.FromWire)
+		ModelChangeFromWire(d, v)
 		return v
-	case recordwire.Effect_Which_lifecycleChange:
+	case 2:
 		v := new(LifecycleChange)
-		canonical.Variant(d, w.LifecycleChange, v.FromWire)
+		LifecycleChangeFromWire(d, v)
 		return v
-	case recordwire.Effect_Which_domainAlteration:
+	case 3:
 		v := new(DomainAlteration)
-		canonical.Variant(d, w.DomainAlteration, v.FromWire)
+		DomainAlterationFromWire(d, v)
 		return v
-	case recordwire.Effect_Which_resourceCreation:
+	case 4:
 		v := new(ResourceCreation)
-		canonical.Variant(d, w.ResourceCreation, v.FromWire)
+		ResourceCreationFromWire(d, v)
 		return v
-	case recordwire.Effect_Which_resourceImport:
+	case 5:
 		v := new(ResourceImport)
-		canonical.Variant(d, w.ResourceImport, v.FromWire)
+		ResourceImportFromWire(d, v)
 		return v
-	case recordwire.Effect_Which_domainCreation:
+	case 6:
 		v := new(DomainCreation)
-		canonical.Variant(d, w.DomainCreation, v.FromWire)
+		DomainCreationFromWire(d, v)
 		return v
-	case recordwire.Effect_Which_userCreation:
+	case 7:
 		v := new(UserCreation)
-		canonical.Variant(d, w.UserCreation, v.FromWire)
+		UserCreationFromWire(d, v)
 		return v
-	case recordwire.Effect_Which_transactionOpening:
+	case 8:
 		v := new(TransactionOpening)
-		canonical.Variant(d, w.TransactionOpening, v.FromWire)
+		TransactionOpeningFromWire(d, v)
 		return v
-	case recordwire.Effect_Which_transactionReversal:
+	case 9:
 		v := new(TransactionReversal)
-		canonical.Variant(d, w.TransactionReversal, v.FromWire)
+		TransactionReversalFromWire(d, v)
 		return v
-	case recordwire.Effect_Which_userChange:
+	case 10:
 		v := new(UserChange)
-		canonical.Variant(d, w.UserChange, v.FromWire)
+		UserChangeFromWire(d, v)
 		return v
-	case recordwire.Effect_Which_domainRemoval:
+	case 11:
 		v := new(DomainRemoval)
-		canonical.Variant(d, w.DomainRemoval, v.FromWire)
+		DomainRemovalFromWire(d, v)
 		return v
-	case recordwire.Effect_Which_resourceRemoval:
+	case 12:
 		v := new(ResourceRemoval)
-		canonical.Variant(d, w.ResourceRemoval, v.FromWire)
+		ResourceRemovalFromWire(d, v)
 		return v
-	case recordwire.Effect_Which_cordoning:
+	case 13:
 		v := new(Cordoning)
-		canonical.Variant(d, w.Cordoning, v.FromWire)
+		CordoningFromWire(d, v)
 		return v
-	case recordwire.Effect_Which_relocation:
+	case 14:
 		v := new(Relocation)
-		canonical.Variant(d, w.Relocation, v.FromWire)
+		RelocationFromWire(d, v)
 		return v
-	case recordwire.Effect_Which_holderRemoval:
+	case 15:
 		v := new(HolderRemoval)
-		canonical.Variant(d, w.HolderRemoval, v.FromWire)
+		HolderRemovalFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // CommandToWire fills the wire form of the union.
-func CommandToWire(value Command, w recordwire.Command, e *canonical.Encoder) {
+func CommandToWire(e *canonical.Encoder, value Command) {
 	switch v := value.(type) {
 	case *Configure:
-		canonical.PutVariant(e, w.NewConfigure, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 1))
+		ConfigureToWire(e, v)
 	case *Enrol:
-		canonical.PutVariant(e, w.NewEnrol, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 1))
+		EnrolToWire(e, v)
 	case *Admit:
-		canonical.PutVariant(e, w.NewAdmit, v.ToWire)
+		e.Variant(3, canonical.SizeOf(0, 1))
+		AdmitToWire(e, v)
 	case *Record:
-		canonical.PutVariant(e, w.NewRecord, v.ToWire)
+		e.Variant(4, canonical.SizeOf(1, 3))
+		RecordToWire(e, v)
 	case *Finish:
-		canonical.PutVariant(e, w.NewFinish, v.ToWire)
+		e.Variant(5, canonical.SizeOf(1, 2))
+		FinishToWire(e, v)
 	case *Append:
-		canonical.PutVariant(e, w.NewAppend, v.ToWire)
+		e.Variant(6, canonical.SizeOf(1, 5))
+		AppendToWire(e, v)
 	case *Touch:
-		canonical.PutVariant(e, w.NewTouch, v.ToWire)
+		e.Variant(7, canonical.SizeOf(0, 2))
+		TouchToWire(e, v)
 	case *Discard:
-		canonical.PutVariant(e, w.NewDiscard, v.ToWire)
+		e.Variant(8, canonical.SizeOf(0, 1))
+		DiscardToWire(e, v)
 	case *AdmitCommit:
-		canonical.PutVariant(e, w.NewAdmitCommit, v.ToWire)
+		e.Variant(9, canonical.SizeOf(2, 6))
+		AdmitCommitToWire(e, v)
 	case *RecordEngagement:
-		canonical.PutVariant(e, w.NewRecordEngagement, v.ToWire)
+		e.Variant(10, canonical.SizeOf(0, 2))
+		RecordEngagementToWire(e, v)
 	case *RecordStep:
-		canonical.PutVariant(e, w.NewRecordStep, v.ToWire)
+		e.Variant(11, canonical.SizeOf(1, 1))
+		RecordStepToWire(e, v)
 	case *FinishStep:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetFinishStep), v.ToWire)
+		e.Variant(12, v.WireSize())
+		FinishStepToWire(e, v)
 	case *Sweep:
-		canonical.PutVariant(e, w.NewSweep, v.ToWire)
+		e.Variant(13, canonical.SizeOf(1, 0))
+		SweepToWire(e, v)
 	case *Freeze:
-		canonical.PutVariant(e, w.NewFreeze, v.ToWire)
+		e.Variant(14, canonical.SizeOf(0, 3))
+		FreezeToWire(e, v)
 	case *StoreReport:
-		canonical.PutVariant(e, w.NewStoreReport, v.ToWire)
+		e.Variant(15, canonical.SizeOf(0, 4))
+		StoreReportToWire(e, v)
 	case *Takeover:
-		canonical.PutVariant(e, w.NewTakeover, v.ToWire)
+		e.Variant(16, canonical.SizeOf(0, 1))
+		TakeoverToWire(e, v)
 	case *Reassignment:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetReassignment), v.ToWire)
+		e.Variant(17, v.WireSize())
+		ReassignmentToWire(e, v)
 	case *RaiseRelease:
-		canonical.PutVariant(e, w.NewRaiseRelease, v.ToWire)
+		e.Variant(18, canonical.SizeOf(1, 1))
+		RaiseReleaseToWire(e, v)
 	case *BeginReign:
-		canonical.PutVariant(e, w.NewBeginReign, v.ToWire)
+		e.Variant(19, canonical.SizeOf(1, 3))
+		BeginReignToWire(e, v)
 	case *SetHolders:
-		canonical.PutVariant(e, w.NewSetHolders, v.ToWire)
+		e.Variant(20, canonical.SizeOf(2, 4))
+		SetHoldersToWire(e, v)
 	case *AdvanceRestore:
-		canonical.PutVariant(e, w.NewAdvanceRestore, v.ToWire)
+		e.Variant(21, canonical.SizeOf(1, 2))
+		AdvanceRestoreToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // CommandFromWire reads the wire form of the union.
-func CommandFromWire(w recordwire.Command, d *canonical.Decoder) Command {
-	switch w.Which() {
-	case recordwire.Command_Which_configure:
+func CommandFromWire(d *canonical.Decoder) Command {
+	switch d.Variant(21) {
+	case 1:
 		v := new(Configure)
-		canonical.Variant(d, w.Configure, v.FromWire)
+		ConfigureFromWire(d, v)
 		return v
-	case recordwire.Command_Which_enrol:
+	case 2:
 		v := new(Enrol)
-		canonical.Variant(d, w.Enrol, v.FromWire)
+		EnrolFromWire(d, v)
 		return v
-	case recordwire.Command_Which_admit:
+	case 3:
 		v := new(Admit)
-		canonical.Variant(d, w.Admit, v.FromWire)
+		AdmitFromWire(d, v)
 		return v
-	case recordwire.Command_Which_record:
+	case 4:
 		v := new(Record)
-		canonical.Variant(d, w.Record, v.FromWire)
+		RecordFromWire(d, v)
 		return v
-	case recordwire.Command_Which_finish:
+	case 5:
 		v := new(Finish)
-		canonical.Variant(d, w.Finish, v.FromWire)
+		FinishFromWire(d, v)
 		return v
-	case recordwire.Command_Which_append:
+	case 6:
 		v := new(Append)
-		canonical.Variant(d, w.Append, v.FromWire)
+		AppendFromWire(d, v)
 		return v
-	case recordwire.Command_Which_touch:
+	case 7:
 		v := new(Touch)
-		canonical.Variant(d, w.Touch, v.FromWire)
+		TouchFromWire(d, v)
 		return v
-	case recordwire.Command_Which_discard:
+	case 8:
 		v := new(Discard)
-		canonical.Variant(d, w.Discard, v.FromWire)
+		DiscardFromWire(d, v)
 		return v
-	case recordwire.Command_Which_admitCommit:
+	case 9:
 		v := new(AdmitCommit)
-		canonical.Variant(d, w.AdmitCommit, v.FromWire)
+		AdmitCommitFromWire(d, v)
 		return v
-	case recordwire.Command_Which_recordEngagement:
+	case 10:
 		v := new(RecordEngagement)
-		canonical.Variant(d, w.RecordEngagement, v.FromWire)
+		RecordEngagementFromWire(d, v)
 		return v
-	case recordwire.Command_Which_recordStep:
+	case 11:
 		v := new(RecordStep)
-		canonical.Variant(d, w.RecordStep, v.FromWire)
+		RecordStepFromWire(d, v)
 		return v
-	case recordwire.Command_Which_finishStep:
+	case 12:
 		v := new(FinishStep)
-		canonical.Variant(d, w.FinishStep, v.FromWire)
+		FinishStepFromWire(d, v)
 		return v
-	case recordwire.Command_Which_sweep:
+	case 13:
 		v := new(Sweep)
-		canonical.Variant(d, w.Sweep, v.FromWire)
+		SweepFromWire(d, v)
 		return v
-	case recordwire.Command_Which_freeze:
+	case 14:
 		v := new(Freeze)
-		canonical.Variant(d, w.Freeze, v.FromWire)
+		FreezeFromWire(d, v)
 		return v
-	case recordwire.Command_Which_storeReport:
+	case 15:
 		v := new(StoreReport)
-		canonical.Variant(d, w.StoreReport, v.FromWire)
+		StoreReportFromWire(d, v)
 		return v
-	case recordwire.Command_Which_takeover:
+	case 16:
 		v := new(Takeover)
-		canonical.Variant(d, w.Takeover, v.FromWire)
+		TakeoverFromWire(d, v)
 		return v
-	case recordwire.Command_Which_reassignment:
+	case 17:
 		v := new(Reassignment)
-		canonical.Variant(d, w.Reassignment, v.FromWire)
+		ReassignmentFromWire(d, v)
 		return v
-	case recordwire.Command_Which_raiseRelease:
+	case 18:
 		v := new(RaiseRelease)
-		canonical.Variant(d, w.RaiseRelease, v.FromWire)
+		RaiseReleaseFromWire(d, v)
 		return v
-	case recordwire.Command_Which_beginReign:
+	case 19:
 		v := new(BeginReign)
-		canonical.Variant(d, w.BeginReign, v.FromWire)
+		BeginReignFromWire(d, v)
 		return v
-	case recordwire.Command_Which_setHolders:
+	case 20:
 		v := new(SetHolders)
-		canonical.Variant(d, w.SetHolders, v.FromWire)
+		SetHoldersFromWire(d, v)
 		return v
-	case recordwire.Command_Which_advanceRestore:
+	case 21:
 		v := new(AdvanceRestore)
-		canonical.Variant(d, w.AdvanceRestore, v.FromWire)
+		AdvanceRestoreFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }

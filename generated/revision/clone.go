@@ -2,8 +2,6 @@
 
 package revision
 
-import "slices"
-
 // Clone copies the record deeply; nil gives nil.
 func (v *Unchanged) Clone() *Unchanged {
 	if v == nil {
@@ -28,7 +26,6 @@ func (v *DynamicNode) Clone() *DynamicNode {
 		return nil
 	}
 	c := *v
-	c.Node = *v.Node.Clone()
 	return &c
 }
 
@@ -38,10 +35,7 @@ func (v *Dynamic) Clone() *Dynamic {
 		return nil
 	}
 	c := *v
-	c.Nodes = slices.Clone(v.Nodes)
-	for i := range c.Nodes {
-		c.Nodes[i] = *v.Nodes[i].Clone()
-	}
+	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
 	return &c
 }
 
@@ -51,27 +45,12 @@ func (v *EntitySwap) Clone() *EntitySwap {
 		return nil
 	}
 	c := *v
-	c.Added = slices.Clone(v.Added)
-	for i := range c.Added {
-		c.Added[i] = *v.Added[i].Clone()
-	}
-	c.Changed = slices.Clone(v.Changed)
-	for i := range c.Changed {
-		c.Changed[i] = *v.Changed[i].Clone()
-	}
-	c.Removed = slices.Clone(v.Removed)
-	for i := range c.Removed {
-		c.Removed[i] = *v.Removed[i].Clone()
-	}
-	c.Dynamic = slices.Clone(v.Dynamic)
-	for i := range c.Dynamic {
-		c.Dynamic[i] = *v.Dynamic[i].Clone()
-	}
-	c.GateRelays = slices.Clone(v.GateRelays)
-	c.Purges = slices.Clone(v.Purges)
-	for i := range c.Purges {
-		c.Purges[i] = *v.Purges[i].Clone()
-	}
+	c.Added = append(v.Added[:0:0], v.Added...)
+	c.Changed = append(v.Changed[:0:0], v.Changed...)
+	c.Removed = append(v.Removed[:0:0], v.Removed...)
+	c.Dynamic = append(v.Dynamic[:0:0], v.Dynamic...)
+	c.GateRelays = append(v.GateRelays[:0:0], v.GateRelays...)
+	c.Purges = append(v.Purges[:0:0], v.Purges...)
 	return &c
 }
 
@@ -108,13 +87,10 @@ func (v *ExecutionDelta) Clone() *ExecutionDelta {
 		return nil
 	}
 	c := *v
-	c.PredecessorDigest = slices.Clone(v.PredecessorDigest)
-	c.DesiredDigest = slices.Clone(v.DesiredDigest)
+	c.PredecessorDigest = append(v.PredecessorDigest[:0:0], v.PredecessorDigest...)
+	c.DesiredDigest = append(v.DesiredDigest[:0:0], v.DesiredDigest...)
 	c.Change = CloneChange(v.Change)
-	c.HandedOver = slices.Clone(v.HandedOver)
-	for i := range c.HandedOver {
-		c.HandedOver[i] = *v.HandedOver[i].Clone()
-	}
+	c.HandedOver = append(v.HandedOver[:0:0], v.HandedOver...)
 	return &c
 }
 
@@ -205,7 +181,7 @@ func (v *CallStep) Clone() *CallStep {
 		return nil
 	}
 	c := *v
-	c.Arguments = slices.Clone(v.Arguments)
+	c.Arguments = append(v.Arguments[:0:0], v.Arguments...)
 	return &c
 }
 
@@ -224,8 +200,8 @@ func (v *DocumentStep) Clone() *DocumentStep {
 		return nil
 	}
 	c := *v
-	c.Arguments = slices.Clone(v.Arguments)
-	c.Documents = slices.Clone(v.Documents)
+	c.Arguments = append(v.Arguments[:0:0], v.Arguments...)
+	c.Documents = append(v.Documents[:0:0], v.Documents...)
 	return &c
 }
 
@@ -235,7 +211,7 @@ func (v *ArrayStep) Clone() *ArrayStep {
 		return nil
 	}
 	c := *v
-	c.Items = slices.Clone(v.Items)
+	c.Items = append(v.Items[:0:0], v.Items...)
 	return &c
 }
 
@@ -256,7 +232,7 @@ func (v *ChooseStep) Clone() *ChooseStep {
 		return nil
 	}
 	c := *v
-	c.Arms = slices.Clone(v.Arms)
+	c.Arms = append(v.Arms[:0:0], v.Arms...)
 	for i := range c.Arms {
 		c.Arms[i] = *v.Arms[i].Clone()
 	}
@@ -270,7 +246,7 @@ func (v *ScriptNode) Clone() *ScriptNode {
 		return nil
 	}
 	c := *v
-	c.Operands = slices.Clone(v.Operands)
+	c.Operands = append(v.Operands[:0:0], v.Operands...)
 	return &c
 }
 
@@ -298,18 +274,12 @@ func (v *Script) Clone() *Script {
 		return nil
 	}
 	c := *v
-	c.Nodes = slices.Clone(v.Nodes)
+	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
 	}
-	c.Functions = slices.Clone(v.Functions)
-	for i := range c.Functions {
-		c.Functions[i] = *v.Functions[i].Clone()
-	}
-	c.Parameters = slices.Clone(v.Parameters)
-	for i := range c.Parameters {
-		c.Parameters[i] = *v.Parameters[i].Clone()
-	}
+	c.Functions = append(v.Functions[:0:0], v.Functions...)
+	c.Parameters = append(v.Parameters[:0:0], v.Parameters...)
 	return &c
 }
 
@@ -320,7 +290,7 @@ func (v *ScriptStep) Clone() *ScriptStep {
 	}
 	c := *v
 	c.Script = *v.Script.Clone()
-	c.Arguments = slices.Clone(v.Arguments)
+	c.Arguments = append(v.Arguments[:0:0], v.Arguments...)
 	return &c
 }
 
@@ -341,7 +311,7 @@ func (v *Block) Clone() *Block {
 		return nil
 	}
 	c := *v
-	c.Instructions = slices.Clone(v.Instructions)
+	c.Instructions = append(v.Instructions[:0:0], v.Instructions...)
 	for i := range c.Instructions {
 		c.Instructions[i] = *v.Instructions[i].Clone()
 	}
@@ -355,7 +325,7 @@ func (v *Predicate) Clone() *Predicate {
 	}
 	c := *v
 	c.Block = *v.Block.Clone()
-	c.Fields = slices.Clone(v.Fields)
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
 	return &c
 }
 
@@ -375,7 +345,7 @@ func (v *AssignColumn) Clone() *AssignColumn {
 	}
 	c := *v
 	c.Value = *v.Value.Clone()
-	c.Fields = slices.Clone(v.Fields)
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
 	return &c
 }
 
@@ -385,16 +355,16 @@ func (v *Construction) Clone() *Construction {
 		return nil
 	}
 	c := *v
-	c.Operations = slices.Clone(v.Operations)
+	c.Operations = append(v.Operations[:0:0], v.Operations...)
 	for i := range c.Operations {
 		c.Operations[i] = CloneConstructionOperation(v.Operations[i])
 	}
 	c.Where = v.Where.Clone()
-	c.Headers = slices.Clone(v.Headers)
+	c.Headers = append(v.Headers[:0:0], v.Headers...)
 	for i := range c.Headers {
 		c.Headers[i] = *v.Headers[i].Clone()
 	}
-	c.Attributes = slices.Clone(v.Attributes)
+	c.Attributes = append(v.Attributes[:0:0], v.Attributes...)
 	for i := range c.Attributes {
 		c.Attributes[i] = *v.Attributes[i].Clone()
 	}
@@ -408,7 +378,7 @@ func (v *AttributeWrite) Clone() *AttributeWrite {
 	}
 	c := *v
 	c.Value = *v.Value.Clone()
-	c.Fields = slices.Clone(v.Fields)
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
 	return &c
 }
 
@@ -420,7 +390,7 @@ func (v *HeaderWrite) Clone() *HeaderWrite {
 	c := *v
 	c.Name = *v.Name.Clone()
 	c.Value = *v.Value.Clone()
-	c.Fields = slices.Clone(v.Fields)
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
 	return &c
 }
 
@@ -440,11 +410,11 @@ func (v *Values) Clone() *Values {
 		return nil
 	}
 	c := *v
-	c.Blocks = slices.Clone(v.Blocks)
+	c.Blocks = append(v.Blocks[:0:0], v.Blocks...)
 	for i := range c.Blocks {
 		c.Blocks[i] = *v.Blocks[i].Clone()
 	}
-	c.Fields = slices.Clone(v.Fields)
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
 	return &c
 }
 
@@ -464,7 +434,7 @@ func (v *Schema) Clone() *Schema {
 		return nil
 	}
 	c := *v
-	c.Fields = slices.Clone(v.Fields)
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
 	for i := range c.Fields {
 		c.Fields[i] = *v.Fields[i].Clone()
 	}
@@ -499,8 +469,8 @@ func (v *StateMeaning) Clone() *StateMeaning {
 		return nil
 	}
 	c := *v
-	c.Released = slices.Clone(v.Released)
-	c.Optional = slices.Clone(v.Optional)
+	c.Released = append(v.Released[:0:0], v.Released...)
+	c.Optional = append(v.Optional[:0:0], v.Optional...)
 	return &c
 }
 
@@ -529,10 +499,7 @@ func (v *FieldWire) Clone() *FieldWire {
 		return nil
 	}
 	c := *v
-	c.Fields = slices.Clone(v.Fields)
-	for i := range c.Fields {
-		c.Fields[i] = *v.Fields[i].Clone()
-	}
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
 	return &c
 }
 
@@ -551,10 +518,7 @@ func (v *AvroWire) Clone() *AvroWire {
 		return nil
 	}
 	c := *v
-	c.Fields = slices.Clone(v.Fields)
-	for i := range c.Fields {
-		c.Fields[i] = *v.Fields[i].Clone()
-	}
+	c.Fields = append(v.Fields[:0:0], v.Fields...)
 	return &c
 }
 
@@ -581,9 +545,8 @@ func (v *ProtobufWire) Clone() *ProtobufWire {
 		return nil
 	}
 	c := *v
-	c.Content = *v.Content.Clone()
-	c.Files = slices.Clone(v.Files)
-	c.Includes = slices.Clone(v.Includes)
+	c.Files = append(v.Files[:0:0], v.Files...)
+	c.Includes = append(v.Includes[:0:0], v.Includes...)
 	if v.Ingestion != nil {
 		copied := *v.Ingestion
 		c.Ingestion = &copied
@@ -620,15 +583,9 @@ func (v *Codec) Clone() *Codec {
 	}
 	c := *v
 	c.Wire = CloneCodecWire(v.Wire)
-	c.Epochs = slices.Clone(v.Epochs)
-	for i := range c.Epochs {
-		c.Epochs[i] = *v.Epochs[i].Clone()
-	}
-	c.Dates = slices.Clone(v.Dates)
-	c.Decimals = slices.Clone(v.Decimals)
-	for i := range c.Decimals {
-		c.Decimals[i] = *v.Decimals[i].Clone()
-	}
+	c.Epochs = append(v.Epochs[:0:0], v.Epochs...)
+	c.Dates = append(v.Dates[:0:0], v.Dates...)
+	c.Decimals = append(v.Decimals[:0:0], v.Decimals...)
 	return &c
 }
 
@@ -665,7 +622,6 @@ func (v *HashMap) Clone() *HashMap {
 		return nil
 	}
 	c := *v
-	c.Content = *v.Content.Clone()
 	return &c
 }
 
@@ -685,10 +641,7 @@ func (v *Client) Clone() *Client {
 	}
 	c := *v
 	c.Mount = v.Mount.Clone()
-	c.Settings = slices.Clone(v.Settings)
-	for i := range c.Settings {
-		c.Settings[i] = *v.Settings[i].Clone()
-	}
+	c.Settings = append(v.Settings[:0:0], v.Settings...)
 	c.Signaling = v.Signaling.Clone()
 	return &c
 }
@@ -699,7 +652,7 @@ func (v *Endpoint) Clone() *Endpoint {
 		return nil
 	}
 	c := *v
-	c.Hosts = slices.Clone(v.Hosts)
+	c.Hosts = append(v.Hosts[:0:0], v.Hosts...)
 	c.Senders = v.Senders.Clone()
 	c.Signaling = v.Signaling.Clone()
 	return &c
@@ -717,8 +670,8 @@ func (v *Signaling) Clone() *Signaling {
 	}
 	c.Sent = v.Sent.Clone()
 	c.Awaited = v.Awaited.Clone()
-	c.Fail = slices.Clone(v.Fail)
-	c.Steps = slices.Clone(v.Steps)
+	c.Fail = append(v.Fail[:0:0], v.Fail...)
+	c.Steps = append(v.Steps[:0:0], v.Steps...)
 	for i := range c.Steps {
 		c.Steps[i] = *v.Steps[i].Clone()
 	}
@@ -731,9 +684,9 @@ func (v *SignalingStep) Clone() *SignalingStep {
 		return nil
 	}
 	c := *v
-	c.Send = slices.Clone(v.Send)
-	c.Matchers = slices.Clone(v.Matchers)
-	c.Fail = slices.Clone(v.Fail)
+	c.Send = append(v.Send[:0:0], v.Send...)
+	c.Matchers = append(v.Matchers[:0:0], v.Matchers...)
+	c.Fail = append(v.Fail[:0:0], v.Fail...)
 	if v.Capture != nil {
 		copied := *v.Capture
 		c.Capture = &copied
@@ -747,7 +700,7 @@ func (v *Senders) Clone() *Senders {
 		return nil
 	}
 	c := *v
-	c.Users = slices.Clone(v.Users)
+	c.Users = append(v.Users[:0:0], v.Users...)
 	c.Signature = v.Signature.Clone()
 	return &c
 }
@@ -767,8 +720,7 @@ func (v *Certificate) Clone() *Certificate {
 		return nil
 	}
 	c := *v
-	c.Hosts = slices.Clone(v.Hosts)
-	c.Content = *v.Content.Clone()
+	c.Hosts = append(v.Hosts[:0:0], v.Hosts...)
 	return &c
 }
 
@@ -787,9 +739,9 @@ func (v *Placement) Clone() *Placement {
 		return nil
 	}
 	c := *v
-	c.Replicas = slices.Clone(v.Replicas)
-	c.Listeners = slices.Clone(v.Listeners)
-	c.Former = slices.Clone(v.Former)
+	c.Replicas = append(v.Replicas[:0:0], v.Replicas...)
+	c.Listeners = append(v.Listeners[:0:0], v.Listeners...)
+	c.Former = append(v.Former[:0:0], v.Former...)
 	return &c
 }
 
@@ -827,9 +779,8 @@ func (v *Relay) Clone() *Relay {
 		return nil
 	}
 	c := *v
-	c.Branch = *v.Branch.Clone()
 	c.State = v.State.Clone()
-	c.Partitions = slices.Clone(v.Partitions)
+	c.Partitions = append(v.Partitions[:0:0], v.Partitions...)
 	return &c
 }
 
@@ -884,7 +835,7 @@ func (v *Ranking) Clone() *Ranking {
 	}
 	c := *v
 	c.Keys = *v.Keys.Clone()
-	c.Descending = slices.Clone(v.Descending)
+	c.Descending = append(v.Descending[:0:0], v.Descending...)
 	if v.Column != nil {
 		copied := *v.Column
 		c.Column = &copied
@@ -907,7 +858,6 @@ func (v *Delivery) Clone() *Delivery {
 		return nil
 	}
 	c := *v
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -1076,8 +1026,8 @@ func (v *Exchange) Clone() *Exchange {
 		return nil
 	}
 	c := *v
-	c.Types = slices.Clone(v.Types)
-	c.Contract = slices.Clone(v.Contract)
+	c.Types = append(v.Types[:0:0], v.Types...)
+	c.Contract = append(v.Contract[:0:0], v.Contract...)
 	return &c
 }
 
@@ -1117,9 +1067,7 @@ func (v *Ingestor) Clone() *Ingestor {
 	}
 	c := *v
 	c.Source = CloneSource(v.Source)
-	c.Delivery = *v.Delivery.Clone()
-	c.Quiesce = *v.Quiesce.Clone()
-	c.Metadata = slices.Clone(v.Metadata)
+	c.Metadata = append(v.Metadata[:0:0], v.Metadata...)
 	for i := range c.Metadata {
 		c.Metadata[i] = *v.Metadata[i].Clone()
 	}
@@ -1128,7 +1076,7 @@ func (v *Ingestor) Clone() *Ingestor {
 		c.TimestampColumn = &copied
 	}
 	c.Filter = v.Filter.Clone()
-	c.Routes = slices.Clone(v.Routes)
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
@@ -1142,7 +1090,7 @@ func (v *Junction) Clone() *Junction {
 		return nil
 	}
 	c := *v
-	c.Unnest = slices.Clone(v.Unnest)
+	c.Unnest = append(v.Unnest[:0:0], v.Unnest...)
 	return &c
 }
 
@@ -1153,7 +1101,7 @@ func (v *Deduplicator) Clone() *Deduplicator {
 	}
 	c := *v
 	c.Keys = *v.Keys.Clone()
-	c.KeyTypes = slices.Clone(v.KeyTypes)
+	c.KeyTypes = append(v.KeyTypes[:0:0], v.KeyTypes...)
 	for i := range c.KeyTypes {
 		c.KeyTypes[i] = *v.KeyTypes[i].Clone()
 	}
@@ -1167,7 +1115,7 @@ func (v *Reorderer) Clone() *Reorderer {
 	}
 	c := *v
 	c.By = *v.By.Clone()
-	c.ByTypes = slices.Clone(v.ByTypes)
+	c.ByTypes = append(v.ByTypes[:0:0], v.ByTypes...)
 	for i := range c.ByTypes {
 		c.ByTypes[i] = *v.ByTypes[i].Clone()
 	}
@@ -1180,8 +1128,7 @@ func (v *Guest) Clone() *Guest {
 		return nil
 	}
 	c := *v
-	c.Content = *v.Content.Clone()
-	c.Resets = slices.Clone(v.Resets)
+	c.Resets = append(v.Resets[:0:0], v.Resets...)
 	for i := range c.Resets {
 		c.Resets[i] = *v.Resets[i].Clone()
 	}
@@ -1194,7 +1141,7 @@ func (v *Reset) Clone() *Reset {
 		return nil
 	}
 	c := *v
-	c.Branch = slices.Clone(v.Branch)
+	c.Branch = append(v.Branch[:0:0], v.Branch...)
 	return &c
 }
 
@@ -1204,13 +1151,12 @@ func (v *Inference) Clone() *Inference {
 		return nil
 	}
 	c := *v
-	c.Content = *v.Content.Clone()
 	c.Values = *v.Values.Clone()
-	c.Inputs = slices.Clone(v.Inputs)
+	c.Inputs = append(v.Inputs[:0:0], v.Inputs...)
 	for i := range c.Inputs {
 		c.Inputs[i] = *v.Inputs[i].Clone()
 	}
-	c.Outputs = slices.Clone(v.Outputs)
+	c.Outputs = append(v.Outputs[:0:0], v.Outputs...)
 	for i := range c.Outputs {
 		c.Outputs[i] = *v.Outputs[i].Clone()
 	}
@@ -1223,7 +1169,7 @@ func (v *Tensor) Clone() *Tensor {
 		return nil
 	}
 	c := *v
-	c.Lengths = slices.Clone(v.Lengths)
+	c.Lengths = append(v.Lengths[:0:0], v.Lengths...)
 	if v.Batch != nil {
 		copied := *v.Batch
 		c.Batch = &copied
@@ -1302,20 +1248,18 @@ func (v *WindowProcessor) Clone() *WindowProcessor {
 		return nil
 	}
 	c := *v
-	c.Width = *v.Width.Clone()
-	c.Step = *v.Step.Clone()
 	c.Arguments = *v.Arguments.Clone()
-	c.ArgumentTypes = slices.Clone(v.ArgumentTypes)
+	c.ArgumentTypes = append(v.ArgumentTypes[:0:0], v.ArgumentTypes...)
 	for i := range c.ArgumentTypes {
 		c.ArgumentTypes[i] = *v.ArgumentTypes[i].Clone()
 	}
-	c.Accumulators = slices.Clone(v.Accumulators)
+	c.Accumulators = append(v.Accumulators[:0:0], v.Accumulators...)
 	for i := range c.Accumulators {
 		c.Accumulators[i] = *v.Accumulators[i].Clone()
 	}
-	c.StateFingerprint = slices.Clone(v.StateFingerprint)
+	c.StateFingerprint = append(v.StateFingerprint[:0:0], v.StateFingerprint...)
 	c.Alignment = v.Alignment.Clone()
-	c.Groups = slices.Clone(v.Groups)
+	c.Groups = append(v.Groups[:0:0], v.Groups...)
 	return &c
 }
 
@@ -1334,17 +1278,17 @@ func (v *Processor) Clone() *Processor {
 		return nil
 	}
 	c := *v
-	c.Inputs = slices.Clone(v.Inputs)
+	c.Inputs = append(v.Inputs[:0:0], v.Inputs...)
 	for i := range c.Inputs {
 		c.Inputs[i] = *v.Inputs[i].Clone()
 	}
-	c.States = slices.Clone(v.States)
+	c.States = append(v.States[:0:0], v.States...)
 	for i := range c.States {
 		c.States[i] = *v.States[i].Clone()
 	}
 	c.Filter = v.Filter.Clone()
 	c.Operation = CloneProcessorOperation(v.Operation)
-	c.Routes = slices.Clone(v.Routes)
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
 	for i := range c.Routes {
 		c.Routes[i] = *v.Routes[i].Clone()
 	}
@@ -1357,7 +1301,7 @@ func (v *Conflict) Clone() *Conflict {
 		return nil
 	}
 	c := *v
-	c.Columns = slices.Clone(v.Columns)
+	c.Columns = append(v.Columns[:0:0], v.Columns...)
 	return &c
 }
 
@@ -1514,7 +1458,6 @@ func (v *IcebergSink) Clone() *IcebergSink {
 		return nil
 	}
 	c := *v
-	c.Commit = *v.Commit.Clone()
 	return &c
 }
 
@@ -1524,8 +1467,7 @@ func (v *Objects) Clone() *Objects {
 		return nil
 	}
 	c := *v
-	c.Partitions = slices.Clone(v.Partitions)
-	c.Commit = *v.Commit.Clone()
+	c.Partitions = append(v.Partitions[:0:0], v.Partitions...)
 	return &c
 }
 
@@ -1555,18 +1497,16 @@ func (v *Emitter) Clone() *Emitter {
 		return nil
 	}
 	c := *v
-	c.Inputs = slices.Clone(v.Inputs)
+	c.Inputs = append(v.Inputs[:0:0], v.Inputs...)
 	for i := range c.Inputs {
 		c.Inputs[i] = *v.Inputs[i].Clone()
 	}
-	c.States = slices.Clone(v.States)
+	c.States = append(v.States[:0:0], v.States...)
 	for i := range c.States {
 		c.States[i] = *v.States[i].Clone()
 	}
 	c.Sink = CloneSink(v.Sink)
-	c.Delivery = *v.Delivery.Clone()
 	c.Construction = *v.Construction.Clone()
-	c.Flush = *v.Flush.Clone()
 	c.OnError = *v.OnError.Clone()
 	return &c
 }
@@ -1586,12 +1526,10 @@ func (v *Node) Clone() *Node {
 		return nil
 	}
 	c := *v
-	c.Identity = *v.Identity.Clone()
-	c.SchemaFingerprint = slices.Clone(v.SchemaFingerprint)
-	c.Branch = *v.Branch.Clone()
+	c.SchemaFingerprint = append(v.SchemaFingerprint[:0:0], v.SchemaFingerprint...)
 	c.Placement = *v.Placement.Clone()
-	c.GateRelays = slices.Clone(v.GateRelays)
-	c.PlanIdentity = slices.Clone(v.PlanIdentity)
+	c.GateRelays = append(v.GateRelays[:0:0], v.GateRelays...)
+	c.PlanIdentity = append(v.PlanIdentity[:0:0], v.PlanIdentity...)
 	c.Plan = ClonePlan(v.Plan)
 	c.State = v.State.Clone()
 	return &c
@@ -1603,44 +1541,41 @@ func (v *ExecutionRevision) Clone() *ExecutionRevision {
 		return nil
 	}
 	c := *v
-	c.SourceDigest = slices.Clone(v.SourceDigest)
-	c.PredecessorDigest = slices.Clone(v.PredecessorDigest)
-	c.HandoffFingerprint = slices.Clone(v.HandoffFingerprint)
+	c.SourceDigest = append(v.SourceDigest[:0:0], v.SourceDigest...)
+	c.PredecessorDigest = append(v.PredecessorDigest[:0:0], v.PredecessorDigest...)
+	c.HandoffFingerprint = append(v.HandoffFingerprint[:0:0], v.HandoffFingerprint...)
 	c.Origin = v.Origin.Clone()
 	c.Clock = v.Clock.Clone()
-	c.Schemas = slices.Clone(v.Schemas)
+	c.Schemas = append(v.Schemas[:0:0], v.Schemas...)
 	for i := range c.Schemas {
 		c.Schemas[i] = *v.Schemas[i].Clone()
 	}
-	c.Branches = slices.Clone(v.Branches)
+	c.Branches = append(v.Branches[:0:0], v.Branches...)
 	for i := range c.Branches {
 		c.Branches[i] = *v.Branches[i].Clone()
 	}
-	c.Relays = slices.Clone(v.Relays)
+	c.Relays = append(v.Relays[:0:0], v.Relays...)
 	for i := range c.Relays {
 		c.Relays[i] = *v.Relays[i].Clone()
 	}
-	c.Codecs = slices.Clone(v.Codecs)
+	c.Codecs = append(v.Codecs[:0:0], v.Codecs...)
 	for i := range c.Codecs {
 		c.Codecs[i] = *v.Codecs[i].Clone()
 	}
-	c.HashMaps = slices.Clone(v.HashMaps)
-	for i := range c.HashMaps {
-		c.HashMaps[i] = *v.HashMaps[i].Clone()
-	}
-	c.Clients = slices.Clone(v.Clients)
+	c.HashMaps = append(v.HashMaps[:0:0], v.HashMaps...)
+	c.Clients = append(v.Clients[:0:0], v.Clients...)
 	for i := range c.Clients {
 		c.Clients[i] = *v.Clients[i].Clone()
 	}
-	c.Endpoints = slices.Clone(v.Endpoints)
+	c.Endpoints = append(v.Endpoints[:0:0], v.Endpoints...)
 	for i := range c.Endpoints {
 		c.Endpoints[i] = *v.Endpoints[i].Clone()
 	}
-	c.Certificates = slices.Clone(v.Certificates)
+	c.Certificates = append(v.Certificates[:0:0], v.Certificates...)
 	for i := range c.Certificates {
 		c.Certificates[i] = *v.Certificates[i].Clone()
 	}
-	c.Nodes = slices.Clone(v.Nodes)
+	c.Nodes = append(v.Nodes[:0:0], v.Nodes...)
 	for i := range c.Nodes {
 		c.Nodes[i] = *v.Nodes[i].Clone()
 	}

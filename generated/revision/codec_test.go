@@ -3,6 +3,7 @@
 package revision_test
 
 import (
+	"nervix/generated/canonical"
 	"nervix/generated/canonical/canonicaltest"
 	"nervix/generated/revision"
 	"nervix/generated/revision/revisiontest"
@@ -11,346 +12,118 @@ import (
 
 func TestRoundTrip(t *testing.T) {
 	t.Run("Unchanged", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Unchanged]{
-			Clone:  (*revision.Unchanged).Clone,
-			Decode: revision.DecodeUnchanged,
-			Draw:   revisiontest.Unchanged(),
-			Encode: (*revision.Unchanged).Encode,
-			Equal:  (*revision.Unchanged).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Unchanged(), canonical.SizeOf(0, 0), revision.UnchangedToWire, revision.UnchangedFromWire, (*revision.Unchanged).Equal, (*revision.Unchanged).Clone))
 	})
 	t.Run("Install", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Install]{
-			Clone:  (*revision.Install).Clone,
-			Decode: revision.DecodeInstall,
-			Draw:   revisiontest.Install(),
-			Encode: (*revision.Install).Encode,
-			Equal:  (*revision.Install).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Install(), canonical.SizeOf(0, 0), revision.InstallToWire, revision.InstallFromWire, (*revision.Install).Equal, (*revision.Install).Clone))
 	})
 	t.Run("DynamicNode", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.DynamicNode]{
-			Clone:  (*revision.DynamicNode).Clone,
-			Decode: revision.DecodeDynamicNode,
-			Draw:   revisiontest.DynamicNode(),
-			Encode: (*revision.DynamicNode).Encode,
-			Equal:  (*revision.DynamicNode).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.DynamicNode(), canonical.SizeOf(0, 1), revision.DynamicNodeToWire, revision.DynamicNodeFromWire, (*revision.DynamicNode).Equal, (*revision.DynamicNode).Clone))
 	})
 	t.Run("Dynamic", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Dynamic]{
-			Clone:  (*revision.Dynamic).Clone,
-			Decode: revision.DecodeDynamic,
-			Draw:   revisiontest.Dynamic(),
-			Encode: (*revision.Dynamic).Encode,
-			Equal:  (*revision.Dynamic).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Dynamic(), canonical.SizeOf(0, 1), revision.DynamicToWire, revision.DynamicFromWire, (*revision.Dynamic).Equal, (*revision.Dynamic).Clone))
 	})
 	t.Run("EntitySwap", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.EntitySwap]{
-			Clone:  (*revision.EntitySwap).Clone,
-			Decode: revision.DecodeEntitySwap,
-			Draw:   revisiontest.EntitySwap(),
-			Encode: (*revision.EntitySwap).Encode,
-			Equal:  (*revision.EntitySwap).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.EntitySwap(), canonical.SizeOf(0, 6), revision.EntitySwapToWire, revision.EntitySwapFromWire, (*revision.EntitySwap).Equal, (*revision.EntitySwap).Clone))
 	})
 	t.Run("Lifecycle", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Lifecycle]{
-			Clone:  (*revision.Lifecycle).Clone,
-			Decode: revision.DecodeLifecycle,
-			Draw:   revisiontest.Lifecycle(),
-			Encode: (*revision.Lifecycle).Encode,
-			Equal:  (*revision.Lifecycle).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Lifecycle(), canonical.SizeOf(1, 0), revision.LifecycleToWire, revision.LifecycleFromWire, (*revision.Lifecycle).Equal, (*revision.Lifecycle).Clone))
 	})
 	t.Run("Rebuild", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Rebuild]{
-			Clone:  (*revision.Rebuild).Clone,
-			Decode: revision.DecodeRebuild,
-			Draw:   revisiontest.Rebuild(),
-			Encode: (*revision.Rebuild).Encode,
-			Equal:  (*revision.Rebuild).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Rebuild(), canonical.SizeOf(1, 0), revision.RebuildToWire, revision.RebuildFromWire, (*revision.Rebuild).Equal, (*revision.Rebuild).Clone))
 	})
 	t.Run("Teardown", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Teardown]{
-			Clone:  (*revision.Teardown).Clone,
-			Decode: revision.DecodeTeardown,
-			Draw:   revisiontest.Teardown(),
-			Encode: (*revision.Teardown).Encode,
-			Equal:  (*revision.Teardown).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Teardown(), canonical.SizeOf(0, 0), revision.TeardownToWire, revision.TeardownFromWire, (*revision.Teardown).Equal, (*revision.Teardown).Clone))
 	})
 	t.Run("ExecutionDelta", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ExecutionDelta]{
-			Clone:  (*revision.ExecutionDelta).Clone,
-			Decode: revision.DecodeExecutionDelta,
-			Draw:   revisiontest.ExecutionDelta(),
-			Encode: (*revision.ExecutionDelta).Encode,
-			Equal:  (*revision.ExecutionDelta).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ExecutionDelta(), canonical.SizeOf(1, 5), revision.ExecutionDeltaToWire, revision.ExecutionDeltaFromWire, (*revision.ExecutionDelta).Equal, (*revision.ExecutionDelta).Clone))
 	})
 	t.Run("Load", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Load]{
-			Clone:  (*revision.Load).Clone,
-			Decode: revision.DecodeLoad,
-			Draw:   revisiontest.Load(),
-			Encode: (*revision.Load).Encode,
-			Equal:  (*revision.Load).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Load(), canonical.SizeOf(1, 0), revision.LoadToWire, revision.LoadFromWire, (*revision.Load).Equal, (*revision.Load).Clone))
 	})
 	t.Run("ConstantInteger", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ConstantInteger]{
-			Clone:  (*revision.ConstantInteger).Clone,
-			Decode: revision.DecodeConstantInteger,
-			Draw:   revisiontest.ConstantInteger(),
-			Encode: (*revision.ConstantInteger).Encode,
-			Equal:  (*revision.ConstantInteger).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ConstantInteger(), canonical.SizeOf(1, 0), revision.ConstantIntegerToWire, revision.ConstantIntegerFromWire, (*revision.ConstantInteger).Equal, (*revision.ConstantInteger).Clone))
 	})
 	t.Run("ConstantFloat", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ConstantFloat]{
-			Clone:  (*revision.ConstantFloat).Clone,
-			Decode: revision.DecodeConstantFloat,
-			Draw:   revisiontest.ConstantFloat(),
-			Encode: (*revision.ConstantFloat).Encode,
-			Equal:  (*revision.ConstantFloat).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ConstantFloat(), canonical.SizeOf(1, 0), revision.ConstantFloatToWire, revision.ConstantFloatFromWire, (*revision.ConstantFloat).Equal, (*revision.ConstantFloat).Clone))
 	})
 	t.Run("ConstantString", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ConstantString]{
-			Clone:  (*revision.ConstantString).Clone,
-			Decode: revision.DecodeConstantString,
-			Draw:   revisiontest.ConstantString(),
-			Encode: (*revision.ConstantString).Encode,
-			Equal:  (*revision.ConstantString).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ConstantString(), canonical.SizeOf(0, 1), revision.ConstantStringToWire, revision.ConstantStringFromWire, (*revision.ConstantString).Equal, (*revision.ConstantString).Clone))
 	})
 	t.Run("ConstantBool", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ConstantBool]{
-			Clone:  (*revision.ConstantBool).Clone,
-			Decode: revision.DecodeConstantBool,
-			Draw:   revisiontest.ConstantBool(),
-			Encode: (*revision.ConstantBool).Encode,
-			Equal:  (*revision.ConstantBool).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ConstantBool(), canonical.SizeOf(1, 0), revision.ConstantBoolToWire, revision.ConstantBoolFromWire, (*revision.ConstantBool).Equal, (*revision.ConstantBool).Clone))
 	})
 	t.Run("ConstantNull", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ConstantNull]{
-			Clone:  (*revision.ConstantNull).Clone,
-			Decode: revision.DecodeConstantNull,
-			Draw:   revisiontest.ConstantNull(),
-			Encode: (*revision.ConstantNull).Encode,
-			Equal:  (*revision.ConstantNull).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ConstantNull(), canonical.SizeOf(0, 0), revision.ConstantNullToWire, revision.ConstantNullFromWire, (*revision.ConstantNull).Equal, (*revision.ConstantNull).Clone))
 	})
 	t.Run("UnaryStep", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.UnaryStep]{
-			Clone:  (*revision.UnaryStep).Clone,
-			Decode: revision.DecodeUnaryStep,
-			Draw:   revisiontest.UnaryStep(),
-			Encode: (*revision.UnaryStep).Encode,
-			Equal:  (*revision.UnaryStep).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.UnaryStep(), canonical.SizeOf(1, 0), revision.UnaryStepToWire, revision.UnaryStepFromWire, (*revision.UnaryStep).Equal, (*revision.UnaryStep).Clone))
 	})
 	t.Run("BinaryStep", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.BinaryStep]{
-			Clone:  (*revision.BinaryStep).Clone,
-			Decode: revision.DecodeBinaryStep,
-			Draw:   revisiontest.BinaryStep(),
-			Encode: (*revision.BinaryStep).Encode,
-			Equal:  (*revision.BinaryStep).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.BinaryStep(), canonical.SizeOf(2, 0), revision.BinaryStepToWire, revision.BinaryStepFromWire, (*revision.BinaryStep).Equal, (*revision.BinaryStep).Clone))
 	})
 	t.Run("CastStep", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.CastStep]{
-			Clone:  (*revision.CastStep).Clone,
-			Decode: revision.DecodeCastStep,
-			Draw:   revisiontest.CastStep(),
-			Encode: (*revision.CastStep).Encode,
-			Equal:  (*revision.CastStep).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.CastStep(), canonical.SizeOf(1, 0), revision.CastStepToWire, revision.CastStepFromWire, (*revision.CastStep).Equal, (*revision.CastStep).Clone))
 	})
 	t.Run("CallStep", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.CallStep]{
-			Clone:  (*revision.CallStep).Clone,
-			Decode: revision.DecodeCallStep,
-			Draw:   revisiontest.CallStep(),
-			Encode: (*revision.CallStep).Encode,
-			Equal:  (*revision.CallStep).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.CallStep(), canonical.SizeOf(1, 1), revision.CallStepToWire, revision.CallStepFromWire, (*revision.CallStep).Equal, (*revision.CallStep).Clone))
 	})
 	t.Run("LookupStep", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.LookupStep]{
-			Clone:  (*revision.LookupStep).Clone,
-			Decode: revision.DecodeLookupStep,
-			Draw:   revisiontest.LookupStep(),
-			Encode: (*revision.LookupStep).Encode,
-			Equal:  (*revision.LookupStep).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.LookupStep(), canonical.SizeOf(2, 0), revision.LookupStepToWire, revision.LookupStepFromWire, (*revision.LookupStep).Equal, (*revision.LookupStep).Clone))
 	})
 	t.Run("DocumentStep", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.DocumentStep]{
-			Clone:  (*revision.DocumentStep).Clone,
-			Decode: revision.DecodeDocumentStep,
-			Draw:   revisiontest.DocumentStep(),
-			Encode: (*revision.DocumentStep).Encode,
-			Equal:  (*revision.DocumentStep).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.DocumentStep(), canonical.SizeOf(1, 2), revision.DocumentStepToWire, revision.DocumentStepFromWire, (*revision.DocumentStep).Equal, (*revision.DocumentStep).Clone))
 	})
 	t.Run("ArrayStep", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ArrayStep]{
-			Clone:  (*revision.ArrayStep).Clone,
-			Decode: revision.DecodeArrayStep,
-			Draw:   revisiontest.ArrayStep(),
-			Encode: (*revision.ArrayStep).Encode,
-			Equal:  (*revision.ArrayStep).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ArrayStep(), canonical.SizeOf(0, 1), revision.ArrayStepToWire, revision.ArrayStepFromWire, (*revision.ArrayStep).Equal, (*revision.ArrayStep).Clone))
 	})
 	t.Run("ChooseArm", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ChooseArm]{
-			Clone:  (*revision.ChooseArm).Clone,
-			Decode: revision.DecodeChooseArm,
-			Draw:   revisiontest.ChooseArm(),
-			Encode: (*revision.ChooseArm).Encode,
-			Equal:  (*revision.ChooseArm).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ChooseArm(), canonical.SizeOf(0, 2), revision.ChooseArmToWire, revision.ChooseArmFromWire, (*revision.ChooseArm).Equal, (*revision.ChooseArm).Clone))
 	})
 	t.Run("ChooseStep", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ChooseStep]{
-			Clone:  (*revision.ChooseStep).Clone,
-			Decode: revision.DecodeChooseStep,
-			Draw:   revisiontest.ChooseStep(),
-			Encode: (*revision.ChooseStep).Encode,
-			Equal:  (*revision.ChooseStep).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ChooseStep(), canonical.SizeOf(0, 2), revision.ChooseStepToWire, revision.ChooseStepFromWire, (*revision.ChooseStep).Equal, (*revision.ChooseStep).Clone))
 	})
 	t.Run("ScriptNode", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ScriptNode]{
-			Clone:  (*revision.ScriptNode).Clone,
-			Decode: revision.DecodeScriptNode,
-			Draw:   revisiontest.ScriptNode(),
-			Encode: (*revision.ScriptNode).Encode,
-			Equal:  (*revision.ScriptNode).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ScriptNode(), canonical.SizeOf(2, 2), revision.ScriptNodeToWire, revision.ScriptNodeFromWire, (*revision.ScriptNode).Equal, (*revision.ScriptNode).Clone))
 	})
 	t.Run("ScriptFunction", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ScriptFunction]{
-			Clone:  (*revision.ScriptFunction).Clone,
-			Decode: revision.DecodeScriptFunction,
-			Draw:   revisiontest.ScriptFunction(),
-			Encode: (*revision.ScriptFunction).Encode,
-			Equal:  (*revision.ScriptFunction).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ScriptFunction(), canonical.SizeOf(1, 0), revision.ScriptFunctionToWire, revision.ScriptFunctionFromWire, (*revision.ScriptFunction).Equal, (*revision.ScriptFunction).Clone))
 	})
 	t.Run("ScriptParameter", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ScriptParameter]{
-			Clone:  (*revision.ScriptParameter).Clone,
-			Decode: revision.DecodeScriptParameter,
-			Draw:   revisiontest.ScriptParameter(),
-			Encode: (*revision.ScriptParameter).Encode,
-			Equal:  (*revision.ScriptParameter).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ScriptParameter(), canonical.SizeOf(1, 0), revision.ScriptParameterToWire, revision.ScriptParameterFromWire, (*revision.ScriptParameter).Equal, (*revision.ScriptParameter).Clone))
 	})
 	t.Run("Script", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Script]{
-			Clone:  (*revision.Script).Clone,
-			Decode: revision.DecodeScript,
-			Draw:   revisiontest.Script(),
-			Encode: (*revision.Script).Encode,
-			Equal:  (*revision.Script).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Script(), canonical.SizeOf(1, 4), revision.ScriptToWire, revision.ScriptFromWire, (*revision.Script).Equal, (*revision.Script).Clone))
 	})
 	t.Run("ScriptStep", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ScriptStep]{
-			Clone:  (*revision.ScriptStep).Clone,
-			Decode: revision.DecodeScriptStep,
-			Draw:   revisiontest.ScriptStep(),
-			Encode: (*revision.ScriptStep).Encode,
-			Equal:  (*revision.ScriptStep).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ScriptStep(), canonical.SizeOf(1, 2), revision.ScriptStepToWire, revision.ScriptStepFromWire, (*revision.ScriptStep).Equal, (*revision.ScriptStep).Clone))
 	})
 	t.Run("Instruction", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Instruction]{
-			Clone:  (*revision.Instruction).Clone,
-			Decode: revision.DecodeInstruction,
-			Draw:   revisiontest.Instruction(),
-			Encode: (*revision.Instruction).Encode,
-			Equal:  (*revision.Instruction).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Instruction(), canonical.SizeOf(1, 3), revision.InstructionToWire, revision.InstructionFromWire, (*revision.Instruction).Equal, (*revision.Instruction).Clone))
 	})
 	t.Run("Block", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Block]{
-			Clone:  (*revision.Block).Clone,
-			Decode: revision.DecodeBlock,
-			Draw:   revisiontest.Block(),
-			Encode: (*revision.Block).Encode,
-			Equal:  (*revision.Block).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Block(), canonical.SizeOf(1, 1), revision.BlockToWire, revision.BlockFromWire, (*revision.Block).Equal, (*revision.Block).Clone))
 	})
 	t.Run("Predicate", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Predicate]{
-			Clone:  (*revision.Predicate).Clone,
-			Decode: revision.DecodePredicate,
-			Draw:   revisiontest.Predicate(),
-			Encode: (*revision.Predicate).Encode,
-			Equal:  (*revision.Predicate).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Predicate(), canonical.SizeOf(0, 2), revision.PredicateToWire, revision.PredicateFromWire, (*revision.Predicate).Equal, (*revision.Predicate).Clone))
 	})
 	t.Run("InheritColumn", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.InheritColumn]{
-			Clone:  (*revision.InheritColumn).Clone,
-			Decode: revision.DecodeInheritColumn,
-			Draw:   revisiontest.InheritColumn(),
-			Encode: (*revision.InheritColumn).Encode,
-			Equal:  (*revision.InheritColumn).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.InheritColumn(), canonical.SizeOf(1, 0), revision.InheritColumnToWire, revision.InheritColumnFromWire, (*revision.InheritColumn).Equal, (*revision.InheritColumn).Clone))
 	})
 	t.Run("AssignColumn", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.AssignColumn]{
-			Clone:  (*revision.AssignColumn).Clone,
-			Decode: revision.DecodeAssignColumn,
-			Draw:   revisiontest.AssignColumn(),
-			Encode: (*revision.AssignColumn).Encode,
-			Equal:  (*revision.AssignColumn).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.AssignColumn(), canonical.SizeOf(1, 2), revision.AssignColumnToWire, revision.AssignColumnFromWire, (*revision.AssignColumn).Equal, (*revision.AssignColumn).Clone))
 	})
 	t.Run("Construction", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Construction]{
-			Clone:  (*revision.Construction).Clone,
-			Decode: revision.DecodeConstruction,
-			Draw:   revisiontest.Construction(),
-			Encode: (*revision.Construction).Encode,
-			Equal:  (*revision.Construction).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Construction(), canonical.SizeOf(1, 4), revision.ConstructionToWire, revision.ConstructionFromWire, (*revision.Construction).Equal, (*revision.Construction).Clone))
 	})
 	t.Run("AttributeWrite", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.AttributeWrite]{
-			Clone:  (*revision.AttributeWrite).Clone,
-			Decode: revision.DecodeAttributeWrite,
-			Draw:   revisiontest.AttributeWrite(),
-			Encode: (*revision.AttributeWrite).Encode,
-			Equal:  (*revision.AttributeWrite).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.AttributeWrite(), canonical.SizeOf(1, 2), revision.AttributeWriteToWire, revision.AttributeWriteFromWire, (*revision.AttributeWrite).Equal, (*revision.AttributeWrite).Clone))
 	})
 	t.Run("HeaderWrite", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.HeaderWrite]{
-			Clone:  (*revision.HeaderWrite).Clone,
-			Decode: revision.DecodeHeaderWrite,
-			Draw:   revisiontest.HeaderWrite(),
-			Encode: (*revision.HeaderWrite).Encode,
-			Equal:  (*revision.HeaderWrite).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.HeaderWrite(), canonical.SizeOf(0, 3), revision.HeaderWriteToWire, revision.HeaderWriteFromWire, (*revision.HeaderWrite).Equal, (*revision.HeaderWrite).Clone))
 	})
 	t.Run("Filter", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Filter]{
-			Clone:  (*revision.Filter).Clone,
-			Decode: revision.DecodeFilter,
-			Draw:   revisiontest.Filter(),
-			Encode: (*revision.Filter).Encode,
-			Equal:  (*revision.Filter).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Filter(), canonical.SizeOf(1, 1), revision.FilterToWire, revision.FilterFromWire, (*revision.Filter).Equal, (*revision.Filter).Clone))
 	})
 	t.Run("Values", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Values]{
@@ -362,13 +135,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Field", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Field]{
-			Clone:  (*revision.Field).Clone,
-			Decode: revision.DecodeField,
-			Draw:   revisiontest.Field(),
-			Encode: (*revision.Field).Encode,
-			Equal:  (*revision.Field).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Field(), canonical.SizeOf(1, 2), revision.FieldToWire, revision.FieldFromWire, (*revision.Field).Equal, (*revision.Field).Clone))
 	})
 	t.Run("Schema", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Schema]{
@@ -380,661 +147,223 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Clock", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Clock]{
-			Clone:  (*revision.Clock).Clone,
-			Decode: revision.DecodeClock,
-			Draw:   revisiontest.Clock(),
-			Encode: (*revision.Clock).Encode,
-			Equal:  (*revision.Clock).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Clock(), canonical.SizeOf(5, 0), revision.ClockToWire, revision.ClockFromWire, (*revision.Clock).Equal, (*revision.Clock).Clone))
 	})
 	t.Run("SourceOrigin", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.SourceOrigin]{
-			Clone:  (*revision.SourceOrigin).Clone,
-			Decode: revision.DecodeSourceOrigin,
-			Draw:   revisiontest.SourceOrigin(),
-			Encode: (*revision.SourceOrigin).Encode,
-			Equal:  (*revision.SourceOrigin).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.SourceOrigin(), canonical.SizeOf(3, 0), revision.SourceOriginToWire, revision.SourceOriginFromWire, (*revision.SourceOrigin).Equal, (*revision.SourceOrigin).Clone))
 	})
 	t.Run("StateMeaning", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.StateMeaning]{
-			Clone:  (*revision.StateMeaning).Clone,
-			Decode: revision.DecodeStateMeaning,
-			Draw:   revisiontest.StateMeaning(),
-			Encode: (*revision.StateMeaning).Encode,
-			Equal:  (*revision.StateMeaning).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.StateMeaning(), canonical.SizeOf(0, 3), revision.StateMeaningToWire, revision.StateMeaningFromWire, (*revision.StateMeaning).Equal, (*revision.StateMeaning).Clone))
 	})
 	t.Run("Branch", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Branch]{
-			Clone:  (*revision.Branch).Clone,
-			Decode: revision.DecodeBranch,
-			Draw:   revisiontest.Branch(),
-			Encode: (*revision.Branch).Encode,
-			Equal:  (*revision.Branch).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Branch(), canonical.SizeOf(3, 2), revision.BranchToWire, revision.BranchFromWire, (*revision.Branch).Equal, (*revision.Branch).Clone))
 	})
 	t.Run("WireField", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.WireField]{
-			Clone:  (*revision.WireField).Clone,
-			Decode: revision.DecodeWireField,
-			Draw:   revisiontest.WireField(),
-			Encode: (*revision.WireField).Encode,
-			Equal:  (*revision.WireField).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.WireField(), canonical.SizeOf(1, 1), revision.WireFieldToWire, revision.WireFieldFromWire, (*revision.WireField).Equal, (*revision.WireField).Clone))
 	})
 	t.Run("FieldWire", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.FieldWire]{
-			Clone:  (*revision.FieldWire).Clone,
-			Decode: revision.DecodeFieldWire,
-			Draw:   revisiontest.FieldWire(),
-			Encode: (*revision.FieldWire).Encode,
-			Equal:  (*revision.FieldWire).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.FieldWire(), canonical.SizeOf(1, 1), revision.FieldWireToWire, revision.FieldWireFromWire, (*revision.FieldWire).Equal, (*revision.FieldWire).Clone))
 	})
 	t.Run("AvroField", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.AvroField]{
-			Clone:  (*revision.AvroField).Clone,
-			Decode: revision.DecodeAvroField,
-			Draw:   revisiontest.AvroField(),
-			Encode: (*revision.AvroField).Encode,
-			Equal:  (*revision.AvroField).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.AvroField(), canonical.SizeOf(1, 1), revision.AvroFieldToWire, revision.AvroFieldFromWire, (*revision.AvroField).Equal, (*revision.AvroField).Clone))
 	})
 	t.Run("AvroWire", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.AvroWire]{
-			Clone:  (*revision.AvroWire).Clone,
-			Decode: revision.DecodeAvroWire,
-			Draw:   revisiontest.AvroWire(),
-			Encode: (*revision.AvroWire).Encode,
-			Equal:  (*revision.AvroWire).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.AvroWire(), canonical.SizeOf(0, 2), revision.AvroWireToWire, revision.AvroWireFromWire, (*revision.AvroWire).Equal, (*revision.AvroWire).Clone))
 	})
 	t.Run("DocumentWire", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.DocumentWire]{
-			Clone:  (*revision.DocumentWire).Clone,
-			Decode: revision.DecodeDocumentWire,
-			Draw:   revisiontest.DocumentWire(),
-			Encode: (*revision.DocumentWire).Encode,
-			Equal:  (*revision.DocumentWire).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.DocumentWire(), canonical.SizeOf(2, 2), revision.DocumentWireToWire, revision.DocumentWireFromWire, (*revision.DocumentWire).Equal, (*revision.DocumentWire).Clone))
 	})
 	t.Run("ProtobufWire", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ProtobufWire]{
-			Clone:  (*revision.ProtobufWire).Clone,
-			Decode: revision.DecodeProtobufWire,
-			Draw:   revisiontest.ProtobufWire(),
-			Encode: (*revision.ProtobufWire).Encode,
-			Equal:  (*revision.ProtobufWire).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ProtobufWire(), canonical.SizeOf(2, 6), revision.ProtobufWireToWire, revision.ProtobufWireFromWire, (*revision.ProtobufWire).Equal, (*revision.ProtobufWire).Clone))
 	})
 	t.Run("SyslogWire", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.SyslogWire]{
-			Clone:  (*revision.SyslogWire).Clone,
-			Decode: revision.DecodeSyslogWire,
-			Draw:   revisiontest.SyslogWire(),
-			Encode: (*revision.SyslogWire).Encode,
-			Equal:  (*revision.SyslogWire).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.SyslogWire(), canonical.SizeOf(0, 0), revision.SyslogWireToWire, revision.SyslogWireFromWire, (*revision.SyslogWire).Equal, (*revision.SyslogWire).Clone))
 	})
 	t.Run("TextWire", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.TextWire]{
-			Clone:  (*revision.TextWire).Clone,
-			Decode: revision.DecodeTextWire,
-			Draw:   revisiontest.TextWire(),
-			Encode: (*revision.TextWire).Encode,
-			Equal:  (*revision.TextWire).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.TextWire(), canonical.SizeOf(1, 0), revision.TextWireToWire, revision.TextWireFromWire, (*revision.TextWire).Equal, (*revision.TextWire).Clone))
 	})
 	t.Run("Codec", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Codec]{
-			Clone:  (*revision.Codec).Clone,
-			Decode: revision.DecodeCodec,
-			Draw:   revisiontest.Codec(),
-			Encode: (*revision.Codec).Encode,
-			Equal:  (*revision.Codec).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Codec(), canonical.SizeOf(1, 5), revision.CodecToWire, revision.CodecFromWire, (*revision.Codec).Equal, (*revision.Codec).Clone))
 	})
 	t.Run("DecimalColumn", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.DecimalColumn]{
-			Clone:  (*revision.DecimalColumn).Clone,
-			Decode: revision.DecodeDecimalColumn,
-			Draw:   revisiontest.DecimalColumn(),
-			Encode: (*revision.DecimalColumn).Encode,
-			Equal:  (*revision.DecimalColumn).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.DecimalColumn(), canonical.SizeOf(1, 0), revision.DecimalColumnToWire, revision.DecimalColumnFromWire, (*revision.DecimalColumn).Equal, (*revision.DecimalColumn).Clone))
 	})
 	t.Run("EpochColumn", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.EpochColumn]{
-			Clone:  (*revision.EpochColumn).Clone,
-			Decode: revision.DecodeEpochColumn,
-			Draw:   revisiontest.EpochColumn(),
-			Encode: (*revision.EpochColumn).Encode,
-			Equal:  (*revision.EpochColumn).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.EpochColumn(), canonical.SizeOf(1, 0), revision.EpochColumnToWire, revision.EpochColumnFromWire, (*revision.EpochColumn).Equal, (*revision.EpochColumn).Clone))
 	})
 	t.Run("ResourceVersion", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ResourceVersion]{
-			Clone:  (*revision.ResourceVersion).Clone,
-			Decode: revision.DecodeResourceVersion,
-			Draw:   revisiontest.ResourceVersion(),
-			Encode: (*revision.ResourceVersion).Encode,
-			Equal:  (*revision.ResourceVersion).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ResourceVersion(), canonical.SizeOf(1, 1), revision.ResourceVersionToWire, revision.ResourceVersionFromWire, (*revision.ResourceVersion).Equal, (*revision.ResourceVersion).Clone))
 	})
 	t.Run("HashMap", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.HashMap]{
-			Clone:  (*revision.HashMap).Clone,
-			Decode: revision.DecodeHashMap,
-			Draw:   revisiontest.HashMap(),
-			Encode: (*revision.HashMap).Encode,
-			Equal:  (*revision.HashMap).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.HashMap(), canonical.SizeOf(1, 3), revision.HashMapToWire, revision.HashMapFromWire, (*revision.HashMap).Equal, (*revision.HashMap).Clone))
 	})
 	t.Run("Setting", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Setting]{
-			Clone:  (*revision.Setting).Clone,
-			Decode: revision.DecodeSetting,
-			Draw:   revisiontest.Setting(),
-			Encode: (*revision.Setting).Encode,
-			Equal:  (*revision.Setting).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Setting(), canonical.SizeOf(0, 2), revision.SettingToWire, revision.SettingFromWire, (*revision.Setting).Equal, (*revision.Setting).Clone))
 	})
 	t.Run("Client", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Client]{
-			Clone:  (*revision.Client).Clone,
-			Decode: revision.DecodeClient,
-			Draw:   revisiontest.Client(),
-			Encode: (*revision.Client).Encode,
-			Equal:  (*revision.Client).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Client(), canonical.SizeOf(0, 5), revision.ClientToWire, revision.ClientFromWire, (*revision.Client).Equal, (*revision.Client).Clone))
 	})
 	t.Run("Endpoint", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Endpoint]{
-			Clone:  (*revision.Endpoint).Clone,
-			Decode: revision.DecodeEndpoint,
-			Draw:   revisiontest.Endpoint(),
-			Encode: (*revision.Endpoint).Encode,
-			Equal:  (*revision.Endpoint).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Endpoint(), canonical.SizeOf(1, 6), revision.EndpointToWire, revision.EndpointFromWire, (*revision.Endpoint).Equal, (*revision.Endpoint).Clone))
 	})
 	t.Run("Signaling", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Signaling]{
-			Clone:  (*revision.Signaling).Clone,
-			Decode: revision.DecodeSignaling,
-			Draw:   revisiontest.Signaling(),
-			Encode: (*revision.Signaling).Encode,
-			Equal:  (*revision.Signaling).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Signaling(), canonical.SizeOf(2, 5), revision.SignalingToWire, revision.SignalingFromWire, (*revision.Signaling).Equal, (*revision.Signaling).Clone))
 	})
 	t.Run("SignalingStep", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.SignalingStep]{
-			Clone:  (*revision.SignalingStep).Clone,
-			Decode: revision.DecodeSignalingStep,
-			Draw:   revisiontest.SignalingStep(),
-			Encode: (*revision.SignalingStep).Encode,
-			Equal:  (*revision.SignalingStep).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.SignalingStep(), canonical.SizeOf(1, 4), revision.SignalingStepToWire, revision.SignalingStepFromWire, (*revision.SignalingStep).Equal, (*revision.SignalingStep).Clone))
 	})
 	t.Run("Senders", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Senders]{
-			Clone:  (*revision.Senders).Clone,
-			Decode: revision.DecodeSenders,
-			Draw:   revisiontest.Senders(),
-			Encode: (*revision.Senders).Encode,
-			Equal:  (*revision.Senders).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Senders(), canonical.SizeOf(1, 2), revision.SendersToWire, revision.SendersFromWire, (*revision.Senders).Equal, (*revision.Senders).Clone))
 	})
 	t.Run("Signature", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Signature]{
-			Clone:  (*revision.Signature).Clone,
-			Decode: revision.DecodeSignature,
-			Draw:   revisiontest.Signature(),
-			Encode: (*revision.Signature).Encode,
-			Equal:  (*revision.Signature).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Signature(), canonical.SizeOf(0, 2), revision.SignatureToWire, revision.SignatureFromWire, (*revision.Signature).Equal, (*revision.Signature).Clone))
 	})
 	t.Run("Certificate", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Certificate]{
-			Clone:  (*revision.Certificate).Clone,
-			Decode: revision.DecodeCertificate,
-			Draw:   revisiontest.Certificate(),
-			Encode: (*revision.Certificate).Encode,
-			Equal:  (*revision.Certificate).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Certificate(), canonical.SizeOf(0, 3), revision.CertificateToWire, revision.CertificateFromWire, (*revision.Certificate).Equal, (*revision.Certificate).Clone))
 	})
 	t.Run("Identity", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Identity]{
-			Clone:  (*revision.Identity).Clone,
-			Decode: revision.DecodeIdentity,
-			Draw:   revisiontest.Identity(),
-			Encode: (*revision.Identity).Encode,
-			Equal:  (*revision.Identity).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Identity(), canonical.SizeOf(1, 1), revision.IdentityToWire, revision.IdentityFromWire, (*revision.Identity).Equal, (*revision.Identity).Clone))
 	})
 	t.Run("Placement", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Placement]{
-			Clone:  (*revision.Placement).Clone,
-			Decode: revision.DecodePlacement,
-			Draw:   revisiontest.Placement(),
-			Encode: (*revision.Placement).Encode,
-			Equal:  (*revision.Placement).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Placement(), canonical.SizeOf(3, 4), revision.PlacementToWire, revision.PlacementFromWire, (*revision.Placement).Equal, (*revision.Placement).Clone))
 	})
 	t.Run("BranchContract", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.BranchContract]{
-			Clone:  (*revision.BranchContract).Clone,
-			Decode: revision.DecodeBranchContract,
-			Draw:   revisiontest.BranchContract(),
-			Encode: (*revision.BranchContract).Encode,
-			Equal:  (*revision.BranchContract).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.BranchContract(), canonical.SizeOf(1, 0), revision.BranchContractToWire, revision.BranchContractFromWire, (*revision.BranchContract).Equal, (*revision.BranchContract).Clone))
 	})
 	t.Run("Flush", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Flush]{
-			Clone:  (*revision.Flush).Clone,
-			Decode: revision.DecodeFlush,
-			Draw:   revisiontest.Flush(),
-			Encode: (*revision.Flush).Encode,
-			Equal:  (*revision.Flush).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Flush(), canonical.SizeOf(2, 0), revision.FlushToWire, revision.FlushFromWire, (*revision.Flush).Equal, (*revision.Flush).Clone))
 	})
 	t.Run("ErrorPolicy", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ErrorPolicy]{
-			Clone:  (*revision.ErrorPolicy).Clone,
-			Decode: revision.DecodeErrorPolicy,
-			Draw:   revisiontest.ErrorPolicy(),
-			Encode: (*revision.ErrorPolicy).Encode,
-			Equal:  (*revision.ErrorPolicy).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ErrorPolicy(), canonical.SizeOf(1, 1), revision.ErrorPolicyToWire, revision.ErrorPolicyFromWire, (*revision.ErrorPolicy).Equal, (*revision.ErrorPolicy).Clone))
 	})
 	t.Run("Relay", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Relay]{
-			Clone:  (*revision.Relay).Clone,
-			Decode: revision.DecodeRelay,
-			Draw:   revisiontest.Relay(),
-			Encode: (*revision.Relay).Encode,
-			Equal:  (*revision.Relay).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Relay(), canonical.SizeOf(2, 4), revision.RelayToWire, revision.RelayFromWire, (*revision.Relay).Equal, (*revision.Relay).Clone))
 	})
 	t.Run("Collect", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Collect]{
-			Clone:  (*revision.Collect).Clone,
-			Decode: revision.DecodeCollect,
-			Draw:   revisiontest.Collect(),
-			Encode: (*revision.Collect).Encode,
-			Equal:  (*revision.Collect).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Collect(), canonical.SizeOf(2, 0), revision.CollectToWire, revision.CollectFromWire, (*revision.Collect).Equal, (*revision.Collect).Clone))
 	})
 	t.Run("Input", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Input]{
-			Clone:  (*revision.Input).Clone,
-			Decode: revision.DecodeInput,
-			Draw:   revisiontest.Input(),
-			Encode: (*revision.Input).Encode,
-			Equal:  (*revision.Input).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Input(), canonical.SizeOf(1, 2), revision.InputToWire, revision.InputFromWire, (*revision.Input).Equal, (*revision.Input).Clone))
 	})
 	t.Run("StateDependency", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.StateDependency]{
-			Clone:  (*revision.StateDependency).Clone,
-			Decode: revision.DecodeStateDependency,
-			Draw:   revisiontest.StateDependency(),
-			Encode: (*revision.StateDependency).Encode,
-			Equal:  (*revision.StateDependency).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.StateDependency(), canonical.SizeOf(1, 1), revision.StateDependencyToWire, revision.StateDependencyFromWire, (*revision.StateDependency).Equal, (*revision.StateDependency).Clone))
 	})
 	t.Run("Route", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Route]{
-			Clone:  (*revision.Route).Clone,
-			Decode: revision.DecodeRoute,
-			Draw:   revisiontest.Route(),
-			Encode: (*revision.Route).Encode,
-			Equal:  (*revision.Route).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Route(), canonical.SizeOf(1, 5), revision.RouteToWire, revision.RouteFromWire, (*revision.Route).Equal, (*revision.Route).Clone))
 	})
 	t.Run("Ranking", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Ranking]{
-			Clone:  (*revision.Ranking).Clone,
-			Decode: revision.DecodeRanking,
-			Draw:   revisiontest.Ranking(),
-			Encode: (*revision.Ranking).Encode,
-			Equal:  (*revision.Ranking).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Ranking(), canonical.SizeOf(2, 2), revision.RankingToWire, revision.RankingFromWire, (*revision.Ranking).Equal, (*revision.Ranking).Clone))
 	})
 	t.Run("Retry", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Retry]{
-			Clone:  (*revision.Retry).Clone,
-			Decode: revision.DecodeRetry,
-			Draw:   revisiontest.Retry(),
-			Encode: (*revision.Retry).Encode,
-			Equal:  (*revision.Retry).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Retry(), canonical.SizeOf(2, 0), revision.RetryToWire, revision.RetryFromWire, (*revision.Retry).Equal, (*revision.Retry).Clone))
 	})
 	t.Run("Delivery", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Delivery]{
-			Clone:  (*revision.Delivery).Clone,
-			Decode: revision.DecodeDelivery,
-			Draw:   revisiontest.Delivery(),
-			Encode: (*revision.Delivery).Encode,
-			Equal:  (*revision.Delivery).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Delivery(), canonical.SizeOf(4, 1), revision.DeliveryToWire, revision.DeliveryFromWire, (*revision.Delivery).Equal, (*revision.Delivery).Clone))
 	})
 	t.Run("HTTPSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.HTTPSource]{
-			Clone:  (*revision.HTTPSource).Clone,
-			Decode: revision.DecodeHTTPSource,
-			Draw:   revisiontest.HTTPSource(),
-			Encode: (*revision.HTTPSource).Encode,
-			Equal:  (*revision.HTTPSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.HTTPSource(), canonical.SizeOf(2, 2), revision.HTTPSourceToWire, revision.HTTPSourceFromWire, (*revision.HTTPSource).Equal, (*revision.HTTPSource).Clone))
 	})
 	t.Run("PollValue", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.PollValue]{
-			Clone:  (*revision.PollValue).Clone,
-			Decode: revision.DecodePollValue,
-			Draw:   revisiontest.PollValue(),
-			Encode: (*revision.PollValue).Encode,
-			Equal:  (*revision.PollValue).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.PollValue(), canonical.SizeOf(0, 2), revision.PollValueToWire, revision.PollValueFromWire, (*revision.PollValue).Equal, (*revision.PollValue).Clone))
 	})
 	t.Run("JetStreamSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.JetStreamSource]{
-			Clone:  (*revision.JetStreamSource).Clone,
-			Decode: revision.DecodeJetStreamSource,
-			Draw:   revisiontest.JetStreamSource(),
-			Encode: (*revision.JetStreamSource).Encode,
-			Equal:  (*revision.JetStreamSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.JetStreamSource(), canonical.SizeOf(2, 3), revision.JetStreamSourceToWire, revision.JetStreamSourceFromWire, (*revision.JetStreamSource).Equal, (*revision.JetStreamSource).Clone))
 	})
 	t.Run("RedisStreamSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.RedisStreamSource]{
-			Clone:  (*revision.RedisStreamSource).Clone,
-			Decode: revision.DecodeRedisStreamSource,
-			Draw:   revisiontest.RedisStreamSource(),
-			Encode: (*revision.RedisStreamSource).Encode,
-			Equal:  (*revision.RedisStreamSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.RedisStreamSource(), canonical.SizeOf(2, 3), revision.RedisStreamSourceToWire, revision.RedisStreamSourceFromWire, (*revision.RedisStreamSource).Equal, (*revision.RedisStreamSource).Clone))
 	})
 	t.Run("RedisStreamSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.RedisStreamSink]{
-			Clone:  (*revision.RedisStreamSink).Clone,
-			Decode: revision.DecodeRedisStreamSink,
-			Draw:   revisiontest.RedisStreamSink(),
-			Encode: (*revision.RedisStreamSink).Encode,
-			Equal:  (*revision.RedisStreamSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.RedisStreamSink(), canonical.SizeOf(2, 2), revision.RedisStreamSinkToWire, revision.RedisStreamSinkFromWire, (*revision.RedisStreamSink).Equal, (*revision.RedisStreamSink).Clone))
 	})
 	t.Run("ZeroMQSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ZeroMQSource]{
-			Clone:  (*revision.ZeroMQSource).Clone,
-			Decode: revision.DecodeZeroMQSource,
-			Draw:   revisiontest.ZeroMQSource(),
-			Encode: (*revision.ZeroMQSource).Encode,
-			Equal:  (*revision.ZeroMQSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ZeroMQSource(), canonical.SizeOf(1, 0), revision.ZeroMQSourceToWire, revision.ZeroMQSourceFromWire, (*revision.ZeroMQSource).Equal, (*revision.ZeroMQSource).Clone))
 	})
 	t.Run("ZeroMQSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ZeroMQSink]{
-			Clone:  (*revision.ZeroMQSink).Clone,
-			Decode: revision.DecodeZeroMQSink,
-			Draw:   revisiontest.ZeroMQSink(),
-			Encode: (*revision.ZeroMQSink).Encode,
-			Equal:  (*revision.ZeroMQSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ZeroMQSink(), canonical.SizeOf(1, 0), revision.ZeroMQSinkToWire, revision.ZeroMQSinkFromWire, (*revision.ZeroMQSink).Equal, (*revision.ZeroMQSink).Clone))
 	})
 	t.Run("WebsocketsSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.WebsocketsSource]{
-			Clone:  (*revision.WebsocketsSource).Clone,
-			Decode: revision.DecodeWebsocketsSource,
-			Draw:   revisiontest.WebsocketsSource(),
-			Encode: (*revision.WebsocketsSource).Encode,
-			Equal:  (*revision.WebsocketsSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.WebsocketsSource(), canonical.SizeOf(1, 0), revision.WebsocketsSourceToWire, revision.WebsocketsSourceFromWire, (*revision.WebsocketsSource).Equal, (*revision.WebsocketsSource).Clone))
 	})
 	t.Run("HTTPSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.HTTPSink]{
-			Clone:  (*revision.HTTPSink).Clone,
-			Decode: revision.DecodeHTTPSink,
-			Draw:   revisiontest.HTTPSink(),
-			Encode: (*revision.HTTPSink).Encode,
-			Equal:  (*revision.HTTPSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.HTTPSink(), canonical.SizeOf(3, 1), revision.HTTPSinkToWire, revision.HTTPSinkFromWire, (*revision.HTTPSink).Equal, (*revision.HTTPSink).Clone))
 	})
 	t.Run("EndpointSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.EndpointSource]{
-			Clone:  (*revision.EndpointSource).Clone,
-			Decode: revision.DecodeEndpointSource,
-			Draw:   revisiontest.EndpointSource(),
-			Encode: (*revision.EndpointSource).Encode,
-			Equal:  (*revision.EndpointSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.EndpointSource(), canonical.SizeOf(1, 0), revision.EndpointSourceToWire, revision.EndpointSourceFromWire, (*revision.EndpointSource).Equal, (*revision.EndpointSource).Clone))
 	})
 	t.Run("NatsSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.NatsSource]{
-			Clone:  (*revision.NatsSource).Clone,
-			Decode: revision.DecodeNatsSource,
-			Draw:   revisiontest.NatsSource(),
-			Encode: (*revision.NatsSource).Encode,
-			Equal:  (*revision.NatsSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.NatsSource(), canonical.SizeOf(2, 2), revision.NatsSourceToWire, revision.NatsSourceFromWire, (*revision.NatsSource).Equal, (*revision.NatsSource).Clone))
 	})
 	t.Run("RedisSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.RedisSource]{
-			Clone:  (*revision.RedisSource).Clone,
-			Decode: revision.DecodeRedisSource,
-			Draw:   revisiontest.RedisSource(),
-			Encode: (*revision.RedisSource).Encode,
-			Equal:  (*revision.RedisSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.RedisSource(), canonical.SizeOf(1, 1), revision.RedisSourceToWire, revision.RedisSourceFromWire, (*revision.RedisSource).Equal, (*revision.RedisSource).Clone))
 	})
 	t.Run("MQTTSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.MQTTSource]{
-			Clone:  (*revision.MQTTSource).Clone,
-			Decode: revision.DecodeMQTTSource,
-			Draw:   revisiontest.MQTTSource(),
-			Encode: (*revision.MQTTSource).Encode,
-			Equal:  (*revision.MQTTSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.MQTTSource(), canonical.SizeOf(2, 1), revision.MQTTSourceToWire, revision.MQTTSourceFromWire, (*revision.MQTTSource).Equal, (*revision.MQTTSource).Clone))
 	})
 	t.Run("KafkaSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.KafkaSource]{
-			Clone:  (*revision.KafkaSource).Clone,
-			Decode: revision.DecodeKafkaSource,
-			Draw:   revisiontest.KafkaSource(),
-			Encode: (*revision.KafkaSource).Encode,
-			Equal:  (*revision.KafkaSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.KafkaSource(), canonical.SizeOf(2, 2), revision.KafkaSourceToWire, revision.KafkaSourceFromWire, (*revision.KafkaSource).Equal, (*revision.KafkaSource).Clone))
 	})
 	t.Run("PrometheusSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.PrometheusSource]{
-			Clone:  (*revision.PrometheusSource).Clone,
-			Decode: revision.DecodePrometheusSource,
-			Draw:   revisiontest.PrometheusSource(),
-			Encode: (*revision.PrometheusSource).Encode,
-			Equal:  (*revision.PrometheusSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.PrometheusSource(), canonical.SizeOf(2, 1), revision.PrometheusSourceToWire, revision.PrometheusSourceFromWire, (*revision.PrometheusSource).Equal, (*revision.PrometheusSource).Clone))
 	})
 	t.Run("RabbitMQSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.RabbitMQSource]{
-			Clone:  (*revision.RabbitMQSource).Clone,
-			Decode: revision.DecodeRabbitMQSource,
-			Draw:   revisiontest.RabbitMQSource(),
-			Encode: (*revision.RabbitMQSource).Encode,
-			Equal:  (*revision.RabbitMQSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.RabbitMQSource(), canonical.SizeOf(2, 1), revision.RabbitMQSourceToWire, revision.RabbitMQSourceFromWire, (*revision.RabbitMQSource).Equal, (*revision.RabbitMQSource).Clone))
 	})
 	t.Run("SyslogSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.SyslogSource]{
-			Clone:  (*revision.SyslogSource).Clone,
-			Decode: revision.DecodeSyslogSource,
-			Draw:   revisiontest.SyslogSource(),
-			Encode: (*revision.SyslogSource).Encode,
-			Equal:  (*revision.SyslogSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.SyslogSource(), canonical.SizeOf(1, 0), revision.SyslogSourceToWire, revision.SyslogSourceFromWire, (*revision.SyslogSource).Equal, (*revision.SyslogSource).Clone))
 	})
 	t.Run("Exchange", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Exchange]{
-			Clone:  (*revision.Exchange).Clone,
-			Decode: revision.DecodeExchange,
-			Draw:   revisiontest.Exchange(),
-			Encode: (*revision.Exchange).Encode,
-			Equal:  (*revision.Exchange).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Exchange(), canonical.SizeOf(1, 2), revision.ExchangeToWire, revision.ExchangeFromWire, (*revision.Exchange).Equal, (*revision.Exchange).Clone))
 	})
 	t.Run("ClientSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ClientSource]{
-			Clone:  (*revision.ClientSource).Clone,
-			Decode: revision.DecodeClientSource,
-			Draw:   revisiontest.ClientSource(),
-			Encode: (*revision.ClientSource).Encode,
-			Equal:  (*revision.ClientSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ClientSource(), canonical.SizeOf(0, 1), revision.ClientSourceToWire, revision.ClientSourceFromWire, (*revision.ClientSource).Equal, (*revision.ClientSource).Clone))
 	})
 	t.Run("ClientSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ClientSink]{
-			Clone:  (*revision.ClientSink).Clone,
-			Decode: revision.DecodeClientSink,
-			Draw:   revisiontest.ClientSink(),
-			Encode: (*revision.ClientSink).Encode,
-			Equal:  (*revision.ClientSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ClientSink(), canonical.SizeOf(2, 1), revision.ClientSinkToWire, revision.ClientSinkFromWire, (*revision.ClientSink).Equal, (*revision.ClientSink).Clone))
 	})
 	t.Run("Quiesce", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Quiesce]{
-			Clone:  (*revision.Quiesce).Clone,
-			Decode: revision.DecodeQuiesce,
-			Draw:   revisiontest.Quiesce(),
-			Encode: (*revision.Quiesce).Encode,
-			Equal:  (*revision.Quiesce).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Quiesce(), canonical.SizeOf(3, 0), revision.QuiesceToWire, revision.QuiesceFromWire, (*revision.Quiesce).Equal, (*revision.Quiesce).Clone))
 	})
 	t.Run("Ingestor", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Ingestor]{
-			Clone:  (*revision.Ingestor).Clone,
-			Decode: revision.DecodeIngestor,
-			Draw:   revisiontest.Ingestor(),
-			Encode: (*revision.Ingestor).Encode,
-			Equal:  (*revision.Ingestor).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Ingestor(), canonical.SizeOf(2, 7), revision.IngestorToWire, revision.IngestorFromWire, (*revision.Ingestor).Equal, (*revision.Ingestor).Clone))
 	})
 	t.Run("Junction", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Junction]{
-			Clone:  (*revision.Junction).Clone,
-			Decode: revision.DecodeJunction,
-			Draw:   revisiontest.Junction(),
-			Encode: (*revision.Junction).Encode,
-			Equal:  (*revision.Junction).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Junction(), canonical.SizeOf(0, 1), revision.JunctionToWire, revision.JunctionFromWire, (*revision.Junction).Equal, (*revision.Junction).Clone))
 	})
 	t.Run("Deduplicator", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Deduplicator]{
-			Clone:  (*revision.Deduplicator).Clone,
-			Decode: revision.DecodeDeduplicator,
-			Draw:   revisiontest.Deduplicator(),
-			Encode: (*revision.Deduplicator).Encode,
-			Equal:  (*revision.Deduplicator).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Deduplicator(), canonical.SizeOf(1, 2), revision.DeduplicatorToWire, revision.DeduplicatorFromWire, (*revision.Deduplicator).Equal, (*revision.Deduplicator).Clone))
 	})
 	t.Run("Reorderer", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Reorderer]{
-			Clone:  (*revision.Reorderer).Clone,
-			Decode: revision.DecodeReorderer,
-			Draw:   revisiontest.Reorderer(),
-			Encode: (*revision.Reorderer).Encode,
-			Equal:  (*revision.Reorderer).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Reorderer(), canonical.SizeOf(1, 2), revision.ReordererToWire, revision.ReordererFromWire, (*revision.Reorderer).Equal, (*revision.Reorderer).Clone))
 	})
 	t.Run("Guest", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Guest]{
-			Clone:  (*revision.Guest).Clone,
-			Decode: revision.DecodeGuest,
-			Draw:   revisiontest.Guest(),
-			Encode: (*revision.Guest).Encode,
-			Equal:  (*revision.Guest).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Guest(), canonical.SizeOf(3, 3), revision.GuestToWire, revision.GuestFromWire, (*revision.Guest).Equal, (*revision.Guest).Clone))
 	})
 	t.Run("Reset", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Reset]{
-			Clone:  (*revision.Reset).Clone,
-			Decode: revision.DecodeReset,
-			Draw:   revisiontest.Reset(),
-			Encode: (*revision.Reset).Encode,
-			Equal:  (*revision.Reset).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Reset(), canonical.SizeOf(1, 1), revision.ResetToWire, revision.ResetFromWire, (*revision.Reset).Equal, (*revision.Reset).Clone))
 	})
 	t.Run("Inference", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Inference]{
-			Clone:  (*revision.Inference).Clone,
-			Decode: revision.DecodeInference,
-			Draw:   revisiontest.Inference(),
-			Encode: (*revision.Inference).Encode,
-			Equal:  (*revision.Inference).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Inference(), canonical.SizeOf(0, 5), revision.InferenceToWire, revision.InferenceFromWire, (*revision.Inference).Equal, (*revision.Inference).Clone))
 	})
 	t.Run("Tensor", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Tensor]{
-			Clone:  (*revision.Tensor).Clone,
-			Decode: revision.DecodeTensor,
-			Draw:   revisiontest.Tensor(),
-			Encode: (*revision.Tensor).Encode,
-			Equal:  (*revision.Tensor).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Tensor(), canonical.SizeOf(1, 2), revision.TensorToWire, revision.TensorFromWire, (*revision.Tensor).Equal, (*revision.Tensor).Clone))
 	})
 	t.Run("Reingest", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Reingest]{
-			Clone:  (*revision.Reingest).Clone,
-			Decode: revision.DecodeReingest,
-			Draw:   revisiontest.Reingest(),
-			Encode: (*revision.Reingest).Encode,
-			Equal:  (*revision.Reingest).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Reingest(), canonical.SizeOf(0, 0), revision.ReingestToWire, revision.ReingestFromWire, (*revision.Reingest).Equal, (*revision.Reingest).Clone))
 	})
 	t.Run("Correlator", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Correlator]{
-			Clone:  (*revision.Correlator).Clone,
-			Decode: revision.DecodeCorrelator,
-			Draw:   revisiontest.Correlator(),
-			Encode: (*revision.Correlator).Encode,
-			Equal:  (*revision.Correlator).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Correlator(), canonical.SizeOf(4, 1), revision.CorrelatorToWire, revision.CorrelatorFromWire, (*revision.Correlator).Equal, (*revision.Correlator).Clone))
 	})
 	t.Run("Generator", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Generator]{
-			Clone:  (*revision.Generator).Clone,
-			Decode: revision.DecodeGenerator,
-			Draw:   revisiontest.Generator(),
-			Encode: (*revision.Generator).Encode,
-			Equal:  (*revision.Generator).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Generator(), canonical.SizeOf(1, 0), revision.GeneratorToWire, revision.GeneratorFromWire, (*revision.Generator).Equal, (*revision.Generator).Clone))
 	})
 	t.Run("WindowBound", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.WindowBound]{
-			Clone:  (*revision.WindowBound).Clone,
-			Decode: revision.DecodeWindowBound,
-			Draw:   revisiontest.WindowBound(),
-			Encode: (*revision.WindowBound).Encode,
-			Equal:  (*revision.WindowBound).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.WindowBound(), canonical.SizeOf(2, 0), revision.WindowBoundToWire, revision.WindowBoundFromWire, (*revision.WindowBound).Equal, (*revision.WindowBound).Clone))
 	})
 	t.Run("Histogram", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Histogram]{
-			Clone:  (*revision.Histogram).Clone,
-			Decode: revision.DecodeHistogram,
-			Draw:   revisiontest.Histogram(),
-			Encode: (*revision.Histogram).Encode,
-			Equal:  (*revision.Histogram).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Histogram(), canonical.SizeOf(5, 0), revision.HistogramToWire, revision.HistogramFromWire, (*revision.Histogram).Equal, (*revision.Histogram).Clone))
 	})
 	t.Run("Accumulator", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Accumulator]{
-			Clone:  (*revision.Accumulator).Clone,
-			Decode: revision.DecodeAccumulator,
-			Draw:   revisiontest.Accumulator(),
-			Encode: (*revision.Accumulator).Encode,
-			Equal:  (*revision.Accumulator).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Accumulator(), canonical.SizeOf(3, 2), revision.AccumulatorToWire, revision.AccumulatorFromWire, (*revision.Accumulator).Equal, (*revision.Accumulator).Clone))
 	})
 	t.Run("WindowProcessor", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.WindowProcessor]{
@@ -1046,238 +375,82 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Alignment", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Alignment]{
-			Clone:  (*revision.Alignment).Clone,
-			Decode: revision.DecodeAlignment,
-			Draw:   revisiontest.Alignment(),
-			Encode: (*revision.Alignment).Encode,
-			Equal:  (*revision.Alignment).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Alignment(), canonical.SizeOf(2, 0), revision.AlignmentToWire, revision.AlignmentFromWire, (*revision.Alignment).Equal, (*revision.Alignment).Clone))
 	})
 	t.Run("Processor", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Processor]{
-			Clone:  (*revision.Processor).Clone,
-			Decode: revision.DecodeProcessor,
-			Draw:   revisiontest.Processor(),
-			Encode: (*revision.Processor).Encode,
-			Equal:  (*revision.Processor).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Processor(), canonical.SizeOf(1, 5), revision.ProcessorToWire, revision.ProcessorFromWire, (*revision.Processor).Equal, (*revision.Processor).Clone))
 	})
 	t.Run("Conflict", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Conflict]{
-			Clone:  (*revision.Conflict).Clone,
-			Decode: revision.DecodeConflict,
-			Draw:   revisiontest.Conflict(),
-			Encode: (*revision.Conflict).Encode,
-			Equal:  (*revision.Conflict).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Conflict(), canonical.SizeOf(1, 2), revision.ConflictToWire, revision.ConflictFromWire, (*revision.Conflict).Equal, (*revision.Conflict).Clone))
 	})
 	t.Run("PostgresSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.PostgresSink]{
-			Clone:  (*revision.PostgresSink).Clone,
-			Decode: revision.DecodePostgresSink,
-			Draw:   revisiontest.PostgresSink(),
-			Encode: (*revision.PostgresSink).Encode,
-			Equal:  (*revision.PostgresSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.PostgresSink(), canonical.SizeOf(2, 2), revision.PostgresSinkToWire, revision.PostgresSinkFromWire, (*revision.PostgresSink).Equal, (*revision.PostgresSink).Clone))
 	})
 	t.Run("MySQLSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.MySQLSink]{
-			Clone:  (*revision.MySQLSink).Clone,
-			Decode: revision.DecodeMySQLSink,
-			Draw:   revisiontest.MySQLSink(),
-			Encode: (*revision.MySQLSink).Encode,
-			Equal:  (*revision.MySQLSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.MySQLSink(), canonical.SizeOf(2, 2), revision.MySQLSinkToWire, revision.MySQLSinkFromWire, (*revision.MySQLSink).Equal, (*revision.MySQLSink).Clone))
 	})
 	t.Run("SQSSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.SQSSource]{
-			Clone:  (*revision.SQSSource).Clone,
-			Decode: revision.DecodeSQSSource,
-			Draw:   revisiontest.SQSSource(),
-			Encode: (*revision.SQSSource).Encode,
-			Equal:  (*revision.SQSSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.SQSSource(), canonical.SizeOf(2, 1), revision.SQSSourceToWire, revision.SQSSourceFromWire, (*revision.SQSSource).Equal, (*revision.SQSSource).Clone))
 	})
 	t.Run("SQSSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.SQSSink]{
-			Clone:  (*revision.SQSSink).Clone,
-			Decode: revision.DecodeSQSSink,
-			Draw:   revisiontest.SQSSink(),
-			Encode: (*revision.SQSSink).Encode,
-			Equal:  (*revision.SQSSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.SQSSink(), canonical.SizeOf(1, 1), revision.SQSSinkToWire, revision.SQSSinkFromWire, (*revision.SQSSink).Equal, (*revision.SQSSink).Clone))
 	})
 	t.Run("PulsarSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.PulsarSource]{
-			Clone:  (*revision.PulsarSource).Clone,
-			Decode: revision.DecodePulsarSource,
-			Draw:   revisiontest.PulsarSource(),
-			Encode: (*revision.PulsarSource).Encode,
-			Equal:  (*revision.PulsarSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.PulsarSource(), canonical.SizeOf(2, 2), revision.PulsarSourceToWire, revision.PulsarSourceFromWire, (*revision.PulsarSource).Equal, (*revision.PulsarSource).Clone))
 	})
 	t.Run("PulsarSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.PulsarSink]{
-			Clone:  (*revision.PulsarSink).Clone,
-			Decode: revision.DecodePulsarSink,
-			Draw:   revisiontest.PulsarSink(),
-			Encode: (*revision.PulsarSink).Encode,
-			Equal:  (*revision.PulsarSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.PulsarSink(), canonical.SizeOf(1, 1), revision.PulsarSinkToWire, revision.PulsarSinkFromWire, (*revision.PulsarSink).Equal, (*revision.PulsarSink).Clone))
 	})
 	t.Run("ClickhouseSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ClickhouseSink]{
-			Clone:  (*revision.ClickhouseSink).Clone,
-			Decode: revision.DecodeClickhouseSink,
-			Draw:   revisiontest.ClickhouseSink(),
-			Encode: (*revision.ClickhouseSink).Encode,
-			Equal:  (*revision.ClickhouseSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ClickhouseSink(), canonical.SizeOf(2, 1), revision.ClickhouseSinkToWire, revision.ClickhouseSinkFromWire, (*revision.ClickhouseSink).Equal, (*revision.ClickhouseSink).Clone))
 	})
 	t.Run("MongoDBSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.MongoDBSink]{
-			Clone:  (*revision.MongoDBSink).Clone,
-			Decode: revision.DecodeMongoDBSink,
-			Draw:   revisiontest.MongoDBSink(),
-			Encode: (*revision.MongoDBSink).Encode,
-			Equal:  (*revision.MongoDBSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.MongoDBSink(), canonical.SizeOf(2, 2), revision.MongoDBSinkToWire, revision.MongoDBSinkFromWire, (*revision.MongoDBSink).Equal, (*revision.MongoDBSink).Clone))
 	})
 	t.Run("KafkaSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.KafkaSink]{
-			Clone:  (*revision.KafkaSink).Clone,
-			Decode: revision.DecodeKafkaSink,
-			Draw:   revisiontest.KafkaSink(),
-			Encode: (*revision.KafkaSink).Encode,
-			Equal:  (*revision.KafkaSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.KafkaSink(), canonical.SizeOf(1, 1), revision.KafkaSinkToWire, revision.KafkaSinkFromWire, (*revision.KafkaSink).Equal, (*revision.KafkaSink).Clone))
 	})
 	t.Run("RedisSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.RedisSink]{
-			Clone:  (*revision.RedisSink).Clone,
-			Decode: revision.DecodeRedisSink,
-			Draw:   revisiontest.RedisSink(),
-			Encode: (*revision.RedisSink).Encode,
-			Equal:  (*revision.RedisSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.RedisSink(), canonical.SizeOf(1, 1), revision.RedisSinkToWire, revision.RedisSinkFromWire, (*revision.RedisSink).Equal, (*revision.RedisSink).Clone))
 	})
 	t.Run("MQTTSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.MQTTSink]{
-			Clone:  (*revision.MQTTSink).Clone,
-			Decode: revision.DecodeMQTTSink,
-			Draw:   revisiontest.MQTTSink(),
-			Encode: (*revision.MQTTSink).Encode,
-			Equal:  (*revision.MQTTSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.MQTTSink(), canonical.SizeOf(1, 1), revision.MQTTSinkToWire, revision.MQTTSinkFromWire, (*revision.MQTTSink).Equal, (*revision.MQTTSink).Clone))
 	})
 	t.Run("NatsSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.NatsSink]{
-			Clone:  (*revision.NatsSink).Clone,
-			Decode: revision.DecodeNatsSink,
-			Draw:   revisiontest.NatsSink(),
-			Encode: (*revision.NatsSink).Encode,
-			Equal:  (*revision.NatsSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.NatsSink(), canonical.SizeOf(1, 1), revision.NatsSinkToWire, revision.NatsSinkFromWire, (*revision.NatsSink).Equal, (*revision.NatsSink).Clone))
 	})
 	t.Run("RabbitMQSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.RabbitMQSink]{
-			Clone:  (*revision.RabbitMQSink).Clone,
-			Decode: revision.DecodeRabbitMQSink,
-			Draw:   revisiontest.RabbitMQSink(),
-			Encode: (*revision.RabbitMQSink).Encode,
-			Equal:  (*revision.RabbitMQSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.RabbitMQSink(), canonical.SizeOf(1, 1), revision.RabbitMQSinkToWire, revision.RabbitMQSinkFromWire, (*revision.RabbitMQSink).Equal, (*revision.RabbitMQSink).Clone))
 	})
 	t.Run("SentrySink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.SentrySink]{
-			Clone:  (*revision.SentrySink).Clone,
-			Decode: revision.DecodeSentrySink,
-			Draw:   revisiontest.SentrySink(),
-			Encode: (*revision.SentrySink).Encode,
-			Equal:  (*revision.SentrySink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.SentrySink(), canonical.SizeOf(1, 0), revision.SentrySinkToWire, revision.SentrySinkFromWire, (*revision.SentrySink).Equal, (*revision.SentrySink).Clone))
 	})
 	t.Run("SyslogSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.SyslogSink]{
-			Clone:  (*revision.SyslogSink).Clone,
-			Decode: revision.DecodeSyslogSink,
-			Draw:   revisiontest.SyslogSink(),
-			Encode: (*revision.SyslogSink).Encode,
-			Equal:  (*revision.SyslogSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.SyslogSink(), canonical.SizeOf(1, 0), revision.SyslogSinkToWire, revision.SyslogSinkFromWire, (*revision.SyslogSink).Equal, (*revision.SyslogSink).Clone))
 	})
 	t.Run("Commit", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Commit]{
-			Clone:  (*revision.Commit).Clone,
-			Decode: revision.DecodeCommit,
-			Draw:   revisiontest.Commit(),
-			Encode: (*revision.Commit).Encode,
-			Equal:  (*revision.Commit).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Commit(), canonical.SizeOf(2, 0), revision.CommitToWire, revision.CommitFromWire, (*revision.Commit).Equal, (*revision.Commit).Clone))
 	})
 	t.Run("IcebergSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.IcebergSink]{
-			Clone:  (*revision.IcebergSink).Clone,
-			Decode: revision.DecodeIcebergSink,
-			Draw:   revisiontest.IcebergSink(),
-			Encode: (*revision.IcebergSink).Encode,
-			Equal:  (*revision.IcebergSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.IcebergSink(), canonical.SizeOf(1, 3), revision.IcebergSinkToWire, revision.IcebergSinkFromWire, (*revision.IcebergSink).Equal, (*revision.IcebergSink).Clone))
 	})
 	t.Run("Objects", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Objects]{
-			Clone:  (*revision.Objects).Clone,
-			Decode: revision.DecodeObjects,
-			Draw:   revisiontest.Objects(),
-			Encode: (*revision.Objects).Encode,
-			Equal:  (*revision.Objects).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Objects(), canonical.SizeOf(1, 3), revision.ObjectsToWire, revision.ObjectsFromWire, (*revision.Objects).Equal, (*revision.Objects).Clone))
 	})
 	t.Run("ParquetSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ParquetSink]{
-			Clone:  (*revision.ParquetSink).Clone,
-			Decode: revision.DecodeParquetSink,
-			Draw:   revisiontest.ParquetSink(),
-			Encode: (*revision.ParquetSink).Encode,
-			Equal:  (*revision.ParquetSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.ParquetSink(), canonical.SizeOf(1, 1), revision.ParquetSinkToWire, revision.ParquetSinkFromWire, (*revision.ParquetSink).Equal, (*revision.ParquetSink).Clone))
 	})
 	t.Run("LinesSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.LinesSink]{
-			Clone:  (*revision.LinesSink).Clone,
-			Decode: revision.DecodeLinesSink,
-			Draw:   revisiontest.LinesSink(),
-			Encode: (*revision.LinesSink).Encode,
-			Equal:  (*revision.LinesSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.LinesSink(), canonical.SizeOf(1, 2), revision.LinesSinkToWire, revision.LinesSinkFromWire, (*revision.LinesSink).Equal, (*revision.LinesSink).Clone))
 	})
 	t.Run("Emitter", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Emitter]{
-			Clone:  (*revision.Emitter).Clone,
-			Decode: revision.DecodeEmitter,
-			Draw:   revisiontest.Emitter(),
-			Encode: (*revision.Emitter).Encode,
-			Equal:  (*revision.Emitter).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Emitter(), canonical.SizeOf(2, 7), revision.EmitterToWire, revision.EmitterFromWire, (*revision.Emitter).Equal, (*revision.Emitter).Clone))
 	})
 	t.Run("RelayNode", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.RelayNode]{
-			Clone:  (*revision.RelayNode).Clone,
-			Decode: revision.DecodeRelayNode,
-			Draw:   revisiontest.RelayNode(),
-			Encode: (*revision.RelayNode).Encode,
-			Equal:  (*revision.RelayNode).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.RelayNode(), canonical.SizeOf(1, 0), revision.RelayNodeToWire, revision.RelayNodeFromWire, (*revision.RelayNode).Equal, (*revision.RelayNode).Clone))
 	})
 	t.Run("Node", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.Node]{
-			Clone:  (*revision.Node).Clone,
-			Decode: revision.DecodeNode,
-			Draw:   revisiontest.Node(),
-			Encode: (*revision.Node).Encode,
-			Equal:  (*revision.Node).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(revisiontest.Node(), canonical.SizeOf(0, 8), revision.NodeToWire, revision.NodeFromWire, (*revision.Node).Equal, (*revision.Node).Clone))
 	})
 	t.Run("ExecutionRevision", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*revision.ExecutionRevision]{
@@ -1289,86 +462,32 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Change", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[revision.Change]{
-			Clone:  revision.CloneChange,
-			Decode: revision.DecodeChange,
-			Draw:   revisiontest.Change(),
-			Encode: revision.EncodeChange,
-			Equal:  revision.EqualChange,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(revisiontest.Change(), revision.ChangeToWire, revision.ChangeFromWire, revision.EqualChange, revision.CloneChange))
 	})
 	t.Run("Step", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[revision.Step]{
-			Clone:  revision.CloneStep,
-			Decode: revision.DecodeStep,
-			Draw:   revisiontest.Step(),
-			Encode: revision.EncodeStep,
-			Equal:  revision.EqualStep,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(revisiontest.Step(), revision.StepToWire, revision.StepFromWire, revision.EqualStep, revision.CloneStep))
 	})
 	t.Run("ConstructionOperation", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[revision.ConstructionOperation]{
-			Clone:  revision.CloneConstructionOperation,
-			Decode: revision.DecodeConstructionOperation,
-			Draw:   revisiontest.ConstructionOperation(),
-			Encode: revision.EncodeConstructionOperation,
-			Equal:  revision.EqualConstructionOperation,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(revisiontest.ConstructionOperation(), revision.ConstructionOperationToWire, revision.ConstructionOperationFromWire, revision.EqualConstructionOperation, revision.CloneConstructionOperation))
 	})
 	t.Run("CodecWire", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[revision.CodecWire]{
-			Clone:  revision.CloneCodecWire,
-			Decode: revision.DecodeCodecWire,
-			Draw:   revisiontest.CodecWire(),
-			Encode: revision.EncodeCodecWire,
-			Equal:  revision.EqualCodecWire,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(revisiontest.CodecWire(), revision.CodecWireToWire, revision.CodecWireFromWire, revision.EqualCodecWire, revision.CloneCodecWire))
 	})
 	t.Run("Source", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[revision.Source]{
-			Clone:  revision.CloneSource,
-			Decode: revision.DecodeSource,
-			Draw:   revisiontest.Source(),
-			Encode: revision.EncodeSource,
-			Equal:  revision.EqualSource,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(revisiontest.Source(), revision.SourceToWire, revision.SourceFromWire, revision.EqualSource, revision.CloneSource))
 	})
 	t.Run("ProcessorOperation", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[revision.ProcessorOperation]{
-			Clone:  revision.CloneProcessorOperation,
-			Decode: revision.DecodeProcessorOperation,
-			Draw:   revisiontest.ProcessorOperation(),
-			Encode: revision.EncodeProcessorOperation,
-			Equal:  revision.EqualProcessorOperation,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(revisiontest.ProcessorOperation(), revision.ProcessorOperationToWire, revision.ProcessorOperationFromWire, revision.EqualProcessorOperation, revision.CloneProcessorOperation))
 	})
 	t.Run("Sink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[revision.Sink]{
-			Clone:  revision.CloneSink,
-			Decode: revision.DecodeSink,
-			Draw:   revisiontest.Sink(),
-			Encode: revision.EncodeSink,
-			Equal:  revision.EqualSink,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(revisiontest.Sink(), revision.SinkToWire, revision.SinkFromWire, revision.EqualSink, revision.CloneSink))
 	})
 	t.Run("Plan", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[revision.Plan]{
-			Clone:  revision.ClonePlan,
-			Decode: revision.DecodePlan,
-			Draw:   revisiontest.Plan(),
-			Encode: revision.EncodePlan,
-			Equal:  revision.EqualPlan,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(revisiontest.Plan(), revision.PlanToWire, revision.PlanFromWire, revision.EqualPlan, revision.ClonePlan))
 	})
 }
 func FuzzDecodeExecutionDelta(f *testing.F) {
-	canonicaltest.Fuzz(f, canonicaltest.Codec[*revision.ExecutionDelta]{
-		Clone:  (*revision.ExecutionDelta).Clone,
-		Decode: revision.DecodeExecutionDelta,
-		Draw:   revisiontest.ExecutionDelta(),
-		Encode: (*revision.ExecutionDelta).Encode,
-		Equal:  (*revision.ExecutionDelta).Equal,
-	})
+	canonicaltest.Fuzz(f, canonicaltest.Struct(revisiontest.ExecutionDelta(), canonical.SizeOf(1, 5), revision.ExecutionDeltaToWire, revision.ExecutionDeltaFromWire, (*revision.ExecutionDelta).Equal, (*revision.ExecutionDelta).Clone))
 }
 func FuzzDecodeExecutionRevision(f *testing.F) {
 	canonicaltest.Fuzz(f, canonicaltest.Codec[*revision.ExecutionRevision]{

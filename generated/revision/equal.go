@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"math"
 	"nervix/generated/datatype"
-	"slices"
 )
 
 // Equal compares all fields deeply.
@@ -38,9 +37,7 @@ func (a *Dynamic) Equal(b *Dynamic) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Nodes, b.Nodes, func(x, y DynamicNode) bool {
-		return x.Equal(&y)
-	})
+	return equalRevisionDynamicNodeLists(a.Nodes, b.Nodes)
 }
 
 // Equal compares all fields deeply.
@@ -48,22 +45,12 @@ func (a *EntitySwap) Equal(b *EntitySwap) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Added, b.Added, func(x, y Identity) bool {
-		return x.Equal(&y)
-	}) &&
-		slices.EqualFunc(a.Changed, b.Changed, func(x, y Identity) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Removed, b.Removed, func(x, y Identity) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Dynamic, b.Dynamic, func(x, y Identity) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.Equal(a.GateRelays, b.GateRelays) &&
-		slices.EqualFunc(a.Purges, b.Purges, func(x, y Identity) bool {
-			return x.Equal(&y)
-		})
+	return equalRevisionIdentityLists(a.Added, b.Added) &&
+		equalRevisionIdentityLists(a.Changed, b.Changed) &&
+		equalRevisionIdentityLists(a.Removed, b.Removed) &&
+		equalRevisionIdentityLists(a.Dynamic, b.Dynamic) &&
+		equalTextLists(a.GateRelays, b.GateRelays) &&
+		equalRevisionIdentityLists(a.Purges, b.Purges)
 }
 
 // Equal compares all fields deeply.
@@ -100,9 +87,7 @@ func (a *ExecutionDelta) Equal(b *ExecutionDelta) bool {
 		bytes.Equal(a.PredecessorDigest, b.PredecessorDigest) &&
 		bytes.Equal(a.DesiredDigest, b.DesiredDigest) &&
 		EqualChange(a.Change, b.Change) &&
-		slices.EqualFunc(a.HandedOver, b.HandedOver, func(x, y Identity) bool {
-			return x.Equal(&y)
-		})
+		equalRevisionIdentityLists(a.HandedOver, b.HandedOver)
 }
 
 // Equal compares all fields deeply.
@@ -188,7 +173,7 @@ func (a *CallStep) Equal(b *CallStep) bool {
 		return a == b
 	}
 	return a.Function == b.Function &&
-		slices.Equal(a.Arguments, b.Arguments)
+		equalUint32Lists(a.Arguments, b.Arguments)
 }
 
 // Equal compares all fields deeply.
@@ -207,8 +192,8 @@ func (a *DocumentStep) Equal(b *DocumentStep) bool {
 		return a == b
 	}
 	return a.Function == b.Function &&
-		slices.Equal(a.Arguments, b.Arguments) &&
-		slices.Equal(a.Documents, b.Documents) &&
+		equalUint32Lists(a.Arguments, b.Arguments) &&
+		equalUint32Lists(a.Documents, b.Documents) &&
 		a.Gives == b.Gives
 }
 
@@ -217,7 +202,7 @@ func (a *ArrayStep) Equal(b *ArrayStep) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.Equal(a.Items, b.Items)
+	return equalUint32Lists(a.Items, b.Items)
 }
 
 // Equal compares all fields deeply.
@@ -234,9 +219,7 @@ func (a *ChooseStep) Equal(b *ChooseStep) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Arms, b.Arms, func(x, y ChooseArm) bool {
-		return x.Equal(&y)
-	}) &&
+	return equalRevisionChooseArmLists(a.Arms, b.Arms) &&
 		a.Otherwise.Equal(b.Otherwise)
 }
 
@@ -250,7 +233,7 @@ func (a *ScriptNode) Equal(b *ScriptNode) bool {
 		a.Line == b.Line &&
 		a.Bits == b.Bits &&
 		a.Text == b.Text &&
-		slices.Equal(a.Operands, b.Operands)
+		equalUint32Lists(a.Operands, b.Operands)
 }
 
 // Equal compares all fields deeply.
@@ -276,17 +259,11 @@ func (a *Script) Equal(b *Script) bool {
 		return a == b
 	}
 	return a.Name == b.Name &&
-		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y ScriptNode) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Functions, b.Functions, func(x, y ScriptFunction) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRevisionScriptNodeLists(a.Nodes, b.Nodes) &&
+		equalRevisionScriptFunctionLists(a.Functions, b.Functions) &&
 		a.Entry == b.Entry &&
 		a.ByRow == b.ByRow &&
-		slices.EqualFunc(a.Parameters, b.Parameters, func(x, y ScriptParameter) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRevisionScriptParameterLists(a.Parameters, b.Parameters) &&
 		a.ReturnsOptional == b.ReturnsOptional
 }
 
@@ -296,7 +273,7 @@ func (a *ScriptStep) Equal(b *ScriptStep) bool {
 		return a == b
 	}
 	return a.Script.Equal(&b.Script) &&
-		slices.Equal(a.Arguments, b.Arguments) &&
+		equalUint32Lists(a.Arguments, b.Arguments) &&
 		a.Sensitive == b.Sensitive
 }
 
@@ -317,9 +294,7 @@ func (a *Block) Equal(b *Block) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Instructions, b.Instructions, func(x, y Instruction) bool {
-		return x.Equal(&y)
-	}) &&
+	return equalRevisionInstructionLists(a.Instructions, b.Instructions) &&
 		a.Result == b.Result
 }
 
@@ -329,7 +304,7 @@ func (a *Predicate) Equal(b *Predicate) bool {
 		return a == b
 	}
 	return a.Block.Equal(&b.Block) &&
-		slices.Equal(a.Fields, b.Fields)
+		equalTextLists(a.Fields, b.Fields)
 }
 
 // Equal compares all fields deeply.
@@ -348,7 +323,7 @@ func (a *AssignColumn) Equal(b *AssignColumn) bool {
 	}
 	return a.Output == b.Output &&
 		a.Value.Equal(&b.Value) &&
-		slices.Equal(a.Fields, b.Fields)
+		equalTextLists(a.Fields, b.Fields)
 }
 
 // Equal compares all fields deeply.
@@ -357,16 +332,10 @@ func (a *Construction) Equal(b *Construction) bool {
 		return a == b
 	}
 	return a.Registers == b.Registers &&
-		slices.EqualFunc(a.Operations, b.Operations, func(x, y ConstructionOperation) bool {
-			return EqualConstructionOperation(x, y)
-		}) &&
+		equalRevisionConstructionOperationLists(a.Operations, b.Operations) &&
 		a.Where.Equal(b.Where) &&
-		slices.EqualFunc(a.Headers, b.Headers, func(x, y HeaderWrite) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Attributes, b.Attributes, func(x, y AttributeWrite) bool {
-			return x.Equal(&y)
-		})
+		equalRevisionHeaderWriteLists(a.Headers, b.Headers) &&
+		equalRevisionAttributeWriteLists(a.Attributes, b.Attributes)
 }
 
 // Equal compares all fields deeply.
@@ -377,7 +346,7 @@ func (a *AttributeWrite) Equal(b *AttributeWrite) bool {
 	return a.Attribute == b.Attribute &&
 		a.Position == b.Position &&
 		a.Value.Equal(&b.Value) &&
-		slices.Equal(a.Fields, b.Fields)
+		equalTextLists(a.Fields, b.Fields)
 }
 
 // Equal compares all fields deeply.
@@ -387,7 +356,7 @@ func (a *HeaderWrite) Equal(b *HeaderWrite) bool {
 	}
 	return a.Name.Equal(&b.Name) &&
 		a.Value.Equal(&b.Value) &&
-		slices.Equal(a.Fields, b.Fields)
+		equalTextLists(a.Fields, b.Fields)
 }
 
 // Equal compares all fields deeply.
@@ -405,10 +374,8 @@ func (a *Values) Equal(b *Values) bool {
 		return a == b
 	}
 	return a.Registers == b.Registers &&
-		slices.EqualFunc(a.Blocks, b.Blocks, func(x, y Block) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.Equal(a.Fields, b.Fields)
+		equalRevisionBlockLists(a.Blocks, b.Blocks) &&
+		equalTextLists(a.Fields, b.Fields)
 }
 
 // Equal compares all fields deeply.
@@ -429,9 +396,7 @@ func (a *Schema) Equal(b *Schema) bool {
 		return a == b
 	}
 	return a.Name == b.Name &&
-		slices.EqualFunc(a.Fields, b.Fields, func(x, y Field) bool {
-			return x.Equal(&y)
-		})
+		equalRevisionFieldLists(a.Fields, b.Fields)
 }
 
 // Equal compares all fields deeply.
@@ -462,7 +427,7 @@ func (a *StateMeaning) Equal(b *StateMeaning) bool {
 	}
 	return a.Text == b.Text &&
 		bytes.Equal(a.Released, b.Released) &&
-		slices.Equal(a.Optional, b.Optional)
+		equalUint32Lists(a.Optional, b.Optional)
 }
 
 // Equal compares all fields deeply.
@@ -498,9 +463,7 @@ func (a *FieldWire) Equal(b *FieldWire) bool {
 	}
 	return a.Format == b.Format &&
 		a.Strict == b.Strict &&
-		slices.EqualFunc(a.Fields, b.Fields, func(x, y WireField) bool {
-			return x.Equal(&y)
-		})
+		equalRevisionWireFieldLists(a.Fields, b.Fields)
 }
 
 // Equal compares all fields deeply.
@@ -521,9 +484,7 @@ func (a *AvroWire) Equal(b *AvroWire) bool {
 		return a == b
 	}
 	return a.Record == b.Record &&
-		slices.EqualFunc(a.Fields, b.Fields, func(x, y AvroField) bool {
-			return x.Equal(&y)
-		})
+		equalRevisionAvroFieldLists(a.Fields, b.Fields)
 }
 
 // Equal compares all fields deeply.
@@ -543,8 +504,8 @@ func (a *ProtobufWire) Equal(b *ProtobufWire) bool {
 		return a == b
 	}
 	return a.Content.Equal(&b.Content) &&
-		slices.Equal(a.Files, b.Files) &&
-		slices.Equal(a.Includes, b.Includes) &&
+		equalTextLists(a.Files, b.Files) &&
+		equalTextLists(a.Includes, b.Includes) &&
 		a.Message == b.Message &&
 		(a.Ingestion == nil) == (b.Ingestion == nil) && (a.Ingestion == nil || *a.Ingestion == *b.Ingestion) &&
 		(a.Emitting == nil) == (b.Emitting == nil) && (a.Emitting == nil || *a.Emitting == *b.Emitting) &&
@@ -577,13 +538,9 @@ func (a *Codec) Equal(b *Codec) bool {
 	return a.Name == b.Name &&
 		a.Schema == b.Schema &&
 		EqualCodecWire(a.Wire, b.Wire) &&
-		slices.EqualFunc(a.Epochs, b.Epochs, func(x, y EpochColumn) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.Equal(a.Dates, b.Dates) &&
-		slices.EqualFunc(a.Decimals, b.Decimals, func(x, y DecimalColumn) bool {
-			return x.Equal(&y)
-		})
+		equalRevisionEpochColumnLists(a.Epochs, b.Epochs) &&
+		equalUint32Lists(a.Dates, b.Dates) &&
+		equalRevisionDecimalColumnLists(a.Decimals, b.Decimals)
 }
 
 // Equal compares all fields deeply.
@@ -642,9 +599,7 @@ func (a *Client) Equal(b *Client) bool {
 	return a.Name == b.Name &&
 		a.System == b.System &&
 		a.Mount.Equal(b.Mount) &&
-		slices.EqualFunc(a.Settings, b.Settings, func(x, y Setting) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRevisionSettingLists(a.Settings, b.Settings) &&
 		a.Signaling.Equal(b.Signaling)
 }
 
@@ -655,7 +610,7 @@ func (a *Endpoint) Equal(b *Endpoint) bool {
 	}
 	return a.Name == b.Name &&
 		a.Vhost == b.Vhost &&
-		slices.Equal(a.Hosts, b.Hosts) &&
+		equalTextLists(a.Hosts, b.Hosts) &&
 		a.Path == b.Path &&
 		a.Secure == b.Secure &&
 		a.Senders.Equal(b.Senders) &&
@@ -672,11 +627,9 @@ func (a *Signaling) Equal(b *Signaling) bool {
 		(a.Document == nil) == (b.Document == nil) && (a.Document == nil || *a.Document == *b.Document) &&
 		a.Sent.Equal(b.Sent) &&
 		a.Awaited.Equal(b.Awaited) &&
-		slices.Equal(a.Fail, b.Fail) &&
+		equalTextLists(a.Fail, b.Fail) &&
 		a.AcceptData == b.AcceptData &&
-		slices.EqualFunc(a.Steps, b.Steps, func(x, y SignalingStep) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRevisionSignalingStepLists(a.Steps, b.Steps) &&
 		a.Timeout == b.Timeout
 }
 
@@ -685,9 +638,9 @@ func (a *SignalingStep) Equal(b *SignalingStep) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.Equal(a.Send, b.Send) &&
-		slices.Equal(a.Matchers, b.Matchers) &&
-		slices.Equal(a.Fail, b.Fail) &&
+	return equalTextLists(a.Send, b.Send) &&
+		equalTextLists(a.Matchers, b.Matchers) &&
+		equalTextLists(a.Fail, b.Fail) &&
 		(a.Capture == nil) == (b.Capture == nil) && (a.Capture == nil || *a.Capture == *b.Capture) &&
 		a.AcceptData == b.AcceptData
 }
@@ -698,7 +651,7 @@ func (a *Senders) Equal(b *Senders) bool {
 		return a == b
 	}
 	return a.Certificate == b.Certificate &&
-		slices.Equal(a.Users, b.Users) &&
+		equalTextLists(a.Users, b.Users) &&
 		a.Signature.Equal(b.Signature)
 }
 
@@ -717,7 +670,7 @@ func (a *Certificate) Equal(b *Certificate) bool {
 		return a == b
 	}
 	return a.Vhost == b.Vhost &&
-		slices.Equal(a.Hosts, b.Hosts) &&
+		equalTextLists(a.Hosts, b.Hosts) &&
 		a.Content.Equal(&b.Content)
 }
 
@@ -736,10 +689,10 @@ func (a *Placement) Equal(b *Placement) bool {
 		return a == b
 	}
 	return a.Primary == b.Primary &&
-		slices.Equal(a.Replicas, b.Replicas) &&
+		equalTextLists(a.Replicas, b.Replicas) &&
 		a.EveryNode == b.EveryNode &&
-		slices.Equal(a.Listeners, b.Listeners) &&
-		slices.Equal(a.Former, b.Former) &&
+		equalTextLists(a.Listeners, b.Listeners) &&
+		equalTextLists(a.Former, b.Former) &&
 		a.Failovers == b.Failovers &&
 		a.Recoveries == b.Recoveries
 }
@@ -783,7 +736,7 @@ func (a *Relay) Equal(b *Relay) bool {
 		a.Capacity == b.Capacity &&
 		a.Materialized == b.Materialized &&
 		a.State.Equal(b.State) &&
-		slices.Equal(a.Partitions, b.Partitions)
+		equalUint32Lists(a.Partitions, b.Partitions)
 }
 
 // Equal compares all fields deeply.
@@ -834,7 +787,7 @@ func (a *Ranking) Equal(b *Ranking) bool {
 		return a == b
 	}
 	return a.Keys.Equal(&b.Keys) &&
-		slices.Equal(a.Descending, b.Descending) &&
+		equalUint32Lists(a.Descending, b.Descending) &&
 		a.Limit == b.Limit &&
 		(a.Column == nil) == (b.Column == nil) && (a.Column == nil || *a.Column == *b.Column)
 }
@@ -1037,7 +990,7 @@ func (a *Exchange) Equal(b *Exchange) bool {
 		return a == b
 	}
 	return a.Schema == b.Schema &&
-		slices.Equal(a.Types, b.Types) &&
+		equalTextLists(a.Types, b.Types) &&
 		bytes.Equal(a.Contract, b.Contract)
 }
 
@@ -1079,14 +1032,10 @@ func (a *Ingestor) Equal(b *Ingestor) bool {
 		a.Delivery.Equal(&b.Delivery) &&
 		a.Quiesce.Equal(&b.Quiesce) &&
 		a.Codec == b.Codec &&
-		slices.EqualFunc(a.Metadata, b.Metadata, func(x, y Field) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRevisionFieldLists(a.Metadata, b.Metadata) &&
 		(a.TimestampColumn == nil) == (b.TimestampColumn == nil) && (a.TimestampColumn == nil || *a.TimestampColumn == *b.TimestampColumn) &&
 		a.Filter.Equal(b.Filter) &&
-		slices.EqualFunc(a.Routes, b.Routes, func(x, y Route) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRevisionRouteLists(a.Routes, b.Routes) &&
 		a.GeneralError == b.GeneralError &&
 		a.GeneralRoute.Equal(b.GeneralRoute)
 }
@@ -1096,7 +1045,7 @@ func (a *Junction) Equal(b *Junction) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.Equal(a.Unnest, b.Unnest)
+	return equalUint32Lists(a.Unnest, b.Unnest)
 }
 
 // Equal compares all fields deeply.
@@ -1105,9 +1054,7 @@ func (a *Deduplicator) Equal(b *Deduplicator) bool {
 		return a == b
 	}
 	return a.Keys.Equal(&b.Keys) &&
-		slices.EqualFunc(a.KeyTypes, b.KeyTypes, func(x, y datatype.Type) bool {
-			return x.Equal(&y)
-		}) &&
+		equalDatatypeTypeLists(a.KeyTypes, b.KeyTypes) &&
 		a.MaxTime == b.MaxTime
 }
 
@@ -1117,9 +1064,7 @@ func (a *Reorderer) Equal(b *Reorderer) bool {
 		return a == b
 	}
 	return a.By.Equal(&b.By) &&
-		slices.EqualFunc(a.ByTypes, b.ByTypes, func(x, y datatype.Type) bool {
-			return x.Equal(&y)
-		}) &&
+		equalDatatypeTypeLists(a.ByTypes, b.ByTypes) &&
 		a.MaxTime == b.MaxTime
 }
 
@@ -1134,9 +1079,7 @@ func (a *Guest) Equal(b *Guest) bool {
 		a.Memory == b.Memory &&
 		a.ResetRejected == b.ResetRejected &&
 		a.GlobalError == b.GlobalError &&
-		slices.EqualFunc(a.Resets, b.Resets, func(x, y Reset) bool {
-			return x.Equal(&y)
-		})
+		equalRevisionResetLists(a.Resets, b.Resets)
 }
 
 // Equal compares all fields deeply.
@@ -1156,12 +1099,8 @@ func (a *Inference) Equal(b *Inference) bool {
 	return a.Content.Equal(&b.Content) &&
 		a.Path == b.Path &&
 		a.Values.Equal(&b.Values) &&
-		slices.EqualFunc(a.Inputs, b.Inputs, func(x, y Tensor) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Outputs, b.Outputs, func(x, y Tensor) bool {
-			return x.Equal(&y)
-		})
+		equalRevisionTensorLists(a.Inputs, b.Inputs) &&
+		equalRevisionTensorLists(a.Outputs, b.Outputs)
 }
 
 // Equal compares all fields deeply.
@@ -1171,7 +1110,7 @@ func (a *Tensor) Equal(b *Tensor) bool {
 	}
 	return a.Name == b.Name &&
 		a.Element == b.Element &&
-		slices.Equal(a.Lengths, b.Lengths) &&
+		equalUint32Lists(a.Lengths, b.Lengths) &&
 		(a.Batch == nil) == (b.Batch == nil) && (a.Batch == nil || *a.Batch == *b.Batch)
 }
 
@@ -1247,15 +1186,11 @@ func (a *WindowProcessor) Equal(b *WindowProcessor) bool {
 	return a.Width.Equal(&b.Width) &&
 		a.Step.Equal(&b.Step) &&
 		a.Arguments.Equal(&b.Arguments) &&
-		slices.EqualFunc(a.ArgumentTypes, b.ArgumentTypes, func(x, y datatype.Type) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Accumulators, b.Accumulators, func(x, y Accumulator) bool {
-			return x.Equal(&y)
-		}) &&
+		equalDatatypeTypeLists(a.ArgumentTypes, b.ArgumentTypes) &&
+		equalRevisionAccumulatorLists(a.Accumulators, b.Accumulators) &&
 		bytes.Equal(a.StateFingerprint, b.StateFingerprint) &&
 		a.Alignment.Equal(b.Alignment) &&
-		slices.Equal(a.Groups, b.Groups) &&
+		equalUint32Lists(a.Groups, b.Groups) &&
 		a.Gap == b.Gap &&
 		a.UntilEnd == b.UntilEnd
 }
@@ -1275,18 +1210,12 @@ func (a *Processor) Equal(b *Processor) bool {
 		return a == b
 	}
 	return a.Detached == b.Detached &&
-		slices.EqualFunc(a.Inputs, b.Inputs, func(x, y Input) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRevisionInputLists(a.Inputs, b.Inputs) &&
 		a.Schema == b.Schema &&
-		slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRevisionStateDependencyLists(a.States, b.States) &&
 		a.Filter.Equal(b.Filter) &&
 		EqualProcessorOperation(a.Operation, b.Operation) &&
-		slices.EqualFunc(a.Routes, b.Routes, func(x, y Route) bool {
-			return x.Equal(&y)
-		})
+		equalRevisionRouteLists(a.Routes, b.Routes)
 }
 
 // Equal compares all fields deeply.
@@ -1294,7 +1223,7 @@ func (a *Conflict) Equal(b *Conflict) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.Equal(a.Columns, b.Columns) &&
+	return equalTextLists(a.Columns, b.Columns) &&
 		a.Update == b.Update &&
 		a.Newer == b.Newer &&
 		a.Deletes == b.Deletes
@@ -1473,7 +1402,7 @@ func (a *Objects) Equal(b *Objects) bool {
 		return a == b
 	}
 	return a.Location == b.Location &&
-		slices.Equal(a.Partitions, b.Partitions) &&
+		equalTextLists(a.Partitions, b.Partitions) &&
 		a.Compression == b.Compression &&
 		a.Commit.Equal(&b.Commit)
 }
@@ -1503,13 +1432,9 @@ func (a *Emitter) Equal(b *Emitter) bool {
 		return a == b
 	}
 	return a.Detached == b.Detached &&
-		slices.EqualFunc(a.Inputs, b.Inputs, func(x, y Input) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRevisionInputLists(a.Inputs, b.Inputs) &&
 		a.Schema == b.Schema &&
-		slices.EqualFunc(a.States, b.States, func(x, y StateDependency) bool {
-			return x.Equal(&y)
-		}) &&
+		equalRevisionStateDependencyLists(a.States, b.States) &&
 		EqualSink(a.Sink, b.Sink) &&
 		a.Delivery.Equal(&b.Delivery) &&
 		a.Codec == b.Codec &&
@@ -1536,7 +1461,7 @@ func (a *Node) Equal(b *Node) bool {
 		bytes.Equal(a.SchemaFingerprint, b.SchemaFingerprint) &&
 		a.Branch.Equal(&b.Branch) &&
 		a.Placement.Equal(&b.Placement) &&
-		slices.Equal(a.GateRelays, b.GateRelays) &&
+		equalUint32Lists(a.GateRelays, b.GateRelays) &&
 		bytes.Equal(a.PlanIdentity, b.PlanIdentity) &&
 		EqualPlan(a.Plan, b.Plan) &&
 		a.State.Equal(b.State)
@@ -1556,33 +1481,15 @@ func (a *ExecutionRevision) Equal(b *ExecutionRevision) bool {
 		a.StartVersion == b.StartVersion &&
 		a.Origin.Equal(b.Origin) &&
 		a.Clock.Equal(b.Clock) &&
-		slices.EqualFunc(a.Schemas, b.Schemas, func(x, y Schema) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Branches, b.Branches, func(x, y Branch) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Relays, b.Relays, func(x, y Relay) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Codecs, b.Codecs, func(x, y Codec) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.HashMaps, b.HashMaps, func(x, y HashMap) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Clients, b.Clients, func(x, y Client) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Endpoints, b.Endpoints, func(x, y Endpoint) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Certificates, b.Certificates, func(x, y Certificate) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Nodes, b.Nodes, func(x, y Node) bool {
-			return x.Equal(&y)
-		})
+		equalRevisionSchemaLists(a.Schemas, b.Schemas) &&
+		equalRevisionBranchLists(a.Branches, b.Branches) &&
+		equalRevisionRelayLists(a.Relays, b.Relays) &&
+		equalRevisionCodecLists(a.Codecs, b.Codecs) &&
+		equalRevisionHashMapLists(a.HashMaps, b.HashMaps) &&
+		equalRevisionClientLists(a.Clients, b.Clients) &&
+		equalRevisionEndpointLists(a.Endpoints, b.Endpoints) &&
+		equalRevisionCertificateLists(a.Certificates, b.Certificates) &&
+		equalRevisionNodeLists(a.Nodes, b.Nodes)
 }
 
 // EqualChange compares two values of the union deeply; nil equals nil alone.
@@ -1876,4 +1783,328 @@ func EqualPlan(a, b Plan) bool {
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
+}
+
+//go:noinline
+func equalRevisionDynamicNodeLists(a, b []DynamicNode) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionIdentityLists(a, b []Identity) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalTextLists(a, b []string) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalUint32Lists(a, b []uint32) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionChooseArmLists(a, b []ChooseArm) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionScriptNodeLists(a, b []ScriptNode) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionScriptFunctionLists(a, b []ScriptFunction) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionScriptParameterLists(a, b []ScriptParameter) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionInstructionLists(a, b []Instruction) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionConstructionOperationLists(a, b []ConstructionOperation) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = EqualConstructionOperation(a[i], b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionHeaderWriteLists(a, b []HeaderWrite) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionAttributeWriteLists(a, b []AttributeWrite) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionBlockLists(a, b []Block) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionFieldLists(a, b []Field) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionWireFieldLists(a, b []WireField) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionAvroFieldLists(a, b []AvroField) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionEpochColumnLists(a, b []EpochColumn) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionDecimalColumnLists(a, b []DecimalColumn) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionSettingLists(a, b []Setting) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionSignalingStepLists(a, b []SignalingStep) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionRouteLists(a, b []Route) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalDatatypeTypeLists(a, b []datatype.Type) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionResetLists(a, b []Reset) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionTensorLists(a, b []Tensor) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionAccumulatorLists(a, b []Accumulator) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionInputLists(a, b []Input) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionStateDependencyLists(a, b []StateDependency) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionSchemaLists(a, b []Schema) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionBranchLists(a, b []Branch) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionRelayLists(a, b []Relay) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionCodecLists(a, b []Codec) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionHashMapLists(a, b []HashMap) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionClientLists(a, b []Client) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionEndpointLists(a, b []Endpoint) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionCertificateLists(a, b []Certificate) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalRevisionNodeLists(a, b []Node) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
 }

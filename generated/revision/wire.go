@@ -3,2973 +3,3779 @@
 package revision
 
 import (
-	"math"
 	"nervix/generated/canonical"
 	"nervix/generated/datatype"
-	"nervix/generated/revision/revisionwire"
 )
 
-// ToWire fills the wire form of the record.
-func (*Unchanged) ToWire(w revisionwire.Unchanged, e *canonical.Encoder) {}
+// UnchangedToWire fills the wire form of the record.
+func UnchangedToWire(e *canonical.Encoder, v *Unchanged) {}
 
-// FromWire reads the wire form of the record.
-func (*Unchanged) FromWire(w revisionwire.Unchanged, d *canonical.Decoder) {}
+// UnchangedFromWire reads the wire form of the record.
+func UnchangedFromWire(d *canonical.Decoder, v *Unchanged) {}
 
-// ToWire fills the wire form of the record.
-func (*Install) ToWire(w revisionwire.Install, e *canonical.Encoder) {}
+// InstallToWire fills the wire form of the record.
+func InstallToWire(e *canonical.Encoder, v *Install) {}
 
-// FromWire reads the wire form of the record.
-func (*Install) FromWire(w revisionwire.Install, d *canonical.Decoder) {}
+// InstallFromWire reads the wire form of the record.
+func InstallFromWire(d *canonical.Decoder, v *Install) {}
 
-// ToWire fills the wire form of the record.
-func (v *DynamicNode) ToWire(w revisionwire.DynamicNode, e *canonical.Encoder) {
-	canonical.PutStruct(e, "node", w.NewNode, v.Node.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DynamicNode) FromWire(w revisionwire.DynamicNode, d *canonical.Decoder) {
-	canonical.Struct(d, "node", w.Node, v.Node.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Dynamic) ToWire(w revisionwire.Dynamic, e *canonical.Encoder) {
-	canonical.PutStructs(e, "nodes", v.Nodes, w.NewNodes, (*DynamicNode).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Dynamic) FromWire(w revisionwire.Dynamic, d *canonical.Decoder) {
-	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*DynamicNode).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *EntitySwap) ToWire(w revisionwire.EntitySwap, e *canonical.Encoder) {
-	canonical.PutStructs(e, "added", v.Added, w.NewAdded, (*Identity).ToWire)
-	canonical.PutStructs(e, "changed", v.Changed, w.NewChanged, (*Identity).ToWire)
-	canonical.PutStructs(e, "removed", v.Removed, w.NewRemoved, (*Identity).ToWire)
-	canonical.PutStructs(e, "dynamic", v.Dynamic, w.NewDynamic, (*Identity).ToWire)
-	canonical.PutTexts(e, "gate_relays", v.GateRelays, w.NewGateRelays)
-	canonical.PutStructs(e, "purges", v.Purges, w.NewPurges, (*Identity).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *EntitySwap) FromWire(w revisionwire.EntitySwap, d *canonical.Decoder) {
-	v.Added = canonical.Structs(d, "added", w.Added, (*Identity).FromWire)
-	v.Changed = canonical.Structs(d, "changed", w.Changed, (*Identity).FromWire)
-	v.Removed = canonical.Structs(d, "removed", w.Removed, (*Identity).FromWire)
-	v.Dynamic = canonical.Structs(d, "dynamic", w.Dynamic, (*Identity).FromWire)
-	v.GateRelays = canonical.Texts(d, "gate_relays", w.GateRelays)
-	v.Purges = canonical.Structs(d, "purges", w.Purges, (*Identity).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Lifecycle) ToWire(w revisionwire.Lifecycle, e *canonical.Encoder) {
-	canonical.PutEnum(e, "mode", v.Mode, w.SetMode)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Lifecycle) FromWire(w revisionwire.Lifecycle, d *canonical.Decoder) {
-	v.Mode = canonical.Enum[BuildMode](d, "mode", w.Mode())
-}
-
-// ToWire fills the wire form of the record.
-func (v *Rebuild) ToWire(w revisionwire.Rebuild, e *canonical.Encoder) {
-	w.SetRecovery(v.Recovery)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Rebuild) FromWire(w revisionwire.Rebuild, d *canonical.Decoder) {
-	v.Recovery = w.Recovery()
-}
-
-// ToWire fills the wire form of the record.
-func (*Teardown) ToWire(w revisionwire.Teardown, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*Teardown) FromWire(w revisionwire.Teardown, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (v *ExecutionDelta) ToWire(w revisionwire.ExecutionDelta, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	w.SetClusterRevision(v.ClusterRevision)
-	e.Bytes("predecessor_digest", v.PredecessorDigest, w.SetPredecessorDigest)
-	e.Bytes("desired_digest", v.DesiredDigest, w.SetDesiredDigest)
-	canonical.PutUnion(e, "change", v.Change, w.NewChange, ChangeToWire)
-	canonical.PutStructs(e, "handed_over", v.HandedOver, w.NewHandedOver, (*Identity).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ExecutionDelta) FromWire(w revisionwire.ExecutionDelta, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.ClusterRevision = w.ClusterRevision()
-	v.PredecessorDigest = d.Bytes("predecessor_digest", w.PredecessorDigest)
-	v.DesiredDigest = d.Bytes("desired_digest", w.DesiredDigest)
-	v.Change = canonical.Union(d, "change", w.Change, ChangeFromWire)
-	v.HandedOver = canonical.Structs(d, "handed_over", w.HandedOver, (*Identity).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Load) ToWire(w revisionwire.Load, e *canonical.Encoder) {
-	canonical.PutEnum(e, "source", v.Source, w.SetSource)
-	w.SetColumn(v.Column)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Load) FromWire(w revisionwire.Load, d *canonical.Decoder) {
-	v.Source = canonical.Enum[ColumnSource](d, "source", w.Source())
-	v.Column = w.Column()
-}
-
-// ToWire fills the wire form of the record.
-func (v *ConstantInteger) ToWire(w revisionwire.ConstantInteger, e *canonical.Encoder) {
-	w.SetBits(v.Bits)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ConstantInteger) FromWire(w revisionwire.ConstantInteger, d *canonical.Decoder) {
-	v.Bits = w.Bits()
-}
-
-// ToWire fills the wire form of the record.
-func (v *ConstantFloat) ToWire(w revisionwire.ConstantFloat, e *canonical.Encoder) {
-	w.SetValue(v.Value)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ConstantFloat) FromWire(w revisionwire.ConstantFloat, d *canonical.Decoder) {
-	v.Value = w.Value()
-}
-
-// ToWire fills the wire form of the record.
-func (v *ConstantString) ToWire(w revisionwire.ConstantString, e *canonical.Encoder) {
-	e.Text("value", v.Value, w.SetValue)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ConstantString) FromWire(w revisionwire.ConstantString, d *canonical.Decoder) {
-	v.Value = d.Text("value", w.Value)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ConstantBool) ToWire(w revisionwire.ConstantBool, e *canonical.Encoder) {
-	w.SetValue(v.Value)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ConstantBool) FromWire(w revisionwire.ConstantBool, d *canonical.Decoder) {
-	v.Value = w.Value()
-}
-
-// ToWire fills the wire form of the record.
-func (*ConstantNull) ToWire(w revisionwire.ConstantNull, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*ConstantNull) FromWire(w revisionwire.ConstantNull, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (v *UnaryStep) ToWire(w revisionwire.UnaryStep, e *canonical.Encoder) {
-	canonical.PutEnum(e, "operation", v.Operation, w.SetOperation)
-	w.SetOperand(v.Operand)
-}
-
-// FromWire reads the wire form of the record.
-func (v *UnaryStep) FromWire(w revisionwire.UnaryStep, d *canonical.Decoder) {
-	v.Operation = canonical.Enum[UnaryOperation](d, "operation", w.Operation())
-	v.Operand = w.Operand()
-}
-
-// ToWire fills the wire form of the record.
-func (v *BinaryStep) ToWire(w revisionwire.BinaryStep, e *canonical.Encoder) {
-	canonical.PutEnum(e, "operation", v.Operation, w.SetOperation)
-	w.SetLeft(v.Left)
-	w.SetRight(v.Right)
-}
-
-// FromWire reads the wire form of the record.
-func (v *BinaryStep) FromWire(w revisionwire.BinaryStep, d *canonical.Decoder) {
-	v.Operation = canonical.Enum[BinaryOperation](d, "operation", w.Operation())
-	v.Left = w.Left()
-	v.Right = w.Right()
-}
-
-// ToWire fills the wire form of the record.
-func (v *CastStep) ToWire(w revisionwire.CastStep, e *canonical.Encoder) {
-	w.SetOperand(v.Operand)
-	if v.Try {
-		w.SetTry(v.Try)
+// DynamicNodeToWire fills the wire form of the record.
+func DynamicNodeToWire(e *canonical.Encoder, v *DynamicNode) {
+	if e.Enter("node", 0, canonical.SizeOf(1, 1)) {
+		IdentityToWire(e, &v.Node)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *CastStep) FromWire(w revisionwire.CastStep, d *canonical.Decoder) {
-	v.Operand = w.Operand()
-	v.Try = w.Try()
-}
-
-// ToWire fills the wire form of the record.
-func (v *CallStep) ToWire(w revisionwire.CallStep, e *canonical.Encoder) {
-	w.SetFunction(v.Function)
-	canonical.PutScalars(e, "arguments", v.Arguments, w.NewArguments)
-}
-
-// FromWire reads the wire form of the record.
-func (v *CallStep) FromWire(w revisionwire.CallStep, d *canonical.Decoder) {
-	v.Function = w.Function()
-	v.Arguments = canonical.Scalars[uint32](d, "arguments", w.Arguments)
-}
-
-// ToWire fills the wire form of the record.
-func (v *LookupStep) ToWire(w revisionwire.LookupStep, e *canonical.Encoder) {
-	w.SetHashMap(v.HashMap)
-	w.SetKey(v.Key)
-	w.SetField(v.Field)
-}
-
-// FromWire reads the wire form of the record.
-func (v *LookupStep) FromWire(w revisionwire.LookupStep, d *canonical.Decoder) {
-	v.HashMap = w.HashMap()
-	v.Key = w.Key()
-	v.Field = w.Field()
-}
-
-// ToWire fills the wire form of the record.
-func (v *DocumentStep) ToWire(w revisionwire.DocumentStep, e *canonical.Encoder) {
-	w.SetFunction(v.Function)
-	canonical.PutScalars(e, "arguments", v.Arguments, w.NewArguments)
-	canonical.PutScalars(e, "documents", v.Documents, w.NewDocuments)
-	w.SetGives(v.Gives)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DocumentStep) FromWire(w revisionwire.DocumentStep, d *canonical.Decoder) {
-	v.Function = w.Function()
-	v.Arguments = canonical.Scalars[uint32](d, "arguments", w.Arguments)
-	v.Documents = canonical.Scalars[uint32](d, "documents", w.Documents)
-	v.Gives = w.Gives()
-}
-
-// ToWire fills the wire form of the record.
-func (v *ArrayStep) ToWire(w revisionwire.ArrayStep, e *canonical.Encoder) {
-	canonical.PutScalars(e, "items", v.Items, w.NewItems)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ArrayStep) FromWire(w revisionwire.ArrayStep, d *canonical.Decoder) {
-	v.Items = canonical.Scalars[uint32](d, "items", w.Items)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ChooseArm) ToWire(w revisionwire.ChooseArm, e *canonical.Encoder) {
-	canonical.PutStruct(e, "condition", w.NewCondition, v.Condition.ToWire)
-	canonical.PutStruct(e, "result", w.NewResult, v.Result.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ChooseArm) FromWire(w revisionwire.ChooseArm, d *canonical.Decoder) {
-	canonical.Struct(d, "condition", w.Condition, v.Condition.FromWire)
-	canonical.Struct(d, "result", w.Result, v.Result.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ChooseStep) ToWire(w revisionwire.ChooseStep, e *canonical.Encoder) {
-	canonical.PutStructs(e, "arms", v.Arms, w.NewArms, (*ChooseArm).ToWire)
-	if v.Otherwise != nil {
-		canonical.PutStruct(e, "otherwise", w.NewOtherwise, v.Otherwise.ToWire)
+// DynamicNodeFromWire reads the wire form of the record.
+func DynamicNodeFromWire(d *canonical.Decoder, v *DynamicNode) {
+	if d.Enter("node", 0) {
+		IdentityFromWire(d, &v.Node)
+		d.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *ChooseStep) FromWire(w revisionwire.ChooseStep, d *canonical.Decoder) {
-	v.Arms = canonical.Structs(d, "arms", w.Arms, (*ChooseArm).FromWire)
-	if w.HasOtherwise() {
+// DynamicToWire fills the wire form of the record.
+func DynamicToWire(e *canonical.Encoder, v *Dynamic) {
+	if e.List("nodes", 0, len(v.Nodes), canonical.SizeOf(0, 1)) {
+		for i := 0; e.Element(i); i++ {
+			DynamicNodeToWire(e, &v.Nodes[i])
+		}
+	}
+}
+
+// DynamicFromWire reads the wire form of the record.
+func DynamicFromWire(d *canonical.Decoder, v *Dynamic) {
+	if n := d.List("nodes", 0); n > 0 {
+		v.Nodes = make([]DynamicNode, n)
+		for i := 0; d.Element(i); i++ {
+			DynamicNodeFromWire(d, &v.Nodes[i])
+		}
+	}
+}
+
+// EntitySwapToWire fills the wire form of the record.
+func EntitySwapToWire(e *canonical.Encoder, v *EntitySwap) {
+	if e.List("added", 0, len(v.Added), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			IdentityToWire(e, &v.Added[i])
+		}
+	}
+	if e.List("changed", 1, len(v.Changed), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			IdentityToWire(e, &v.Changed[i])
+		}
+	}
+	if e.List("removed", 2, len(v.Removed), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			IdentityToWire(e, &v.Removed[i])
+		}
+	}
+	if e.List("dynamic", 3, len(v.Dynamic), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			IdentityToWire(e, &v.Dynamic[i])
+		}
+	}
+	e.TextList("gate_relays", 4, v.GateRelays)
+	if e.List("purges", 5, len(v.Purges), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			IdentityToWire(e, &v.Purges[i])
+		}
+	}
+}
+
+// EntitySwapFromWire reads the wire form of the record.
+func EntitySwapFromWire(d *canonical.Decoder, v *EntitySwap) {
+	if n := d.List("added", 0); n > 0 {
+		v.Added = make([]Identity, n)
+		for i := 0; d.Element(i); i++ {
+			IdentityFromWire(d, &v.Added[i])
+		}
+	}
+	if n := d.List("changed", 1); n > 0 {
+		v.Changed = make([]Identity, n)
+		for i := 0; d.Element(i); i++ {
+			IdentityFromWire(d, &v.Changed[i])
+		}
+	}
+	if n := d.List("removed", 2); n > 0 {
+		v.Removed = make([]Identity, n)
+		for i := 0; d.Element(i); i++ {
+			IdentityFromWire(d, &v.Removed[i])
+		}
+	}
+	if n := d.List("dynamic", 3); n > 0 {
+		v.Dynamic = make([]Identity, n)
+		for i := 0; d.Element(i); i++ {
+			IdentityFromWire(d, &v.Dynamic[i])
+		}
+	}
+	v.GateRelays = d.TextList("gate_relays", 4)
+	if n := d.List("purges", 5); n > 0 {
+		v.Purges = make([]Identity, n)
+		for i := 0; d.Element(i); i++ {
+			IdentityFromWire(d, &v.Purges[i])
+		}
+	}
+}
+
+// LifecycleToWire fills the wire form of the record.
+func LifecycleToWire(e *canonical.Encoder, v *Lifecycle) {
+	e.Enum("mode", 0, uint8(v.Mode), 2)
+}
+
+// LifecycleFromWire reads the wire form of the record.
+func LifecycleFromWire(d *canonical.Decoder, v *Lifecycle) {
+	v.Mode = BuildMode(d.Enum("mode", 0, 2))
+}
+
+// RebuildToWire fills the wire form of the record.
+func RebuildToWire(e *canonical.Encoder, v *Rebuild) {
+	e.Bool(0, v.Recovery)
+}
+
+// RebuildFromWire reads the wire form of the record.
+func RebuildFromWire(d *canonical.Decoder, v *Rebuild) {
+	v.Recovery = d.Bool(0)
+}
+
+// TeardownToWire fills the wire form of the record.
+func TeardownToWire(e *canonical.Encoder, v *Teardown) {}
+
+// TeardownFromWire reads the wire form of the record.
+func TeardownFromWire(d *canonical.Decoder, v *Teardown) {}
+
+// ExecutionDeltaToWire fills the wire form of the record.
+func ExecutionDeltaToWire(e *canonical.Encoder, v *ExecutionDelta) {
+	e.Text("domain", 0, v.Domain)
+	e.Uint64(0, v.ClusterRevision)
+	e.Bytes("predecessor_digest", 1, v.PredecessorDigest)
+	e.Bytes("desired_digest", 2, v.DesiredDigest)
+	if e.Enter("change", 3, canonical.UnionSize()) {
+		ChangeToWire(e, v.Change)
+		e.Leave()
+	}
+	if e.List("handed_over", 4, len(v.HandedOver), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			IdentityToWire(e, &v.HandedOver[i])
+		}
+	}
+}
+
+// ExecutionDeltaFromWire reads the wire form of the record.
+func ExecutionDeltaFromWire(d *canonical.Decoder, v *ExecutionDelta) {
+	v.Domain = d.Text("domain", 0)
+	v.ClusterRevision = d.Uint64(0)
+	v.PredecessorDigest = d.Bytes("predecessor_digest", 1)
+	v.DesiredDigest = d.Bytes("desired_digest", 2)
+	if d.Enter("change", 3) {
+		v.Change = ChangeFromWire(d)
+		d.Leave()
+	}
+	if n := d.List("handed_over", 4); n > 0 {
+		v.HandedOver = make([]Identity, n)
+		for i := 0; d.Element(i); i++ {
+			IdentityFromWire(d, &v.HandedOver[i])
+		}
+	}
+}
+
+// LoadToWire fills the wire form of the record.
+func LoadToWire(e *canonical.Encoder, v *Load) {
+	e.Enum("source", 0, uint8(v.Source), 11)
+	e.Uint32(4, v.Column)
+}
+
+// LoadFromWire reads the wire form of the record.
+func LoadFromWire(d *canonical.Decoder, v *Load) {
+	v.Source = ColumnSource(d.Enum("source", 0, 11))
+	v.Column = d.Uint32(4)
+}
+
+// ConstantIntegerToWire fills the wire form of the record.
+func ConstantIntegerToWire(e *canonical.Encoder, v *ConstantInteger) {
+	e.Uint64(0, v.Bits)
+}
+
+// ConstantIntegerFromWire reads the wire form of the record.
+func ConstantIntegerFromWire(d *canonical.Decoder, v *ConstantInteger) {
+	v.Bits = d.Uint64(0)
+}
+
+// ConstantFloatToWire fills the wire form of the record.
+func ConstantFloatToWire(e *canonical.Encoder, v *ConstantFloat) {
+	e.Float64(0, v.Value)
+}
+
+// ConstantFloatFromWire reads the wire form of the record.
+func ConstantFloatFromWire(d *canonical.Decoder, v *ConstantFloat) {
+	v.Value = d.Float64(0)
+}
+
+// ConstantStringToWire fills the wire form of the record.
+func ConstantStringToWire(e *canonical.Encoder, v *ConstantString) {
+	e.Text("value", 0, v.Value)
+}
+
+// ConstantStringFromWire reads the wire form of the record.
+func ConstantStringFromWire(d *canonical.Decoder, v *ConstantString) {
+	v.Value = d.Text("value", 0)
+}
+
+// ConstantBoolToWire fills the wire form of the record.
+func ConstantBoolToWire(e *canonical.Encoder, v *ConstantBool) {
+	e.Bool(0, v.Value)
+}
+
+// ConstantBoolFromWire reads the wire form of the record.
+func ConstantBoolFromWire(d *canonical.Decoder, v *ConstantBool) {
+	v.Value = d.Bool(0)
+}
+
+// ConstantNullToWire fills the wire form of the record.
+func ConstantNullToWire(e *canonical.Encoder, v *ConstantNull) {}
+
+// ConstantNullFromWire reads the wire form of the record.
+func ConstantNullFromWire(d *canonical.Decoder, v *ConstantNull) {}
+
+// UnaryStepToWire fills the wire form of the record.
+func UnaryStepToWire(e *canonical.Encoder, v *UnaryStep) {
+	e.Enum("operation", 0, uint8(v.Operation), 2)
+	e.Uint32(4, v.Operand)
+}
+
+// UnaryStepFromWire reads the wire form of the record.
+func UnaryStepFromWire(d *canonical.Decoder, v *UnaryStep) {
+	v.Operation = UnaryOperation(d.Enum("operation", 0, 2))
+	v.Operand = d.Uint32(4)
+}
+
+// BinaryStepToWire fills the wire form of the record.
+func BinaryStepToWire(e *canonical.Encoder, v *BinaryStep) {
+	e.Enum("operation", 0, uint8(v.Operation), 13)
+	e.Uint32(4, v.Left)
+	e.Uint32(8, v.Right)
+}
+
+// BinaryStepFromWire reads the wire form of the record.
+func BinaryStepFromWire(d *canonical.Decoder, v *BinaryStep) {
+	v.Operation = BinaryOperation(d.Enum("operation", 0, 13))
+	v.Left = d.Uint32(4)
+	v.Right = d.Uint32(8)
+}
+
+// CastStepToWire fills the wire form of the record.
+func CastStepToWire(e *canonical.Encoder, v *CastStep) {
+	e.Uint32(0, v.Operand)
+	e.Bool(32, v.Try)
+}
+
+// CastStepFromWire reads the wire form of the record.
+func CastStepFromWire(d *canonical.Decoder, v *CastStep) {
+	v.Operand = d.Uint32(0)
+	v.Try = d.Bool(32)
+}
+
+// CallStepToWire fills the wire form of the record.
+func CallStepToWire(e *canonical.Encoder, v *CallStep) {
+	e.Uint32(0, v.Function)
+	e.Uint32List("arguments", 0, v.Arguments)
+}
+
+// CallStepFromWire reads the wire form of the record.
+func CallStepFromWire(d *canonical.Decoder, v *CallStep) {
+	v.Function = d.Uint32(0)
+	v.Arguments = d.Uint32List("arguments", 0)
+}
+
+// LookupStepToWire fills the wire form of the record.
+func LookupStepToWire(e *canonical.Encoder, v *LookupStep) {
+	e.Uint32(0, v.HashMap)
+	e.Uint32(4, v.Key)
+	e.Uint32(8, v.Field)
+}
+
+// LookupStepFromWire reads the wire form of the record.
+func LookupStepFromWire(d *canonical.Decoder, v *LookupStep) {
+	v.HashMap = d.Uint32(0)
+	v.Key = d.Uint32(4)
+	v.Field = d.Uint32(8)
+}
+
+// DocumentStepToWire fills the wire form of the record.
+func DocumentStepToWire(e *canonical.Encoder, v *DocumentStep) {
+	e.Uint32(0, v.Function)
+	e.Uint32List("arguments", 0, v.Arguments)
+	e.Uint32List("documents", 1, v.Documents)
+	e.Bool(32, v.Gives)
+}
+
+// DocumentStepFromWire reads the wire form of the record.
+func DocumentStepFromWire(d *canonical.Decoder, v *DocumentStep) {
+	v.Function = d.Uint32(0)
+	v.Arguments = d.Uint32List("arguments", 0)
+	v.Documents = d.Uint32List("documents", 1)
+	v.Gives = d.Bool(32)
+}
+
+// ArrayStepToWire fills the wire form of the record.
+func ArrayStepToWire(e *canonical.Encoder, v *ArrayStep) {
+	e.Uint32List("items", 0, v.Items)
+}
+
+// ArrayStepFromWire reads the wire form of the record.
+func ArrayStepFromWire(d *canonical.Decoder, v *ArrayStep) {
+	v.Items = d.Uint32List("items", 0)
+}
+
+// ChooseArmToWire fills the wire form of the record.
+func ChooseArmToWire(e *canonical.Encoder, v *ChooseArm) {
+	if e.Enter("condition", 0, canonical.SizeOf(1, 1)) {
+		BlockToWire(e, &v.Condition)
+		e.Leave()
+	}
+	if e.Enter("result", 1, canonical.SizeOf(1, 1)) {
+		BlockToWire(e, &v.Result)
+		e.Leave()
+	}
+}
+
+// ChooseArmFromWire reads the wire form of the record.
+func ChooseArmFromWire(d *canonical.Decoder, v *ChooseArm) {
+	if d.Enter("condition", 0) {
+		BlockFromWire(d, &v.Condition)
+		d.Leave()
+	}
+	if d.Enter("result", 1) {
+		BlockFromWire(d, &v.Result)
+		d.Leave()
+	}
+}
+
+// ChooseStepToWire fills the wire form of the record.
+func ChooseStepToWire(e *canonical.Encoder, v *ChooseStep) {
+	if e.List("arms", 0, len(v.Arms), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ChooseArmToWire(e, &v.Arms[i])
+		}
+	}
+	if v.Otherwise != nil && e.Enter("otherwise", 1, canonical.SizeOf(1, 1)) {
+		BlockToWire(e, v.Otherwise)
+		e.Leave()
+	}
+}
+
+// ChooseStepFromWire reads the wire form of the record.
+func ChooseStepFromWire(d *canonical.Decoder, v *ChooseStep) {
+	if n := d.List("arms", 0); n > 0 {
+		v.Arms = make([]ChooseArm, n)
+		for i := 0; d.Element(i); i++ {
+			ChooseArmFromWire(d, &v.Arms[i])
+		}
+	}
+	if d.Has(1) && d.Enter("otherwise", 1) {
 		v.Otherwise = new(Block)
-		canonical.Struct(d, "otherwise", w.Otherwise, v.Otherwise.FromWire)
+		BlockFromWire(d, v.Otherwise)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *ScriptNode) ToWire(w revisionwire.ScriptNode, e *canonical.Encoder) {
-	canonical.PutEnum(e, "operation", v.Operation, w.SetOperation)
-	canonical.PutEnum(e, "kind", v.Kind, w.SetKind)
-	w.SetLine(v.Line)
-	w.SetBits(v.Bits)
-	e.Text("text", v.Text, w.SetText)
-	canonical.PutScalars(e, "operands", v.Operands, w.NewOperands)
+// ScriptNodeToWire fills the wire form of the record.
+func ScriptNodeToWire(e *canonical.Encoder, v *ScriptNode) {
+	e.Enum("operation", 0, uint8(v.Operation), 19)
+	e.Enum("kind", 2, uint8(v.Kind), 16)
+	e.Uint32(4, v.Line)
+	e.Uint64(8, v.Bits)
+	e.Text("text", 0, v.Text)
+	e.Uint32List("operands", 1, v.Operands)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ScriptNode) FromWire(w revisionwire.ScriptNode, d *canonical.Decoder) {
-	v.Operation = canonical.Enum[ScriptOperation](d, "operation", w.Operation())
-	v.Kind = canonical.Enum[datatype.Kind](d, "kind", w.Kind())
-	v.Line = w.Line()
-	v.Bits = w.Bits()
-	v.Text = d.Text("text", w.Text)
-	v.Operands = canonical.Scalars[uint32](d, "operands", w.Operands)
+// ScriptNodeFromWire reads the wire form of the record.
+func ScriptNodeFromWire(d *canonical.Decoder, v *ScriptNode) {
+	v.Operation = ScriptOperation(d.Enum("operation", 0, 19))
+	v.Kind = datatype.Kind(d.Enum("kind", 2, 16))
+	v.Line = d.Uint32(4)
+	v.Bits = d.Uint64(8)
+	v.Text = d.Text("text", 0)
+	v.Operands = d.Uint32List("operands", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *ScriptFunction) ToWire(w revisionwire.ScriptFunction, e *canonical.Encoder) {
-	w.SetSlots(v.Slots)
-	w.SetBody(v.Body)
+// ScriptFunctionToWire fills the wire form of the record.
+func ScriptFunctionToWire(e *canonical.Encoder, v *ScriptFunction) {
+	e.Uint32(0, v.Slots)
+	e.Uint32(4, v.Body)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ScriptFunction) FromWire(w revisionwire.ScriptFunction, d *canonical.Decoder) {
-	v.Slots = w.Slots()
-	v.Body = w.Body()
+// ScriptFunctionFromWire reads the wire form of the record.
+func ScriptFunctionFromWire(d *canonical.Decoder, v *ScriptFunction) {
+	v.Slots = d.Uint32(0)
+	v.Body = d.Uint32(4)
 }
 
-// ToWire fills the wire form of the record.
-func (v *ScriptParameter) ToWire(w revisionwire.ScriptParameter, e *canonical.Encoder) {
-	w.SetOptional(v.Optional)
+// ScriptParameterToWire fills the wire form of the record.
+func ScriptParameterToWire(e *canonical.Encoder, v *ScriptParameter) {
+	e.Bool(0, v.Optional)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ScriptParameter) FromWire(w revisionwire.ScriptParameter, d *canonical.Decoder) {
-	v.Optional = w.Optional()
+// ScriptParameterFromWire reads the wire form of the record.
+func ScriptParameterFromWire(d *canonical.Decoder, v *ScriptParameter) {
+	v.Optional = d.Bool(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Script) ToWire(w revisionwire.Script, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutStructs(e, "nodes", v.Nodes, w.NewNodes, (*ScriptNode).ToWire)
-	canonical.PutStructs(e, "functions", v.Functions, w.NewFunctions, (*ScriptFunction).ToWire)
-	w.SetEntry(v.Entry)
-	w.SetByRow(v.ByRow)
-	canonical.PutStructs(e, "parameters", v.Parameters, w.NewParameters, (*ScriptParameter).ToWire)
-	w.SetReturnsOptional(v.ReturnsOptional)
+// ScriptToWire fills the wire form of the record.
+func ScriptToWire(e *canonical.Encoder, v *Script) {
+	e.Text("name", 0, v.Name)
+	if e.List("nodes", 1, len(v.Nodes), canonical.SizeOf(2, 2)) {
+		for i := 0; e.Element(i); i++ {
+			ScriptNodeToWire(e, &v.Nodes[i])
+		}
+	}
+	if e.List("functions", 2, len(v.Functions), canonical.SizeOf(1, 0)) {
+		for i := 0; e.Element(i); i++ {
+			ScriptFunctionToWire(e, &v.Functions[i])
+		}
+	}
+	e.Uint32(0, v.Entry)
+	e.Bool(32, v.ByRow)
+	if e.List("parameters", 3, len(v.Parameters), canonical.SizeOf(1, 0)) {
+		for i := 0; e.Element(i); i++ {
+			ScriptParameterToWire(e, &v.Parameters[i])
+		}
+	}
+	e.Bool(33, v.ReturnsOptional)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Script) FromWire(w revisionwire.Script, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*ScriptNode).FromWire)
-	v.Functions = canonical.Structs(d, "functions", w.Functions, (*ScriptFunction).FromWire)
-	v.Entry = w.Entry()
-	v.ByRow = w.ByRow()
-	v.Parameters = canonical.Structs(d, "parameters", w.Parameters, (*ScriptParameter).FromWire)
-	v.ReturnsOptional = w.ReturnsOptional()
+// ScriptFromWire reads the wire form of the record.
+func ScriptFromWire(d *canonical.Decoder, v *Script) {
+	v.Name = d.Text("name", 0)
+	if n := d.List("nodes", 1); n > 0 {
+		v.Nodes = make([]ScriptNode, n)
+		for i := 0; d.Element(i); i++ {
+			ScriptNodeFromWire(d, &v.Nodes[i])
+		}
+	}
+	if n := d.List("functions", 2); n > 0 {
+		v.Functions = make([]ScriptFunction, n)
+		for i := 0; d.Element(i); i++ {
+			ScriptFunctionFromWire(d, &v.Functions[i])
+		}
+	}
+	v.Entry = d.Uint32(0)
+	v.ByRow = d.Bool(32)
+	if n := d.List("parameters", 3); n > 0 {
+		v.Parameters = make([]ScriptParameter, n)
+		for i := 0; d.Element(i); i++ {
+			ScriptParameterFromWire(d, &v.Parameters[i])
+		}
+	}
+	v.ReturnsOptional = d.Bool(33)
 }
 
-// ToWire fills the wire form of the record.
-func (v *ScriptStep) ToWire(w revisionwire.ScriptStep, e *canonical.Encoder) {
-	canonical.PutStruct(e, "script", w.NewScript, v.Script.ToWire)
-	canonical.PutScalars(e, "arguments", v.Arguments, w.NewArguments)
-	w.SetSensitive(v.Sensitive)
+// ScriptStepToWire fills the wire form of the record.
+func ScriptStepToWire(e *canonical.Encoder, v *ScriptStep) {
+	if e.Enter("script", 0, canonical.SizeOf(1, 4)) {
+		ScriptToWire(e, &v.Script)
+		e.Leave()
+	}
+	e.Uint32List("arguments", 1, v.Arguments)
+	e.Bool(0, v.Sensitive)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ScriptStep) FromWire(w revisionwire.ScriptStep, d *canonical.Decoder) {
-	canonical.Struct(d, "script", w.Script, v.Script.FromWire)
-	v.Arguments = canonical.Scalars[uint32](d, "arguments", w.Arguments)
-	v.Sensitive = w.Sensitive()
+// ScriptStepFromWire reads the wire form of the record.
+func ScriptStepFromWire(d *canonical.Decoder, v *ScriptStep) {
+	if d.Enter("script", 0) {
+		ScriptFromWire(d, &v.Script)
+		d.Leave()
+	}
+	v.Arguments = d.Uint32List("arguments", 1)
+	v.Sensitive = d.Bool(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Instruction) ToWire(w revisionwire.Instruction, e *canonical.Encoder) {
-	w.SetRegister(v.Register)
-	canonical.PutStruct(e, "type", w.NewType, v.Type.ToWire)
-	w.SetNullable(v.Nullable)
-	canonical.PutUnion(e, "step", v.Step, w.NewStep, StepToWire)
-	if v.Function != "" {
-		e.Text("function", v.Function, w.SetFunction)
+// InstructionToWire fills the wire form of the record.
+func InstructionToWire(e *canonical.Encoder, v *Instruction) {
+	e.Uint32(0, v.Register)
+	if e.Enter("type", 0, canonical.SizeOf(1, 1)) {
+		datatype.TypeToWire(e, &v.Type)
+		e.Leave()
+	}
+	e.Bool(32, v.Nullable)
+	if e.Enter("step", 1, canonical.UnionSize()) {
+		StepToWire(e, v.Step)
+		e.Leave()
+	}
+	e.Text("function", 2, v.Function)
+}
+
+// InstructionFromWire reads the wire form of the record.
+func InstructionFromWire(d *canonical.Decoder, v *Instruction) {
+	v.Register = d.Uint32(0)
+	if d.Enter("type", 0) {
+		datatype.TypeFromWire(d, &v.Type)
+		d.Leave()
+	}
+	v.Nullable = d.Bool(32)
+	if d.Enter("step", 1) {
+		v.Step = StepFromWire(d)
+		d.Leave()
+	}
+	v.Function = d.Text("function", 2)
+}
+
+// BlockToWire fills the wire form of the record.
+func BlockToWire(e *canonical.Encoder, v *Block) {
+	if e.List("instructions", 0, len(v.Instructions), canonical.Longest(v.Instructions, (*Instruction).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			InstructionToWire(e, &v.Instructions[i])
+		}
+	}
+	e.Uint32(0, v.Result)
+}
+
+// BlockFromWire reads the wire form of the record.
+func BlockFromWire(d *canonical.Decoder, v *Block) {
+	if n := d.List("instructions", 0); n > 0 {
+		v.Instructions = make([]Instruction, n)
+		for i := 0; d.Element(i); i++ {
+			InstructionFromWire(d, &v.Instructions[i])
+		}
+	}
+	v.Result = d.Uint32(0)
+}
+
+// PredicateToWire fills the wire form of the record.
+func PredicateToWire(e *canonical.Encoder, v *Predicate) {
+	if e.Enter("block", 0, canonical.SizeOf(1, 1)) {
+		BlockToWire(e, &v.Block)
+		e.Leave()
+	}
+	e.TextList("fields", 1, v.Fields)
+}
+
+// PredicateFromWire reads the wire form of the record.
+func PredicateFromWire(d *canonical.Decoder, v *Predicate) {
+	if d.Enter("block", 0) {
+		BlockFromWire(d, &v.Block)
+		d.Leave()
+	}
+	v.Fields = d.TextList("fields", 1)
+}
+
+// InheritColumnToWire fills the wire form of the record.
+func InheritColumnToWire(e *canonical.Encoder, v *InheritColumn) {
+	e.Uint32(0, v.Input)
+	e.Uint32(4, v.Output)
+}
+
+// InheritColumnFromWire reads the wire form of the record.
+func InheritColumnFromWire(d *canonical.Decoder, v *InheritColumn) {
+	v.Input = d.Uint32(0)
+	v.Output = d.Uint32(4)
+}
+
+// AssignColumnToWire fills the wire form of the record.
+func AssignColumnToWire(e *canonical.Encoder, v *AssignColumn) {
+	e.Uint32(0, v.Output)
+	if e.Enter("value", 0, canonical.SizeOf(1, 1)) {
+		BlockToWire(e, &v.Value)
+		e.Leave()
+	}
+	e.TextList("fields", 1, v.Fields)
+}
+
+// AssignColumnFromWire reads the wire form of the record.
+func AssignColumnFromWire(d *canonical.Decoder, v *AssignColumn) {
+	v.Output = d.Uint32(0)
+	if d.Enter("value", 0) {
+		BlockFromWire(d, &v.Value)
+		d.Leave()
+	}
+	v.Fields = d.TextList("fields", 1)
+}
+
+// ConstructionToWire fills the wire form of the record.
+func ConstructionToWire(e *canonical.Encoder, v *Construction) {
+	e.Uint32(0, v.Registers)
+	if e.List("operations", 0, len(v.Operations), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			ConstructionOperationToWire(e, v.Operations[i])
+		}
+	}
+	if v.Where != nil && e.Enter("where", 1, canonical.SizeOf(0, 2)) {
+		PredicateToWire(e, v.Where)
+		e.Leave()
+	}
+	if e.List("headers", 2, len(v.Headers), canonical.SizeOf(0, 3)) {
+		for i := 0; e.Element(i); i++ {
+			HeaderWriteToWire(e, &v.Headers[i])
+		}
+	}
+	if e.List("attributes", 3, len(v.Attributes), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			AttributeWriteToWire(e, &v.Attributes[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Instruction) FromWire(w revisionwire.Instruction, d *canonical.Decoder) {
-	v.Register = w.Register()
-	canonical.Struct(d, "type", w.Type, v.Type.FromWire)
-	v.Nullable = w.Nullable()
-	v.Step = canonical.Union(d, "step", w.Step, StepFromWire)
-	v.Function = d.Text("function", w.Function)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Block) ToWire(w revisionwire.Block, e *canonical.Encoder) {
-	canonical.PutStructs(e, "instructions", v.Instructions, canonical.SizedList(w.Segment(), v.Instructions, (*Instruction).WireSize, w.SetInstructions), (*Instruction).ToWire)
-	w.SetResult(v.Result)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Block) FromWire(w revisionwire.Block, d *canonical.Decoder) {
-	v.Instructions = canonical.Structs(d, "instructions", w.Instructions, (*Instruction).FromWire)
-	v.Result = w.Result()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Predicate) ToWire(w revisionwire.Predicate, e *canonical.Encoder) {
-	canonical.PutStruct(e, "block", w.NewBlock, v.Block.ToWire)
-	canonical.PutTexts(e, "fields", v.Fields, w.NewFields)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Predicate) FromWire(w revisionwire.Predicate, d *canonical.Decoder) {
-	canonical.Struct(d, "block", w.Block, v.Block.FromWire)
-	v.Fields = canonical.Texts(d, "fields", w.Fields)
-}
-
-// ToWire fills the wire form of the record.
-func (v *InheritColumn) ToWire(w revisionwire.InheritColumn, e *canonical.Encoder) {
-	w.SetInput(v.Input)
-	w.SetOutput(v.Output)
-}
-
-// FromWire reads the wire form of the record.
-func (v *InheritColumn) FromWire(w revisionwire.InheritColumn, d *canonical.Decoder) {
-	v.Input = w.Input()
-	v.Output = w.Output()
-}
-
-// ToWire fills the wire form of the record.
-func (v *AssignColumn) ToWire(w revisionwire.AssignColumn, e *canonical.Encoder) {
-	w.SetOutput(v.Output)
-	canonical.PutStruct(e, "value", w.NewValue, v.Value.ToWire)
-	canonical.PutTexts(e, "fields", v.Fields, w.NewFields)
-}
-
-// FromWire reads the wire form of the record.
-func (v *AssignColumn) FromWire(w revisionwire.AssignColumn, d *canonical.Decoder) {
-	v.Output = w.Output()
-	canonical.Struct(d, "value", w.Value, v.Value.FromWire)
-	v.Fields = canonical.Texts(d, "fields", w.Fields)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Construction) ToWire(w revisionwire.Construction, e *canonical.Encoder) {
-	w.SetRegisters(v.Registers)
-	canonical.PutUnions(e, "operations", v.Operations, w.NewOperations, ConstructionOperationToWire)
-	if v.Where != nil {
-		canonical.PutStruct(e, "where", w.NewWhere, v.Where.ToWire)
+// ConstructionFromWire reads the wire form of the record.
+func ConstructionFromWire(d *canonical.Decoder, v *Construction) {
+	v.Registers = d.Uint32(0)
+	if n := d.List("operations", 0); n > 0 {
+		v.Operations = make([]ConstructionOperation, n)
+		for i := 0; d.Element(i); i++ {
+			v.Operations[i] = ConstructionOperationFromWire(d)
+		}
 	}
-	canonical.PutStructs(e, "headers", v.Headers, w.NewHeaders, (*HeaderWrite).ToWire)
-	canonical.PutStructs(e, "attributes", v.Attributes, w.NewAttributes, (*AttributeWrite).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Construction) FromWire(w revisionwire.Construction, d *canonical.Decoder) {
-	v.Registers = w.Registers()
-	v.Operations = canonical.Unions(d, "operations", w.Operations, ConstructionOperationFromWire)
-	if w.HasWhere() {
+	if d.Has(1) && d.Enter("where", 1) {
 		v.Where = new(Predicate)
-		canonical.Struct(d, "where", w.Where, v.Where.FromWire)
+		PredicateFromWire(d, v.Where)
+		d.Leave()
 	}
-	v.Headers = canonical.Structs(d, "headers", w.Headers, (*HeaderWrite).FromWire)
-	v.Attributes = canonical.Structs(d, "attributes", w.Attributes, (*AttributeWrite).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *AttributeWrite) ToWire(w revisionwire.AttributeWrite, e *canonical.Encoder) {
-	canonical.PutEnum(e, "attribute", v.Attribute, w.SetAttribute)
-	w.SetPosition(v.Position)
-	canonical.PutStruct(e, "value", w.NewValue, v.Value.ToWire)
-	canonical.PutTexts(e, "fields", v.Fields, w.NewFields)
-}
-
-// FromWire reads the wire form of the record.
-func (v *AttributeWrite) FromWire(w revisionwire.AttributeWrite, d *canonical.Decoder) {
-	v.Attribute = canonical.Enum[RecordAttribute](d, "attribute", w.Attribute())
-	v.Position = w.Position()
-	canonical.Struct(d, "value", w.Value, v.Value.FromWire)
-	v.Fields = canonical.Texts(d, "fields", w.Fields)
-}
-
-// ToWire fills the wire form of the record.
-func (v *HeaderWrite) ToWire(w revisionwire.HeaderWrite, e *canonical.Encoder) {
-	canonical.PutStruct(e, "name", w.NewName, v.Name.ToWire)
-	canonical.PutStruct(e, "value", w.NewValue, v.Value.ToWire)
-	canonical.PutTexts(e, "fields", v.Fields, w.NewFields)
-}
-
-// FromWire reads the wire form of the record.
-func (v *HeaderWrite) FromWire(w revisionwire.HeaderWrite, d *canonical.Decoder) {
-	canonical.Struct(d, "name", w.Name, v.Name.FromWire)
-	canonical.Struct(d, "value", w.Value, v.Value.FromWire)
-	v.Fields = canonical.Texts(d, "fields", w.Fields)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Filter) ToWire(w revisionwire.Filter, e *canonical.Encoder) {
-	w.SetRegisters(v.Registers)
-	canonical.PutStruct(e, "predicate", w.NewPredicate, v.Predicate.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Filter) FromWire(w revisionwire.Filter, d *canonical.Decoder) {
-	v.Registers = w.Registers()
-	canonical.Struct(d, "predicate", w.Predicate, v.Predicate.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Values) ToWire(w revisionwire.Values, e *canonical.Encoder) {
-	w.SetRegisters(v.Registers)
-	canonical.PutStructs(e, "blocks", v.Blocks, w.NewBlocks, (*Block).ToWire)
-	canonical.PutTexts(e, "fields", v.Fields, w.NewFields)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Values) FromWire(w revisionwire.Values, d *canonical.Decoder) {
-	v.Registers = w.Registers()
-	v.Blocks = canonical.Structs(d, "blocks", w.Blocks, (*Block).FromWire)
-	v.Fields = canonical.Texts(d, "fields", w.Fields)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Field) ToWire(w revisionwire.Field, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutStruct(e, "type", w.NewType, v.Type.ToWire)
-	w.SetNullable(v.Nullable)
-	w.SetSensitive(v.Sensitive)
-	if v.Document {
-		w.SetDocument(v.Document)
+	if n := d.List("headers", 2); n > 0 {
+		v.Headers = make([]HeaderWrite, n)
+		for i := 0; d.Element(i); i++ {
+			HeaderWriteFromWire(d, &v.Headers[i])
+		}
+	}
+	if n := d.List("attributes", 3); n > 0 {
+		v.Attributes = make([]AttributeWrite, n)
+		for i := 0; d.Element(i); i++ {
+			AttributeWriteFromWire(d, &v.Attributes[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Field) FromWire(w revisionwire.Field, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	canonical.Struct(d, "type", w.Type, v.Type.FromWire)
-	v.Nullable = w.Nullable()
-	v.Sensitive = w.Sensitive()
-	v.Document = w.Document()
+// AttributeWriteToWire fills the wire form of the record.
+func AttributeWriteToWire(e *canonical.Encoder, v *AttributeWrite) {
+	e.Enum("attribute", 0, uint8(v.Attribute), 8)
+	e.Uint32(4, v.Position)
+	if e.Enter("value", 0, canonical.SizeOf(1, 1)) {
+		BlockToWire(e, &v.Value)
+		e.Leave()
+	}
+	e.TextList("fields", 1, v.Fields)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Schema) ToWire(w revisionwire.Schema, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutStructs(e, "fields", v.Fields, canonical.SizedList(w.Segment(), v.Fields, (*Field).WireSize, w.SetFields), (*Field).ToWire)
+// AttributeWriteFromWire reads the wire form of the record.
+func AttributeWriteFromWire(d *canonical.Decoder, v *AttributeWrite) {
+	v.Attribute = RecordAttribute(d.Enum("attribute", 0, 8))
+	v.Position = d.Uint32(4)
+	if d.Enter("value", 0) {
+		BlockFromWire(d, &v.Value)
+		d.Leave()
+	}
+	v.Fields = d.TextList("fields", 1)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Schema) FromWire(w revisionwire.Schema, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Fields = canonical.Structs(d, "fields", w.Fields, (*Field).FromWire)
+// HeaderWriteToWire fills the wire form of the record.
+func HeaderWriteToWire(e *canonical.Encoder, v *HeaderWrite) {
+	if e.Enter("name", 0, canonical.SizeOf(1, 1)) {
+		BlockToWire(e, &v.Name)
+		e.Leave()
+	}
+	if e.Enter("value", 1, canonical.SizeOf(1, 1)) {
+		BlockToWire(e, &v.Value)
+		e.Leave()
+	}
+	e.TextList("fields", 2, v.Fields)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Clock) ToWire(w revisionwire.Clock, e *canonical.Encoder) {
-	w.SetPeriod(v.Period)
-	w.SetSkew(v.Skew)
-	w.SetWall(v.Wall)
-	w.SetLogical(v.Logical)
-	w.SetRate(v.Rate)
+// HeaderWriteFromWire reads the wire form of the record.
+func HeaderWriteFromWire(d *canonical.Decoder, v *HeaderWrite) {
+	if d.Enter("name", 0) {
+		BlockFromWire(d, &v.Name)
+		d.Leave()
+	}
+	if d.Enter("value", 1) {
+		BlockFromWire(d, &v.Value)
+		d.Leave()
+	}
+	v.Fields = d.TextList("fields", 2)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Clock) FromWire(w revisionwire.Clock, d *canonical.Decoder) {
-	v.Period = w.Period()
-	v.Skew = w.Skew()
-	v.Wall = w.Wall()
-	v.Logical = w.Logical()
-	v.Rate = w.Rate()
+// FilterToWire fills the wire form of the record.
+func FilterToWire(e *canonical.Encoder, v *Filter) {
+	e.Uint32(0, v.Registers)
+	if e.Enter("predicate", 0, canonical.SizeOf(0, 2)) {
+		PredicateToWire(e, &v.Predicate)
+		e.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *SourceOrigin) ToWire(w revisionwire.SourceOrigin, e *canonical.Encoder) {
-	w.SetVersion(v.Version)
+// FilterFromWire reads the wire form of the record.
+func FilterFromWire(d *canonical.Decoder, v *Filter) {
+	v.Registers = d.Uint32(0)
+	if d.Enter("predicate", 0) {
+		PredicateFromWire(d, &v.Predicate)
+		d.Leave()
+	}
+}
+
+// ValuesToWire fills the wire form of the record.
+func ValuesToWire(e *canonical.Encoder, v *Values) {
+	e.Uint32(0, v.Registers)
+	if e.List("blocks", 0, len(v.Blocks), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			BlockToWire(e, &v.Blocks[i])
+		}
+	}
+	e.TextList("fields", 1, v.Fields)
+}
+
+// ValuesFromWire reads the wire form of the record.
+func ValuesFromWire(d *canonical.Decoder, v *Values) {
+	v.Registers = d.Uint32(0)
+	if n := d.List("blocks", 0); n > 0 {
+		v.Blocks = make([]Block, n)
+		for i := 0; d.Element(i); i++ {
+			BlockFromWire(d, &v.Blocks[i])
+		}
+	}
+	v.Fields = d.TextList("fields", 1)
+}
+
+// FieldToWire fills the wire form of the record.
+func FieldToWire(e *canonical.Encoder, v *Field) {
+	e.Text("name", 0, v.Name)
+	if e.Enter("type", 1, canonical.SizeOf(1, 1)) {
+		datatype.TypeToWire(e, &v.Type)
+		e.Leave()
+	}
+	e.Bool(0, v.Nullable)
+	e.Bool(1, v.Sensitive)
+	e.Bool(2, v.Document)
+}
+
+// FieldFromWire reads the wire form of the record.
+func FieldFromWire(d *canonical.Decoder, v *Field) {
+	v.Name = d.Text("name", 0)
+	if d.Enter("type", 1) {
+		datatype.TypeFromWire(d, &v.Type)
+		d.Leave()
+	}
+	v.Nullable = d.Bool(0)
+	v.Sensitive = d.Bool(1)
+	v.Document = d.Bool(2)
+}
+
+// SchemaToWire fills the wire form of the record.
+func SchemaToWire(e *canonical.Encoder, v *Schema) {
+	e.Text("name", 0, v.Name)
+	if e.List("fields", 1, len(v.Fields), canonical.Longest(v.Fields, (*Field).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			FieldToWire(e, &v.Fields[i])
+		}
+	}
+}
+
+// SchemaFromWire reads the wire form of the record.
+func SchemaFromWire(d *canonical.Decoder, v *Schema) {
+	v.Name = d.Text("name", 0)
+	if n := d.List("fields", 1); n > 0 {
+		v.Fields = make([]Field, n)
+		for i := 0; d.Element(i); i++ {
+			FieldFromWire(d, &v.Fields[i])
+		}
+	}
+}
+
+// ClockToWire fills the wire form of the record.
+func ClockToWire(e *canonical.Encoder, v *Clock) {
+	e.Int64(0, v.Period)
+	e.Int64(8, v.Skew)
+	e.Int64(16, v.Wall)
+	e.Int64(24, v.Logical)
+	e.Float64(32, v.Rate)
+}
+
+// ClockFromWire reads the wire form of the record.
+func ClockFromWire(d *canonical.Decoder, v *Clock) {
+	v.Period = d.Int64(0)
+	v.Skew = d.Int64(8)
+	v.Wall = d.Int64(16)
+	v.Logical = d.Int64(24)
+	v.Rate = d.Float64(32)
+}
+
+// SourceOriginToWire fills the wire form of the record.
+func SourceOriginToWire(e *canonical.Encoder, v *SourceOrigin) {
+	e.Uint64(0, v.Version)
 	if v.At != nil {
-		w.SetAtPresent(true)
-		w.SetAt(*v.At)
+		e.Bool(64, true)
+		e.Int64(16, *v.At)
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SourceOrigin) FromWire(w revisionwire.SourceOrigin, d *canonical.Decoder) {
-	v.Version = w.Version()
-	if w.AtPresent() {
-		value := w.At()
-		v.At = &value
+// SourceOriginFromWire reads the wire form of the record.
+func SourceOriginFromWire(d *canonical.Decoder, v *SourceOrigin) {
+	v.Version = d.Uint64(0)
+	if d.Bool(64) {
+		v.At = new(d.Int64(16))
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *StateMeaning) ToWire(w revisionwire.StateMeaning, e *canonical.Encoder) {
-	e.Text("text", v.Text, w.SetText)
-	e.Bytes("released", v.Released, w.SetReleased)
-	canonical.PutScalars(e, "optional", v.Optional, w.NewOptional)
+// StateMeaningToWire fills the wire form of the record.
+func StateMeaningToWire(e *canonical.Encoder, v *StateMeaning) {
+	e.Text("text", 0, v.Text)
+	e.Bytes("released", 1, v.Released)
+	e.Uint32List("optional", 2, v.Optional)
 }
 
-// FromWire reads the wire form of the record.
-func (v *StateMeaning) FromWire(w revisionwire.StateMeaning, d *canonical.Decoder) {
-	v.Text = d.Text("text", w.Text)
-	v.Released = d.Bytes("released", w.Released)
-	v.Optional = canonical.Scalars[uint32](d, "optional", w.Optional)
+// StateMeaningFromWire reads the wire form of the record.
+func StateMeaningFromWire(d *canonical.Decoder, v *StateMeaning) {
+	v.Text = d.Text("text", 0)
+	v.Released = d.Bytes("released", 1)
+	v.Optional = d.Uint32List("optional", 2)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Branch) ToWire(w revisionwire.Branch, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetSchema(v.Schema)
-	w.SetTtl(v.TTL)
-	w.SetMaxInstances(v.MaxInstances)
-	if v.State != nil {
-		canonical.PutStruct(e, "state", canonical.Sized(w.Segment(), v.State.WireSize(), w.SetState), v.State.ToWire)
+// BranchToWire fills the wire form of the record.
+func BranchToWire(e *canonical.Encoder, v *Branch) {
+	e.Text("name", 0, v.Name)
+	e.Uint32(0, v.Schema)
+	e.Int64(8, v.TTL)
+	e.Uint64(16, v.MaxInstances)
+	if v.State != nil && e.Enter("state", 1, v.State.WireSize()) {
+		StateMeaningToWire(e, v.State)
+		e.Leave()
 	}
-	if v.Partitions != 0 {
-		w.SetPartitions(v.Partitions)
-	}
+	e.Uint32(4, v.Partitions)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Branch) FromWire(w revisionwire.Branch, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Schema = w.Schema()
-	v.TTL = w.Ttl()
-	v.MaxInstances = w.MaxInstances()
-	if w.HasState() {
+// BranchFromWire reads the wire form of the record.
+func BranchFromWire(d *canonical.Decoder, v *Branch) {
+	v.Name = d.Text("name", 0)
+	v.Schema = d.Uint32(0)
+	v.TTL = d.Int64(8)
+	v.MaxInstances = d.Uint64(16)
+	if d.Has(1) && d.Enter("state", 1) {
 		v.State = new(StateMeaning)
-		canonical.Struct(d, "state", w.State, v.State.FromWire)
+		StateMeaningFromWire(d, v.State)
+		d.Leave()
 	}
-	v.Partitions = w.Partitions()
+	v.Partitions = d.Uint32(4)
 }
 
-// ToWire fills the wire form of the record.
-func (v *WireField) ToWire(w revisionwire.WireField, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutEnum(e, "type", v.Type, w.SetType)
-	w.SetOptional(v.Optional)
-	w.SetRfc3339(v.RFC3339)
-	if v.Nested {
-		w.SetNested(v.Nested)
+// WireFieldToWire fills the wire form of the record.
+func WireFieldToWire(e *canonical.Encoder, v *WireField) {
+	e.Text("name", 0, v.Name)
+	e.Enum("type", 0, uint8(v.Type), 7)
+	e.Bool(16, v.Optional)
+	e.Bool(17, v.RFC3339)
+	e.Bool(18, v.Nested)
+	e.Bool(19, v.Rest)
+}
+
+// WireFieldFromWire reads the wire form of the record.
+func WireFieldFromWire(d *canonical.Decoder, v *WireField) {
+	v.Name = d.Text("name", 0)
+	v.Type = WireType(d.Enum("type", 0, 7))
+	v.Optional = d.Bool(16)
+	v.RFC3339 = d.Bool(17)
+	v.Nested = d.Bool(18)
+	v.Rest = d.Bool(19)
+}
+
+// FieldWireToWire fills the wire form of the record.
+func FieldWireToWire(e *canonical.Encoder, v *FieldWire) {
+	e.Enum("format", 0, uint8(v.Format), 2)
+	e.Bool(16, v.Strict)
+	if e.List("fields", 0, len(v.Fields), canonical.Longest(v.Fields, (*WireField).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			WireFieldToWire(e, &v.Fields[i])
+		}
 	}
-	if v.Rest {
-		w.SetRest(v.Rest)
+}
+
+// FieldWireFromWire reads the wire form of the record.
+func FieldWireFromWire(d *canonical.Decoder, v *FieldWire) {
+	v.Format = FieldFormat(d.Enum("format", 0, 2))
+	v.Strict = d.Bool(16)
+	if n := d.List("fields", 0); n > 0 {
+		v.Fields = make([]WireField, n)
+		for i := 0; d.Element(i); i++ {
+			WireFieldFromWire(d, &v.Fields[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *WireField) FromWire(w revisionwire.WireField, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Type = canonical.Enum[WireType](d, "type", w.Type())
-	v.Optional = w.Optional()
-	v.RFC3339 = w.Rfc3339()
-	v.Nested = w.Nested()
-	v.Rest = w.Rest()
+// AvroFieldToWire fills the wire form of the record.
+func AvroFieldToWire(e *canonical.Encoder, v *AvroField) {
+	e.Uint32(0, v.Column)
+	e.Text("name", 0, v.Name)
+	e.Enum("type", 4, uint8(v.Type), 7)
+	e.Bool(48, v.Optional)
+	e.Bool(49, v.RFC3339)
 }
 
-// ToWire fills the wire form of the record.
-func (v *FieldWire) ToWire(w revisionwire.FieldWire, e *canonical.Encoder) {
-	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
-	w.SetStrict(v.Strict)
-	canonical.PutStructs(e, "fields", v.Fields, canonical.SizedList(w.Segment(), v.Fields, (*WireField).WireSize, w.SetFields), (*WireField).ToWire)
+// AvroFieldFromWire reads the wire form of the record.
+func AvroFieldFromWire(d *canonical.Decoder, v *AvroField) {
+	v.Column = d.Uint32(0)
+	v.Name = d.Text("name", 0)
+	v.Type = AvroType(d.Enum("type", 4, 7))
+	v.Optional = d.Bool(48)
+	v.RFC3339 = d.Bool(49)
 }
 
-// FromWire reads the wire form of the record.
-func (v *FieldWire) FromWire(w revisionwire.FieldWire, d *canonical.Decoder) {
-	v.Format = canonical.Enum[FieldFormat](d, "format", w.Format())
-	v.Strict = w.Strict()
-	v.Fields = canonical.Structs(d, "fields", w.Fields, (*WireField).FromWire)
+// AvroWireToWire fills the wire form of the record.
+func AvroWireToWire(e *canonical.Encoder, v *AvroWire) {
+	e.Text("record", 0, v.Record)
+	if e.List("fields", 1, len(v.Fields), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			AvroFieldToWire(e, &v.Fields[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *AvroField) ToWire(w revisionwire.AvroField, e *canonical.Encoder) {
-	w.SetColumn(v.Column)
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutEnum(e, "type", v.Type, w.SetType)
-	w.SetOptional(v.Optional)
-	w.SetRfc3339(v.RFC3339)
+// AvroWireFromWire reads the wire form of the record.
+func AvroWireFromWire(d *canonical.Decoder, v *AvroWire) {
+	v.Record = d.Text("record", 0)
+	if n := d.List("fields", 1); n > 0 {
+		v.Fields = make([]AvroField, n)
+		for i := 0; d.Element(i); i++ {
+			AvroFieldFromWire(d, &v.Fields[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *AvroField) FromWire(w revisionwire.AvroField, d *canonical.Decoder) {
-	v.Column = w.Column()
-	v.Name = d.Text("name", w.Name)
-	v.Type = canonical.Enum[AvroType](d, "type", w.Type())
-	v.Optional = w.Optional()
-	v.RFC3339 = w.Rfc3339()
-}
-
-// ToWire fills the wire form of the record.
-func (v *AvroWire) ToWire(w revisionwire.AvroWire, e *canonical.Encoder) {
-	e.Text("record", v.Record, w.SetRecord)
-	canonical.PutStructs(e, "fields", v.Fields, w.NewFields, (*AvroField).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *AvroWire) FromWire(w revisionwire.AvroWire, d *canonical.Decoder) {
-	v.Record = d.Text("record", w.Record)
-	v.Fields = canonical.Structs(d, "fields", w.Fields, (*AvroField).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *DocumentWire) ToWire(w revisionwire.DocumentWire, e *canonical.Encoder) {
-	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
+// DocumentWireToWire fills the wire form of the record.
+func DocumentWireToWire(e *canonical.Encoder, v *DocumentWire) {
+	e.Enum("format", 0, uint8(v.Format), 5)
 	if v.Ingestion != nil {
-		w.SetIngestionPresent(true)
-		e.Text("ingestion", *v.Ingestion, w.SetIngestion)
+		e.Bool(16, true)
+		e.Text("ingestion", 0, *v.Ingestion)
 	}
 	if v.Emitting != nil {
-		w.SetEmittingPresent(true)
-		e.Text("emitting", *v.Emitting, w.SetEmitting)
+		e.Bool(17, true)
+		e.Text("emitting", 1, *v.Emitting)
 	}
-	if v.MaxFuel != 0 {
-		w.SetMaxFuel(v.MaxFuel)
-	}
+	e.Uint64(8, v.MaxFuel)
 }
 
-// FromWire reads the wire form of the record.
-func (v *DocumentWire) FromWire(w revisionwire.DocumentWire, d *canonical.Decoder) {
-	v.Format = canonical.Enum[DocumentFormat](d, "format", w.Format())
-	if w.IngestionPresent() {
-		value := d.Text("ingestion", w.Ingestion)
-		v.Ingestion = &value
+// DocumentWireFromWire reads the wire form of the record.
+func DocumentWireFromWire(d *canonical.Decoder, v *DocumentWire) {
+	v.Format = DocumentFormat(d.Enum("format", 0, 5))
+	if d.Bool(16) {
+		v.Ingestion = new(d.Text("ingestion", 0))
 	}
-	if w.EmittingPresent() {
-		value := d.Text("emitting", w.Emitting)
-		v.Emitting = &value
+	if d.Bool(17) {
+		v.Emitting = new(d.Text("emitting", 1))
 	}
-	v.MaxFuel = w.MaxFuel()
+	v.MaxFuel = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *ProtobufWire) ToWire(w revisionwire.ProtobufWire, e *canonical.Encoder) {
-	canonical.PutStruct(e, "content", w.NewContent, v.Content.ToWire)
-	canonical.PutTexts(e, "files", v.Files, w.NewFiles)
-	canonical.PutTexts(e, "includes", v.Includes, w.NewIncludes)
-	e.Text("message", v.Message, w.SetMessageField)
+// ProtobufWireToWire fills the wire form of the record.
+func ProtobufWireToWire(e *canonical.Encoder, v *ProtobufWire) {
+	if e.Enter("content", 0, canonical.SizeOf(1, 1)) {
+		ResourceVersionToWire(e, &v.Content)
+		e.Leave()
+	}
+	e.TextList("files", 1, v.Files)
+	e.TextList("includes", 2, v.Includes)
+	e.Text("message", 3, v.Message)
 	if v.Ingestion != nil {
-		w.SetIngestionPresent(true)
-		e.Text("ingestion", *v.Ingestion, w.SetIngestion)
+		e.Bool(0, true)
+		e.Text("ingestion", 4, *v.Ingestion)
 	}
 	if v.Emitting != nil {
-		w.SetEmittingPresent(true)
-		e.Text("emitting", *v.Emitting, w.SetEmitting)
+		e.Bool(1, true)
+		e.Text("emitting", 5, *v.Emitting)
 	}
-	if v.MaxFuel != 0 {
-		w.SetMaxFuel(v.MaxFuel)
+	e.Uint64(8, v.MaxFuel)
+}
+
+// ProtobufWireFromWire reads the wire form of the record.
+func ProtobufWireFromWire(d *canonical.Decoder, v *ProtobufWire) {
+	if d.Enter("content", 0) {
+		ResourceVersionFromWire(d, &v.Content)
+		d.Leave()
 	}
-}
-
-// FromWire reads the wire form of the record.
-func (v *ProtobufWire) FromWire(w revisionwire.ProtobufWire, d *canonical.Decoder) {
-	canonical.Struct(d, "content", w.Content, v.Content.FromWire)
-	v.Files = canonical.Texts(d, "files", w.Files)
-	v.Includes = canonical.Texts(d, "includes", w.Includes)
-	v.Message = d.Text("message", w.MessageField)
-	if w.IngestionPresent() {
-		value := d.Text("ingestion", w.Ingestion)
-		v.Ingestion = &value
+	v.Files = d.TextList("files", 1)
+	v.Includes = d.TextList("includes", 2)
+	v.Message = d.Text("message", 3)
+	if d.Bool(0) {
+		v.Ingestion = new(d.Text("ingestion", 4))
 	}
-	if w.EmittingPresent() {
-		value := d.Text("emitting", w.Emitting)
-		v.Emitting = &value
+	if d.Bool(1) {
+		v.Emitting = new(d.Text("emitting", 5))
 	}
-	v.MaxFuel = w.MaxFuel()
+	v.MaxFuel = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (*SyslogWire) ToWire(w revisionwire.SyslogWire, e *canonical.Encoder) {}
+// SyslogWireToWire fills the wire form of the record.
+func SyslogWireToWire(e *canonical.Encoder, v *SyslogWire) {}
 
-// FromWire reads the wire form of the record.
-func (*SyslogWire) FromWire(w revisionwire.SyslogWire, d *canonical.Decoder) {}
+// SyslogWireFromWire reads the wire form of the record.
+func SyslogWireFromWire(d *canonical.Decoder, v *SyslogWire) {}
 
-// ToWire fills the wire form of the record.
-func (v *TextWire) ToWire(w revisionwire.TextWire, e *canonical.Encoder) {
-	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
-	w.SetSeparator(v.Separator)
-	w.SetHeader(v.Header)
+// TextWireToWire fills the wire form of the record.
+func TextWireToWire(e *canonical.Encoder, v *TextWire) {
+	e.Enum("format", 0, uint8(v.Format), 3)
+	e.Uint8(2, v.Separator)
+	e.Bool(24, v.Header)
 }
 
-// FromWire reads the wire form of the record.
-func (v *TextWire) FromWire(w revisionwire.TextWire, d *canonical.Decoder) {
-	v.Format = canonical.Enum[TextFormat](d, "format", w.Format())
-	v.Separator = w.Separator()
-	v.Header = w.Header()
+// TextWireFromWire reads the wire form of the record.
+func TextWireFromWire(d *canonical.Decoder, v *TextWire) {
+	v.Format = TextFormat(d.Enum("format", 0, 3))
+	v.Separator = d.Uint8(2)
+	v.Header = d.Bool(24)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Codec) ToWire(w revisionwire.Codec, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetSchema(v.Schema)
-	canonical.PutUnion(e, "wire", v.Wire, w.NewWire, CodecWireToWire)
-	canonical.PutStructs(e, "epochs", v.Epochs, w.NewEpochs, (*EpochColumn).ToWire)
-	canonical.PutScalars(e, "dates", v.Dates, w.NewDates)
-	canonical.PutStructs(e, "decimals", v.Decimals, w.NewDecimals, (*DecimalColumn).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Codec) FromWire(w revisionwire.Codec, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Schema = w.Schema()
-	v.Wire = canonical.Union(d, "wire", w.Wire, CodecWireFromWire)
-	v.Epochs = canonical.Structs(d, "epochs", w.Epochs, (*EpochColumn).FromWire)
-	v.Dates = canonical.Scalars[uint32](d, "dates", w.Dates)
-	v.Decimals = canonical.Structs(d, "decimals", w.Decimals, (*DecimalColumn).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *DecimalColumn) ToWire(w revisionwire.DecimalColumn, e *canonical.Encoder) {
-	w.SetColumn(v.Column)
-	w.SetPlaces(v.Places)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DecimalColumn) FromWire(w revisionwire.DecimalColumn, d *canonical.Decoder) {
-	v.Column = w.Column()
-	v.Places = w.Places()
-}
-
-// ToWire fills the wire form of the record.
-func (v *EpochColumn) ToWire(w revisionwire.EpochColumn, e *canonical.Encoder) {
-	w.SetColumn(v.Column)
-	w.SetMilliseconds(v.Milliseconds)
-}
-
-// FromWire reads the wire form of the record.
-func (v *EpochColumn) FromWire(w revisionwire.EpochColumn, d *canonical.Decoder) {
-	v.Column = w.Column()
-	v.Milliseconds = w.Milliseconds()
-}
-
-// ToWire fills the wire form of the record.
-func (v *ResourceVersion) ToWire(w revisionwire.ResourceVersion, e *canonical.Encoder) {
-	e.Text("resource", v.Resource, w.SetResource)
-	w.SetVersion(v.Version)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ResourceVersion) FromWire(w revisionwire.ResourceVersion, d *canonical.Decoder) {
-	v.Resource = d.Text("resource", w.Resource)
-	v.Version = w.Version()
-}
-
-// ToWire fills the wire form of the record.
-func (v *HashMap) ToWire(w revisionwire.HashMap, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetCodec(v.Codec)
-	w.SetKey(v.Key)
-	canonical.PutStruct(e, "content", w.NewContent, v.Content.ToWire)
-	e.Text("path", v.Path, w.SetPath)
-}
-
-// FromWire reads the wire form of the record.
-func (v *HashMap) FromWire(w revisionwire.HashMap, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Codec = w.Codec()
-	v.Key = w.Key()
-	canonical.Struct(d, "content", w.Content, v.Content.FromWire)
-	v.Path = d.Text("path", w.Path)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Setting) ToWire(w revisionwire.Setting, e *canonical.Encoder) {
-	e.Text("key", v.Key, w.SetKey)
-	e.Text("value", v.Value, w.SetValue)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Setting) FromWire(w revisionwire.Setting, d *canonical.Decoder) {
-	v.Key = d.Text("key", w.Key)
-	v.Value = d.Text("value", w.Value)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Client) ToWire(w revisionwire.Client, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("system", v.System, w.SetSystem)
-	if v.Mount != nil {
-		canonical.PutStruct(e, "mount", w.NewMount, v.Mount.ToWire)
+// CodecToWire fills the wire form of the record.
+func CodecToWire(e *canonical.Encoder, v *Codec) {
+	e.Text("name", 0, v.Name)
+	e.Uint32(0, v.Schema)
+	if e.Enter("wire", 1, canonical.UnionSize()) {
+		CodecWireToWire(e, v.Wire)
+		e.Leave()
 	}
-	canonical.PutStructs(e, "settings", v.Settings, w.NewSettings, (*Setting).ToWire)
-	if v.Signaling != nil {
-		canonical.PutStruct(e, "signaling", w.NewSignaling, v.Signaling.ToWire)
+	if e.List("epochs", 2, len(v.Epochs), canonical.SizeOf(1, 0)) {
+		for i := 0; e.Element(i); i++ {
+			EpochColumnToWire(e, &v.Epochs[i])
+		}
+	}
+	e.Uint32List("dates", 3, v.Dates)
+	if e.List("decimals", 4, len(v.Decimals), canonical.SizeOf(1, 0)) {
+		for i := 0; e.Element(i); i++ {
+			DecimalColumnToWire(e, &v.Decimals[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Client) FromWire(w revisionwire.Client, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.System = d.Text("system", w.System)
-	if w.HasMount() {
+// CodecFromWire reads the wire form of the record.
+func CodecFromWire(d *canonical.Decoder, v *Codec) {
+	v.Name = d.Text("name", 0)
+	v.Schema = d.Uint32(0)
+	if d.Enter("wire", 1) {
+		v.Wire = CodecWireFromWire(d)
+		d.Leave()
+	}
+	if n := d.List("epochs", 2); n > 0 {
+		v.Epochs = make([]EpochColumn, n)
+		for i := 0; d.Element(i); i++ {
+			EpochColumnFromWire(d, &v.Epochs[i])
+		}
+	}
+	v.Dates = d.Uint32List("dates", 3)
+	if n := d.List("decimals", 4); n > 0 {
+		v.Decimals = make([]DecimalColumn, n)
+		for i := 0; d.Element(i); i++ {
+			DecimalColumnFromWire(d, &v.Decimals[i])
+		}
+	}
+}
+
+// DecimalColumnToWire fills the wire form of the record.
+func DecimalColumnToWire(e *canonical.Encoder, v *DecimalColumn) {
+	e.Uint32(0, v.Column)
+	e.Uint8(4, v.Places)
+}
+
+// DecimalColumnFromWire reads the wire form of the record.
+func DecimalColumnFromWire(d *canonical.Decoder, v *DecimalColumn) {
+	v.Column = d.Uint32(0)
+	v.Places = d.Uint8(4)
+}
+
+// EpochColumnToWire fills the wire form of the record.
+func EpochColumnToWire(e *canonical.Encoder, v *EpochColumn) {
+	e.Uint32(0, v.Column)
+	e.Bool(32, v.Milliseconds)
+}
+
+// EpochColumnFromWire reads the wire form of the record.
+func EpochColumnFromWire(d *canonical.Decoder, v *EpochColumn) {
+	v.Column = d.Uint32(0)
+	v.Milliseconds = d.Bool(32)
+}
+
+// ResourceVersionToWire fills the wire form of the record.
+func ResourceVersionToWire(e *canonical.Encoder, v *ResourceVersion) {
+	e.Text("resource", 0, v.Resource)
+	e.Uint64(0, v.Version)
+}
+
+// ResourceVersionFromWire reads the wire form of the record.
+func ResourceVersionFromWire(d *canonical.Decoder, v *ResourceVersion) {
+	v.Resource = d.Text("resource", 0)
+	v.Version = d.Uint64(0)
+}
+
+// HashMapToWire fills the wire form of the record.
+func HashMapToWire(e *canonical.Encoder, v *HashMap) {
+	e.Text("name", 0, v.Name)
+	e.Uint32(0, v.Codec)
+	e.Uint32(4, v.Key)
+	if e.Enter("content", 1, canonical.SizeOf(1, 1)) {
+		ResourceVersionToWire(e, &v.Content)
+		e.Leave()
+	}
+	e.Text("path", 2, v.Path)
+}
+
+// HashMapFromWire reads the wire form of the record.
+func HashMapFromWire(d *canonical.Decoder, v *HashMap) {
+	v.Name = d.Text("name", 0)
+	v.Codec = d.Uint32(0)
+	v.Key = d.Uint32(4)
+	if d.Enter("content", 1) {
+		ResourceVersionFromWire(d, &v.Content)
+		d.Leave()
+	}
+	v.Path = d.Text("path", 2)
+}
+
+// SettingToWire fills the wire form of the record.
+func SettingToWire(e *canonical.Encoder, v *Setting) {
+	e.Text("key", 0, v.Key)
+	e.Text("value", 1, v.Value)
+}
+
+// SettingFromWire reads the wire form of the record.
+func SettingFromWire(d *canonical.Decoder, v *Setting) {
+	v.Key = d.Text("key", 0)
+	v.Value = d.Text("value", 1)
+}
+
+// ClientToWire fills the wire form of the record.
+func ClientToWire(e *canonical.Encoder, v *Client) {
+	e.Text("name", 0, v.Name)
+	e.Text("system", 1, v.System)
+	if v.Mount != nil && e.Enter("mount", 2, canonical.SizeOf(1, 1)) {
+		ResourceVersionToWire(e, v.Mount)
+		e.Leave()
+	}
+	if e.List("settings", 3, len(v.Settings), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			SettingToWire(e, &v.Settings[i])
+		}
+	}
+	if v.Signaling != nil && e.Enter("signaling", 4, canonical.SizeOf(2, 5)) {
+		SignalingToWire(e, v.Signaling)
+		e.Leave()
+	}
+}
+
+// ClientFromWire reads the wire form of the record.
+func ClientFromWire(d *canonical.Decoder, v *Client) {
+	v.Name = d.Text("name", 0)
+	v.System = d.Text("system", 1)
+	if d.Has(2) && d.Enter("mount", 2) {
 		v.Mount = new(ResourceVersion)
-		canonical.Struct(d, "mount", w.Mount, v.Mount.FromWire)
+		ResourceVersionFromWire(d, v.Mount)
+		d.Leave()
 	}
-	v.Settings = canonical.Structs(d, "settings", w.Settings, (*Setting).FromWire)
-	if w.HasSignaling() {
+	if n := d.List("settings", 3); n > 0 {
+		v.Settings = make([]Setting, n)
+		for i := 0; d.Element(i); i++ {
+			SettingFromWire(d, &v.Settings[i])
+		}
+	}
+	if d.Has(4) && d.Enter("signaling", 4) {
 		v.Signaling = new(Signaling)
-		canonical.Struct(d, "signaling", w.Signaling, v.Signaling.FromWire)
+		SignalingFromWire(d, v.Signaling)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Endpoint) ToWire(w revisionwire.Endpoint, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("vhost", v.Vhost, w.SetVhost)
-	canonical.PutTexts(e, "hosts", v.Hosts, w.NewHosts)
-	e.Text("path", v.Path, w.SetPath)
-	w.SetSecure(v.Secure)
-	if v.Senders != nil {
-		canonical.PutStruct(e, "senders", canonical.Sized(w.Segment(), v.Senders.WireSize(), w.SetSenders), v.Senders.ToWire)
+// EndpointToWire fills the wire form of the record.
+func EndpointToWire(e *canonical.Encoder, v *Endpoint) {
+	e.Text("name", 0, v.Name)
+	e.Text("vhost", 1, v.Vhost)
+	e.TextList("hosts", 2, v.Hosts)
+	e.Text("path", 3, v.Path)
+	e.Bool(0, v.Secure)
+	if v.Senders != nil && e.Enter("senders", 4, v.Senders.WireSize()) {
+		SendersToWire(e, v.Senders)
+		e.Leave()
 	}
-	if v.Sockets {
-		w.SetSockets(v.Sockets)
-	}
-	if v.Signaling != nil {
-		canonical.PutStruct(e, "signaling", w.NewSignaling, v.Signaling.ToWire)
+	e.Bool(1, v.Sockets)
+	if v.Signaling != nil && e.Enter("signaling", 5, canonical.SizeOf(2, 5)) {
+		SignalingToWire(e, v.Signaling)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Endpoint) FromWire(w revisionwire.Endpoint, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Vhost = d.Text("vhost", w.Vhost)
-	v.Hosts = canonical.Texts(d, "hosts", w.Hosts)
-	v.Path = d.Text("path", w.Path)
-	v.Secure = w.Secure()
-	if w.HasSenders() {
+// EndpointFromWire reads the wire form of the record.
+func EndpointFromWire(d *canonical.Decoder, v *Endpoint) {
+	v.Name = d.Text("name", 0)
+	v.Vhost = d.Text("vhost", 1)
+	v.Hosts = d.TextList("hosts", 2)
+	v.Path = d.Text("path", 3)
+	v.Secure = d.Bool(0)
+	if d.Has(4) && d.Enter("senders", 4) {
 		v.Senders = new(Senders)
-		canonical.Struct(d, "senders", w.Senders, v.Senders.FromWire)
+		SendersFromWire(d, v.Senders)
+		d.Leave()
 	}
-	v.Sockets = w.Sockets()
-	if w.HasSignaling() {
+	v.Sockets = d.Bool(1)
+	if d.Has(5) && d.Enter("signaling", 5) {
 		v.Signaling = new(Signaling)
-		canonical.Struct(d, "signaling", w.Signaling, v.Signaling.FromWire)
+		SignalingFromWire(d, v.Signaling)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Signaling) ToWire(w revisionwire.Signaling, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
+// SignalingToWire fills the wire form of the record.
+func SignalingToWire(e *canonical.Encoder, v *Signaling) {
+	e.Text("name", 0, v.Name)
 	if v.Document != nil {
-		w.SetDocumentPresent(true)
-		canonical.PutEnum(e, "document", *v.Document, w.SetDocument)
+		e.Bool(0, true)
+		e.Enum("document", 2, uint8(*v.Document), 5)
 	}
-	if v.Sent != nil {
-		canonical.PutStruct(e, "sent", canonical.Sized(w.Segment(), v.Sent.WireSize(), w.SetSent), v.Sent.ToWire)
+	if v.Sent != nil && e.Enter("sent", 1, v.Sent.WireSize()) {
+		ProtobufWireToWire(e, v.Sent)
+		e.Leave()
 	}
-	if v.Awaited != nil {
-		canonical.PutStruct(e, "awaited", canonical.Sized(w.Segment(), v.Awaited.WireSize(), w.SetAwaited), v.Awaited.ToWire)
+	if v.Awaited != nil && e.Enter("awaited", 2, v.Awaited.WireSize()) {
+		ProtobufWireToWire(e, v.Awaited)
+		e.Leave()
 	}
-	canonical.PutTexts(e, "fail", v.Fail, w.NewFail)
-	w.SetAcceptData(v.AcceptData)
-	canonical.PutStructs(e, "steps", v.Steps, w.NewSteps, (*SignalingStep).ToWire)
-	w.SetTimeout(v.Timeout)
+	e.TextList("fail", 3, v.Fail)
+	e.Bool(1, v.AcceptData)
+	if e.List("steps", 4, len(v.Steps), canonical.SizeOf(1, 4)) {
+		for i := 0; e.Element(i); i++ {
+			SignalingStepToWire(e, &v.Steps[i])
+		}
+	}
+	e.Int64(8, v.Timeout)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Signaling) FromWire(w revisionwire.Signaling, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	if w.DocumentPresent() {
-		value := canonical.Enum[DocumentFormat](d, "document", w.Document())
-		v.Document = &value
+// SignalingFromWire reads the wire form of the record.
+func SignalingFromWire(d *canonical.Decoder, v *Signaling) {
+	v.Name = d.Text("name", 0)
+	if d.Bool(0) {
+		v.Document = new(DocumentFormat(d.Enum("document", 2, 5)))
 	}
-	if w.HasSent() {
+	if d.Has(1) && d.Enter("sent", 1) {
 		v.Sent = new(ProtobufWire)
-		canonical.Struct(d, "sent", w.Sent, v.Sent.FromWire)
+		ProtobufWireFromWire(d, v.Sent)
+		d.Leave()
 	}
-	if w.HasAwaited() {
+	if d.Has(2) && d.Enter("awaited", 2) {
 		v.Awaited = new(ProtobufWire)
-		canonical.Struct(d, "awaited", w.Awaited, v.Awaited.FromWire)
+		ProtobufWireFromWire(d, v.Awaited)
+		d.Leave()
 	}
-	v.Fail = canonical.Texts(d, "fail", w.Fail)
-	v.AcceptData = w.AcceptData()
-	v.Steps = canonical.Structs(d, "steps", w.Steps, (*SignalingStep).FromWire)
-	v.Timeout = w.Timeout()
+	v.Fail = d.TextList("fail", 3)
+	v.AcceptData = d.Bool(1)
+	if n := d.List("steps", 4); n > 0 {
+		v.Steps = make([]SignalingStep, n)
+		for i := 0; d.Element(i); i++ {
+			SignalingStepFromWire(d, &v.Steps[i])
+		}
+	}
+	v.Timeout = d.Int64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SignalingStep) ToWire(w revisionwire.SignalingStep, e *canonical.Encoder) {
-	canonical.PutTexts(e, "send", v.Send, w.NewSend)
-	canonical.PutTexts(e, "matchers", v.Matchers, w.NewMatchers)
-	canonical.PutTexts(e, "fail", v.Fail, w.NewFail)
+// SignalingStepToWire fills the wire form of the record.
+func SignalingStepToWire(e *canonical.Encoder, v *SignalingStep) {
+	e.TextList("send", 0, v.Send)
+	e.TextList("matchers", 1, v.Matchers)
+	e.TextList("fail", 2, v.Fail)
 	if v.Capture != nil {
-		w.SetCapturePresent(true)
-		e.Text("capture", *v.Capture, w.SetCapture)
+		e.Bool(0, true)
+		e.Text("capture", 3, *v.Capture)
 	}
-	w.SetAcceptData(v.AcceptData)
+	e.Bool(1, v.AcceptData)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SignalingStep) FromWire(w revisionwire.SignalingStep, d *canonical.Decoder) {
-	v.Send = canonical.Texts(d, "send", w.Send)
-	v.Matchers = canonical.Texts(d, "matchers", w.Matchers)
-	v.Fail = canonical.Texts(d, "fail", w.Fail)
-	if w.CapturePresent() {
-		value := d.Text("capture", w.Capture)
-		v.Capture = &value
+// SignalingStepFromWire reads the wire form of the record.
+func SignalingStepFromWire(d *canonical.Decoder, v *SignalingStep) {
+	v.Send = d.TextList("send", 0)
+	v.Matchers = d.TextList("matchers", 1)
+	v.Fail = d.TextList("fail", 2)
+	if d.Bool(0) {
+		v.Capture = new(d.Text("capture", 3))
 	}
-	v.AcceptData = w.AcceptData()
+	v.AcceptData = d.Bool(1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Senders) ToWire(w revisionwire.Senders, e *canonical.Encoder) {
-	w.SetCertificate(v.Certificate)
-	canonical.PutTexts(e, "users", v.Users, w.NewUsers)
-	if v.Signature != nil {
-		canonical.PutStruct(e, "signature", w.NewSignature, v.Signature.ToWire)
+// SendersToWire fills the wire form of the record.
+func SendersToWire(e *canonical.Encoder, v *Senders) {
+	e.Bool(0, v.Certificate)
+	e.TextList("users", 0, v.Users)
+	if v.Signature != nil && e.Enter("signature", 1, canonical.SizeOf(0, 2)) {
+		SignatureToWire(e, v.Signature)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Senders) FromWire(w revisionwire.Senders, d *canonical.Decoder) {
-	v.Certificate = w.Certificate()
-	v.Users = canonical.Texts(d, "users", w.Users)
-	if w.HasSignature() {
+// SendersFromWire reads the wire form of the record.
+func SendersFromWire(d *canonical.Decoder, v *Senders) {
+	v.Certificate = d.Bool(0)
+	v.Users = d.TextList("users", 0)
+	if d.Has(1) && d.Enter("signature", 1) {
 		v.Signature = new(Signature)
-		canonical.Struct(d, "signature", w.Signature, v.Signature.FromWire)
+		SignatureFromWire(d, v.Signature)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Signature) ToWire(w revisionwire.Signature, e *canonical.Encoder) {
-	e.Text("header", v.Header, w.SetHeader)
-	e.Text("secret", v.Secret, w.SetSecret)
+// SignatureToWire fills the wire form of the record.
+func SignatureToWire(e *canonical.Encoder, v *Signature) {
+	e.Text("header", 0, v.Header)
+	e.Text("secret", 1, v.Secret)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Signature) FromWire(w revisionwire.Signature, d *canonical.Decoder) {
-	v.Header = d.Text("header", w.Header)
-	v.Secret = d.Text("secret", w.Secret)
+// SignatureFromWire reads the wire form of the record.
+func SignatureFromWire(d *canonical.Decoder, v *Signature) {
+	v.Header = d.Text("header", 0)
+	v.Secret = d.Text("secret", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Certificate) ToWire(w revisionwire.Certificate, e *canonical.Encoder) {
-	e.Text("vhost", v.Vhost, w.SetVhost)
-	canonical.PutTexts(e, "hosts", v.Hosts, w.NewHosts)
-	canonical.PutStruct(e, "content", w.NewContent, v.Content.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Certificate) FromWire(w revisionwire.Certificate, d *canonical.Decoder) {
-	v.Vhost = d.Text("vhost", w.Vhost)
-	v.Hosts = canonical.Texts(d, "hosts", w.Hosts)
-	canonical.Struct(d, "content", w.Content, v.Content.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Identity) ToWire(w revisionwire.Identity, e *canonical.Encoder) {
-	canonical.PutEnum(e, "kind", v.Kind, w.SetKind)
-	e.Text("name", v.Name, w.SetName)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Identity) FromWire(w revisionwire.Identity, d *canonical.Decoder) {
-	v.Kind = canonical.Enum[NodeKind](d, "kind", w.Kind())
-	v.Name = d.Text("name", w.Name)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Placement) ToWire(w revisionwire.Placement, e *canonical.Encoder) {
-	e.Text("primary", v.Primary, w.SetPrimary)
-	canonical.PutTexts(e, "replicas", v.Replicas, w.NewReplicas)
-	w.SetEveryNode(v.EveryNode)
-	canonical.PutTexts(e, "listeners", v.Listeners, w.NewListeners)
-	canonical.PutTexts(e, "former", v.Former, w.NewFormer)
-	if v.Failovers != 0 {
-		w.SetFailovers(v.Failovers)
-	}
-	if v.Recoveries != 0 {
-		w.SetRecoveries(v.Recoveries)
+// CertificateToWire fills the wire form of the record.
+func CertificateToWire(e *canonical.Encoder, v *Certificate) {
+	e.Text("vhost", 0, v.Vhost)
+	e.TextList("hosts", 1, v.Hosts)
+	if e.Enter("content", 2, canonical.SizeOf(1, 1)) {
+		ResourceVersionToWire(e, &v.Content)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Placement) FromWire(w revisionwire.Placement, d *canonical.Decoder) {
-	v.Primary = d.Text("primary", w.Primary)
-	v.Replicas = canonical.Texts(d, "replicas", w.Replicas)
-	v.EveryNode = w.EveryNode()
-	v.Listeners = canonical.Texts(d, "listeners", w.Listeners)
-	v.Former = canonical.Texts(d, "former", w.Former)
-	v.Failovers = w.Failovers()
-	v.Recoveries = w.Recoveries()
-}
-
-// ToWire fills the wire form of the record.
-func (v *BranchContract) ToWire(w revisionwire.BranchContract, e *canonical.Encoder) {
-	w.SetBranched(v.Branched)
-	w.SetBranch(v.Branch)
-}
-
-// FromWire reads the wire form of the record.
-func (v *BranchContract) FromWire(w revisionwire.BranchContract, d *canonical.Decoder) {
-	v.Branched = w.Branched()
-	v.Branch = w.Branch()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Flush) ToWire(w revisionwire.Flush, e *canonical.Encoder) {
-	w.SetInterval(v.Interval)
-	w.SetMaxBytes(v.MaxBytes)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Flush) FromWire(w revisionwire.Flush, d *canonical.Decoder) {
-	v.Interval = w.Interval()
-	v.MaxBytes = w.MaxBytes()
-}
-
-// ToWire fills the wire form of the record.
-func (v *ErrorPolicy) ToWire(w revisionwire.ErrorPolicy, e *canonical.Encoder) {
-	canonical.PutEnum(e, "action", v.Action, w.SetAction)
-	w.SetRelay(v.Relay)
-	if v.Construction != nil {
-		canonical.PutStruct(e, "construction", canonical.Sized(w.Segment(), v.Construction.WireSize(), w.SetConstruction), v.Construction.ToWire)
+// CertificateFromWire reads the wire form of the record.
+func CertificateFromWire(d *canonical.Decoder, v *Certificate) {
+	v.Vhost = d.Text("vhost", 0)
+	v.Hosts = d.TextList("hosts", 1)
+	if d.Enter("content", 2) {
+		ResourceVersionFromWire(d, &v.Content)
+		d.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *ErrorPolicy) FromWire(w revisionwire.ErrorPolicy, d *canonical.Decoder) {
-	v.Action = canonical.Enum[ErrorAction](d, "action", w.Action())
-	v.Relay = w.Relay()
-	if w.HasConstruction() {
+// IdentityToWire fills the wire form of the record.
+func IdentityToWire(e *canonical.Encoder, v *Identity) {
+	e.Enum("kind", 0, uint8(v.Kind), 13)
+	e.Text("name", 0, v.Name)
+}
+
+// IdentityFromWire reads the wire form of the record.
+func IdentityFromWire(d *canonical.Decoder, v *Identity) {
+	v.Kind = NodeKind(d.Enum("kind", 0, 13))
+	v.Name = d.Text("name", 0)
+}
+
+// PlacementToWire fills the wire form of the record.
+func PlacementToWire(e *canonical.Encoder, v *Placement) {
+	e.Text("primary", 0, v.Primary)
+	e.TextList("replicas", 1, v.Replicas)
+	e.Bool(0, v.EveryNode)
+	e.TextList("listeners", 2, v.Listeners)
+	e.TextList("former", 3, v.Former)
+	e.Uint64(8, v.Failovers)
+	e.Uint64(16, v.Recoveries)
+}
+
+// PlacementFromWire reads the wire form of the record.
+func PlacementFromWire(d *canonical.Decoder, v *Placement) {
+	v.Primary = d.Text("primary", 0)
+	v.Replicas = d.TextList("replicas", 1)
+	v.EveryNode = d.Bool(0)
+	v.Listeners = d.TextList("listeners", 2)
+	v.Former = d.TextList("former", 3)
+	v.Failovers = d.Uint64(8)
+	v.Recoveries = d.Uint64(16)
+}
+
+// BranchContractToWire fills the wire form of the record.
+func BranchContractToWire(e *canonical.Encoder, v *BranchContract) {
+	e.Bool(0, v.Branched)
+	e.Uint32(4, v.Branch)
+}
+
+// BranchContractFromWire reads the wire form of the record.
+func BranchContractFromWire(d *canonical.Decoder, v *BranchContract) {
+	v.Branched = d.Bool(0)
+	v.Branch = d.Uint32(4)
+}
+
+// FlushToWire fills the wire form of the record.
+func FlushToWire(e *canonical.Encoder, v *Flush) {
+	e.Int64(0, v.Interval)
+	e.Uint64(8, v.MaxBytes)
+}
+
+// FlushFromWire reads the wire form of the record.
+func FlushFromWire(d *canonical.Decoder, v *Flush) {
+	v.Interval = d.Int64(0)
+	v.MaxBytes = d.Uint64(8)
+}
+
+// ErrorPolicyToWire fills the wire form of the record.
+func ErrorPolicyToWire(e *canonical.Encoder, v *ErrorPolicy) {
+	e.Enum("action", 0, uint8(v.Action), 3)
+	e.Uint32(4, v.Relay)
+	if v.Construction != nil && e.Enter("construction", 0, v.Construction.WireSize()) {
+		ConstructionToWire(e, v.Construction)
+		e.Leave()
+	}
+}
+
+// ErrorPolicyFromWire reads the wire form of the record.
+func ErrorPolicyFromWire(d *canonical.Decoder, v *ErrorPolicy) {
+	v.Action = ErrorAction(d.Enum("action", 0, 3))
+	v.Relay = d.Uint32(4)
+	if d.Has(0) && d.Enter("construction", 0) {
 		v.Construction = new(Construction)
-		canonical.Struct(d, "construction", w.Construction, v.Construction.FromWire)
+		ConstructionFromWire(d, v.Construction)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Relay) ToWire(w revisionwire.Relay, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetSchema(v.Schema)
-	canonical.PutStruct(e, "branch", w.NewBranch, v.Branch.ToWire)
-	w.SetCapacity(v.Capacity)
-	w.SetMaterialized(v.Materialized)
-	if v.State != nil {
-		canonical.PutStruct(e, "state", canonical.Sized(w.Segment(), v.State.WireSize(), w.SetState), v.State.ToWire)
+// RelayToWire fills the wire form of the record.
+func RelayToWire(e *canonical.Encoder, v *Relay) {
+	e.Text("name", 0, v.Name)
+	e.Uint32(0, v.Schema)
+	if e.Enter("branch", 1, canonical.SizeOf(1, 0)) {
+		BranchContractToWire(e, &v.Branch)
+		e.Leave()
 	}
-	canonical.PutScalars(e, "partitions", v.Partitions, w.NewPartitions)
+	e.Uint64(8, v.Capacity)
+	e.Bool(32, v.Materialized)
+	if v.State != nil && e.Enter("state", 2, v.State.WireSize()) {
+		StateMeaningToWire(e, v.State)
+		e.Leave()
+	}
+	e.Uint32List("partitions", 3, v.Partitions)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Relay) FromWire(w revisionwire.Relay, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Schema = w.Schema()
-	canonical.Struct(d, "branch", w.Branch, v.Branch.FromWire)
-	v.Capacity = w.Capacity()
-	v.Materialized = w.Materialized()
-	if w.HasState() {
+// RelayFromWire reads the wire form of the record.
+func RelayFromWire(d *canonical.Decoder, v *Relay) {
+	v.Name = d.Text("name", 0)
+	v.Schema = d.Uint32(0)
+	if d.Enter("branch", 1) {
+		BranchContractFromWire(d, &v.Branch)
+		d.Leave()
+	}
+	v.Capacity = d.Uint64(8)
+	v.Materialized = d.Bool(32)
+	if d.Has(2) && d.Enter("state", 2) {
 		v.State = new(StateMeaning)
-		canonical.Struct(d, "state", w.State, v.State.FromWire)
+		StateMeaningFromWire(d, v.State)
+		d.Leave()
 	}
-	v.Partitions = canonical.Scalars[uint32](d, "partitions", w.Partitions)
+	v.Partitions = d.Uint32List("partitions", 3)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Collect) ToWire(w revisionwire.Collect, e *canonical.Encoder) {
-	w.SetFor(v.For)
-	w.SetMaxBytes(v.MaxBytes)
+// CollectToWire fills the wire form of the record.
+func CollectToWire(e *canonical.Encoder, v *Collect) {
+	e.Int64(0, v.For)
+	e.Uint64(8, v.MaxBytes)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Collect) FromWire(w revisionwire.Collect, d *canonical.Decoder) {
-	v.For = w.For()
-	v.MaxBytes = w.MaxBytes()
+// CollectFromWire reads the wire form of the record.
+func CollectFromWire(d *canonical.Decoder, v *Collect) {
+	v.For = d.Int64(0)
+	v.MaxBytes = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Input) ToWire(w revisionwire.Input, e *canonical.Encoder) {
-	w.SetRelay(v.Relay)
-	if v.Where != nil {
-		canonical.PutStruct(e, "where", w.NewWhere, v.Where.ToWire)
+// InputToWire fills the wire form of the record.
+func InputToWire(e *canonical.Encoder, v *Input) {
+	e.Uint32(0, v.Relay)
+	if v.Where != nil && e.Enter("where", 0, canonical.SizeOf(1, 1)) {
+		FilterToWire(e, v.Where)
+		e.Leave()
 	}
-	if v.Collect != nil {
-		canonical.PutStruct(e, "collect", w.NewCollect, v.Collect.ToWire)
+	if v.Collect != nil && e.Enter("collect", 1, canonical.SizeOf(2, 0)) {
+		CollectToWire(e, v.Collect)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Input) FromWire(w revisionwire.Input, d *canonical.Decoder) {
-	v.Relay = w.Relay()
-	if w.HasWhere() {
+// InputFromWire reads the wire form of the record.
+func InputFromWire(d *canonical.Decoder, v *Input) {
+	v.Relay = d.Uint32(0)
+	if d.Has(0) && d.Enter("where", 0) {
 		v.Where = new(Filter)
-		canonical.Struct(d, "where", w.Where, v.Where.FromWire)
+		FilterFromWire(d, v.Where)
+		d.Leave()
 	}
-	if w.HasCollect() {
+	if d.Has(1) && d.Enter("collect", 1) {
 		v.Collect = new(Collect)
-		canonical.Struct(d, "collect", w.Collect, v.Collect.FromWire)
+		CollectFromWire(d, v.Collect)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *StateDependency) ToWire(w revisionwire.StateDependency, e *canonical.Encoder) {
-	w.SetRelay(v.Relay)
-	canonical.PutEnum(e, "absent", v.Absent, w.SetAbsent)
-	if v.Default != nil {
-		canonical.PutStruct(e, "default", canonical.Sized(w.Segment(), v.Default.WireSize(), w.SetDefault), v.Default.ToWire)
+// StateDependencyToWire fills the wire form of the record.
+func StateDependencyToWire(e *canonical.Encoder, v *StateDependency) {
+	e.Uint32(0, v.Relay)
+	e.Enum("absent", 4, uint8(v.Absent), 3)
+	if v.Default != nil && e.Enter("default", 0, v.Default.WireSize()) {
+		ConstructionToWire(e, v.Default)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *StateDependency) FromWire(w revisionwire.StateDependency, d *canonical.Decoder) {
-	v.Relay = w.Relay()
-	v.Absent = canonical.Enum[StateAbsence](d, "absent", w.Absent())
-	if w.HasDefault() {
+// StateDependencyFromWire reads the wire form of the record.
+func StateDependencyFromWire(d *canonical.Decoder, v *StateDependency) {
+	v.Relay = d.Uint32(0)
+	v.Absent = StateAbsence(d.Enum("absent", 4, 3))
+	if d.Has(0) && d.Enter("default", 0) {
 		v.Default = new(Construction)
-		canonical.Struct(d, "default", w.Default, v.Default.FromWire)
+		ConstructionFromWire(d, v.Default)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Route) ToWire(w revisionwire.Route, e *canonical.Encoder) {
-	w.SetRelay(v.Relay)
-	canonical.PutStruct(e, "construction", canonical.Sized(w.Segment(), v.Construction.WireSize(), w.SetConstruction), v.Construction.ToWire)
-	if v.Keys != nil {
-		canonical.PutStruct(e, "keys", canonical.Sized(w.Segment(), v.Keys.WireSize(), w.SetKeys), v.Keys.ToWire)
+// RouteToWire fills the wire form of the record.
+func RouteToWire(e *canonical.Encoder, v *Route) {
+	e.Uint32(0, v.Relay)
+	if e.Enter("construction", 0, v.Construction.WireSize()) {
+		ConstructionToWire(e, &v.Construction)
+		e.Leave()
 	}
-	if v.Flush != nil {
-		canonical.PutStruct(e, "flush", w.NewFlush, v.Flush.ToWire)
+	if v.Keys != nil && e.Enter("keys", 1, v.Keys.WireSize()) {
+		ConstructionToWire(e, v.Keys)
+		e.Leave()
 	}
-	canonical.PutStruct(e, "on_error", w.NewOnError, v.OnError.ToWire)
-	if v.Ranking != nil {
-		canonical.PutStruct(e, "ranking", w.NewRanking, v.Ranking.ToWire)
+	if v.Flush != nil && e.Enter("flush", 2, canonical.SizeOf(2, 0)) {
+		FlushToWire(e, v.Flush)
+		e.Leave()
+	}
+	if e.Enter("on_error", 3, canonical.SizeOf(1, 1)) {
+		ErrorPolicyToWire(e, &v.OnError)
+		e.Leave()
+	}
+	if v.Ranking != nil && e.Enter("ranking", 4, canonical.SizeOf(2, 2)) {
+		RankingToWire(e, v.Ranking)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Route) FromWire(w revisionwire.Route, d *canonical.Decoder) {
-	v.Relay = w.Relay()
-	canonical.Struct(d, "construction", w.Construction, v.Construction.FromWire)
-	if w.HasKeys() {
+// RouteFromWire reads the wire form of the record.
+func RouteFromWire(d *canonical.Decoder, v *Route) {
+	v.Relay = d.Uint32(0)
+	if d.Enter("construction", 0) {
+		ConstructionFromWire(d, &v.Construction)
+		d.Leave()
+	}
+	if d.Has(1) && d.Enter("keys", 1) {
 		v.Keys = new(Construction)
-		canonical.Struct(d, "keys", w.Keys, v.Keys.FromWire)
+		ConstructionFromWire(d, v.Keys)
+		d.Leave()
 	}
-	if w.HasFlush() {
+	if d.Has(2) && d.Enter("flush", 2) {
 		v.Flush = new(Flush)
-		canonical.Struct(d, "flush", w.Flush, v.Flush.FromWire)
+		FlushFromWire(d, v.Flush)
+		d.Leave()
 	}
-	canonical.Struct(d, "on_error", w.OnError, v.OnError.FromWire)
-	if w.HasRanking() {
+	if d.Enter("on_error", 3) {
+		ErrorPolicyFromWire(d, &v.OnError)
+		d.Leave()
+	}
+	if d.Has(4) && d.Enter("ranking", 4) {
 		v.Ranking = new(Ranking)
-		canonical.Struct(d, "ranking", w.Ranking, v.Ranking.FromWire)
+		RankingFromWire(d, v.Ranking)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Ranking) ToWire(w revisionwire.Ranking, e *canonical.Encoder) {
-	canonical.PutStruct(e, "keys", w.NewKeys, v.Keys.ToWire)
-	canonical.PutScalars(e, "descending", v.Descending, w.NewDescending)
-	w.SetLimit(v.Limit)
+// RankingToWire fills the wire form of the record.
+func RankingToWire(e *canonical.Encoder, v *Ranking) {
+	if e.Enter("keys", 0, canonical.SizeOf(1, 2)) {
+		ValuesToWire(e, &v.Keys)
+		e.Leave()
+	}
+	e.Uint32List("descending", 1, v.Descending)
+	e.Uint64(0, v.Limit)
 	if v.Column != nil {
-		w.SetColumnPresent(true)
-		w.SetColumn(*v.Column)
+		e.Bool(64, true)
+		e.Uint32(12, *v.Column)
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Ranking) FromWire(w revisionwire.Ranking, d *canonical.Decoder) {
-	canonical.Struct(d, "keys", w.Keys, v.Keys.FromWire)
-	v.Descending = canonical.Scalars[uint32](d, "descending", w.Descending)
-	v.Limit = w.Limit()
-	if w.ColumnPresent() {
-		value := w.Column()
-		v.Column = &value
+// RankingFromWire reads the wire form of the record.
+func RankingFromWire(d *canonical.Decoder, v *Ranking) {
+	if d.Enter("keys", 0) {
+		ValuesFromWire(d, &v.Keys)
+		d.Leave()
+	}
+	v.Descending = d.Uint32List("descending", 1)
+	v.Limit = d.Uint64(0)
+	if d.Bool(64) {
+		v.Column = new(d.Uint32(12))
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Retry) ToWire(w revisionwire.Retry, e *canonical.Encoder) {
-	w.SetBackoff(v.Backoff)
-	w.SetMax(v.Max)
+// RetryToWire fills the wire form of the record.
+func RetryToWire(e *canonical.Encoder, v *Retry) {
+	e.Int64(0, v.Backoff)
+	e.Int64(8, v.Max)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Retry) FromWire(w revisionwire.Retry, d *canonical.Decoder) {
-	v.Backoff = w.Backoff()
-	v.Max = w.Max()
+// RetryFromWire reads the wire form of the record.
+func RetryFromWire(d *canonical.Decoder, v *Retry) {
+	v.Backoff = d.Int64(0)
+	v.Max = d.Int64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Delivery) ToWire(w revisionwire.Delivery, e *canonical.Encoder) {
-	canonical.PutEnum(e, "mode", v.Mode, w.SetMode)
-	w.SetWindow(v.Window)
-	w.SetBatchTimeout(v.BatchTimeout)
-	w.SetAckTimeout(v.AckTimeout)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Delivery) FromWire(w revisionwire.Delivery, d *canonical.Decoder) {
-	v.Mode = canonical.Enum[AckMode](d, "mode", w.Mode())
-	v.Window = w.Window()
-	v.BatchTimeout = w.BatchTimeout()
-	v.AckTimeout = w.AckTimeout()
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *HTTPSource) ToWire(w revisionwire.HTTPSource, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	w.SetEvery(v.Every)
-	if v.Page != nil {
-		canonical.PutStruct(e, "page", w.NewPage, v.Page.ToWire)
-	}
-	if v.Cursor != nil {
-		canonical.PutStruct(e, "cursor", w.NewCursor, v.Cursor.ToWire)
+// DeliveryToWire fills the wire form of the record.
+func DeliveryToWire(e *canonical.Encoder, v *Delivery) {
+	e.Enum("mode", 0, uint8(v.Mode), 3)
+	e.Uint64(8, v.Window)
+	e.Int64(16, v.BatchTimeout)
+	e.Int64(24, v.AckTimeout)
+	if e.Enter("retry", 0, canonical.SizeOf(2, 0)) {
+		RetryToWire(e, &v.Retry)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *HTTPSource) FromWire(w revisionwire.HTTPSource, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Every = w.Every()
-	if w.HasPage() {
+// DeliveryFromWire reads the wire form of the record.
+func DeliveryFromWire(d *canonical.Decoder, v *Delivery) {
+	v.Mode = AckMode(d.Enum("mode", 0, 3))
+	v.Window = d.Uint64(8)
+	v.BatchTimeout = d.Int64(16)
+	v.AckTimeout = d.Int64(24)
+	if d.Enter("retry", 0) {
+		RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
+}
+
+// HTTPSourceToWire fills the wire form of the record.
+func HTTPSourceToWire(e *canonical.Encoder, v *HTTPSource) {
+	e.Uint32(0, v.Client)
+	e.Int64(8, v.Every)
+	if v.Page != nil && e.Enter("page", 0, canonical.SizeOf(0, 2)) {
+		PollValueToWire(e, v.Page)
+		e.Leave()
+	}
+	if v.Cursor != nil && e.Enter("cursor", 1, canonical.SizeOf(0, 2)) {
+		PollValueToWire(e, v.Cursor)
+		e.Leave()
+	}
+}
+
+// HTTPSourceFromWire reads the wire form of the record.
+func HTTPSourceFromWire(d *canonical.Decoder, v *HTTPSource) {
+	v.Client = d.Uint32(0)
+	v.Every = d.Int64(8)
+	if d.Has(0) && d.Enter("page", 0) {
 		v.Page = new(PollValue)
-		canonical.Struct(d, "page", w.Page, v.Page.FromWire)
+		PollValueFromWire(d, v.Page)
+		d.Leave()
 	}
-	if w.HasCursor() {
+	if d.Has(1) && d.Enter("cursor", 1) {
 		v.Cursor = new(PollValue)
-		canonical.Struct(d, "cursor", w.Cursor, v.Cursor.FromWire)
+		PollValueFromWire(d, v.Cursor)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *PollValue) ToWire(w revisionwire.PollValue, e *canonical.Encoder) {
-	e.Text("program", v.Program, w.SetProgram)
-	e.Text("parameter", v.Parameter, w.SetParameter)
+// PollValueToWire fills the wire form of the record.
+func PollValueToWire(e *canonical.Encoder, v *PollValue) {
+	e.Text("program", 0, v.Program)
+	e.Text("parameter", 1, v.Parameter)
 }
 
-// FromWire reads the wire form of the record.
-func (v *PollValue) FromWire(w revisionwire.PollValue, d *canonical.Decoder) {
-	v.Program = d.Text("program", w.Program)
-	v.Parameter = d.Text("parameter", w.Parameter)
+// PollValueFromWire reads the wire form of the record.
+func PollValueFromWire(d *canonical.Decoder, v *PollValue) {
+	v.Program = d.Text("program", 0)
+	v.Parameter = d.Text("parameter", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *JetStreamSource) ToWire(w revisionwire.JetStreamSource, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("stream", v.Stream, w.SetStream)
-	e.Text("consumer", v.Consumer, w.SetConsumer)
-	e.Text("subject", v.Subject, w.SetSubject)
-	w.SetInstances(v.Instances)
+// JetStreamSourceToWire fills the wire form of the record.
+func JetStreamSourceToWire(e *canonical.Encoder, v *JetStreamSource) {
+	e.Uint32(0, v.Client)
+	e.Text("stream", 0, v.Stream)
+	e.Text("consumer", 1, v.Consumer)
+	e.Text("subject", 2, v.Subject)
+	e.Uint64(8, v.Instances)
 }
 
-// FromWire reads the wire form of the record.
-func (v *JetStreamSource) FromWire(w revisionwire.JetStreamSource, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Stream = d.Text("stream", w.Stream)
-	v.Consumer = d.Text("consumer", w.Consumer)
-	v.Subject = d.Text("subject", w.Subject)
-	v.Instances = w.Instances()
+// JetStreamSourceFromWire reads the wire form of the record.
+func JetStreamSourceFromWire(d *canonical.Decoder, v *JetStreamSource) {
+	v.Client = d.Uint32(0)
+	v.Stream = d.Text("stream", 0)
+	v.Consumer = d.Text("consumer", 1)
+	v.Subject = d.Text("subject", 2)
+	v.Instances = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *RedisStreamSource) ToWire(w revisionwire.RedisStreamSource, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("stream", v.Stream, w.SetStream)
-	e.Text("group", v.Group, w.SetGroup)
-	e.Text("field", v.Field, w.SetField)
-	w.SetInstances(v.Instances)
+// RedisStreamSourceToWire fills the wire form of the record.
+func RedisStreamSourceToWire(e *canonical.Encoder, v *RedisStreamSource) {
+	e.Uint32(0, v.Client)
+	e.Text("stream", 0, v.Stream)
+	e.Text("group", 1, v.Group)
+	e.Text("field", 2, v.Field)
+	e.Uint64(8, v.Instances)
 }
 
-// FromWire reads the wire form of the record.
-func (v *RedisStreamSource) FromWire(w revisionwire.RedisStreamSource, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Stream = d.Text("stream", w.Stream)
-	v.Group = d.Text("group", w.Group)
-	v.Field = d.Text("field", w.Field)
-	v.Instances = w.Instances()
+// RedisStreamSourceFromWire reads the wire form of the record.
+func RedisStreamSourceFromWire(d *canonical.Decoder, v *RedisStreamSource) {
+	v.Client = d.Uint32(0)
+	v.Stream = d.Text("stream", 0)
+	v.Group = d.Text("group", 1)
+	v.Field = d.Text("field", 2)
+	v.Instances = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *RedisStreamSink) ToWire(w revisionwire.RedisStreamSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("stream", v.Stream, w.SetStream)
-	e.Text("field", v.Field, w.SetField)
-	w.SetKeep(v.Keep)
+// RedisStreamSinkToWire fills the wire form of the record.
+func RedisStreamSinkToWire(e *canonical.Encoder, v *RedisStreamSink) {
+	e.Uint32(0, v.Client)
+	e.Text("stream", 0, v.Stream)
+	e.Text("field", 1, v.Field)
+	e.Uint64(8, v.Keep)
 }
 
-// FromWire reads the wire form of the record.
-func (v *RedisStreamSink) FromWire(w revisionwire.RedisStreamSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Stream = d.Text("stream", w.Stream)
-	v.Field = d.Text("field", w.Field)
-	v.Keep = w.Keep()
+// RedisStreamSinkFromWire reads the wire form of the record.
+func RedisStreamSinkFromWire(d *canonical.Decoder, v *RedisStreamSink) {
+	v.Client = d.Uint32(0)
+	v.Stream = d.Text("stream", 0)
+	v.Field = d.Text("field", 1)
+	v.Keep = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *ZeroMQSource) ToWire(w revisionwire.ZeroMQSource, e *canonical.Encoder) {
-	w.SetClient(v.Client)
+// ZeroMQSourceToWire fills the wire form of the record.
+func ZeroMQSourceToWire(e *canonical.Encoder, v *ZeroMQSource) {
+	e.Uint32(0, v.Client)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ZeroMQSource) FromWire(w revisionwire.ZeroMQSource, d *canonical.Decoder) {
-	v.Client = w.Client()
+// ZeroMQSourceFromWire reads the wire form of the record.
+func ZeroMQSourceFromWire(d *canonical.Decoder, v *ZeroMQSource) {
+	v.Client = d.Uint32(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *ZeroMQSink) ToWire(w revisionwire.ZeroMQSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
+// ZeroMQSinkToWire fills the wire form of the record.
+func ZeroMQSinkToWire(e *canonical.Encoder, v *ZeroMQSink) {
+	e.Uint32(0, v.Client)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ZeroMQSink) FromWire(w revisionwire.ZeroMQSink, d *canonical.Decoder) {
-	v.Client = w.Client()
+// ZeroMQSinkFromWire reads the wire form of the record.
+func ZeroMQSinkFromWire(d *canonical.Decoder, v *ZeroMQSink) {
+	v.Client = d.Uint32(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *WebsocketsSource) ToWire(w revisionwire.WebsocketsSource, e *canonical.Encoder) {
-	w.SetClient(v.Client)
+// WebsocketsSourceToWire fills the wire form of the record.
+func WebsocketsSourceToWire(e *canonical.Encoder, v *WebsocketsSource) {
+	e.Uint32(0, v.Client)
 }
 
-// FromWire reads the wire form of the record.
-func (v *WebsocketsSource) FromWire(w revisionwire.WebsocketsSource, d *canonical.Decoder) {
-	v.Client = w.Client()
+// WebsocketsSourceFromWire reads the wire form of the record.
+func WebsocketsSourceFromWire(d *canonical.Decoder, v *WebsocketsSource) {
+	v.Client = d.Uint32(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *HTTPSink) ToWire(w revisionwire.HTTPSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("media_type", v.MediaType, w.SetMediaType)
-	w.SetMaxMessages(v.MaxMessages)
-	w.SetMaxBytes(v.MaxBytes)
-	if v.Fixed {
-		w.SetFixed(v.Fixed)
-	}
+// HTTPSinkToWire fills the wire form of the record.
+func HTTPSinkToWire(e *canonical.Encoder, v *HTTPSink) {
+	e.Uint32(0, v.Client)
+	e.Text("media_type", 0, v.MediaType)
+	e.Uint64(8, v.MaxMessages)
+	e.Uint64(16, v.MaxBytes)
+	e.Bool(32, v.Fixed)
 }
 
-// FromWire reads the wire form of the record.
-func (v *HTTPSink) FromWire(w revisionwire.HTTPSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.MediaType = d.Text("media_type", w.MediaType)
-	v.MaxMessages = w.MaxMessages()
-	v.MaxBytes = w.MaxBytes()
-	v.Fixed = w.Fixed()
+// HTTPSinkFromWire reads the wire form of the record.
+func HTTPSinkFromWire(d *canonical.Decoder, v *HTTPSink) {
+	v.Client = d.Uint32(0)
+	v.MediaType = d.Text("media_type", 0)
+	v.MaxMessages = d.Uint64(8)
+	v.MaxBytes = d.Uint64(16)
+	v.Fixed = d.Bool(32)
 }
 
-// ToWire fills the wire form of the record.
-func (v *EndpointSource) ToWire(w revisionwire.EndpointSource, e *canonical.Encoder) {
-	w.SetEndpoint(v.Endpoint)
+// EndpointSourceToWire fills the wire form of the record.
+func EndpointSourceToWire(e *canonical.Encoder, v *EndpointSource) {
+	e.Uint32(0, v.Endpoint)
 }
 
-// FromWire reads the wire form of the record.
-func (v *EndpointSource) FromWire(w revisionwire.EndpointSource, d *canonical.Decoder) {
-	v.Endpoint = w.Endpoint()
+// EndpointSourceFromWire reads the wire form of the record.
+func EndpointSourceFromWire(d *canonical.Decoder, v *EndpointSource) {
+	v.Endpoint = d.Uint32(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *NatsSource) ToWire(w revisionwire.NatsSource, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("subject", v.Subject, w.SetSubject)
-	e.Text("queue_group", v.QueueGroup, w.SetQueueGroup)
-	w.SetInstances(v.Instances)
+// NatsSourceToWire fills the wire form of the record.
+func NatsSourceToWire(e *canonical.Encoder, v *NatsSource) {
+	e.Uint32(0, v.Client)
+	e.Text("subject", 0, v.Subject)
+	e.Text("queue_group", 1, v.QueueGroup)
+	e.Uint64(8, v.Instances)
 }
 
-// FromWire reads the wire form of the record.
-func (v *NatsSource) FromWire(w revisionwire.NatsSource, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Subject = d.Text("subject", w.Subject)
-	v.QueueGroup = d.Text("queue_group", w.QueueGroup)
-	v.Instances = w.Instances()
+// NatsSourceFromWire reads the wire form of the record.
+func NatsSourceFromWire(d *canonical.Decoder, v *NatsSource) {
+	v.Client = d.Uint32(0)
+	v.Subject = d.Text("subject", 0)
+	v.QueueGroup = d.Text("queue_group", 1)
+	v.Instances = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *RedisSource) ToWire(w revisionwire.RedisSource, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("channel", v.Channel, w.SetChannel)
+// RedisSourceToWire fills the wire form of the record.
+func RedisSourceToWire(e *canonical.Encoder, v *RedisSource) {
+	e.Uint32(0, v.Client)
+	e.Text("channel", 0, v.Channel)
 }
 
-// FromWire reads the wire form of the record.
-func (v *RedisSource) FromWire(w revisionwire.RedisSource, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Channel = d.Text("channel", w.Channel)
+// RedisSourceFromWire reads the wire form of the record.
+func RedisSourceFromWire(d *canonical.Decoder, v *RedisSource) {
+	v.Client = d.Uint32(0)
+	v.Channel = d.Text("channel", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *MQTTSource) ToWire(w revisionwire.MQTTSource, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("topic", v.Topic, w.SetTopic)
-	w.SetInstances(v.Instances)
-	w.SetPersistent(v.Persistent)
-	w.SetQoS(v.QoS)
+// MQTTSourceToWire fills the wire form of the record.
+func MQTTSourceToWire(e *canonical.Encoder, v *MQTTSource) {
+	e.Uint32(0, v.Client)
+	e.Text("topic", 0, v.Topic)
+	e.Uint64(8, v.Instances)
+	e.Bool(32, v.Persistent)
+	e.Uint8(5, v.QoS)
 }
 
-// FromWire reads the wire form of the record.
-func (v *MQTTSource) FromWire(w revisionwire.MQTTSource, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Topic = d.Text("topic", w.Topic)
-	v.Instances = w.Instances()
-	v.Persistent = w.Persistent()
-	v.QoS = w.QoS()
+// MQTTSourceFromWire reads the wire form of the record.
+func MQTTSourceFromWire(d *canonical.Decoder, v *MQTTSource) {
+	v.Client = d.Uint32(0)
+	v.Topic = d.Text("topic", 0)
+	v.Instances = d.Uint64(8)
+	v.Persistent = d.Bool(32)
+	v.QoS = d.Uint8(5)
 }
 
-// ToWire fills the wire form of the record.
-func (v *KafkaSource) ToWire(w revisionwire.KafkaSource, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("topic", v.Topic, w.SetTopic)
+// KafkaSourceToWire fills the wire form of the record.
+func KafkaSourceToWire(e *canonical.Encoder, v *KafkaSource) {
+	e.Uint32(0, v.Client)
+	e.Text("topic", 0, v.Topic)
 	if v.ConsumerGroup != nil {
-		w.SetConsumerGroupPresent(true)
-		e.Text("consumer_group", *v.ConsumerGroup, w.SetConsumerGroup)
+		e.Bool(32, true)
+		e.Text("consumer_group", 1, *v.ConsumerGroup)
 	}
-	w.SetInstances(v.Instances)
-	if v.Tombstones != 0 {
-		canonical.PutEnum(e, "tombstones", v.Tombstones, w.SetTombstones)
+	e.Uint64(8, v.Instances)
+	e.Enum("tombstones", 6, uint8(v.Tombstones), 3)
+}
+
+// KafkaSourceFromWire reads the wire form of the record.
+func KafkaSourceFromWire(d *canonical.Decoder, v *KafkaSource) {
+	v.Client = d.Uint32(0)
+	v.Topic = d.Text("topic", 0)
+	if d.Bool(32) {
+		v.ConsumerGroup = new(d.Text("consumer_group", 1))
+	}
+	v.Instances = d.Uint64(8)
+	v.Tombstones = Tombstones(d.Enum("tombstones", 6, 3))
+}
+
+// PrometheusSourceToWire fills the wire form of the record.
+func PrometheusSourceToWire(e *canonical.Encoder, v *PrometheusSource) {
+	e.Uint32(0, v.Client)
+	e.Text("query", 0, v.Query)
+	e.Int64(8, v.Every)
+}
+
+// PrometheusSourceFromWire reads the wire form of the record.
+func PrometheusSourceFromWire(d *canonical.Decoder, v *PrometheusSource) {
+	v.Client = d.Uint32(0)
+	v.Query = d.Text("query", 0)
+	v.Every = d.Int64(8)
+}
+
+// RabbitMQSourceToWire fills the wire form of the record.
+func RabbitMQSourceToWire(e *canonical.Encoder, v *RabbitMQSource) {
+	e.Uint32(0, v.Client)
+	e.Text("queue", 0, v.Queue)
+	e.Uint64(8, v.Instances)
+}
+
+// RabbitMQSourceFromWire reads the wire form of the record.
+func RabbitMQSourceFromWire(d *canonical.Decoder, v *RabbitMQSource) {
+	v.Client = d.Uint32(0)
+	v.Queue = d.Text("queue", 0)
+	v.Instances = d.Uint64(8)
+}
+
+// SyslogSourceToWire fills the wire form of the record.
+func SyslogSourceToWire(e *canonical.Encoder, v *SyslogSource) {
+	e.Uint32(0, v.Client)
+}
+
+// SyslogSourceFromWire reads the wire form of the record.
+func SyslogSourceFromWire(d *canonical.Decoder, v *SyslogSource) {
+	v.Client = d.Uint32(0)
+}
+
+// ExchangeToWire fills the wire form of the record.
+func ExchangeToWire(e *canonical.Encoder, v *Exchange) {
+	e.Uint32(0, v.Schema)
+	e.TextList("types", 0, v.Types)
+	e.Bytes("contract", 1, v.Contract)
+}
+
+// ExchangeFromWire reads the wire form of the record.
+func ExchangeFromWire(d *canonical.Decoder, v *Exchange) {
+	v.Schema = d.Uint32(0)
+	v.Types = d.TextList("types", 0)
+	v.Contract = d.Bytes("contract", 1)
+}
+
+// ClientSourceToWire fills the wire form of the record.
+func ClientSourceToWire(e *canonical.Encoder, v *ClientSource) {
+	if e.Enter("exchange", 0, canonical.SizeOf(1, 2)) {
+		ExchangeToWire(e, &v.Exchange)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *KafkaSource) FromWire(w revisionwire.KafkaSource, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Topic = d.Text("topic", w.Topic)
-	if w.ConsumerGroupPresent() {
-		value := d.Text("consumer_group", w.ConsumerGroup)
-		v.ConsumerGroup = &value
+// ClientSourceFromWire reads the wire form of the record.
+func ClientSourceFromWire(d *canonical.Decoder, v *ClientSource) {
+	if d.Enter("exchange", 0) {
+		ExchangeFromWire(d, &v.Exchange)
+		d.Leave()
 	}
-	v.Instances = w.Instances()
-	v.Tombstones = canonical.Enum[Tombstones](d, "tombstones", w.Tombstones())
 }
 
-// ToWire fills the wire form of the record.
-func (v *PrometheusSource) ToWire(w revisionwire.PrometheusSource, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("query", v.Query, w.SetQuery)
-	w.SetEvery(v.Every)
+// ClientSinkToWire fills the wire form of the record.
+func ClientSinkToWire(e *canonical.Encoder, v *ClientSink) {
+	if e.Enter("exchange", 0, canonical.SizeOf(1, 2)) {
+		ExchangeToWire(e, &v.Exchange)
+		e.Leave()
+	}
+	e.Uint64(0, v.MaxMessages)
+	e.Uint64(8, v.MaxBytes)
 }
 
-// FromWire reads the wire form of the record.
-func (v *PrometheusSource) FromWire(w revisionwire.PrometheusSource, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Query = d.Text("query", w.Query)
-	v.Every = w.Every()
+// ClientSinkFromWire reads the wire form of the record.
+func ClientSinkFromWire(d *canonical.Decoder, v *ClientSink) {
+	if d.Enter("exchange", 0) {
+		ExchangeFromWire(d, &v.Exchange)
+		d.Leave()
+	}
+	v.MaxMessages = d.Uint64(0)
+	v.MaxBytes = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *RabbitMQSource) ToWire(w revisionwire.RabbitMQSource, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("queue", v.Queue, w.SetQueue)
-	w.SetInstances(v.Instances)
+// QuiesceToWire fills the wire form of the record.
+func QuiesceToWire(e *canonical.Encoder, v *Quiesce) {
+	e.Enum("mode", 0, uint8(v.Mode), 4)
+	e.Uint64(8, v.MaxBytes)
+	e.Enum("overflow", 2, uint8(v.Overflow), 3)
+	e.Int64(16, v.RetryAfter)
 }
 
-// FromWire reads the wire form of the record.
-func (v *RabbitMQSource) FromWire(w revisionwire.RabbitMQSource, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Queue = d.Text("queue", w.Queue)
-	v.Instances = w.Instances()
+// QuiesceFromWire reads the wire form of the record.
+func QuiesceFromWire(d *canonical.Decoder, v *Quiesce) {
+	v.Mode = QuiesceMode(d.Enum("mode", 0, 4))
+	v.MaxBytes = d.Uint64(8)
+	v.Overflow = Overflow(d.Enum("overflow", 2, 3))
+	v.RetryAfter = d.Int64(16)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SyslogSource) ToWire(w revisionwire.SyslogSource, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SyslogSource) FromWire(w revisionwire.SyslogSource, d *canonical.Decoder) {
-	v.Client = w.Client()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Exchange) ToWire(w revisionwire.Exchange, e *canonical.Encoder) {
-	w.SetSchema(v.Schema)
-	canonical.PutTexts(e, "types", v.Types, w.NewTypes)
-	e.Bytes("contract", v.Contract, w.SetContract)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Exchange) FromWire(w revisionwire.Exchange, d *canonical.Decoder) {
-	v.Schema = w.Schema()
-	v.Types = canonical.Texts(d, "types", w.Types)
-	v.Contract = d.Bytes("contract", w.Contract)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ClientSource) ToWire(w revisionwire.ClientSource, e *canonical.Encoder) {
-	canonical.PutStruct(e, "exchange", w.NewExchange, v.Exchange.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ClientSource) FromWire(w revisionwire.ClientSource, d *canonical.Decoder) {
-	canonical.Struct(d, "exchange", w.Exchange, v.Exchange.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ClientSink) ToWire(w revisionwire.ClientSink, e *canonical.Encoder) {
-	canonical.PutStruct(e, "exchange", w.NewExchange, v.Exchange.ToWire)
-	w.SetMaxMessages(v.MaxMessages)
-	w.SetMaxBytes(v.MaxBytes)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ClientSink) FromWire(w revisionwire.ClientSink, d *canonical.Decoder) {
-	canonical.Struct(d, "exchange", w.Exchange, v.Exchange.FromWire)
-	v.MaxMessages = w.MaxMessages()
-	v.MaxBytes = w.MaxBytes()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Quiesce) ToWire(w revisionwire.Quiesce, e *canonical.Encoder) {
-	canonical.PutEnum(e, "mode", v.Mode, w.SetMode)
-	w.SetMaxBytes(v.MaxBytes)
-	canonical.PutEnum(e, "overflow", v.Overflow, w.SetOverflow)
-	w.SetRetryAfter(v.RetryAfter)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Quiesce) FromWire(w revisionwire.Quiesce, d *canonical.Decoder) {
-	v.Mode = canonical.Enum[QuiesceMode](d, "mode", w.Mode())
-	v.MaxBytes = w.MaxBytes()
-	v.Overflow = canonical.Enum[Overflow](d, "overflow", w.Overflow())
-	v.RetryAfter = w.RetryAfter()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Ingestor) ToWire(w revisionwire.Ingestor, e *canonical.Encoder) {
-	canonical.PutUnion(e, "source", v.Source, w.NewSource, SourceToWire)
-	canonical.PutStruct(e, "delivery", w.NewDelivery, v.Delivery.ToWire)
-	canonical.PutStruct(e, "quiesce", w.NewQuiesce, v.Quiesce.ToWire)
-	w.SetCodec(v.Codec)
-	canonical.PutStructs(e, "metadata", v.Metadata, canonical.SizedList(w.Segment(), v.Metadata, (*Field).WireSize, w.SetMetadata), (*Field).ToWire)
+// IngestorToWire fills the wire form of the record.
+func IngestorToWire(e *canonical.Encoder, v *Ingestor) {
+	if e.Enter("source", 0, canonical.UnionSize()) {
+		SourceToWire(e, v.Source)
+		e.Leave()
+	}
+	if e.Enter("delivery", 1, canonical.SizeOf(4, 1)) {
+		DeliveryToWire(e, &v.Delivery)
+		e.Leave()
+	}
+	if e.Enter("quiesce", 2, canonical.SizeOf(3, 0)) {
+		QuiesceToWire(e, &v.Quiesce)
+		e.Leave()
+	}
+	e.Uint32(0, v.Codec)
+	if e.List("metadata", 3, len(v.Metadata), canonical.Longest(v.Metadata, (*Field).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			FieldToWire(e, &v.Metadata[i])
+		}
+	}
 	if v.TimestampColumn != nil {
-		w.SetTimestampColumnPresent(true)
-		w.SetTimestampColumn(*v.TimestampColumn)
+		e.Bool(32, true)
+		e.Uint32(8, *v.TimestampColumn)
 	}
-	if v.Filter != nil {
-		canonical.PutStruct(e, "filter", w.NewFilter, v.Filter.ToWire)
+	if v.Filter != nil && e.Enter("filter", 4, canonical.SizeOf(1, 1)) {
+		FilterToWire(e, v.Filter)
+		e.Leave()
 	}
-	canonical.PutStructs(e, "routes", v.Routes, canonical.SizedList(w.Segment(), v.Routes, (*Route).WireSize, w.SetRoutes), (*Route).ToWire)
-	canonical.PutEnum(e, "general_error", v.GeneralError, w.SetGeneralError)
-	if v.GeneralRoute != nil {
-		canonical.PutStruct(e, "general_route", w.NewGeneralRoute, v.GeneralRoute.ToWire)
+	if e.List("routes", 5, len(v.Routes), canonical.Longest(v.Routes, (*Route).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			RouteToWire(e, &v.Routes[i])
+		}
+	}
+	e.Enum("general_error", 6, uint8(v.GeneralError), 3)
+	if v.GeneralRoute != nil && e.Enter("general_route", 6, canonical.SizeOf(1, 1)) {
+		ErrorPolicyToWire(e, v.GeneralRoute)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Ingestor) FromWire(w revisionwire.Ingestor, d *canonical.Decoder) {
-	v.Source = canonical.Union(d, "source", w.Source, SourceFromWire)
-	canonical.Struct(d, "delivery", w.Delivery, v.Delivery.FromWire)
-	canonical.Struct(d, "quiesce", w.Quiesce, v.Quiesce.FromWire)
-	v.Codec = w.Codec()
-	v.Metadata = canonical.Structs(d, "metadata", w.Metadata, (*Field).FromWire)
-	if w.TimestampColumnPresent() {
-		value := w.TimestampColumn()
-		v.TimestampColumn = &value
+// IngestorFromWire reads the wire form of the record.
+func IngestorFromWire(d *canonical.Decoder, v *Ingestor) {
+	if d.Enter("source", 0) {
+		v.Source = SourceFromWire(d)
+		d.Leave()
 	}
-	if w.HasFilter() {
+	if d.Enter("delivery", 1) {
+		DeliveryFromWire(d, &v.Delivery)
+		d.Leave()
+	}
+	if d.Enter("quiesce", 2) {
+		QuiesceFromWire(d, &v.Quiesce)
+		d.Leave()
+	}
+	v.Codec = d.Uint32(0)
+	if n := d.List("metadata", 3); n > 0 {
+		v.Metadata = make([]Field, n)
+		for i := 0; d.Element(i); i++ {
+			FieldFromWire(d, &v.Metadata[i])
+		}
+	}
+	if d.Bool(32) {
+		v.TimestampColumn = new(d.Uint32(8))
+	}
+	if d.Has(4) && d.Enter("filter", 4) {
 		v.Filter = new(Filter)
-		canonical.Struct(d, "filter", w.Filter, v.Filter.FromWire)
+		FilterFromWire(d, v.Filter)
+		d.Leave()
 	}
-	v.Routes = canonical.Structs(d, "routes", w.Routes, (*Route).FromWire)
-	v.GeneralError = canonical.Enum[ErrorAction](d, "general_error", w.GeneralError())
-	if w.HasGeneralRoute() {
+	if n := d.List("routes", 5); n > 0 {
+		v.Routes = make([]Route, n)
+		for i := 0; d.Element(i); i++ {
+			RouteFromWire(d, &v.Routes[i])
+		}
+	}
+	v.GeneralError = ErrorAction(d.Enum("general_error", 6, 3))
+	if d.Has(6) && d.Enter("general_route", 6) {
 		v.GeneralRoute = new(ErrorPolicy)
-		canonical.Struct(d, "general_route", w.GeneralRoute, v.GeneralRoute.FromWire)
+		ErrorPolicyFromWire(d, v.GeneralRoute)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Junction) ToWire(w revisionwire.Junction, e *canonical.Encoder) {
-	canonical.PutScalars(e, "unnest", v.Unnest, w.NewUnnest)
+// JunctionToWire fills the wire form of the record.
+func JunctionToWire(e *canonical.Encoder, v *Junction) {
+	e.Uint32List("unnest", 0, v.Unnest)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Junction) FromWire(w revisionwire.Junction, d *canonical.Decoder) {
-	v.Unnest = canonical.Scalars[uint32](d, "unnest", w.Unnest)
+// JunctionFromWire reads the wire form of the record.
+func JunctionFromWire(d *canonical.Decoder, v *Junction) {
+	v.Unnest = d.Uint32List("unnest", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Deduplicator) ToWire(w revisionwire.Deduplicator, e *canonical.Encoder) {
-	canonical.PutStruct(e, "keys", w.NewKeys, v.Keys.ToWire)
-	canonical.PutStructs(e, "key_types", v.KeyTypes, w.NewKeyTypes, (*datatype.Type).ToWire)
-	w.SetMaxTime(v.MaxTime)
+// DeduplicatorToWire fills the wire form of the record.
+func DeduplicatorToWire(e *canonical.Encoder, v *Deduplicator) {
+	if e.Enter("keys", 0, canonical.SizeOf(1, 2)) {
+		ValuesToWire(e, &v.Keys)
+		e.Leave()
+	}
+	if e.List("key_types", 1, len(v.KeyTypes), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			datatype.TypeToWire(e, &v.KeyTypes[i])
+		}
+	}
+	e.Int64(0, v.MaxTime)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Deduplicator) FromWire(w revisionwire.Deduplicator, d *canonical.Decoder) {
-	canonical.Struct(d, "keys", w.Keys, v.Keys.FromWire)
-	v.KeyTypes = canonical.Structs(d, "key_types", w.KeyTypes, (*datatype.Type).FromWire)
-	v.MaxTime = w.MaxTime()
+// DeduplicatorFromWire reads the wire form of the record.
+func DeduplicatorFromWire(d *canonical.Decoder, v *Deduplicator) {
+	if d.Enter("keys", 0) {
+		ValuesFromWire(d, &v.Keys)
+		d.Leave()
+	}
+	if n := d.List("key_types", 1); n > 0 {
+		v.KeyTypes = make([]datatype.Type, n)
+		for i := 0; d.Element(i); i++ {
+			datatype.TypeFromWire(d, &v.KeyTypes[i])
+		}
+	}
+	v.MaxTime = d.Int64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Reorderer) ToWire(w revisionwire.Reorderer, e *canonical.Encoder) {
-	canonical.PutStruct(e, "by", w.NewBy, v.By.ToWire)
-	canonical.PutStructs(e, "by_types", v.ByTypes, w.NewByTypes, (*datatype.Type).ToWire)
-	w.SetMaxTime(v.MaxTime)
+// ReordererToWire fills the wire form of the record.
+func ReordererToWire(e *canonical.Encoder, v *Reorderer) {
+	if e.Enter("by", 0, canonical.SizeOf(1, 2)) {
+		ValuesToWire(e, &v.By)
+		e.Leave()
+	}
+	if e.List("by_types", 1, len(v.ByTypes), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			datatype.TypeToWire(e, &v.ByTypes[i])
+		}
+	}
+	e.Int64(0, v.MaxTime)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Reorderer) FromWire(w revisionwire.Reorderer, d *canonical.Decoder) {
-	canonical.Struct(d, "by", w.By, v.By.FromWire)
-	v.ByTypes = canonical.Structs(d, "by_types", w.ByTypes, (*datatype.Type).FromWire)
-	v.MaxTime = w.MaxTime()
+// ReordererFromWire reads the wire form of the record.
+func ReordererFromWire(d *canonical.Decoder, v *Reorderer) {
+	if d.Enter("by", 0) {
+		ValuesFromWire(d, &v.By)
+		d.Leave()
+	}
+	if n := d.List("by_types", 1); n > 0 {
+		v.ByTypes = make([]datatype.Type, n)
+		for i := 0; d.Element(i); i++ {
+			datatype.TypeFromWire(d, &v.ByTypes[i])
+		}
+	}
+	v.MaxTime = d.Int64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Guest) ToWire(w revisionwire.Guest, e *canonical.Encoder) {
-	canonical.PutStruct(e, "content", w.NewContent, v.Content.ToWire)
-	e.Text("path", v.Path, w.SetPath)
-	w.SetFuel(v.Fuel)
-	w.SetMemory(v.Memory)
-	w.SetResetRejected(v.ResetRejected)
-	canonical.PutEnum(e, "global_error", v.GlobalError, w.SetGlobalError)
-	canonical.PutStructs(e, "resets", v.Resets, w.NewResets, (*Reset).ToWire)
+// GuestToWire fills the wire form of the record.
+func GuestToWire(e *canonical.Encoder, v *Guest) {
+	if e.Enter("content", 0, canonical.SizeOf(1, 1)) {
+		ResourceVersionToWire(e, &v.Content)
+		e.Leave()
+	}
+	e.Text("path", 1, v.Path)
+	e.Uint64(0, v.Fuel)
+	e.Uint64(8, v.Memory)
+	e.Bool(128, v.ResetRejected)
+	e.Enum("global_error", 18, uint8(v.GlobalError), 3)
+	if e.List("resets", 2, len(v.Resets), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			ResetToWire(e, &v.Resets[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Guest) FromWire(w revisionwire.Guest, d *canonical.Decoder) {
-	canonical.Struct(d, "content", w.Content, v.Content.FromWire)
-	v.Path = d.Text("path", w.Path)
-	v.Fuel = w.Fuel()
-	v.Memory = w.Memory()
-	v.ResetRejected = w.ResetRejected()
-	v.GlobalError = canonical.Enum[ErrorAction](d, "global_error", w.GlobalError())
-	v.Resets = canonical.Structs(d, "resets", w.Resets, (*Reset).FromWire)
+// GuestFromWire reads the wire form of the record.
+func GuestFromWire(d *canonical.Decoder, v *Guest) {
+	if d.Enter("content", 0) {
+		ResourceVersionFromWire(d, &v.Content)
+		d.Leave()
+	}
+	v.Path = d.Text("path", 1)
+	v.Fuel = d.Uint64(0)
+	v.Memory = d.Uint64(8)
+	v.ResetRejected = d.Bool(128)
+	v.GlobalError = ErrorAction(d.Enum("global_error", 18, 3))
+	if n := d.List("resets", 2); n > 0 {
+		v.Resets = make([]Reset, n)
+		for i := 0; d.Element(i); i++ {
+			ResetFromWire(d, &v.Resets[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Reset) ToWire(w revisionwire.Reset, e *canonical.Encoder) {
-	w.SetNumber(v.Number)
-	e.Bytes("branch", v.Branch, w.SetBranch)
+// ResetToWire fills the wire form of the record.
+func ResetToWire(e *canonical.Encoder, v *Reset) {
+	e.Uint64(0, v.Number)
+	e.Bytes("branch", 0, v.Branch)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Reset) FromWire(w revisionwire.Reset, d *canonical.Decoder) {
-	v.Number = w.Number()
-	v.Branch = d.Bytes("branch", w.Branch)
+// ResetFromWire reads the wire form of the record.
+func ResetFromWire(d *canonical.Decoder, v *Reset) {
+	v.Number = d.Uint64(0)
+	v.Branch = d.Bytes("branch", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Inference) ToWire(w revisionwire.Inference, e *canonical.Encoder) {
-	canonical.PutStruct(e, "content", w.NewContent, v.Content.ToWire)
-	e.Text("path", v.Path, w.SetPath)
-	canonical.PutStruct(e, "values", w.NewValues, v.Values.ToWire)
-	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*Tensor).ToWire)
-	canonical.PutStructs(e, "outputs", v.Outputs, w.NewOutputs, (*Tensor).ToWire)
+// InferenceToWire fills the wire form of the record.
+func InferenceToWire(e *canonical.Encoder, v *Inference) {
+	if e.Enter("content", 0, canonical.SizeOf(1, 1)) {
+		ResourceVersionToWire(e, &v.Content)
+		e.Leave()
+	}
+	e.Text("path", 1, v.Path)
+	if e.Enter("values", 2, canonical.SizeOf(1, 2)) {
+		ValuesToWire(e, &v.Values)
+		e.Leave()
+	}
+	if e.List("inputs", 3, len(v.Inputs), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			TensorToWire(e, &v.Inputs[i])
+		}
+	}
+	if e.List("outputs", 4, len(v.Outputs), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			TensorToWire(e, &v.Outputs[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Inference) FromWire(w revisionwire.Inference, d *canonical.Decoder) {
-	canonical.Struct(d, "content", w.Content, v.Content.FromWire)
-	v.Path = d.Text("path", w.Path)
-	canonical.Struct(d, "values", w.Values, v.Values.FromWire)
-	v.Inputs = canonical.Structs(d, "inputs", w.Inputs, (*Tensor).FromWire)
-	v.Outputs = canonical.Structs(d, "outputs", w.Outputs, (*Tensor).FromWire)
+// InferenceFromWire reads the wire form of the record.
+func InferenceFromWire(d *canonical.Decoder, v *Inference) {
+	if d.Enter("content", 0) {
+		ResourceVersionFromWire(d, &v.Content)
+		d.Leave()
+	}
+	v.Path = d.Text("path", 1)
+	if d.Enter("values", 2) {
+		ValuesFromWire(d, &v.Values)
+		d.Leave()
+	}
+	if n := d.List("inputs", 3); n > 0 {
+		v.Inputs = make([]Tensor, n)
+		for i := 0; d.Element(i); i++ {
+			TensorFromWire(d, &v.Inputs[i])
+		}
+	}
+	if n := d.List("outputs", 4); n > 0 {
+		v.Outputs = make([]Tensor, n)
+		for i := 0; d.Element(i); i++ {
+			TensorFromWire(d, &v.Outputs[i])
+		}
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Tensor) ToWire(w revisionwire.Tensor, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	canonical.PutEnum(e, "element", v.Element, w.SetElement)
-	canonical.PutScalars(e, "lengths", v.Lengths, w.NewLengths)
+// TensorToWire fills the wire form of the record.
+func TensorToWire(e *canonical.Encoder, v *Tensor) {
+	e.Text("name", 0, v.Name)
+	e.Enum("element", 0, uint8(v.Element), 16)
+	e.Uint32List("lengths", 1, v.Lengths)
 	if v.Batch != nil {
-		w.SetBatchPresent(true)
-		w.SetBatch(*v.Batch)
+		e.Bool(16, true)
+		e.Uint32(4, *v.Batch)
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Tensor) FromWire(w revisionwire.Tensor, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Element = canonical.Enum[datatype.Kind](d, "element", w.Element())
-	v.Lengths = canonical.Scalars[uint32](d, "lengths", w.Lengths)
-	if w.BatchPresent() {
-		value := w.Batch()
-		v.Batch = &value
+// TensorFromWire reads the wire form of the record.
+func TensorFromWire(d *canonical.Decoder, v *Tensor) {
+	v.Name = d.Text("name", 0)
+	v.Element = datatype.Kind(d.Enum("element", 0, 16))
+	v.Lengths = d.Uint32List("lengths", 1)
+	if d.Bool(16) {
+		v.Batch = new(d.Uint32(4))
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (*Reingest) ToWire(w revisionwire.Reingest, e *canonical.Encoder) {}
+// ReingestToWire fills the wire form of the record.
+func ReingestToWire(e *canonical.Encoder, v *Reingest) {}
 
-// FromWire reads the wire form of the record.
-func (*Reingest) FromWire(w revisionwire.Reingest, d *canonical.Decoder) {}
+// ReingestFromWire reads the wire form of the record.
+func ReingestFromWire(d *canonical.Decoder, v *Reingest) {}
 
-// ToWire fills the wire form of the record.
-func (v *Correlator) ToWire(w revisionwire.Correlator, e *canonical.Encoder) {
-	w.SetRight(v.Right)
-	w.SetRightSchema(v.RightSchema)
-	canonical.PutStruct(e, "where", w.NewWhere, v.Where.ToWire)
-	canonical.PutEnum(e, "match", v.Match, w.SetMatch)
-	w.SetMaxTime(v.MaxTime)
+// CorrelatorToWire fills the wire form of the record.
+func CorrelatorToWire(e *canonical.Encoder, v *Correlator) {
+	e.Uint32(0, v.Right)
+	e.Uint32(4, v.RightSchema)
+	if e.Enter("where", 0, canonical.SizeOf(1, 1)) {
+		FilterToWire(e, &v.Where)
+		e.Leave()
+	}
+	e.Enum("match", 8, uint8(v.Match), 2)
+	e.Int64(16, v.MaxTime)
 	if v.LeftTimeout != nil {
-		w.SetLeftTimeoutPresent(true)
-		w.SetLeftTimeout(*v.LeftTimeout)
+		e.Bool(80, true)
+		e.Uint32(12, *v.LeftTimeout)
 	}
 	if v.RightTimeout != nil {
-		w.SetRightTimeoutPresent(true)
-		w.SetRightTimeout(*v.RightTimeout)
+		e.Bool(81, true)
+		e.Uint32(24, *v.RightTimeout)
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Correlator) FromWire(w revisionwire.Correlator, d *canonical.Decoder) {
-	v.Right = w.Right()
-	v.RightSchema = w.RightSchema()
-	canonical.Struct(d, "where", w.Where, v.Where.FromWire)
-	v.Match = canonical.Enum[MatchOrder](d, "match", w.Match())
-	v.MaxTime = w.MaxTime()
-	if w.LeftTimeoutPresent() {
-		value := w.LeftTimeout()
-		v.LeftTimeout = &value
+// CorrelatorFromWire reads the wire form of the record.
+func CorrelatorFromWire(d *canonical.Decoder, v *Correlator) {
+	v.Right = d.Uint32(0)
+	v.RightSchema = d.Uint32(4)
+	if d.Enter("where", 0) {
+		FilterFromWire(d, &v.Where)
+		d.Leave()
 	}
-	if w.RightTimeoutPresent() {
-		value := w.RightTimeout()
-		v.RightTimeout = &value
+	v.Match = MatchOrder(d.Enum("match", 8, 2))
+	v.MaxTime = d.Int64(16)
+	if d.Bool(80) {
+		v.LeftTimeout = new(d.Uint32(12))
 	}
-}
-
-// ToWire fills the wire form of the record.
-func (v *Generator) ToWire(w revisionwire.Generator, e *canonical.Encoder) {
-	w.SetInterval(v.Interval)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Generator) FromWire(w revisionwire.Generator, d *canonical.Decoder) {
-	v.Interval = w.Interval()
-}
-
-// ToWire fills the wire form of the record.
-func (v *WindowBound) ToWire(w revisionwire.WindowBound, e *canonical.Encoder) {
-	w.SetMessages(v.Messages)
-	w.SetDuration(v.Duration)
-}
-
-// FromWire reads the wire form of the record.
-func (v *WindowBound) FromWire(w revisionwire.WindowBound, d *canonical.Decoder) {
-	v.Messages = w.Messages()
-	v.Duration = w.Duration()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Histogram) ToWire(w revisionwire.Histogram, e *canonical.Encoder) {
-	w.SetPercent(v.Percent)
-	w.SetBuckets(v.Buckets)
-	w.SetMinimum(v.Minimum)
-	w.SetMaximum(v.Maximum)
-	w.SetDelay(v.Delay)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Histogram) FromWire(w revisionwire.Histogram, d *canonical.Decoder) {
-	v.Percent = w.Percent()
-	v.Buckets = w.Buckets()
-	v.Minimum = w.Minimum()
-	v.Maximum = w.Maximum()
-	v.Delay = w.Delay()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Accumulator) ToWire(w revisionwire.Accumulator, e *canonical.Encoder) {
-	if v.Histogram != nil {
-		canonical.PutStruct(e, "histogram", w.NewHistogram, v.Histogram.ToWire)
-	}
-	canonical.PutEnum(e, "aggregate", v.Aggregate, w.SetAggregate)
-	w.SetArgument(v.Argument)
-	canonical.PutStruct(e, "type", w.NewType, v.Type.ToWire)
-	if v.By != 0 {
-		w.SetBy(v.By)
-	}
-	if math.Float64bits(v.Percent) != 0 {
-		w.SetPercent(v.Percent)
+	if d.Bool(81) {
+		v.RightTimeout = new(d.Uint32(24))
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Accumulator) FromWire(w revisionwire.Accumulator, d *canonical.Decoder) {
-	if w.HasHistogram() {
+// GeneratorToWire fills the wire form of the record.
+func GeneratorToWire(e *canonical.Encoder, v *Generator) {
+	e.Int64(0, v.Interval)
+}
+
+// GeneratorFromWire reads the wire form of the record.
+func GeneratorFromWire(d *canonical.Decoder, v *Generator) {
+	v.Interval = d.Int64(0)
+}
+
+// WindowBoundToWire fills the wire form of the record.
+func WindowBoundToWire(e *canonical.Encoder, v *WindowBound) {
+	e.Uint64(0, v.Messages)
+	e.Int64(8, v.Duration)
+}
+
+// WindowBoundFromWire reads the wire form of the record.
+func WindowBoundFromWire(d *canonical.Decoder, v *WindowBound) {
+	v.Messages = d.Uint64(0)
+	v.Duration = d.Int64(8)
+}
+
+// HistogramToWire fills the wire form of the record.
+func HistogramToWire(e *canonical.Encoder, v *Histogram) {
+	e.Float64(0, v.Percent)
+	e.Uint64(8, v.Buckets)
+	e.Float64(16, v.Minimum)
+	e.Float64(24, v.Maximum)
+	e.Int64(32, v.Delay)
+}
+
+// HistogramFromWire reads the wire form of the record.
+func HistogramFromWire(d *canonical.Decoder, v *Histogram) {
+	v.Percent = d.Float64(0)
+	v.Buckets = d.Uint64(8)
+	v.Minimum = d.Float64(16)
+	v.Maximum = d.Float64(24)
+	v.Delay = d.Int64(32)
+}
+
+// AccumulatorToWire fills the wire form of the record.
+func AccumulatorToWire(e *canonical.Encoder, v *Accumulator) {
+	if v.Histogram != nil && e.Enter("histogram", 0, canonical.SizeOf(5, 0)) {
+		HistogramToWire(e, v.Histogram)
+		e.Leave()
+	}
+	e.Enum("aggregate", 0, uint8(v.Aggregate), 23)
+	e.Uint32(4, v.Argument)
+	if e.Enter("type", 1, canonical.SizeOf(1, 1)) {
+		datatype.TypeToWire(e, &v.Type)
+		e.Leave()
+	}
+	e.Uint32(8, v.By)
+	e.Float64(16, v.Percent)
+}
+
+// AccumulatorFromWire reads the wire form of the record.
+func AccumulatorFromWire(d *canonical.Decoder, v *Accumulator) {
+	if d.Has(0) && d.Enter("histogram", 0) {
 		v.Histogram = new(Histogram)
-		canonical.Struct(d, "histogram", w.Histogram, v.Histogram.FromWire)
+		HistogramFromWire(d, v.Histogram)
+		d.Leave()
 	}
-	v.Aggregate = canonical.Enum[Aggregate](d, "aggregate", w.Aggregate())
-	v.Argument = w.Argument()
-	canonical.Struct(d, "type", w.Type, v.Type.FromWire)
-	v.By = w.By()
-	v.Percent = w.Percent()
+	v.Aggregate = Aggregate(d.Enum("aggregate", 0, 23))
+	v.Argument = d.Uint32(4)
+	if d.Enter("type", 1) {
+		datatype.TypeFromWire(d, &v.Type)
+		d.Leave()
+	}
+	v.By = d.Uint32(8)
+	v.Percent = d.Float64(16)
 }
 
-// ToWire fills the wire form of the record.
-func (v *WindowProcessor) ToWire(w revisionwire.WindowProcessor, e *canonical.Encoder) {
-	canonical.PutStruct(e, "width", w.NewWidth, v.Width.ToWire)
-	canonical.PutStruct(e, "step", w.NewStep, v.Step.ToWire)
-	canonical.PutStruct(e, "arguments", w.NewArguments, v.Arguments.ToWire)
-	canonical.PutStructs(e, "argument_types", v.ArgumentTypes, w.NewArgumentTypes, (*datatype.Type).ToWire)
-	canonical.PutStructs(e, "accumulators", v.Accumulators, canonical.SizedList(w.Segment(), v.Accumulators, (*Accumulator).WireSize, w.SetAccumulators), (*Accumulator).ToWire)
-	e.Bytes("state_fingerprint", v.StateFingerprint, w.SetStateFingerprint)
-	if v.Alignment != nil {
-		canonical.PutStruct(e, "alignment", w.NewAlignment, v.Alignment.ToWire)
+// WindowProcessorToWire fills the wire form of the record.
+func WindowProcessorToWire(e *canonical.Encoder, v *WindowProcessor) {
+	if e.Enter("width", 0, canonical.SizeOf(2, 0)) {
+		WindowBoundToWire(e, &v.Width)
+		e.Leave()
 	}
-	canonical.PutScalars(e, "groups", v.Groups, w.NewGroups)
-	if v.Gap != 0 {
-		w.SetGap(v.Gap)
+	if e.Enter("step", 1, canonical.SizeOf(2, 0)) {
+		WindowBoundToWire(e, &v.Step)
+		e.Leave()
 	}
-	if v.UntilEnd {
-		w.SetUntilEnd(v.UntilEnd)
+	if e.Enter("arguments", 2, canonical.SizeOf(1, 2)) {
+		ValuesToWire(e, &v.Arguments)
+		e.Leave()
 	}
+	if e.List("argument_types", 3, len(v.ArgumentTypes), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			datatype.TypeToWire(e, &v.ArgumentTypes[i])
+		}
+	}
+	if e.List("accumulators", 4, len(v.Accumulators), canonical.Longest(v.Accumulators, (*Accumulator).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			AccumulatorToWire(e, &v.Accumulators[i])
+		}
+	}
+	e.Bytes("state_fingerprint", 5, v.StateFingerprint)
+	if v.Alignment != nil && e.Enter("alignment", 6, canonical.SizeOf(2, 0)) {
+		AlignmentToWire(e, v.Alignment)
+		e.Leave()
+	}
+	e.Uint32List("groups", 7, v.Groups)
+	e.Int64(0, v.Gap)
+	e.Bool(64, v.UntilEnd)
 }
 
-// FromWire reads the wire form of the record.
-func (v *WindowProcessor) FromWire(w revisionwire.WindowProcessor, d *canonical.Decoder) {
-	canonical.Struct(d, "width", w.Width, v.Width.FromWire)
-	canonical.Struct(d, "step", w.Step, v.Step.FromWire)
-	canonical.Struct(d, "arguments", w.Arguments, v.Arguments.FromWire)
-	v.ArgumentTypes = canonical.Structs(d, "argument_types", w.ArgumentTypes, (*datatype.Type).FromWire)
-	v.Accumulators = canonical.Structs(d, "accumulators", w.Accumulators, (*Accumulator).FromWire)
-	v.StateFingerprint = d.Bytes("state_fingerprint", w.StateFingerprint)
-	if w.HasAlignment() {
+// WindowProcessorFromWire reads the wire form of the record.
+func WindowProcessorFromWire(d *canonical.Decoder, v *WindowProcessor) {
+	if d.Enter("width", 0) {
+		WindowBoundFromWire(d, &v.Width)
+		d.Leave()
+	}
+	if d.Enter("step", 1) {
+		WindowBoundFromWire(d, &v.Step)
+		d.Leave()
+	}
+	if d.Enter("arguments", 2) {
+		ValuesFromWire(d, &v.Arguments)
+		d.Leave()
+	}
+	if n := d.List("argument_types", 3); n > 0 {
+		v.ArgumentTypes = make([]datatype.Type, n)
+		for i := 0; d.Element(i); i++ {
+			datatype.TypeFromWire(d, &v.ArgumentTypes[i])
+		}
+	}
+	if n := d.List("accumulators", 4); n > 0 {
+		v.Accumulators = make([]Accumulator, n)
+		for i := 0; d.Element(i); i++ {
+			AccumulatorFromWire(d, &v.Accumulators[i])
+		}
+	}
+	v.StateFingerprint = d.Bytes("state_fingerprint", 5)
+	if d.Has(6) && d.Enter("alignment", 6) {
 		v.Alignment = new(Alignment)
-		canonical.Struct(d, "alignment", w.Alignment, v.Alignment.FromWire)
+		AlignmentFromWire(d, v.Alignment)
+		d.Leave()
 	}
-	v.Groups = canonical.Scalars[uint32](d, "groups", w.Groups)
-	v.Gap = w.Gap()
-	v.UntilEnd = w.UntilEnd()
+	v.Groups = d.Uint32List("groups", 7)
+	v.Gap = d.Int64(0)
+	v.UntilEnd = d.Bool(64)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Alignment) ToWire(w revisionwire.Alignment, e *canonical.Encoder) {
-	w.SetOffset(v.Offset)
-	w.SetLateness(v.Lateness)
+// AlignmentToWire fills the wire form of the record.
+func AlignmentToWire(e *canonical.Encoder, v *Alignment) {
+	e.Int64(0, v.Offset)
+	e.Int64(8, v.Lateness)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Alignment) FromWire(w revisionwire.Alignment, d *canonical.Decoder) {
-	v.Offset = w.Offset()
-	v.Lateness = w.Lateness()
+// AlignmentFromWire reads the wire form of the record.
+func AlignmentFromWire(d *canonical.Decoder, v *Alignment) {
+	v.Offset = d.Int64(0)
+	v.Lateness = d.Int64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Processor) ToWire(w revisionwire.Processor, e *canonical.Encoder) {
-	w.SetDetached(v.Detached)
-	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*Input).ToWire)
-	w.SetSchema(v.Schema)
-	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
-	if v.Filter != nil {
-		canonical.PutStruct(e, "filter", w.NewFilter, v.Filter.ToWire)
+// ProcessorToWire fills the wire form of the record.
+func ProcessorToWire(e *canonical.Encoder, v *Processor) {
+	e.Bool(0, v.Detached)
+	if e.List("inputs", 0, len(v.Inputs), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			InputToWire(e, &v.Inputs[i])
+		}
 	}
-	canonical.PutUnion(e, "operation", v.Operation, w.NewOperation, ProcessorOperationToWire)
-	canonical.PutStructs(e, "routes", v.Routes, canonical.SizedList(w.Segment(), v.Routes, (*Route).WireSize, w.SetRoutes), (*Route).ToWire)
+	e.Uint32(4, v.Schema)
+	if e.List("states", 1, len(v.States), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			StateDependencyToWire(e, &v.States[i])
+		}
+	}
+	if v.Filter != nil && e.Enter("filter", 2, canonical.SizeOf(1, 1)) {
+		FilterToWire(e, v.Filter)
+		e.Leave()
+	}
+	if e.Enter("operation", 3, canonical.UnionSize()) {
+		ProcessorOperationToWire(e, v.Operation)
+		e.Leave()
+	}
+	if e.List("routes", 4, len(v.Routes), canonical.Longest(v.Routes, (*Route).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			RouteToWire(e, &v.Routes[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Processor) FromWire(w revisionwire.Processor, d *canonical.Decoder) {
-	v.Detached = w.Detached()
-	v.Inputs = canonical.Structs(d, "inputs", w.Inputs, (*Input).FromWire)
-	v.Schema = w.Schema()
-	v.States = canonical.Structs(d, "states", w.States, (*StateDependency).FromWire)
-	if w.HasFilter() {
+// ProcessorFromWire reads the wire form of the record.
+func ProcessorFromWire(d *canonical.Decoder, v *Processor) {
+	v.Detached = d.Bool(0)
+	if n := d.List("inputs", 0); n > 0 {
+		v.Inputs = make([]Input, n)
+		for i := 0; d.Element(i); i++ {
+			InputFromWire(d, &v.Inputs[i])
+		}
+	}
+	v.Schema = d.Uint32(4)
+	if n := d.List("states", 1); n > 0 {
+		v.States = make([]StateDependency, n)
+		for i := 0; d.Element(i); i++ {
+			StateDependencyFromWire(d, &v.States[i])
+		}
+	}
+	if d.Has(2) && d.Enter("filter", 2) {
 		v.Filter = new(Filter)
-		canonical.Struct(d, "filter", w.Filter, v.Filter.FromWire)
+		FilterFromWire(d, v.Filter)
+		d.Leave()
 	}
-	v.Operation = canonical.Union(d, "operation", w.Operation, ProcessorOperationFromWire)
-	v.Routes = canonical.Structs(d, "routes", w.Routes, (*Route).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Conflict) ToWire(w revisionwire.Conflict, e *canonical.Encoder) {
-	canonical.PutTexts(e, "columns", v.Columns, w.NewColumns)
-	w.SetUpdate(v.Update)
-	if v.Newer != "" {
-		e.Text("newer", v.Newer, w.SetNewer)
+	if d.Enter("operation", 3) {
+		v.Operation = ProcessorOperationFromWire(d)
+		d.Leave()
 	}
-	if v.Deletes {
-		w.SetDeletes(v.Deletes)
+	if n := d.List("routes", 4); n > 0 {
+		v.Routes = make([]Route, n)
+		for i := 0; d.Element(i); i++ {
+			RouteFromWire(d, &v.Routes[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Conflict) FromWire(w revisionwire.Conflict, d *canonical.Decoder) {
-	v.Columns = canonical.Texts(d, "columns", w.Columns)
-	v.Update = w.Update()
-	v.Newer = d.Text("newer", w.Newer)
-	v.Deletes = w.Deletes()
+// ConflictToWire fills the wire form of the record.
+func ConflictToWire(e *canonical.Encoder, v *Conflict) {
+	e.TextList("columns", 0, v.Columns)
+	e.Bool(0, v.Update)
+	e.Text("newer", 1, v.Newer)
+	e.Bool(1, v.Deletes)
 }
 
-// ToWire fills the wire form of the record.
-func (v *PostgresSink) ToWire(w revisionwire.PostgresSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("table", v.Table, w.SetTable)
-	if v.Conflict != nil {
-		canonical.PutStruct(e, "conflict", canonical.Sized(w.Segment(), v.Conflict.WireSize(), w.SetConflict), v.Conflict.ToWire)
+// ConflictFromWire reads the wire form of the record.
+func ConflictFromWire(d *canonical.Decoder, v *Conflict) {
+	v.Columns = d.TextList("columns", 0)
+	v.Update = d.Bool(0)
+	v.Newer = d.Text("newer", 1)
+	v.Deletes = d.Bool(1)
+}
+
+// PostgresSinkToWire fills the wire form of the record.
+func PostgresSinkToWire(e *canonical.Encoder, v *PostgresSink) {
+	e.Uint32(0, v.Client)
+	e.Text("table", 0, v.Table)
+	if v.Conflict != nil && e.Enter("conflict", 1, v.Conflict.WireSize()) {
+		ConflictToWire(e, v.Conflict)
+		e.Leave()
 	}
-	w.SetMaxBatch(v.MaxBatch)
+	e.Uint64(8, v.MaxBatch)
 }
 
-// FromWire reads the wire form of the record.
-func (v *PostgresSink) FromWire(w revisionwire.PostgresSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Table = d.Text("table", w.Table)
-	if w.HasConflict() {
+// PostgresSinkFromWire reads the wire form of the record.
+func PostgresSinkFromWire(d *canonical.Decoder, v *PostgresSink) {
+	v.Client = d.Uint32(0)
+	v.Table = d.Text("table", 0)
+	if d.Has(1) && d.Enter("conflict", 1) {
 		v.Conflict = new(Conflict)
-		canonical.Struct(d, "conflict", w.Conflict, v.Conflict.FromWire)
+		ConflictFromWire(d, v.Conflict)
+		d.Leave()
 	}
-	v.MaxBatch = w.MaxBatch()
+	v.MaxBatch = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *MySQLSink) ToWire(w revisionwire.MySQLSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("table", v.Table, w.SetTable)
-	if v.Conflict != nil {
-		canonical.PutStruct(e, "conflict", canonical.Sized(w.Segment(), v.Conflict.WireSize(), w.SetConflict), v.Conflict.ToWire)
+// MySQLSinkToWire fills the wire form of the record.
+func MySQLSinkToWire(e *canonical.Encoder, v *MySQLSink) {
+	e.Uint32(0, v.Client)
+	e.Text("table", 0, v.Table)
+	if v.Conflict != nil && e.Enter("conflict", 1, v.Conflict.WireSize()) {
+		ConflictToWire(e, v.Conflict)
+		e.Leave()
 	}
-	w.SetMaxBatch(v.MaxBatch)
+	e.Uint64(8, v.MaxBatch)
 }
 
-// FromWire reads the wire form of the record.
-func (v *MySQLSink) FromWire(w revisionwire.MySQLSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Table = d.Text("table", w.Table)
-	if w.HasConflict() {
+// MySQLSinkFromWire reads the wire form of the record.
+func MySQLSinkFromWire(d *canonical.Decoder, v *MySQLSink) {
+	v.Client = d.Uint32(0)
+	v.Table = d.Text("table", 0)
+	if d.Has(1) && d.Enter("conflict", 1) {
 		v.Conflict = new(Conflict)
-		canonical.Struct(d, "conflict", w.Conflict, v.Conflict.FromWire)
+		ConflictFromWire(d, v.Conflict)
+		d.Leave()
 	}
-	v.MaxBatch = w.MaxBatch()
+	v.MaxBatch = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SQSSource) ToWire(w revisionwire.SQSSource, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("queue", v.Queue, w.SetQueue)
-	w.SetInstances(v.Instances)
+// SQSSourceToWire fills the wire form of the record.
+func SQSSourceToWire(e *canonical.Encoder, v *SQSSource) {
+	e.Uint32(0, v.Client)
+	e.Text("queue", 0, v.Queue)
+	e.Uint64(8, v.Instances)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SQSSource) FromWire(w revisionwire.SQSSource, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Queue = d.Text("queue", w.Queue)
-	v.Instances = w.Instances()
+// SQSSourceFromWire reads the wire form of the record.
+func SQSSourceFromWire(d *canonical.Decoder, v *SQSSource) {
+	v.Client = d.Uint32(0)
+	v.Queue = d.Text("queue", 0)
+	v.Instances = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SQSSink) ToWire(w revisionwire.SQSSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("queue", v.Queue, w.SetQueue)
-	w.SetBatch(v.Batch)
-	w.SetByBranch(v.ByBranch)
+// SQSSinkToWire fills the wire form of the record.
+func SQSSinkToWire(e *canonical.Encoder, v *SQSSink) {
+	e.Uint32(0, v.Client)
+	e.Text("queue", 0, v.Queue)
+	e.Bool(32, v.Batch)
+	e.Bool(33, v.ByBranch)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SQSSink) FromWire(w revisionwire.SQSSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Queue = d.Text("queue", w.Queue)
-	v.Batch = w.Batch()
-	v.ByBranch = w.ByBranch()
+// SQSSinkFromWire reads the wire form of the record.
+func SQSSinkFromWire(d *canonical.Decoder, v *SQSSink) {
+	v.Client = d.Uint32(0)
+	v.Queue = d.Text("queue", 0)
+	v.Batch = d.Bool(32)
+	v.ByBranch = d.Bool(33)
 }
 
-// ToWire fills the wire form of the record.
-func (v *PulsarSource) ToWire(w revisionwire.PulsarSource, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("topic", v.Topic, w.SetTopic)
-	e.Text("subscription", v.Subscription, w.SetSubscription)
-	w.SetInstances(v.Instances)
+// PulsarSourceToWire fills the wire form of the record.
+func PulsarSourceToWire(e *canonical.Encoder, v *PulsarSource) {
+	e.Uint32(0, v.Client)
+	e.Text("topic", 0, v.Topic)
+	e.Text("subscription", 1, v.Subscription)
+	e.Uint64(8, v.Instances)
 }
 
-// FromWire reads the wire form of the record.
-func (v *PulsarSource) FromWire(w revisionwire.PulsarSource, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Topic = d.Text("topic", w.Topic)
-	v.Subscription = d.Text("subscription", w.Subscription)
-	v.Instances = w.Instances()
+// PulsarSourceFromWire reads the wire form of the record.
+func PulsarSourceFromWire(d *canonical.Decoder, v *PulsarSource) {
+	v.Client = d.Uint32(0)
+	v.Topic = d.Text("topic", 0)
+	v.Subscription = d.Text("subscription", 1)
+	v.Instances = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *PulsarSink) ToWire(w revisionwire.PulsarSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("topic", v.Topic, w.SetTopic)
+// PulsarSinkToWire fills the wire form of the record.
+func PulsarSinkToWire(e *canonical.Encoder, v *PulsarSink) {
+	e.Uint32(0, v.Client)
+	e.Text("topic", 0, v.Topic)
 }
 
-// FromWire reads the wire form of the record.
-func (v *PulsarSink) FromWire(w revisionwire.PulsarSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Topic = d.Text("topic", w.Topic)
+// PulsarSinkFromWire reads the wire form of the record.
+func PulsarSinkFromWire(d *canonical.Decoder, v *PulsarSink) {
+	v.Client = d.Uint32(0)
+	v.Topic = d.Text("topic", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *ClickhouseSink) ToWire(w revisionwire.ClickhouseSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("table", v.Table, w.SetTable)
-	w.SetMaxBatch(v.MaxBatch)
+// ClickhouseSinkToWire fills the wire form of the record.
+func ClickhouseSinkToWire(e *canonical.Encoder, v *ClickhouseSink) {
+	e.Uint32(0, v.Client)
+	e.Text("table", 0, v.Table)
+	e.Uint64(8, v.MaxBatch)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ClickhouseSink) FromWire(w revisionwire.ClickhouseSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Table = d.Text("table", w.Table)
-	v.MaxBatch = w.MaxBatch()
+// ClickhouseSinkFromWire reads the wire form of the record.
+func ClickhouseSinkFromWire(d *canonical.Decoder, v *ClickhouseSink) {
+	v.Client = d.Uint32(0)
+	v.Table = d.Text("table", 0)
+	v.MaxBatch = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *MongoDBSink) ToWire(w revisionwire.MongoDBSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("collection", v.Collection, w.SetCollection)
-	if v.Conflict != nil {
-		canonical.PutStruct(e, "conflict", canonical.Sized(w.Segment(), v.Conflict.WireSize(), w.SetConflict), v.Conflict.ToWire)
+// MongoDBSinkToWire fills the wire form of the record.
+func MongoDBSinkToWire(e *canonical.Encoder, v *MongoDBSink) {
+	e.Uint32(0, v.Client)
+	e.Text("collection", 0, v.Collection)
+	if v.Conflict != nil && e.Enter("conflict", 1, v.Conflict.WireSize()) {
+		ConflictToWire(e, v.Conflict)
+		e.Leave()
 	}
-	w.SetMaxBatch(v.MaxBatch)
+	e.Uint64(8, v.MaxBatch)
 }
 
-// FromWire reads the wire form of the record.
-func (v *MongoDBSink) FromWire(w revisionwire.MongoDBSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Collection = d.Text("collection", w.Collection)
-	if w.HasConflict() {
+// MongoDBSinkFromWire reads the wire form of the record.
+func MongoDBSinkFromWire(d *canonical.Decoder, v *MongoDBSink) {
+	v.Client = d.Uint32(0)
+	v.Collection = d.Text("collection", 0)
+	if d.Has(1) && d.Enter("conflict", 1) {
 		v.Conflict = new(Conflict)
-		canonical.Struct(d, "conflict", w.Conflict, v.Conflict.FromWire)
+		ConflictFromWire(d, v.Conflict)
+		d.Leave()
 	}
-	v.MaxBatch = w.MaxBatch()
+	v.MaxBatch = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *KafkaSink) ToWire(w revisionwire.KafkaSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("topic", v.Topic, w.SetTopic)
+// KafkaSinkToWire fills the wire form of the record.
+func KafkaSinkToWire(e *canonical.Encoder, v *KafkaSink) {
+	e.Uint32(0, v.Client)
+	e.Text("topic", 0, v.Topic)
 }
 
-// FromWire reads the wire form of the record.
-func (v *KafkaSink) FromWire(w revisionwire.KafkaSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Topic = d.Text("topic", w.Topic)
+// KafkaSinkFromWire reads the wire form of the record.
+func KafkaSinkFromWire(d *canonical.Decoder, v *KafkaSink) {
+	v.Client = d.Uint32(0)
+	v.Topic = d.Text("topic", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *RedisSink) ToWire(w revisionwire.RedisSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("channel", v.Channel, w.SetChannel)
+// RedisSinkToWire fills the wire form of the record.
+func RedisSinkToWire(e *canonical.Encoder, v *RedisSink) {
+	e.Uint32(0, v.Client)
+	e.Text("channel", 0, v.Channel)
 }
 
-// FromWire reads the wire form of the record.
-func (v *RedisSink) FromWire(w revisionwire.RedisSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Channel = d.Text("channel", w.Channel)
+// RedisSinkFromWire reads the wire form of the record.
+func RedisSinkFromWire(d *canonical.Decoder, v *RedisSink) {
+	v.Client = d.Uint32(0)
+	v.Channel = d.Text("channel", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *MQTTSink) ToWire(w revisionwire.MQTTSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("topic", v.Topic, w.SetTopic)
-	w.SetQoS(v.QoS)
+// MQTTSinkToWire fills the wire form of the record.
+func MQTTSinkToWire(e *canonical.Encoder, v *MQTTSink) {
+	e.Uint32(0, v.Client)
+	e.Text("topic", 0, v.Topic)
+	e.Uint8(4, v.QoS)
 }
 
-// FromWire reads the wire form of the record.
-func (v *MQTTSink) FromWire(w revisionwire.MQTTSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Topic = d.Text("topic", w.Topic)
-	v.QoS = w.QoS()
+// MQTTSinkFromWire reads the wire form of the record.
+func MQTTSinkFromWire(d *canonical.Decoder, v *MQTTSink) {
+	v.Client = d.Uint32(0)
+	v.Topic = d.Text("topic", 0)
+	v.QoS = d.Uint8(4)
 }
 
-// ToWire fills the wire form of the record.
-func (v *NatsSink) ToWire(w revisionwire.NatsSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("subject", v.Subject, w.SetSubject)
+// NatsSinkToWire fills the wire form of the record.
+func NatsSinkToWire(e *canonical.Encoder, v *NatsSink) {
+	e.Uint32(0, v.Client)
+	e.Text("subject", 0, v.Subject)
 }
 
-// FromWire reads the wire form of the record.
-func (v *NatsSink) FromWire(w revisionwire.NatsSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Subject = d.Text("subject", w.Subject)
+// NatsSinkFromWire reads the wire form of the record.
+func NatsSinkFromWire(d *canonical.Decoder, v *NatsSink) {
+	v.Client = d.Uint32(0)
+	v.Subject = d.Text("subject", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *RabbitMQSink) ToWire(w revisionwire.RabbitMQSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	e.Text("queue", v.Queue, w.SetQueue)
+// RabbitMQSinkToWire fills the wire form of the record.
+func RabbitMQSinkToWire(e *canonical.Encoder, v *RabbitMQSink) {
+	e.Uint32(0, v.Client)
+	e.Text("queue", 0, v.Queue)
 }
 
-// FromWire reads the wire form of the record.
-func (v *RabbitMQSink) FromWire(w revisionwire.RabbitMQSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Queue = d.Text("queue", w.Queue)
+// RabbitMQSinkFromWire reads the wire form of the record.
+func RabbitMQSinkFromWire(d *canonical.Decoder, v *RabbitMQSink) {
+	v.Client = d.Uint32(0)
+	v.Queue = d.Text("queue", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SentrySink) ToWire(w revisionwire.SentrySink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
+// SentrySinkToWire fills the wire form of the record.
+func SentrySinkToWire(e *canonical.Encoder, v *SentrySink) {
+	e.Uint32(0, v.Client)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SentrySink) FromWire(w revisionwire.SentrySink, d *canonical.Decoder) {
-	v.Client = w.Client()
+// SentrySinkFromWire reads the wire form of the record.
+func SentrySinkFromWire(d *canonical.Decoder, v *SentrySink) {
+	v.Client = d.Uint32(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SyslogSink) ToWire(w revisionwire.SyslogSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
+// SyslogSinkToWire fills the wire form of the record.
+func SyslogSinkToWire(e *canonical.Encoder, v *SyslogSink) {
+	e.Uint32(0, v.Client)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SyslogSink) FromWire(w revisionwire.SyslogSink, d *canonical.Decoder) {
-	v.Client = w.Client()
+// SyslogSinkFromWire reads the wire form of the record.
+func SyslogSinkFromWire(d *canonical.Decoder, v *SyslogSink) {
+	v.Client = d.Uint32(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Commit) ToWire(w revisionwire.Commit, e *canonical.Encoder) {
-	w.SetInterval(v.Interval)
-	w.SetMaxBytes(v.MaxBytes)
+// CommitToWire fills the wire form of the record.
+func CommitToWire(e *canonical.Encoder, v *Commit) {
+	e.Int64(0, v.Interval)
+	e.Uint64(8, v.MaxBytes)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Commit) FromWire(w revisionwire.Commit, d *canonical.Decoder) {
-	v.Interval = w.Interval()
-	v.MaxBytes = w.MaxBytes()
+// CommitFromWire reads the wire form of the record.
+func CommitFromWire(d *canonical.Decoder, v *Commit) {
+	v.Interval = d.Int64(0)
+	v.MaxBytes = d.Uint64(8)
 }
 
-// ToWire fills the wire form of the record.
-func (v *IcebergSink) ToWire(w revisionwire.IcebergSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	w.SetCatalog(v.Catalog)
-	e.Text("table", v.Table, w.SetTable)
-	e.Text("location", v.Location, w.SetLocation)
-	canonical.PutStruct(e, "commit", w.NewCommit, v.Commit.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *IcebergSink) FromWire(w revisionwire.IcebergSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	v.Catalog = w.Catalog()
-	v.Table = d.Text("table", w.Table)
-	v.Location = d.Text("location", w.Location)
-	canonical.Struct(d, "commit", w.Commit, v.Commit.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Objects) ToWire(w revisionwire.Objects, e *canonical.Encoder) {
-	e.Text("location", v.Location, w.SetLocation)
-	canonical.PutTexts(e, "partitions", v.Partitions, w.NewPartitions)
-	canonical.PutEnum(e, "compression", v.Compression, w.SetCompression)
-	canonical.PutStruct(e, "commit", w.NewCommit, v.Commit.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Objects) FromWire(w revisionwire.Objects, d *canonical.Decoder) {
-	v.Location = d.Text("location", w.Location)
-	v.Partitions = canonical.Texts(d, "partitions", w.Partitions)
-	v.Compression = canonical.Enum[Compression](d, "compression", w.Compression())
-	canonical.Struct(d, "commit", w.Commit, v.Commit.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ParquetSink) ToWire(w revisionwire.ParquetSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	canonical.PutStruct(e, "objects", w.NewObjects, v.Objects.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ParquetSink) FromWire(w revisionwire.ParquetSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	canonical.Struct(d, "objects", w.Objects, v.Objects.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *LinesSink) ToWire(w revisionwire.LinesSink, e *canonical.Encoder) {
-	w.SetClient(v.Client)
-	canonical.PutStruct(e, "objects", w.NewObjects, v.Objects.ToWire)
-	e.Text("extension", v.Extension, w.SetExtension)
-}
-
-// FromWire reads the wire form of the record.
-func (v *LinesSink) FromWire(w revisionwire.LinesSink, d *canonical.Decoder) {
-	v.Client = w.Client()
-	canonical.Struct(d, "objects", w.Objects, v.Objects.FromWire)
-	v.Extension = d.Text("extension", w.Extension)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Emitter) ToWire(w revisionwire.Emitter, e *canonical.Encoder) {
-	w.SetDetached(v.Detached)
-	canonical.PutStructs(e, "inputs", v.Inputs, w.NewInputs, (*Input).ToWire)
-	w.SetSchema(v.Schema)
-	canonical.PutStructs(e, "states", v.States, w.NewStates, (*StateDependency).ToWire)
-	canonical.PutUnion(e, "sink", v.Sink, w.NewSink, SinkToWire)
-	canonical.PutStruct(e, "delivery", w.NewDelivery, v.Delivery.ToWire)
-	w.SetCodec(v.Codec)
-	canonical.PutStruct(e, "construction", canonical.Sized(w.Segment(), v.Construction.WireSize(), w.SetConstruction), v.Construction.ToWire)
-	canonical.PutStruct(e, "flush", w.NewFlush, v.Flush.ToWire)
-	canonical.PutStruct(e, "on_error", w.NewOnError, v.OnError.ToWire)
-	canonical.PutEnum(e, "general_error", v.GeneralError, w.SetGeneralError)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Emitter) FromWire(w revisionwire.Emitter, d *canonical.Decoder) {
-	v.Detached = w.Detached()
-	v.Inputs = canonical.Structs(d, "inputs", w.Inputs, (*Input).FromWire)
-	v.Schema = w.Schema()
-	v.States = canonical.Structs(d, "states", w.States, (*StateDependency).FromWire)
-	v.Sink = canonical.Union(d, "sink", w.Sink, SinkFromWire)
-	canonical.Struct(d, "delivery", w.Delivery, v.Delivery.FromWire)
-	v.Codec = w.Codec()
-	canonical.Struct(d, "construction", w.Construction, v.Construction.FromWire)
-	canonical.Struct(d, "flush", w.Flush, v.Flush.FromWire)
-	canonical.Struct(d, "on_error", w.OnError, v.OnError.FromWire)
-	v.GeneralError = canonical.Enum[ErrorAction](d, "general_error", w.GeneralError())
-}
-
-// ToWire fills the wire form of the record.
-func (v *RelayNode) ToWire(w revisionwire.RelayNode, e *canonical.Encoder) {
-	w.SetRelay(v.Relay)
-}
-
-// FromWire reads the wire form of the record.
-func (v *RelayNode) FromWire(w revisionwire.RelayNode, d *canonical.Decoder) {
-	v.Relay = w.Relay()
-}
-
-// ToWire fills the wire form of the record.
-func (v *Node) ToWire(w revisionwire.Node, e *canonical.Encoder) {
-	canonical.PutStruct(e, "identity", w.NewIdentity, v.Identity.ToWire)
-	e.Bytes("schema_fingerprint", v.SchemaFingerprint, w.SetSchemaFingerprint)
-	canonical.PutStruct(e, "branch", w.NewBranch, v.Branch.ToWire)
-	canonical.PutStruct(e, "placement", canonical.Sized(w.Segment(), v.Placement.WireSize(), w.SetPlacement), v.Placement.ToWire)
-	canonical.PutScalars(e, "gate_relays", v.GateRelays, w.NewGateRelays)
-	e.Bytes("plan_identity", v.PlanIdentity, w.SetPlanIdentity)
-	canonical.PutUnion(e, "plan", v.Plan, w.NewPlan, PlanToWire)
-	if v.State != nil {
-		canonical.PutStruct(e, "state", canonical.Sized(w.Segment(), v.State.WireSize(), w.SetState), v.State.ToWire)
+// IcebergSinkToWire fills the wire form of the record.
+func IcebergSinkToWire(e *canonical.Encoder, v *IcebergSink) {
+	e.Uint32(0, v.Client)
+	e.Uint32(4, v.Catalog)
+	e.Text("table", 0, v.Table)
+	e.Text("location", 1, v.Location)
+	if e.Enter("commit", 2, canonical.SizeOf(2, 0)) {
+		CommitToWire(e, &v.Commit)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Node) FromWire(w revisionwire.Node, d *canonical.Decoder) {
-	canonical.Struct(d, "identity", w.Identity, v.Identity.FromWire)
-	v.SchemaFingerprint = d.Bytes("schema_fingerprint", w.SchemaFingerprint)
-	canonical.Struct(d, "branch", w.Branch, v.Branch.FromWire)
-	canonical.Struct(d, "placement", w.Placement, v.Placement.FromWire)
-	v.GateRelays = canonical.Scalars[uint32](d, "gate_relays", w.GateRelays)
-	v.PlanIdentity = d.Bytes("plan_identity", w.PlanIdentity)
-	v.Plan = canonical.Union(d, "plan", w.Plan, PlanFromWire)
-	if w.HasState() {
+// IcebergSinkFromWire reads the wire form of the record.
+func IcebergSinkFromWire(d *canonical.Decoder, v *IcebergSink) {
+	v.Client = d.Uint32(0)
+	v.Catalog = d.Uint32(4)
+	v.Table = d.Text("table", 0)
+	v.Location = d.Text("location", 1)
+	if d.Enter("commit", 2) {
+		CommitFromWire(d, &v.Commit)
+		d.Leave()
+	}
+}
+
+// ObjectsToWire fills the wire form of the record.
+func ObjectsToWire(e *canonical.Encoder, v *Objects) {
+	e.Text("location", 0, v.Location)
+	e.TextList("partitions", 1, v.Partitions)
+	e.Enum("compression", 0, uint8(v.Compression), 4)
+	if e.Enter("commit", 2, canonical.SizeOf(2, 0)) {
+		CommitToWire(e, &v.Commit)
+		e.Leave()
+	}
+}
+
+// ObjectsFromWire reads the wire form of the record.
+func ObjectsFromWire(d *canonical.Decoder, v *Objects) {
+	v.Location = d.Text("location", 0)
+	v.Partitions = d.TextList("partitions", 1)
+	v.Compression = Compression(d.Enum("compression", 0, 4))
+	if d.Enter("commit", 2) {
+		CommitFromWire(d, &v.Commit)
+		d.Leave()
+	}
+}
+
+// ParquetSinkToWire fills the wire form of the record.
+func ParquetSinkToWire(e *canonical.Encoder, v *ParquetSink) {
+	e.Uint32(0, v.Client)
+	if e.Enter("objects", 0, canonical.SizeOf(1, 3)) {
+		ObjectsToWire(e, &v.Objects)
+		e.Leave()
+	}
+}
+
+// ParquetSinkFromWire reads the wire form of the record.
+func ParquetSinkFromWire(d *canonical.Decoder, v *ParquetSink) {
+	v.Client = d.Uint32(0)
+	if d.Enter("objects", 0) {
+		ObjectsFromWire(d, &v.Objects)
+		d.Leave()
+	}
+}
+
+// LinesSinkToWire fills the wire form of the record.
+func LinesSinkToWire(e *canonical.Encoder, v *LinesSink) {
+	e.Uint32(0, v.Client)
+	if e.Enter("objects", 0, canonical.SizeOf(1, 3)) {
+		ObjectsToWire(e, &v.Objects)
+		e.Leave()
+	}
+	e.Text("extension", 1, v.Extension)
+}
+
+// LinesSinkFromWire reads the wire form of the record.
+func LinesSinkFromWire(d *canonical.Decoder, v *LinesSink) {
+	v.Client = d.Uint32(0)
+	if d.Enter("objects", 0) {
+		ObjectsFromWire(d, &v.Objects)
+		d.Leave()
+	}
+	v.Extension = d.Text("extension", 1)
+}
+
+// EmitterToWire fills the wire form of the record.
+func EmitterToWire(e *canonical.Encoder, v *Emitter) {
+	e.Bool(0, v.Detached)
+	if e.List("inputs", 0, len(v.Inputs), canonical.SizeOf(1, 2)) {
+		for i := 0; e.Element(i); i++ {
+			InputToWire(e, &v.Inputs[i])
+		}
+	}
+	e.Uint32(4, v.Schema)
+	if e.List("states", 1, len(v.States), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			StateDependencyToWire(e, &v.States[i])
+		}
+	}
+	if e.Enter("sink", 2, canonical.UnionSize()) {
+		SinkToWire(e, v.Sink)
+		e.Leave()
+	}
+	if e.Enter("delivery", 3, canonical.SizeOf(4, 1)) {
+		DeliveryToWire(e, &v.Delivery)
+		e.Leave()
+	}
+	e.Uint32(8, v.Codec)
+	if e.Enter("construction", 4, v.Construction.WireSize()) {
+		ConstructionToWire(e, &v.Construction)
+		e.Leave()
+	}
+	if e.Enter("flush", 5, canonical.SizeOf(2, 0)) {
+		FlushToWire(e, &v.Flush)
+		e.Leave()
+	}
+	if e.Enter("on_error", 6, canonical.SizeOf(1, 1)) {
+		ErrorPolicyToWire(e, &v.OnError)
+		e.Leave()
+	}
+	e.Enum("general_error", 2, uint8(v.GeneralError), 3)
+}
+
+// EmitterFromWire reads the wire form of the record.
+func EmitterFromWire(d *canonical.Decoder, v *Emitter) {
+	v.Detached = d.Bool(0)
+	if n := d.List("inputs", 0); n > 0 {
+		v.Inputs = make([]Input, n)
+		for i := 0; d.Element(i); i++ {
+			InputFromWire(d, &v.Inputs[i])
+		}
+	}
+	v.Schema = d.Uint32(4)
+	if n := d.List("states", 1); n > 0 {
+		v.States = make([]StateDependency, n)
+		for i := 0; d.Element(i); i++ {
+			StateDependencyFromWire(d, &v.States[i])
+		}
+	}
+	if d.Enter("sink", 2) {
+		v.Sink = SinkFromWire(d)
+		d.Leave()
+	}
+	if d.Enter("delivery", 3) {
+		DeliveryFromWire(d, &v.Delivery)
+		d.Leave()
+	}
+	v.Codec = d.Uint32(8)
+	if d.Enter("construction", 4) {
+		ConstructionFromWire(d, &v.Construction)
+		d.Leave()
+	}
+	if d.Enter("flush", 5) {
+		FlushFromWire(d, &v.Flush)
+		d.Leave()
+	}
+	if d.Enter("on_error", 6) {
+		ErrorPolicyFromWire(d, &v.OnError)
+		d.Leave()
+	}
+	v.GeneralError = ErrorAction(d.Enum("general_error", 2, 3))
+}
+
+// RelayNodeToWire fills the wire form of the record.
+func RelayNodeToWire(e *canonical.Encoder, v *RelayNode) {
+	e.Uint32(0, v.Relay)
+}
+
+// RelayNodeFromWire reads the wire form of the record.
+func RelayNodeFromWire(d *canonical.Decoder, v *RelayNode) {
+	v.Relay = d.Uint32(0)
+}
+
+// NodeToWire fills the wire form of the record.
+func NodeToWire(e *canonical.Encoder, v *Node) {
+	if e.Enter("identity", 0, canonical.SizeOf(1, 1)) {
+		IdentityToWire(e, &v.Identity)
+		e.Leave()
+	}
+	e.Bytes("schema_fingerprint", 1, v.SchemaFingerprint)
+	if e.Enter("branch", 2, canonical.SizeOf(1, 0)) {
+		BranchContractToWire(e, &v.Branch)
+		e.Leave()
+	}
+	if e.Enter("placement", 3, v.Placement.WireSize()) {
+		PlacementToWire(e, &v.Placement)
+		e.Leave()
+	}
+	e.Uint32List("gate_relays", 4, v.GateRelays)
+	e.Bytes("plan_identity", 5, v.PlanIdentity)
+	if e.Enter("plan", 6, canonical.UnionSize()) {
+		PlanToWire(e, v.Plan)
+		e.Leave()
+	}
+	if v.State != nil && e.Enter("state", 7, v.State.WireSize()) {
+		StateMeaningToWire(e, v.State)
+		e.Leave()
+	}
+}
+
+// NodeFromWire reads the wire form of the record.
+func NodeFromWire(d *canonical.Decoder, v *Node) {
+	if d.Enter("identity", 0) {
+		IdentityFromWire(d, &v.Identity)
+		d.Leave()
+	}
+	v.SchemaFingerprint = d.Bytes("schema_fingerprint", 1)
+	if d.Enter("branch", 2) {
+		BranchContractFromWire(d, &v.Branch)
+		d.Leave()
+	}
+	if d.Enter("placement", 3) {
+		PlacementFromWire(d, &v.Placement)
+		d.Leave()
+	}
+	v.GateRelays = d.Uint32List("gate_relays", 4)
+	v.PlanIdentity = d.Bytes("plan_identity", 5)
+	if d.Enter("plan", 6) {
+		v.Plan = PlanFromWire(d)
+		d.Leave()
+	}
+	if d.Has(7) && d.Enter("state", 7) {
 		v.State = new(StateMeaning)
-		canonical.Struct(d, "state", w.State, v.State.FromWire)
+		StateMeaningFromWire(d, v.State)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *ExecutionRevision) ToWire(w revisionwire.ExecutionRevision, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
-	e.Bytes("source_digest", v.SourceDigest, w.SetSourceDigest)
-	e.Bytes("predecessor_digest", v.PredecessorDigest, w.SetPredecessorDigest)
-	e.Bytes("handoff_fingerprint", v.HandoffFingerprint, w.SetHandoffFingerprint)
-	w.SetClusterRevision(v.ClusterRevision)
-	canonical.PutEnum(e, "mode", v.Mode, w.SetMode)
-	w.SetStartVersion(v.StartVersion)
-	if v.Origin != nil {
-		canonical.PutStruct(e, "origin", w.NewOrigin, v.Origin.ToWire)
+// ExecutionRevisionToWire fills the wire form of the record.
+func ExecutionRevisionToWire(e *canonical.Encoder, v *ExecutionRevision) {
+	e.Text("domain", 0, v.Domain)
+	e.Bytes("source_digest", 1, v.SourceDigest)
+	e.Bytes("predecessor_digest", 2, v.PredecessorDigest)
+	e.Bytes("handoff_fingerprint", 3, v.HandoffFingerprint)
+	e.Uint64(0, v.ClusterRevision)
+	e.Enum("mode", 8, uint8(v.Mode), 2)
+	e.Uint64(16, v.StartVersion)
+	if v.Origin != nil && e.Enter("origin", 4, canonical.SizeOf(3, 0)) {
+		SourceOriginToWire(e, v.Origin)
+		e.Leave()
 	}
-	if v.Clock != nil {
-		canonical.PutStruct(e, "clock", w.NewClock, v.Clock.ToWire)
+	if v.Clock != nil && e.Enter("clock", 5, canonical.SizeOf(5, 0)) {
+		ClockToWire(e, v.Clock)
+		e.Leave()
 	}
-	canonical.PutStructs(e, "schemas", v.Schemas, w.NewSchemas, (*Schema).ToWire)
-	canonical.PutStructs(e, "branches", v.Branches, canonical.SizedList(w.Segment(), v.Branches, (*Branch).WireSize, w.SetBranches), (*Branch).ToWire)
-	canonical.PutStructs(e, "relays", v.Relays, canonical.SizedList(w.Segment(), v.Relays, (*Relay).WireSize, w.SetRelays), (*Relay).ToWire)
-	canonical.PutStructs(e, "codecs", v.Codecs, canonical.SizedList(w.Segment(), v.Codecs, (*Codec).WireSize, w.SetCodecs), (*Codec).ToWire)
-	canonical.PutStructs(e, "hash_maps", v.HashMaps, w.NewHashMaps, (*HashMap).ToWire)
-	canonical.PutStructs(e, "clients", v.Clients, canonical.SizedList(w.Segment(), v.Clients, (*Client).WireSize, w.SetClients), (*Client).ToWire)
-	canonical.PutStructs(e, "endpoints", v.Endpoints, canonical.SizedList(w.Segment(), v.Endpoints, (*Endpoint).WireSize, w.SetEndpoints), (*Endpoint).ToWire)
-	canonical.PutStructs(e, "certificates", v.Certificates, w.NewCertificates, (*Certificate).ToWire)
-	canonical.PutStructs(e, "nodes", v.Nodes, canonical.SizedList(w.Segment(), v.Nodes, (*Node).WireSize, w.SetNodes), (*Node).ToWire)
+	if e.List("schemas", 6, len(v.Schemas), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			SchemaToWire(e, &v.Schemas[i])
+		}
+	}
+	if e.List("branches", 7, len(v.Branches), canonical.Longest(v.Branches, (*Branch).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			BranchToWire(e, &v.Branches[i])
+		}
+	}
+	if e.List("relays", 8, len(v.Relays), canonical.Longest(v.Relays, (*Relay).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			RelayToWire(e, &v.Relays[i])
+		}
+	}
+	if e.List("codecs", 9, len(v.Codecs), canonical.Longest(v.Codecs, (*Codec).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			CodecToWire(e, &v.Codecs[i])
+		}
+	}
+	if e.List("hash_maps", 10, len(v.HashMaps), canonical.SizeOf(1, 3)) {
+		for i := 0; e.Element(i); i++ {
+			HashMapToWire(e, &v.HashMaps[i])
+		}
+	}
+	if e.List("clients", 11, len(v.Clients), canonical.Longest(v.Clients, (*Client).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			ClientToWire(e, &v.Clients[i])
+		}
+	}
+	if e.List("endpoints", 12, len(v.Endpoints), canonical.Longest(v.Endpoints, (*Endpoint).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			EndpointToWire(e, &v.Endpoints[i])
+		}
+	}
+	if e.List("certificates", 13, len(v.Certificates), canonical.SizeOf(0, 3)) {
+		for i := 0; e.Element(i); i++ {
+			CertificateToWire(e, &v.Certificates[i])
+		}
+	}
+	if e.List("nodes", 14, len(v.Nodes), canonical.Longest(v.Nodes, (*Node).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			NodeToWire(e, &v.Nodes[i])
+		}
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *ExecutionRevision) FromWire(w revisionwire.ExecutionRevision, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
-	v.SourceDigest = d.Bytes("source_digest", w.SourceDigest)
-	v.PredecessorDigest = d.Bytes("predecessor_digest", w.PredecessorDigest)
-	v.HandoffFingerprint = d.Bytes("handoff_fingerprint", w.HandoffFingerprint)
-	v.ClusterRevision = w.ClusterRevision()
-	v.Mode = canonical.Enum[BuildMode](d, "mode", w.Mode())
-	v.StartVersion = w.StartVersion()
-	if w.HasOrigin() {
+// ExecutionRevisionFromWire reads the wire form of the record.
+func ExecutionRevisionFromWire(d *canonical.Decoder, v *ExecutionRevision) {
+	v.Domain = d.Text("domain", 0)
+	v.SourceDigest = d.Bytes("source_digest", 1)
+	v.PredecessorDigest = d.Bytes("predecessor_digest", 2)
+	v.HandoffFingerprint = d.Bytes("handoff_fingerprint", 3)
+	v.ClusterRevision = d.Uint64(0)
+	v.Mode = BuildMode(d.Enum("mode", 8, 2))
+	v.StartVersion = d.Uint64(16)
+	if d.Has(4) && d.Enter("origin", 4) {
 		v.Origin = new(SourceOrigin)
-		canonical.Struct(d, "origin", w.Origin, v.Origin.FromWire)
+		SourceOriginFromWire(d, v.Origin)
+		d.Leave()
 	}
-	if w.HasClock() {
+	if d.Has(5) && d.Enter("clock", 5) {
 		v.Clock = new(Clock)
-		canonical.Struct(d, "clock", w.Clock, v.Clock.FromWire)
+		ClockFromWire(d, v.Clock)
+		d.Leave()
 	}
-	v.Schemas = canonical.Structs(d, "schemas", w.Schemas, (*Schema).FromWire)
-	v.Branches = canonical.Structs(d, "branches", w.Branches, (*Branch).FromWire)
-	v.Relays = canonical.Structs(d, "relays", w.Relays, (*Relay).FromWire)
-	v.Codecs = canonical.Structs(d, "codecs", w.Codecs, (*Codec).FromWire)
-	v.HashMaps = canonical.Structs(d, "hash_maps", w.HashMaps, (*HashMap).FromWire)
-	v.Clients = canonical.Structs(d, "clients", w.Clients, (*Client).FromWire)
-	v.Endpoints = canonical.Structs(d, "endpoints", w.Endpoints, (*Endpoint).FromWire)
-	v.Certificates = canonical.Structs(d, "certificates", w.Certificates, (*Certificate).FromWire)
-	v.Nodes = canonical.Structs(d, "nodes", w.Nodes, (*Node).FromWire)
+	if n := d.List("schemas", 6); n > 0 {
+		v.Schemas = make([]Schema, n)
+		for i := 0; d.Element(i); i++ {
+			SchemaFromWire(d, &v.Schemas[i])
+		}
+	}
+	if n := d.List("branches", 7); n > 0 {
+		v.Branches = make([]Branch, n)
+		for i := 0; d.Element(i); i++ {
+			BranchFromWire(d, &v.Branches[i])
+		}
+	}
+	if n := d.List("relays", 8); n > 0 {
+		v.Relays = make([]Relay, n)
+		for i := 0; d.Element(i); i++ {
+			RelayFromWire(d, &v.Relays[i])
+		}
+	}
+	if n := d.List("codecs", 9); n > 0 {
+		v.Codecs = make([]Codec, n)
+		for i := 0; d.Element(i); i++ {
+			CodecFromWire(d, &v.Codecs[i])
+		}
+	}
+	if n := d.List("hash_maps", 10); n > 0 {
+		v.HashMaps = make([]HashMap, n)
+		for i := 0; d.Element(i); i++ {
+			HashMapFromWire(d, &v.HashMaps[i])
+		}
+	}
+	if n := d.List("clients", 11); n > 0 {
+		v.Clients = make([]Client, n)
+		for i := 0; d.Element(i); i++ {
+			ClientFromWire(d, &v.Clients[i])
+		}
+	}
+	if n := d.List("endpoints", 12); n > 0 {
+		v.Endpoints = make([]Endpoint, n)
+		for i := 0; d.Element(i); i++ {
+			EndpointFromWire(d, &v.Endpoints[i])
+		}
+	}
+	if n := d.List("certificates", 13); n > 0 {
+		v.Certificates = make([]Certificate, n)
+		for i := 0; d.Element(i); i++ {
+			CertificateFromWire(d, &v.Certificates[i])
+		}
+	}
+	if n := d.List("nodes", 14); n > 0 {
+		v.Nodes = make([]Node, n)
+		for i := 0; d.Element(i); i++ {
+			NodeFromWire(d, &v.Nodes[i])
+		}
+	}
 }
 
 // ChangeToWire fills the wire form of the union.
-func ChangeToWire(value Change, w revisionwire.Change, e *canonical.Encoder) {
+func ChangeToWire(e *canonical.Encoder, value Change) {
 	switch v := value.(type) {
 	case *Unchanged:
-		canonical.PutVariant(e, w.NewUnchanged, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 0))
+		UnchangedToWire(e, v)
 	case *Install:
-		canonical.PutVariant(e, w.NewInstall, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 0))
+		InstallToWire(e, v)
 	case *Dynamic:
-		canonical.PutVariant(e, w.NewDynamic, v.ToWire)
+		e.Variant(3, canonical.SizeOf(0, 1))
+		DynamicToWire(e, v)
 	case *EntitySwap:
-		canonical.PutVariant(e, w.NewEntitySwap, v.ToWire)
+		e.Variant(4, canonical.SizeOf(0, 6))
+		EntitySwapToWire(e, v)
 	case *Lifecycle:
-		canonical.PutVariant(e, w.NewLifecycle, v.ToWire)
+		e.Variant(5, canonical.SizeOf(1, 0))
+		LifecycleToWire(e, v)
 	case *Rebuild:
-		canonical.PutVariant(e, w.NewRebuild, v.ToWire)
+		e.Variant(6, canonical.SizeOf(1, 0))
+		RebuildToWire(e, v)
 	case *Teardown:
-		canonical.PutVariant(e, w.NewTeardown, v.ToWire)
+		e.Variant(7, canonical.SizeOf(0, 0))
+		TeardownToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // ChangeFromWire reads the wire form of the union.
-func ChangeFromWire(w revisionwire.Change, d *canonical.Decoder) Change {
-	switch w.Which() {
-	case revisionwire.Change_Which_unchanged:
+func ChangeFromWire(d *canonical.Decoder) Change {
+	switch d.Variant(7) {
+	case 1:
 		v := new(Unchanged)
-		canonical.Variant(d, w.Unchanged, v.FromWire)
+		UnchangedFromWire(d, v)
 		return v
-	case revisionwire.Change_Which_install:
+	case 2:
 		v := new(Install)
-		canonical.Variant(d, w.Install, v.FromWire)
+		InstallFromWire(d, v)
 		return v
-	case revisionwire.Change_Which_dynamic:
+	case 3:
 		v := new(Dynamic)
-		canonical.Variant(d, w.Dynamic, v.FromWire)
+		DynamicFromWire(d, v)
 		return v
-	case revisionwire.Change_Which_entitySwap:
+	case 4:
 		v := new(EntitySwap)
-		canonical.Variant(d, w.EntitySwap, v.FromWire)
+		EntitySwapFromWire(d, v)
 		return v
-	case revisionwire.Change_Which_lifecycle:
+	case 5:
 		v := new(Lifecycle)
-		canonical.Variant(d, w.Lifecycle, v.FromWire)
+		LifecycleFromWire(d, v)
 		return v
-	case revisionwire.Change_Which_rebuild:
+	case 6:
 		v := new(Rebuild)
-		canonical.Variant(d, w.Rebuild, v.FromWire)
+		RebuildFromWire(d, v)
 		return v
-	case revisionwire.Change_Which_teardown:
+	case 7:
 		v := new(Teardown)
-		canonical.Variant(d, w.Teardown, v.FromWire)
+		TeardownFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // StepToWire fills the wire form of the union.
-func StepToWire(value Step, w revisionwire.Step, e *canonical.Encoder) {
+func StepToWire(e *canonical.Encoder, value Step) {
 	switch v := value.(type) {
 	case *Load:
-		canonical.PutVariant(e, w.NewLoad, v.ToWire)
+		e.Variant(1, canonical.SizeOf(1, 0))
+		LoadToWire(e, v)
 	case *ConstantInteger:
-		canonical.PutVariant(e, w.NewConstantInteger, v.ToWire)
+		e.Variant(2, canonical.SizeOf(1, 0))
+		ConstantIntegerToWire(e, v)
 	case *ConstantFloat:
-		canonical.PutVariant(e, w.NewConstantFloat, v.ToWire)
+		e.Variant(3, canonical.SizeOf(1, 0))
+		ConstantFloatToWire(e, v)
 	case *ConstantString:
-		canonical.PutVariant(e, w.NewConstantString, v.ToWire)
+		e.Variant(4, canonical.SizeOf(0, 1))
+		ConstantStringToWire(e, v)
 	case *ConstantBool:
-		canonical.PutVariant(e, w.NewConstantBool, v.ToWire)
+		e.Variant(5, canonical.SizeOf(1, 0))
+		ConstantBoolToWire(e, v)
 	case *ConstantNull:
-		canonical.PutVariant(e, w.NewConstantNull, v.ToWire)
+		e.Variant(6, canonical.SizeOf(0, 0))
+		ConstantNullToWire(e, v)
 	case *UnaryStep:
-		canonical.PutVariant(e, w.NewUnaryStep, v.ToWire)
+		e.Variant(7, canonical.SizeOf(1, 0))
+		UnaryStepToWire(e, v)
 	case *BinaryStep:
-		canonical.PutVariant(e, w.NewBinaryStep, v.ToWire)
+		e.Variant(8, canonical.SizeOf(2, 0))
+		BinaryStepToWire(e, v)
 	case *CastStep:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetCastStep), v.ToWire)
+		e.Variant(9, v.WireSize())
+		CastStepToWire(e, v)
 	case *CallStep:
-		canonical.PutVariant(e, w.NewCallStep, v.ToWire)
+		e.Variant(10, canonical.SizeOf(1, 1))
+		CallStepToWire(e, v)
 	case *LookupStep:
-		canonical.PutVariant(e, w.NewLookupStep, v.ToWire)
+		e.Variant(11, canonical.SizeOf(2, 0))
+		LookupStepToWire(e, v)
 	case *ArrayStep:
-		canonical.PutVariant(e, w.NewArrayStep, v.ToWire)
+		e.Variant(12, canonical.SizeOf(0, 1))
+		ArrayStepToWire(e, v)
 	case *ChooseStep:
-		canonical.PutVariant(e, w.NewChooseStep, v.ToWire)
+		e.Variant(13, canonical.SizeOf(0, 2))
+		ChooseStepToWire(e, v)
 	case *ScriptStep:
-		canonical.PutVariant(e, w.NewScriptStep, v.ToWire)
+		e.Variant(14, canonical.SizeOf(1, 2))
+		ScriptStepToWire(e, v)
 	case *DocumentStep:
-		canonical.PutVariant(e, w.NewDocumentStep, v.ToWire)
+		e.Variant(15, canonical.SizeOf(1, 2))
+		DocumentStepToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // StepFromWire reads the wire form of the union.
-func StepFromWire(w revisionwire.Step, d *canonical.Decoder) Step {
-	switch w.Which() {
-	case revisionwire.Step_Which_load:
+func StepFromWire(d *canonical.Decoder) Step {
+	switch d.Variant(15) {
+	case 1:
 		v := new(Load)
-		canonical.Variant(d, w.Load, v.FromWire)
+		LoadFromWire(d, v)
 		return v
-	case revisionwire.Step_Which_constantInteger:
+	case 2:
 		v := new(ConstantInteger)
-		canonical.Variant(d, w.ConstantInteger, v.FromWire)
+		ConstantIntegerFromWire(d, v)
 		return v
-	case revisionwire.Step_Which_constantFloat:
+	case 3:
 		v := new(ConstantFloat)
-		canonical.Variant(d, w.ConstantFloat, v.FromWire)
+		ConstantFloatFromWire(d, v)
 		return v
-	case revisionwire.Step_Which_constantString:
+	case 4:
 		v := new(ConstantString)
-		canonical.Variant(d, w.ConstantString, v.FromWire)
+		ConstantStringFromWire(d, v)
 		return v
-	case revisionwire.Step_Which_constantBool:
+	case 5:
 		v := new(ConstantBool)
-		canonical.Variant(d, w.ConstantBool, v.FromWire)
+		ConstantBoolFromWire(d, v)
 		return v
-	case revisionwire.Step_Which_constantNull:
+	case 6:
 		v := new(ConstantNull)
-		canonical.Variant(d, w.ConstantNull, v.FromWire)
+		ConstantNullFromWire(d, v)
 		return v
-	case revisionwire.Step_Which_unaryStep:
+	case 7:
 		v := new(UnaryStep)
-		canonical.Variant(d, w.UnaryStep, v.FromWire)
+		UnaryStepFromWire(d, v)
 		return v
-	case revisionwire.Step_Which_binaryStep:
+	case 8:
 		v := new(BinaryStep)
-		canonical.Variant(d, w.BinaryStep, v.FromWire)
+		BinaryStepFromWire(d, v)
 		return v
-	case revisionwire.Step_Which_castStep:
+	case 9:
 		v := new(CastStep)
-		canonical.Variant(d, w.CastStep, v.FromWire)
+		CastStepFromWire(d, v)
 		return v
-	case revisionwire.Step_Which_callStep:
+	case 10:
 		v := new(CallStep)
-		canonical.Variant(d, w.CallStep, v.FromWire)
+		CallStepFromWire(d, v)
 		return v
-	case revisionwire.Step_Which_lookupStep:
+	case 11:
 		v := new(LookupStep)
-		canonical.Variant(d, w.LookupStep, v.FromWire)
+		LookupStepFromWire(d, v)
 		return v
-	case revisionwire.Step_Which_arrayStep:
+	case 12:
 		v := new(ArrayStep)
-		canonical.Variant(d, w.ArrayStep, v.FromWire)
+		ArrayStepFromWire(d, v)
 		return v
-	case revisionwire.Step_Which_chooseStep:
+	case 13:
 		v := new(ChooseStep)
-		canonical.Variant(d, w.ChooseStep, v.FromWire)
+		ChooseStepFromWire(d, v)
 		return v
-	case revisionwire.Step_Which_scriptStep:
+	case 14:
 		v := new(ScriptStep)
-		canonical.Variant(d, w.ScriptStep, v.FromWire)
+		ScriptStepFromWire(d, v)
 		return v
-	case revisionwire.Step_Which_documentStep:
+	case 15:
 		v := new(DocumentStep)
-		canonical.Variant(d, w.DocumentStep, v.FromWire)
+		DocumentStepFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // ConstructionOperationToWire fills the wire form of the union.
-func ConstructionOperationToWire(value ConstructionOperation, w revisionwire.ConstructionOperation, e *canonical.Encoder) {
+func ConstructionOperationToWire(e *canonical.Encoder, value ConstructionOperation) {
 	switch v := value.(type) {
 	case *InheritColumn:
-		canonical.PutVariant(e, w.NewInheritColumn, v.ToWire)
+		e.Variant(1, canonical.SizeOf(1, 0))
+		InheritColumnToWire(e, v)
 	case *AssignColumn:
-		canonical.PutVariant(e, w.NewAssignColumn, v.ToWire)
+		e.Variant(2, canonical.SizeOf(1, 2))
+		AssignColumnToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // ConstructionOperationFromWire reads the wire form of the union.
-func ConstructionOperationFromWire(w revisionwire.ConstructionOperation, d *canonical.Decoder) ConstructionOperation {
-	switch w.Which() {
-	case revisionwire.ConstructionOperation_Which_inheritColumn:
+func ConstructionOperationFromWire(d *canonical.Decoder) ConstructionOperation {
+	switch d.Variant(2) {
+	case 1:
 		v := new(InheritColumn)
-		canonical.Variant(d, w.InheritColumn, v.FromWire)
+		InheritColumnFromWire(d, v)
 		return v
-	case revisionwire.ConstructionOperation_Which_assignColumn:
+	case 2:
 		v := new(AssignColumn)
-		canonical.Variant(d, w.AssignColumn, v.FromWire)
+		AssignColumnFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // CodecWireToWire fills the wire form of the union.
-func CodecWireToWire(value CodecWire, w revisionwire.CodecWire, e *canonical.Encoder) {
+func CodecWireToWire(e *canonical.Encoder, value CodecWire) {
 	switch v := value.(type) {
 	case *FieldWire:
-		canonical.PutVariant(e, w.NewFieldWire, v.ToWire)
+		e.Variant(1, canonical.SizeOf(1, 1))
+		FieldWireToWire(e, v)
 	case *AvroWire:
-		canonical.PutVariant(e, w.NewAvroWire, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 2))
+		AvroWireToWire(e, v)
 	case *DocumentWire:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetDocumentWire), v.ToWire)
+		e.Variant(3, v.WireSize())
+		DocumentWireToWire(e, v)
 	case *ProtobufWire:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetProtobufWire), v.ToWire)
+		e.Variant(4, v.WireSize())
+		ProtobufWireToWire(e, v)
 	case *SyslogWire:
-		canonical.PutVariant(e, w.NewSyslogWire, v.ToWire)
+		e.Variant(5, canonical.SizeOf(0, 0))
+		SyslogWireToWire(e, v)
 	case *TextWire:
-		canonical.PutVariant(e, w.NewTextWire, v.ToWire)
+		e.Variant(6, canonical.SizeOf(1, 0))
+		TextWireToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // CodecWireFromWire reads the wire form of the union.
-func CodecWireFromWire(w revisionwire.CodecWire, d *canonical.Decoder) CodecWire {
-	switch w.Which() {
-	case revisionwire.CodecWire_Which_fieldWire:
+func CodecWireFromWire(d *canonical.Decoder) CodecWire {
+	switch d.Variant(6) {
+	case 1:
 		v := new(FieldWire)
-		canonical.Variant(d, w.FieldWire, v.FromWire)
+		FieldWireFromWire(d, v)
 		return v
-	case revisionwire.CodecWire_Which_avroWire:
+	case 2:
 		v := new(AvroWire)
-		canonical.Variant(d, w.AvroWire, v.FromWire)
+		AvroWireFromWire(d, v)
 		return v
-	case revisionwire.CodecWire_Which_documentWire:
+	case 3:
 		v := new(DocumentWire)
-		canonical.Variant(d, w.DocumentWire, v.FromWire)
+		DocumentWireFromWire(d, v)
 		return v
-	case revisionwire.CodecWire_Which_protobufWire:
+	case 4:
 		v := new(ProtobufWire)
-		canonical.Variant(d, w.ProtobufWire, v.FromWire)
+		ProtobufWireFromWire(d, v)
 		return v
-	case revisionwire.CodecWire_Which_syslogWire:
+	case 5:
 		v := new(SyslogWire)
-		canonical.Variant(d, w.SyslogWire, v.FromWire)
+		SyslogWireFromWire(d, v)
 		return v
-	case revisionwire.CodecWire_Which_textWire:
+	case 6:
 		v := new(TextWire)
-		canonical.Variant(d, w.TextWire, v.FromWire)
+		TextWireFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // SourceToWire fills the wire form of the union.
-func SourceToWire(value Source, w revisionwire.Source, e *canonical.Encoder) {
+func SourceToWire(e *canonical.Encoder, value Source) {
 	switch v := value.(type) {
 	case *EndpointSource:
-		canonical.PutVariant(e, w.NewEndpointSource, v.ToWire)
+		e.Variant(1, canonical.SizeOf(1, 0))
+		EndpointSourceToWire(e, v)
 	case *NatsSource:
-		canonical.PutVariant(e, w.NewNatsSource, v.ToWire)
+		e.Variant(2, canonical.SizeOf(2, 2))
+		NatsSourceToWire(e, v)
 	case *KafkaSource:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetKafkaSource), v.ToWire)
+		e.Variant(3, v.WireSize())
+		KafkaSourceToWire(e, v)
 	case *MQTTSource:
-		canonical.PutVariant(e, w.NewMqttSource, v.ToWire)
+		e.Variant(4, canonical.SizeOf(2, 1))
+		MQTTSourceToWire(e, v)
 	case *RedisSource:
-		canonical.PutVariant(e, w.NewRedisSource, v.ToWire)
+		e.Variant(5, canonical.SizeOf(1, 1))
+		RedisSourceToWire(e, v)
 	case *HTTPSource:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetHttpSource), v.ToWire)
+		e.Variant(6, v.WireSize())
+		HTTPSourceToWire(e, v)
 	case *WebsocketsSource:
-		canonical.PutVariant(e, w.NewWebsocketsSource, v.ToWire)
+		e.Variant(7, canonical.SizeOf(1, 0))
+		WebsocketsSourceToWire(e, v)
 	case *ClientSource:
-		canonical.PutVariant(e, w.NewClientSource, v.ToWire)
+		e.Variant(8, canonical.SizeOf(0, 1))
+		ClientSourceToWire(e, v)
 	case *PrometheusSource:
-		canonical.PutVariant(e, w.NewPrometheusSource, v.ToWire)
+		e.Variant(9, canonical.SizeOf(2, 1))
+		PrometheusSourceToWire(e, v)
 	case *RabbitMQSource:
-		canonical.PutVariant(e, w.NewRabbitMqSource, v.ToWire)
+		e.Variant(10, canonical.SizeOf(2, 1))
+		RabbitMQSourceToWire(e, v)
 	case *SyslogSource:
-		canonical.PutVariant(e, w.NewSyslogSource, v.ToWire)
+		e.Variant(11, canonical.SizeOf(1, 0))
+		SyslogSourceToWire(e, v)
 	case *ZeroMQSource:
-		canonical.PutVariant(e, w.NewZeroMqSource, v.ToWire)
+		e.Variant(12, canonical.SizeOf(1, 0))
+		ZeroMQSourceToWire(e, v)
 	case *JetStreamSource:
-		canonical.PutVariant(e, w.NewJetStreamSource, v.ToWire)
+		e.Variant(13, canonical.SizeOf(2, 3))
+		JetStreamSourceToWire(e, v)
 	case *RedisStreamSource:
-		canonical.PutVariant(e, w.NewRedisStreamSource, v.ToWire)
+		e.Variant(14, canonical.SizeOf(2, 3))
+		RedisStreamSourceToWire(e, v)
 	case *SQSSource:
-		canonical.PutVariant(e, w.NewSqsSource, v.ToWire)
+		e.Variant(15, canonical.SizeOf(2, 1))
+		SQSSourceToWire(e, v)
 	case *PulsarSource:
-		canonical.PutVariant(e, w.NewPulsarSource, v.ToWire)
+		e.Variant(16, canonical.SizeOf(2, 2))
+		PulsarSourceToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // SourceFromWire reads the wire form of the union.
-func SourceFromWire(w revisionwire.Source, d *canonical.Decoder) Source {
-	switch w.Which() {
-	case revisionwire.Source_Which_endpointSource:
+func SourceFromWire(d *canonical.Decoder) Source {
+	switch d.Variant(16) {
+	case 1:
 		v := new(EndpointSource)
-		canonical.Variant(d, w.EndpointSource, v.FromWire)
+		EndpointSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_natsSource:
+	case 2:
 		v := new(NatsSource)
-		canonical.Variant(d, w.NatsSource, v.FromWire)
+		NatsSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_kafkaSource:
+	case 3:
 		v := new(KafkaSource)
-		canonical.Variant(d, w.KafkaSource, v.FromWire)
+		KafkaSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_mqttSource:
+	case 4:
 		v := new(MQTTSource)
-		canonical.Variant(d, w.MqttSource, v.FromWire)
+		MQTTSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_redisSource:
+	case 5:
 		v := new(RedisSource)
-		canonical.Variant(d, w.RedisSource, v.FromWire)
+		RedisSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_httpSource:
+	case 6:
 		v := new(HTTPSource)
-		canonical.Variant(d, w.HttpSource, v.FromWire)
+		HTTPSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_websocketsSource:
+	case 7:
 		v := new(WebsocketsSource)
-		canonical.Variant(d, w.WebsocketsSource, v.FromWire)
+		WebsocketsSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_clientSource:
+	case 8:
 		v := new(ClientSource)
-		canonical.Variant(d, w.ClientSource, v.FromWire)
+		ClientSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_prometheusSource:
+	case 9:
 		v := new(PrometheusSource)
-		canonical.Variant(d, w.PrometheusSource, v.FromWire)
+		PrometheusSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_rabbitMqSource:
+	case 10:
 		v := new(RabbitMQSource)
-		canonical.Variant(d, w.RabbitMqSource, v.FromWire)
+		RabbitMQSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_syslogSource:
+	case 11:
 		v := new(SyslogSource)
-		canonical.Variant(d, w.SyslogSource, v.FromWire)
+		SyslogSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_zeroMqSource:
+	case 12:
 		v := new(ZeroMQSource)
-		canonical.Variant(d, w.ZeroMqSource, v.FromWire)
+		ZeroMQSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_jetStreamSource:
+	case 13:
 		v := new(JetStreamSource)
-		canonical.Variant(d, w.JetStreamSource, v.FromWire)
+		JetStreamSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_redisStreamSource:
+	case 14:
 		v := new(RedisStreamSource)
-		canonical.Variant(d, w.RedisStreamSource, v.FromWire)
+		RedisStreamSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_sqsSource:
+	case 15:
 		v := new(SQSSource)
-		canonical.Variant(d, w.SqsSource, v.FromWire)
+		SQSSourceFromWire(d, v)
 		return v
-	case revisionwire.Source_Which_pulsarSource:
+	case 16:
 		v := new(PulsarSource)
-		canonical.Variant(d, w.PulsarSource, v.FromWire)
+		PulsarSourceFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // ProcessorOperationToWire fills the wire form of the union.
-func ProcessorOperationToWire(value ProcessorOperation, w revisionwire.ProcessorOperation, e *canonical.Encoder) {
+func ProcessorOperationToWire(e *canonical.Encoder, value ProcessorOperation) {
 	switch v := value.(type) {
 	case *Junction:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetJunction), v.ToWire)
+		e.Variant(1, v.WireSize())
+		JunctionToWire(e, v)
 	case *Deduplicator:
-		canonical.PutVariant(e, w.NewDeduplicator, v.ToWire)
+		e.Variant(2, canonical.SizeOf(1, 2))
+		DeduplicatorToWire(e, v)
 	case *WindowProcessor:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetWindowProcessor), v.ToWire)
+		e.Variant(3, v.WireSize())
+		WindowProcessorToWire(e, v)
 	case *Reorderer:
-		canonical.PutVariant(e, w.NewReorderer, v.ToWire)
+		e.Variant(4, canonical.SizeOf(1, 2))
+		ReordererToWire(e, v)
 	case *Reingest:
-		canonical.PutVariant(e, w.NewReingest, v.ToWire)
+		e.Variant(5, canonical.SizeOf(0, 0))
+		ReingestToWire(e, v)
 	case *Correlator:
-		canonical.PutVariant(e, w.NewCorrelator, v.ToWire)
+		e.Variant(6, canonical.SizeOf(4, 1))
+		CorrelatorToWire(e, v)
 	case *Generator:
-		canonical.PutVariant(e, w.NewGenerator, v.ToWire)
+		e.Variant(7, canonical.SizeOf(1, 0))
+		GeneratorToWire(e, v)
 	case *Guest:
-		canonical.PutVariant(e, w.NewGuest, v.ToWire)
+		e.Variant(8, canonical.SizeOf(3, 3))
+		GuestToWire(e, v)
 	case *Inference:
-		canonical.PutVariant(e, w.NewInference, v.ToWire)
+		e.Variant(9, canonical.SizeOf(0, 5))
+		InferenceToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // ProcessorOperationFromWire reads the wire form of the union.
-func ProcessorOperationFromWire(w revisionwire.ProcessorOperation, d *canonical.Decoder) ProcessorOperation {
-	switch w.Which() {
-	case revisionwire.ProcessorOperation_Which_junction:
+func ProcessorOperationFromWire(d *canonical.Decoder) ProcessorOperation {
+	switch d.Variant(9) {
+	case 1:
 		v := new(Junction)
-		canonical.Variant(d, w.Junction, v.FromWire)
+		JunctionFromWire(d, v)
 		return v
-	case revisionwire.ProcessorOperation_Which_deduplicator:
+	case 2:
 		v := new(Deduplicator)
-		canonical.Variant(d, w.Deduplicator, v.FromWire)
+		DeduplicatorFromWire(d, v)
 		return v
-	case revisionwire.ProcessorOperation_Which_windowProcessor:
+	case 3:
 		v := new(WindowProcessor)
-		canonical.Variant(d, w.WindowProcessor, v.FromWire)
+		WindowProcessorFromWire(d, v)
 		return v
-	case revisionwire.ProcessorOperation_Which_reorderer:
+	case 4:
 		v := new(Reorderer)
-		canonical.Variant(d, w.Reorderer, v.FromWire)
+		ReordererFromWire(d, v)
 		return v
-	case revisionwire.ProcessorOperation_Which_reingest:
+	case 5:
 		v := new(Reingest)
-		canonical.Variant(d, w.Reingest, v.FromWire)
+		ReingestFromWire(d, v)
 		return v
-	case revisionwire.ProcessorOperation_Which_correlator:
+	case 6:
 		v := new(Correlator)
-		canonical.Variant(d, w.Correlator, v.FromWire)
+		CorrelatorFromWire(d, v)
 		return v
-	case revisionwire.ProcessorOperation_Which_generator:
+	case 7:
 		v := new(Generator)
-		canonical.Variant(d, w.Generator, v.FromWire)
+		GeneratorFromWire(d, v)
 		return v
-	case revisionwire.ProcessorOperation_Which_guest:
+	case 8:
 		v := new(Guest)
-		canonical.Variant(d, w.Guest, v.FromWire)
+		GuestFromWire(d, v)
 		return v
-	case revisionwire.ProcessorOperation_Which_inference:
+	case 9:
 		v := new(Inference)
-		canonical.Variant(d, w.Inference, v.FromWire)
+		InferenceFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // SinkToWire fills the wire form of the union.
-func SinkToWire(value Sink, w revisionwire.Sink, e *canonical.Encoder) {
+func SinkToWire(e *canonical.Encoder, value Sink) {
 	switch v := value.(type) {
 	case *KafkaSink:
-		canonical.PutVariant(e, w.NewKafkaSink, v.ToWire)
+		e.Variant(1, canonical.SizeOf(1, 1))
+		KafkaSinkToWire(e, v)
 	case *NatsSink:
-		canonical.PutVariant(e, w.NewNatsSink, v.ToWire)
+		e.Variant(2, canonical.SizeOf(1, 1))
+		NatsSinkToWire(e, v)
 	case *PostgresSink:
-		canonical.PutVariant(e, w.NewPostgresSink, v.ToWire)
+		e.Variant(3, canonical.SizeOf(2, 2))
+		PostgresSinkToWire(e, v)
 	case *MySQLSink:
-		canonical.PutVariant(e, w.NewMySqlSink, v.ToWire)
+		e.Variant(4, canonical.SizeOf(2, 2))
+		MySQLSinkToWire(e, v)
 	case *MQTTSink:
-		canonical.PutVariant(e, w.NewMqttSink, v.ToWire)
+		e.Variant(5, canonical.SizeOf(1, 1))
+		MQTTSinkToWire(e, v)
 	case *RedisSink:
-		canonical.PutVariant(e, w.NewRedisSink, v.ToWire)
+		e.Variant(6, canonical.SizeOf(1, 1))
+		RedisSinkToWire(e, v)
 	case *HTTPSink:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetHttpSink), v.ToWire)
+		e.Variant(7, v.WireSize())
+		HTTPSinkToWire(e, v)
 	case *ClientSink:
-		canonical.PutVariant(e, w.NewClientSink, v.ToWire)
+		e.Variant(8, canonical.SizeOf(2, 1))
+		ClientSinkToWire(e, v)
 	case *RabbitMQSink:
-		canonical.PutVariant(e, w.NewRabbitMqSink, v.ToWire)
+		e.Variant(9, canonical.SizeOf(1, 1))
+		RabbitMQSinkToWire(e, v)
 	case *SentrySink:
-		canonical.PutVariant(e, w.NewSentrySink, v.ToWire)
+		e.Variant(10, canonical.SizeOf(1, 0))
+		SentrySinkToWire(e, v)
 	case *SyslogSink:
-		canonical.PutVariant(e, w.NewSyslogSink, v.ToWire)
+		e.Variant(11, canonical.SizeOf(1, 0))
+		SyslogSinkToWire(e, v)
 	case *MongoDBSink:
-		canonical.PutVariant(e, w.NewMongoDbSink, v.ToWire)
+		e.Variant(12, canonical.SizeOf(2, 2))
+		MongoDBSinkToWire(e, v)
 	case *ClickhouseSink:
-		canonical.PutVariant(e, w.NewClickhouseSink, v.ToWire)
+		e.Variant(13, canonical.SizeOf(2, 1))
+		ClickhouseSinkToWire(e, v)
 	case *IcebergSink:
-		canonical.PutVariant(e, w.NewIcebergSink, v.ToWire)
+		e.Variant(14, canonical.SizeOf(1, 3))
+		IcebergSinkToWire(e, v)
 	case *ParquetSink:
-		canonical.PutVariant(e, w.NewParquetSink, v.ToWire)
+		e.Variant(15, canonical.SizeOf(1, 1))
+		ParquetSinkToWire(e, v)
 	case *LinesSink:
-		canonical.PutVariant(e, w.NewLinesSink, v.ToWire)
+		e.Variant(16, canonical.SizeOf(1, 2))
+		LinesSinkToWire(e, v)
 	case *ZeroMQSink:
-		canonical.PutVariant(e, w.NewZeroMqSink, v.ToWire)
+		e.Variant(17, canonical.SizeOf(1, 0))
+		ZeroMQSinkToWire(e, v)
 	case *RedisStreamSink:
-		canonical.PutVariant(e, w.NewRedisStreamSink, v.ToWire)
+		e.Variant(18, canonical.SizeOf(2, 2))
+		RedisStreamSinkToWire(e, v)
 	case *SQSSink:
-		canonical.PutVariant(e, w.NewSqsSink, v.ToWire)
+		e.Variant(19, canonical.SizeOf(1, 1))
+		SQSSinkToWire(e, v)
 	case *PulsarSink:
-		canonical.PutVariant(e, w.NewPulsarSink, v.ToWire)
+		e.Variant(20, canonical.SizeOf(1, 1))
+		PulsarSinkToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // SinkFromWire reads the wire form of the union.
-func SinkFromWire(w revisionwire.Sink, d *canonical.Decoder) Sink {
-	switch w.Which() {
-	case revisionwire.Sink_Which_kafkaSink:
+func SinkFromWire(d *canonical.Decoder) Sink {
+	switch d.Variant(20) {
+	case 1:
 		v := new(KafkaSink)
-		canonical.Variant(d, w.KafkaSink, v.FromWire)
+		KafkaSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_natsSink:
+	case 2:
 		v := new(NatsSink)
-		canonical.Variant(d, w.NatsSink, v.FromWire)
+		NatsSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_postgresSink:
+	case 3:
 		v := new(PostgresSink)
-		canonical.Variant(d, w.PostgresSink, v.FromWire)
+		PostgresSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_mySqlSink:
+	case 4:
 		v := new(MySQLSink)
-		canonical.Variant(d, w.MySqlSink, v.FromWire)
+		MySQLSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_mqttSink:
+	case 5:
 		v := new(MQTTSink)
-		canonical.Variant(d, w.MqttSink, v.FromWire)
+		MQTTSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_redisSink:
+	case 6:
 		v := new(RedisSink)
-		canonical.Variant(d, w.RedisSink, v.FromWire)
+		RedisSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_httpSink:
+	case 7:
 		v := new(HTTPSink)
-		canonical.Variant(d, w.HttpSink, v.FromWire)
+		HTTPSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_clientSink:
+	case 8:
 		v := new(ClientSink)
-		canonical.Variant(d, w.ClientSink, v.FromWire)
+		ClientSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_rabbitMqSink:
+	case 9:
 		v := new(RabbitMQSink)
-		canonical.Variant(d, w.RabbitMqSink, v.FromWire)
+		RabbitMQSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_sentrySink:
+	case 10:
 		v := new(SentrySink)
-		canonical.Variant(d, w.SentrySink, v.FromWire)
+		SentrySinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_syslogSink:
+	case 11:
 		v := new(SyslogSink)
-		canonical.Variant(d, w.SyslogSink, v.FromWire)
+		SyslogSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_mongoDbSink:
+	case 12:
 		v := new(MongoDBSink)
-		canonical.Variant(d, w.MongoDbSink, v.FromWire)
+		MongoDBSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_clickhouseSink:
+	case 13:
 		v := new(ClickhouseSink)
-		canonical.Variant(d, w.ClickhouseSink, v.FromWire)
+		ClickhouseSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_icebergSink:
+	case 14:
 		v := new(IcebergSink)
-		canonical.Variant(d, w.IcebergSink, v.FromWire)
+		IcebergSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_parquetSink:
+	case 15:
 		v := new(ParquetSink)
-		canonical.Variant(d, w.ParquetSink, v.FromWire)
+		ParquetSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_linesSink:
+	case 16:
 		v := new(LinesSink)
-		canonical.Variant(d, w.LinesSink, v.FromWire)
+		LinesSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_zeroMqSink:
+	case 17:
 		v := new(ZeroMQSink)
-		canonical.Variant(d, w.ZeroMqSink, v.FromWire)
+		ZeroMQSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_redisStreamSink:
+	case 18:
 		v := new(RedisStreamSink)
-		canonical.Variant(d, w.RedisStreamSink, v.FromWire)
+		RedisStreamSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_sqsSink:
+	case 19:
 		v := new(SQSSink)
-		canonical.Variant(d, w.SqsSink, v.FromWire)
+		SQSSinkFromWire(d, v)
 		return v
-	case revisionwire.Sink_Which_pulsarSink:
+	case 20:
 		v := new(PulsarSink)
-		canonical.Variant(d, w.PulsarSink, v.FromWire)
+		PulsarSinkFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // PlanToWire fills the wire form of the union.
-func PlanToWire(value Plan, w revisionwire.Plan, e *canonical.Encoder) {
+func PlanToWire(e *canonical.Encoder, value Plan) {
 	switch v := value.(type) {
 	case *RelayNode:
-		canonical.PutVariant(e, w.NewRelayNode, v.ToWire)
+		e.Variant(1, canonical.SizeOf(1, 0))
+		RelayNodeToWire(e, v)
 	case *Ingestor:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetIngestor), v.ToWire)
+		e.Variant(2, v.WireSize())
+		IngestorToWire(e, v)
 	case *Processor:
-		canonical.PutVariant(e, w.NewProcessor, v.ToWire)
+		e.Variant(3, canonical.SizeOf(1, 5))
+		ProcessorToWire(e, v)
 	case *Emitter:
-		canonical.PutVariant(e, w.NewEmitter, v.ToWire)
+		e.Variant(4, canonical.SizeOf(2, 7))
+		EmitterToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // PlanFromWire reads the wire form of the union.
-func PlanFromWire(w revisionwire.Plan, d *canonical.Decoder) Plan {
-	switch w.Which() {
-	case revisionwire.Plan_Which_relayNode:
+func PlanFromWire(d *canonical.Decoder) Plan {
+	switch d.Variant(4) {
+	case 1:
 		v := new(RelayNode)
-		canonical.Variant(d, w.RelayNode, v.FromWire)
+		RelayNodeFromWire(d, v)
 		return v
-	case revisionwire.Plan_Which_ingestor:
+	case 2:
 		v := new(Ingestor)
-		canonical.Variant(d, w.Ingestor, v.FromWire)
+		IngestorFromWire(d, v)
 		return v
-	case revisionwire.Plan_Which_processor:
+	case 3:
 		v := new(Processor)
-		canonical.Variant(d, w.Processor, v.FromWire)
+		ProcessorFromWire(d, v)
 		return v
-	case revisionwire.Plan_Which_emitter:
+	case 4:
 		v := new(Emitter)
-		canonical.Variant(d, w.Emitter, v.FromWire)
+		EmitterFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }

@@ -2,8 +2,6 @@
 
 package sample
 
-import "slices"
-
 // Clone copies the record deeply; nil gives nil.
 func (v *Leaf) Clone() *Leaf {
 	if v == nil {
@@ -32,20 +30,16 @@ func (v *Tree) Clone() *Tree {
 		return nil
 	}
 	c := *v
-	c.Leaf = *v.Leaf.Clone()
-	c.Leaves = slices.Clone(v.Leaves)
-	for i := range c.Leaves {
-		c.Leaves[i] = *v.Leaves[i].Clone()
-	}
+	c.Leaves = append(v.Leaves[:0:0], v.Leaves...)
 	c.Part = ClonePart(v.Part)
 	if v.Age != nil {
 		copied := *v.Age
 		c.Age = &copied
 	}
-	c.Mark = slices.Clone(v.Mark)
-	c.Tags = slices.Clone(v.Tags)
+	c.Mark = append(v.Mark[:0:0], v.Mark...)
+	c.Tags = append(v.Tags[:0:0], v.Tags...)
 	c.Sprout = v.Sprout.Clone()
-	c.Twigs = slices.Clone(v.Twigs)
+	c.Twigs = append(v.Twigs[:0:0], v.Twigs...)
 	for i := range c.Twigs {
 		c.Twigs[i] = *v.Twigs[i].Clone()
 	}

@@ -5,7 +5,6 @@ package sample
 import (
 	"math"
 	"nervix/generated/canonical"
-	"nervix/generated/sample/samplewire"
 )
 
 // WireSize is that of the first release of the record, and larger only where a later field has a
@@ -16,25 +15,6 @@ func (v *Leaf) WireSize() canonical.Size {
 		size = canonical.Reach(size, canonical.SizeOf(0, 1))
 	}
 	return size
-}
-
-// Encode gives the canonical bytes; it fails for values that the spec does not admit.
-func (v *Leaf) Encode() ([]byte, error) {
-	return canonical.Encode("Leaf", canonical.Root[samplewire.Leaf](v.WireSize()), v.ToWire)
-}
-
-// DecodeLeaf reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodeLeaf(data []byte) (*Leaf, error) {
-	v := new(Leaf)
-	if err := canonical.Decode("Leaf", data, samplewire.ReadRootLeaf, v.FromWire, v.Encode); err != nil {
-		return nil, err
-	}
-	return v, nil
-}
-
-// Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
-func (v *Leaf) Digest() ([32]byte, error) {
-	return canonical.Digest(v.Encode())
 }
 
 // WireSize is that of the first release of the record, and larger only where a later field has a
@@ -49,14 +29,18 @@ func (v *Twig) WireSize() canonical.Size {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Twig) Encode() ([]byte, error) {
-	return canonical.Encode("Twig", canonical.Root[samplewire.Twig](v.WireSize()), v.ToWire)
+	e := canonical.NewEncoder("Twig", v.WireSize())
+	TwigToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeTwig reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeTwig(data []byte) (*Twig, error) {
+	d := canonical.NewDecoder("Twig", data)
 	v := new(Twig)
-	if err := canonical.Decode("Twig", data, samplewire.ReadRootTwig, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	TwigFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -105,14 +89,18 @@ func (v *Tree) WireSize() canonical.Size {
 
 // Encode gives the canonical bytes; it fails for values that the spec does not admit.
 func (v *Tree) Encode() ([]byte, error) {
-	return canonical.Encode("Tree", canonical.Root[samplewire.Tree](v.WireSize()), v.ToWire)
+	e := canonical.NewEncoder("Tree", v.WireSize())
+	TreeToWire(e, v)
+	return e.Finish()
 }
 
 // DecodeTree reads canonical bytes and refuses any others with a *canonical.Error.
 func DecodeTree(data []byte) (*Tree, error) {
+	d := canonical.NewDecoder("Tree", data)
 	v := new(Tree)
-	if err := canonical.Decode("Tree", data, samplewire.ReadRootTree, v.FromWire, v.Encode); err != nil {
-		return nil, err
+	TreeFromWire(d, v)
+	if d.Err() != nil || !d.Canonical(v.Encode()) {
+		return nil, d.Err()
 	}
 	return v, nil
 }
@@ -120,30 +108,4 @@ func DecodeTree(data []byte) (*Tree, error) {
 // Digest gives the BLAKE3 digest of the canonical bytes; it fails when Encode does.
 func (v *Tree) Digest() ([32]byte, error) {
 	return canonical.Digest(v.Encode())
-}
-
-// EncodePart gives the canonical bytes; it fails for values that the spec does not admit.
-func EncodePart(value Part) ([]byte, error) {
-	return canonical.Encode("Part", samplewire.NewRootPart, func(w samplewire.Part, e *canonical.Encoder) {
-		PartToWire(value, w, e)
-	})
-}
-
-// DecodePart reads canonical bytes and refuses any others with a *canonical.Error.
-func DecodePart(data []byte) (Part, error) {
-	var value Part
-	err := canonical.Decode("Part", data, samplewire.ReadRootPart, func(w samplewire.Part, d *canonical.Decoder) {
-		value = PartFromWire(w, d)
-	}, func() ([]byte, error) {
-		return EncodePart(value)
-	})
-	if err != nil {
-		return nil, err
-	}
-	return value, nil
-}
-
-// DigestPart gives the BLAKE3 digest of the canonical bytes; it fails when EncodePart does.
-func DigestPart(value Part) ([32]byte, error) {
-	return canonical.Digest(EncodePart(value))
 }

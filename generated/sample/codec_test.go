@@ -3,6 +3,7 @@
 package sample_test
 
 import (
+	"nervix/generated/canonical"
 	"nervix/generated/canonical/canonicaltest"
 	"nervix/generated/sample"
 	"nervix/generated/sample/sampletest"
@@ -11,13 +12,7 @@ import (
 
 func TestRoundTrip(t *testing.T) {
 	t.Run("Leaf", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*sample.Leaf]{
-			Clone:  (*sample.Leaf).Clone,
-			Decode: sample.DecodeLeaf,
-			Draw:   sampletest.Leaf(),
-			Encode: (*sample.Leaf).Encode,
-			Equal:  (*sample.Leaf).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(sampletest.Leaf(), canonical.SizeOf(1, 1), sample.LeafToWire, sample.LeafFromWire, (*sample.Leaf).Equal, (*sample.Leaf).Clone))
 	})
 	t.Run("Twig", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[*sample.Twig]{
@@ -38,13 +33,7 @@ func TestRoundTrip(t *testing.T) {
 		})
 	})
 	t.Run("Part", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[sample.Part]{
-			Clone:  sample.ClonePart,
-			Decode: sample.DecodePart,
-			Draw:   sampletest.Part(),
-			Encode: sample.EncodePart,
-			Equal:  sample.EqualPart,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(sampletest.Part(), sample.PartToWire, sample.PartFromWire, sample.EqualPart, sample.ClonePart))
 	})
 }
 func FuzzDecodeTree(f *testing.F) {

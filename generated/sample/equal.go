@@ -5,7 +5,6 @@ package sample
 import (
 	"bytes"
 	"math"
-	"slices"
 )
 
 // Equal compares all fields deeply.
@@ -34,9 +33,7 @@ func (a *Tree) Equal(b *Tree) bool {
 		a.Young == b.Young &&
 		a.Color == b.Color &&
 		a.Leaf.Equal(&b.Leaf) &&
-		slices.EqualFunc(a.Leaves, b.Leaves, func(x, y Leaf) bool {
-			return x.Equal(&y)
-		}) &&
+		equalSampleLeafLists(a.Leaves, b.Leaves) &&
 		EqualPart(a.Part, b.Part) &&
 		a.Wet == b.Wet &&
 		a.Shade == b.Shade &&
@@ -44,11 +41,9 @@ func (a *Tree) Equal(b *Tree) bool {
 		(a.Age == nil) == (b.Age == nil) && (a.Age == nil || *a.Age == *b.Age) &&
 		a.Note == b.Note &&
 		bytes.Equal(a.Mark, b.Mark) &&
-		slices.Equal(a.Tags, b.Tags) &&
+		equalTextLists(a.Tags, b.Tags) &&
 		a.Sprout.Equal(b.Sprout) &&
-		slices.EqualFunc(a.Twigs, b.Twigs, func(x, y Twig) bool {
-			return x.Equal(&y)
-		}) &&
+		equalSampleTwigLists(a.Twigs, b.Twigs) &&
 		EqualPart(a.Other, b.Other)
 }
 
@@ -63,4 +58,31 @@ func EqualPart(a, b Part) bool {
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
+}
+
+//go:noinline
+func equalSampleLeafLists(a, b []Leaf) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalTextLists(a, b []string) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalSampleTwigLists(a, b []Twig) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
 }

@@ -2,131 +2,148 @@
 
 package sample
 
-import (
-	"math"
-	"nervix/generated/canonical"
-	"nervix/generated/sample/samplewire"
-)
+import "nervix/generated/canonical"
 
-// ToWire fills the wire form of the record.
-func (v *Leaf) ToWire(w samplewire.Leaf, e *canonical.Encoder) {
-	w.SetWidth(v.Width)
-	if v.Name != "" {
-		e.Text("name", v.Name, w.SetName)
-	}
+// LeafToWire fills the wire form of the record.
+func LeafToWire(e *canonical.Encoder, v *Leaf) {
+	e.Uint8(0, v.Width)
+	e.Text("name", 0, v.Name)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Leaf) FromWire(w samplewire.Leaf, d *canonical.Decoder) {
-	v.Width = w.Width()
-	v.Name = d.Text("name", w.Name)
+// LeafFromWire reads the wire form of the record.
+func LeafFromWire(d *canonical.Decoder, v *Leaf) {
+	v.Width = d.Uint8(0)
+	v.Name = d.Text("name", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Twig) ToWire(w samplewire.Twig, e *canonical.Encoder) {
+// TwigToWire fills the wire form of the record.
+func TwigToWire(e *canonical.Encoder, v *Twig) {
 	if v.Length != nil {
-		w.SetLengthPresent(true)
-		w.SetLength(*v.Length)
+		e.Bool(0, true)
+		e.Uint32(4, *v.Length)
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Twig) FromWire(w samplewire.Twig, d *canonical.Decoder) {
-	if w.LengthPresent() {
-		value := w.Length()
-		v.Length = &value
+// TwigFromWire reads the wire form of the record.
+func TwigFromWire(d *canonical.Decoder, v *Twig) {
+	if d.Bool(0) {
+		v.Length = new(d.Uint32(4))
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Tree) ToWire(w samplewire.Tree, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetYoung(v.Young)
-	canonical.PutEnum(e, "color", v.Color, w.SetColor)
-	canonical.PutStruct(e, "leaf", canonical.Sized(w.Segment(), v.Leaf.WireSize(), w.SetLeaf), v.Leaf.ToWire)
-	canonical.PutStructs(e, "leaves", v.Leaves, canonical.SizedList(w.Segment(), v.Leaves, (*Leaf).WireSize, w.SetLeaves), (*Leaf).ToWire)
-	canonical.PutUnion(e, "part", v.Part, w.NewPart, PartToWire)
-	if v.Wet {
-		w.SetWet(v.Wet)
+// TreeToWire fills the wire form of the record.
+func TreeToWire(e *canonical.Encoder, v *Tree) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.Young)
+	e.Enum("color", 2, uint8(v.Color), 2)
+	if e.Enter("leaf", 1, v.Leaf.WireSize()) {
+		LeafToWire(e, &v.Leaf)
+		e.Leave()
 	}
-	if v.Shade != 0 {
-		canonical.PutEnum(e, "shade", v.Shade, w.SetShade)
+	if e.List("leaves", 2, len(v.Leaves), canonical.Longest(v.Leaves, (*Leaf).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			LeafToWire(e, &v.Leaves[i])
+		}
 	}
-	if math.Float64bits(v.Height) != 0 {
-		w.SetHeight(v.Height)
+	if e.Enter("part", 3, canonical.UnionSize()) {
+		PartToWire(e, v.Part)
+		e.Leave()
 	}
+	e.Bool(1, v.Wet)
+	e.Enum("shade", 4, uint8(v.Shade), 2)
+	e.Float64(8, v.Height)
 	if v.Age != nil {
-		w.SetAgePresent(true)
-		w.SetAge(*v.Age)
+		e.Bool(2, true)
+		e.Uint64(16, *v.Age)
 	}
-	if v.Note != "" {
-		e.Text("note", v.Note, w.SetNote)
+	e.Text("note", 4, v.Note)
+	e.Bytes("mark", 5, v.Mark)
+	e.TextList("tags", 6, v.Tags)
+	if v.Sprout != nil && e.Enter("sprout", 7, v.Sprout.WireSize()) {
+		LeafToWire(e, v.Sprout)
+		e.Leave()
 	}
-	if len(v.Mark) > 0 {
-		e.Bytes("mark", v.Mark, w.SetMark)
+	if e.List("twigs", 8, len(v.Twigs), canonical.Longest(v.Twigs, (*Twig).WireSize)) {
+		for i := 0; e.Element(i); i++ {
+			TwigToWire(e, &v.Twigs[i])
+		}
 	}
-	canonical.PutTexts(e, "tags", v.Tags, w.NewTags)
-	if v.Sprout != nil {
-		canonical.PutStruct(e, "sprout", canonical.Sized(w.Segment(), v.Sprout.WireSize(), w.SetSprout), v.Sprout.ToWire)
-	}
-	canonical.PutStructs(e, "twigs", v.Twigs, canonical.SizedList(w.Segment(), v.Twigs, (*Twig).WireSize, w.SetTwigs), (*Twig).ToWire)
-	if v.Other != nil {
-		canonical.PutUnion(e, "other", v.Other, w.NewOther, PartToWire)
+	if v.Other != nil && e.Enter("other", 9, canonical.UnionSize()) {
+		PartToWire(e, v.Other)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Tree) FromWire(w samplewire.Tree, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Young = w.Young()
-	v.Color = canonical.Enum[Color](d, "color", w.Color())
-	canonical.Struct(d, "leaf", w.Leaf, v.Leaf.FromWire)
-	v.Leaves = canonical.Structs(d, "leaves", w.Leaves, (*Leaf).FromWire)
-	v.Part = canonical.Union(d, "part", w.Part, PartFromWire)
-	v.Wet = w.Wet()
-	v.Shade = canonical.Enum[Color](d, "shade", w.Shade())
-	v.Height = w.Height()
-	if w.AgePresent() {
-		value := w.Age()
-		v.Age = &value
+// TreeFromWire reads the wire form of the record.
+func TreeFromWire(d *canonical.Decoder, v *Tree) {
+	v.Name = d.Text("name", 0)
+	v.Young = d.Bool(0)
+	v.Color = Color(d.Enum("color", 2, 2))
+	if d.Enter("leaf", 1) {
+		LeafFromWire(d, &v.Leaf)
+		d.Leave()
 	}
-	v.Note = d.Text("note", w.Note)
-	v.Mark = d.Bytes("mark", w.Mark)
-	v.Tags = canonical.Texts(d, "tags", w.Tags)
-	if w.HasSprout() {
+	if n := d.List("leaves", 2); n > 0 {
+		v.Leaves = make([]Leaf, n)
+		for i := 0; d.Element(i); i++ {
+			LeafFromWire(d, &v.Leaves[i])
+		}
+	}
+	if d.Enter("part", 3) {
+		v.Part = PartFromWire(d)
+		d.Leave()
+	}
+	v.Wet = d.Bool(1)
+	v.Shade = Color(d.Enum("shade", 4, 2))
+	v.Height = d.Float64(8)
+	if d.Bool(2) {
+		v.Age = new(d.Uint64(16))
+	}
+	v.Note = d.Text("note", 4)
+	v.Mark = d.Bytes("mark", 5)
+	v.Tags = d.TextList("tags", 6)
+	if d.Has(7) && d.Enter("sprout", 7) {
 		v.Sprout = new(Leaf)
-		canonical.Struct(d, "sprout", w.Sprout, v.Sprout.FromWire)
+		LeafFromWire(d, v.Sprout)
+		d.Leave()
 	}
-	v.Twigs = canonical.Structs(d, "twigs", w.Twigs, (*Twig).FromWire)
-	if w.HasOther() {
-		v.Other = canonical.Union(d, "other", w.Other, PartFromWire)
+	if n := d.List("twigs", 8); n > 0 {
+		v.Twigs = make([]Twig, n)
+		for i := 0; d.Element(i); i++ {
+			TwigFromWire(d, &v.Twigs[i])
+		}
+	}
+	if d.Has(9) && d.Enter("other", 9) {
+		v.Other = PartFromWire(d)
+		d.Leave()
 	}
 }
 
 // PartToWire fills the wire form of the union.
-func PartToWire(value Part, w samplewire.Part, e *canonical.Encoder) {
+func PartToWire(e *canonical.Encoder, value Part) {
 	switch v := value.(type) {
 	case *Leaf:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetLeaf), v.ToWire)
+		e.Variant(1, v.WireSize())
+		LeafToWire(e, v)
 	case *Twig:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetTwig), v.ToWire)
+		e.Variant(2, v.WireSize())
+		TwigToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // PartFromWire reads the wire form of the union.
-func PartFromWire(w samplewire.Part, d *canonical.Decoder) Part {
-	switch w.Which() {
-	case samplewire.Part_Which_leaf:
+func PartFromWire(d *canonical.Decoder) Part {
+	switch d.Variant(2) {
+	case 1:
 		v := new(Leaf)
-		canonical.Variant(d, w.Leaf, v.FromWire)
+		LeafFromWire(d, v)
 		return v
-	case samplewire.Part_Which_twig:
+	case 2:
 		v := new(Twig)
-		canonical.Variant(d, w.Twig, v.FromWire)
+		TwigFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }

@@ -2,10 +2,7 @@
 
 package statement
 
-import (
-	"nervix/generated/model"
-	"slices"
-)
+import "nervix/generated/model"
 
 // Clone copies the record deeply; nil gives nil.
 func (v *AddField) Clone() *AddField {
@@ -156,7 +153,6 @@ func (v *SetBranching) Clone() *SetBranching {
 		return nil
 	}
 	c := *v
-	c.Branching = *v.Branching.Clone()
 	return &c
 }
 
@@ -380,7 +376,7 @@ func (v *SetKeys) Clone() *SetKeys {
 		return nil
 	}
 	c := *v
-	c.Keys = slices.Clone(v.Keys)
+	c.Keys = append(v.Keys[:0:0], v.Keys...)
 	for i := range c.Keys {
 		c.Keys[i] = model.CloneExpression(v.Keys[i])
 	}
@@ -393,7 +389,7 @@ func (v *SetOrder) Clone() *SetOrder {
 		return nil
 	}
 	c := *v
-	c.By = slices.Clone(v.By)
+	c.By = append(v.By[:0:0], v.By...)
 	for i := range c.By {
 		c.By[i] = model.CloneExpression(v.By[i])
 	}
@@ -406,7 +402,6 @@ func (v *SetMaxTime) Clone() *SetMaxTime {
 		return nil
 	}
 	c := *v
-	c.MaxTime = *v.MaxTime.Clone()
 	return &c
 }
 
@@ -425,7 +420,6 @@ func (v *SetInterval) Clone() *SetInterval {
 		return nil
 	}
 	c := *v
-	c.Interval = *v.Interval.Clone()
 	return &c
 }
 
@@ -475,7 +469,6 @@ func (v *ModeSQS) Clone() *ModeSQS {
 		return nil
 	}
 	c := *v
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -485,7 +478,6 @@ func (v *ModeRequest) Clone() *ModeRequest {
 		return nil
 	}
 	c := *v
-	c.Retry = *v.Retry.Clone()
 	return &c
 }
 
@@ -533,7 +525,6 @@ func (v *SetCommit) Clone() *SetCommit {
 		return nil
 	}
 	c := *v
-	c.Commit = *v.Commit.Clone()
 	return &c
 }
 
@@ -561,8 +552,8 @@ func (v *SetMembers) Clone() *SetMembers {
 		return nil
 	}
 	c := *v
-	c.From = slices.Clone(v.From)
-	c.To = slices.Clone(v.To)
+	c.From = append(v.From[:0:0], v.From...)
+	c.To = append(v.To[:0:0], v.To...)
 	return &c
 }
 
@@ -592,14 +583,11 @@ func (v *Abbreviation) Clone() *Abbreviation {
 		return nil
 	}
 	c := *v
-	c.Implied = slices.Clone(v.Implied)
+	c.Implied = append(v.Implied[:0:0], v.Implied...)
 	for i := range c.Implied {
 		c.Implied[i] = model.CloneModel(v.Implied[i])
 	}
-	c.Routes = slices.Clone(v.Routes)
-	for i := range c.Routes {
-		c.Routes[i] = *v.Routes[i].Clone()
-	}
+	c.Routes = append(v.Routes[:0:0], v.Routes...)
 	c.Encoding = v.Encoding.Clone()
 	return &c
 }
@@ -628,8 +616,7 @@ func (v *AlterModel) Clone() *AlterModel {
 		return nil
 	}
 	c := *v
-	c.Key = *v.Key.Clone()
-	c.Operations = slices.Clone(v.Operations)
+	c.Operations = append(v.Operations[:0:0], v.Operations...)
 	for i := range c.Operations {
 		c.Operations[i] = CloneOperation(v.Operations[i])
 	}
@@ -642,7 +629,6 @@ func (v *DropModel) Clone() *DropModel {
 		return nil
 	}
 	c := *v
-	c.Key = *v.Key.Clone()
 	return &c
 }
 
@@ -652,10 +638,7 @@ func (v *RebindResource) Clone() *RebindResource {
 		return nil
 	}
 	c := *v
-	c.Users = slices.Clone(v.Users)
-	for i := range c.Users {
-		c.Users[i] = *v.Users[i].Clone()
-	}
+	c.Users = append(v.Users[:0:0], v.Users...)
 	return &c
 }
 
@@ -665,8 +648,6 @@ func (v *Pace) Clone() *Pace {
 		return nil
 	}
 	c := *v
-	c.Period = *v.Period.Clone()
-	c.Skew = *v.Skew.Clone()
 	return &c
 }
 
@@ -768,7 +749,7 @@ func (v *ResetBranch) Clone() *ResetBranch {
 		return nil
 	}
 	c := *v
-	c.Values = slices.Clone(v.Values)
+	c.Values = append(v.Values[:0:0], v.Values...)
 	for i := range c.Values {
 		c.Values[i] = *v.Values[i].Clone()
 	}
@@ -791,7 +772,6 @@ func (v *ShowCreate) Clone() *ShowCreate {
 		return nil
 	}
 	c := *v
-	c.Key = *v.Key.Clone()
 	return &c
 }
 
@@ -855,8 +835,7 @@ func (v *DescribeModel) Clone() *DescribeModel {
 		return nil
 	}
 	c := *v
-	c.Key = *v.Key.Clone()
-	c.Bindings = slices.Clone(v.Bindings)
+	c.Bindings = append(v.Bindings[:0:0], v.Bindings...)
 	for i := range c.Bindings {
 		c.Bindings[i] = *v.Bindings[i].Clone()
 	}
@@ -953,7 +932,6 @@ func (v *RelocationException) Clone() *RelocationException {
 		return nil
 	}
 	c := *v
-	c.Member = *v.Member.Clone()
 	return &c
 }
 
@@ -963,7 +941,6 @@ func (v *MemberPartition) Clone() *MemberPartition {
 		return nil
 	}
 	c := *v
-	c.Member = *v.Member.Clone()
 	return &c
 }
 
@@ -973,26 +950,11 @@ func (v *Relocation) Clone() *Relocation {
 		return nil
 	}
 	c := *v
-	c.Members = slices.Clone(v.Members)
-	for i := range c.Members {
-		c.Members[i] = *v.Members[i].Clone()
-	}
-	c.From = slices.Clone(v.From)
-	for i := range c.From {
-		c.From[i] = *v.From[i].Clone()
-	}
-	c.To = slices.Clone(v.To)
-	for i := range c.To {
-		c.To[i] = *v.To[i].Clone()
-	}
-	c.Exceptions = slices.Clone(v.Exceptions)
-	for i := range c.Exceptions {
-		c.Exceptions[i] = *v.Exceptions[i].Clone()
-	}
-	c.Partitions = slices.Clone(v.Partitions)
-	for i := range c.Partitions {
-		c.Partitions[i] = *v.Partitions[i].Clone()
-	}
+	c.Members = append(v.Members[:0:0], v.Members...)
+	c.From = append(v.From[:0:0], v.From...)
+	c.To = append(v.To[:0:0], v.To...)
+	c.Exceptions = append(v.Exceptions[:0:0], v.Exceptions...)
+	c.Partitions = append(v.Partitions[:0:0], v.Partitions...)
 	return &c
 }
 
@@ -1144,7 +1106,6 @@ func (v *GrantRight) Clone() *GrantRight {
 		return nil
 	}
 	c := *v
-	c.Grant = *v.Grant.Clone()
 	return &c
 }
 
@@ -1154,7 +1115,6 @@ func (v *RevokeRight) Clone() *RevokeRight {
 		return nil
 	}
 	c := *v
-	c.Grant = *v.Grant.Clone()
 	return &c
 }
 
@@ -1164,7 +1124,6 @@ func (v *CreateToken) Clone() *CreateToken {
 		return nil
 	}
 	c := *v
-	c.Lifetime = *v.Lifetime.Clone()
 	return &c
 }
 

@@ -3,6 +3,7 @@
 package statement_test
 
 import (
+	"nervix/generated/canonical"
 	"nervix/generated/canonical/canonicaltest"
 	"nervix/generated/statement"
 	"nervix/generated/statement/statementtest"
@@ -11,1192 +12,400 @@ import (
 
 func TestRoundTrip(t *testing.T) {
 	t.Run("AddField", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.AddField]{
-			Clone:  (*statement.AddField).Clone,
-			Decode: statement.DecodeAddField,
-			Draw:   statementtest.AddField(),
-			Encode: (*statement.AddField).Encode,
-			Equal:  (*statement.AddField).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.AddField(), canonical.SizeOf(0, 1), statement.AddFieldToWire, statement.AddFieldFromWire, (*statement.AddField).Equal, (*statement.AddField).Clone))
 	})
 	t.Run("AddWireField", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.AddWireField]{
-			Clone:  (*statement.AddWireField).Clone,
-			Decode: statement.DecodeAddWireField,
-			Draw:   statementtest.AddWireField(),
-			Encode: (*statement.AddWireField).Encode,
-			Equal:  (*statement.AddWireField).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.AddWireField(), canonical.SizeOf(0, 1), statement.AddWireFieldToWire, statement.AddWireFieldFromWire, (*statement.AddWireField).Equal, (*statement.AddWireField).Clone))
 	})
 	t.Run("AddAVROField", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.AddAVROField]{
-			Clone:  (*statement.AddAVROField).Clone,
-			Decode: statement.DecodeAddAVROField,
-			Draw:   statementtest.AddAVROField(),
-			Encode: (*statement.AddAVROField).Encode,
-			Equal:  (*statement.AddAVROField).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.AddAVROField(), canonical.SizeOf(0, 1), statement.AddAVROFieldToWire, statement.AddAVROFieldFromWire, (*statement.AddAVROField).Equal, (*statement.AddAVROField).Clone))
 	})
 	t.Run("DropField", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DropField]{
-			Clone:  (*statement.DropField).Clone,
-			Decode: statement.DecodeDropField,
-			Draw:   statementtest.DropField(),
-			Encode: (*statement.DropField).Encode,
-			Equal:  (*statement.DropField).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DropField(), canonical.SizeOf(0, 1), statement.DropFieldToWire, statement.DropFieldFromWire, (*statement.DropField).Equal, (*statement.DropField).Clone))
 	})
 	t.Run("RenameField", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.RenameField]{
-			Clone:  (*statement.RenameField).Clone,
-			Decode: statement.DecodeRenameField,
-			Draw:   statementtest.RenameField(),
-			Encode: (*statement.RenameField).Encode,
-			Equal:  (*statement.RenameField).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.RenameField(), canonical.SizeOf(0, 2), statement.RenameFieldToWire, statement.RenameFieldFromWire, (*statement.RenameField).Equal, (*statement.RenameField).Clone))
 	})
 	t.Run("SetFieldType", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetFieldType]{
-			Clone:  (*statement.SetFieldType).Clone,
-			Decode: statement.DecodeSetFieldType,
-			Draw:   statementtest.SetFieldType(),
-			Encode: (*statement.SetFieldType).Encode,
-			Equal:  (*statement.SetFieldType).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetFieldType(), canonical.SizeOf(0, 2), statement.SetFieldTypeToWire, statement.SetFieldTypeFromWire, (*statement.SetFieldType).Equal, (*statement.SetFieldType).Clone))
 	})
 	t.Run("SetWireFieldType", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetWireFieldType]{
-			Clone:  (*statement.SetWireFieldType).Clone,
-			Decode: statement.DecodeSetWireFieldType,
-			Draw:   statementtest.SetWireFieldType(),
-			Encode: (*statement.SetWireFieldType).Encode,
-			Equal:  (*statement.SetWireFieldType).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetWireFieldType(), canonical.SizeOf(1, 1), statement.SetWireFieldTypeToWire, statement.SetWireFieldTypeFromWire, (*statement.SetWireFieldType).Equal, (*statement.SetWireFieldType).Clone))
 	})
 	t.Run("SetAVROFieldType", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetAVROFieldType]{
-			Clone:  (*statement.SetAVROFieldType).Clone,
-			Decode: statement.DecodeSetAVROFieldType,
-			Draw:   statementtest.SetAVROFieldType(),
-			Encode: (*statement.SetAVROFieldType).Encode,
-			Equal:  (*statement.SetAVROFieldType).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetAVROFieldType(), canonical.SizeOf(1, 1), statement.SetAVROFieldTypeToWire, statement.SetAVROFieldTypeFromWire, (*statement.SetAVROFieldType).Equal, (*statement.SetAVROFieldType).Clone))
 	})
 	t.Run("SetFieldOptional", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetFieldOptional]{
-			Clone:  (*statement.SetFieldOptional).Clone,
-			Decode: statement.DecodeSetFieldOptional,
-			Draw:   statementtest.SetFieldOptional(),
-			Encode: (*statement.SetFieldOptional).Encode,
-			Equal:  (*statement.SetFieldOptional).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetFieldOptional(), canonical.SizeOf(1, 1), statement.SetFieldOptionalToWire, statement.SetFieldOptionalFromWire, (*statement.SetFieldOptional).Equal, (*statement.SetFieldOptional).Clone))
 	})
 	t.Run("SetFieldSensitive", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetFieldSensitive]{
-			Clone:  (*statement.SetFieldSensitive).Clone,
-			Decode: statement.DecodeSetFieldSensitive,
-			Draw:   statementtest.SetFieldSensitive(),
-			Encode: (*statement.SetFieldSensitive).Encode,
-			Equal:  (*statement.SetFieldSensitive).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetFieldSensitive(), canonical.SizeOf(1, 1), statement.SetFieldSensitiveToWire, statement.SetFieldSensitiveFromWire, (*statement.SetFieldSensitive).Equal, (*statement.SetFieldSensitive).Clone))
 	})
 	t.Run("SetFieldExternal", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetFieldExternal]{
-			Clone:  (*statement.SetFieldExternal).Clone,
-			Decode: statement.DecodeSetFieldExternal,
-			Draw:   statementtest.SetFieldExternal(),
-			Encode: (*statement.SetFieldExternal).Encode,
-			Equal:  (*statement.SetFieldExternal).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetFieldExternal(), canonical.SizeOf(1, 2), statement.SetFieldExternalToWire, statement.SetFieldExternalFromWire, (*statement.SetFieldExternal).Equal, (*statement.SetFieldExternal).Clone))
 	})
 	t.Run("SetWireMode", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetWireMode]{
-			Clone:  (*statement.SetWireMode).Clone,
-			Decode: statement.DecodeSetWireMode,
-			Draw:   statementtest.SetWireMode(),
-			Encode: (*statement.SetWireMode).Encode,
-			Equal:  (*statement.SetWireMode).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetWireMode(), canonical.SizeOf(1, 0), statement.SetWireModeToWire, statement.SetWireModeFromWire, (*statement.SetWireMode).Equal, (*statement.SetWireMode).Clone))
 	})
 	t.Run("SetPartitions", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetPartitions]{
-			Clone:  (*statement.SetPartitions).Clone,
-			Decode: statement.DecodeSetPartitions,
-			Draw:   statementtest.SetPartitions(),
-			Encode: (*statement.SetPartitions).Encode,
-			Equal:  (*statement.SetPartitions).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetPartitions(), canonical.SizeOf(1, 0), statement.SetPartitionsToWire, statement.SetPartitionsFromWire, (*statement.SetPartitions).Equal, (*statement.SetPartitions).Clone))
 	})
 	t.Run("SetCapacity", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetCapacity]{
-			Clone:  (*statement.SetCapacity).Clone,
-			Decode: statement.DecodeSetCapacity,
-			Draw:   statementtest.SetCapacity(),
-			Encode: (*statement.SetCapacity).Encode,
-			Equal:  (*statement.SetCapacity).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetCapacity(), canonical.SizeOf(1, 0), statement.SetCapacityToWire, statement.SetCapacityFromWire, (*statement.SetCapacity).Equal, (*statement.SetCapacity).Clone))
 	})
 	t.Run("SetSchema", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetSchema]{
-			Clone:  (*statement.SetSchema).Clone,
-			Decode: statement.DecodeSetSchema,
-			Draw:   statementtest.SetSchema(),
-			Encode: (*statement.SetSchema).Encode,
-			Equal:  (*statement.SetSchema).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetSchema(), canonical.SizeOf(0, 1), statement.SetSchemaToWire, statement.SetSchemaFromWire, (*statement.SetSchema).Equal, (*statement.SetSchema).Clone))
 	})
 	t.Run("SetBranching", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetBranching]{
-			Clone:  (*statement.SetBranching).Clone,
-			Decode: statement.DecodeSetBranching,
-			Draw:   statementtest.SetBranching(),
-			Encode: (*statement.SetBranching).Encode,
-			Equal:  (*statement.SetBranching).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetBranching(), canonical.SizeOf(0, 1), statement.SetBranchingToWire, statement.SetBranchingFromWire, (*statement.SetBranching).Equal, (*statement.SetBranching).Clone))
 	})
 	t.Run("SetMaterialized", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetMaterialized]{
-			Clone:  (*statement.SetMaterialized).Clone,
-			Decode: statement.DecodeSetMaterialized,
-			Draw:   statementtest.SetMaterialized(),
-			Encode: (*statement.SetMaterialized).Encode,
-			Equal:  (*statement.SetMaterialized).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetMaterialized(), canonical.SizeOf(1, 0), statement.SetMaterializedToWire, statement.SetMaterializedFromWire, (*statement.SetMaterialized).Equal, (*statement.SetMaterialized).Clone))
 	})
 	t.Run("SetSource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetSource]{
-			Clone:  (*statement.SetSource).Clone,
-			Decode: statement.DecodeSetSource,
-			Draw:   statementtest.SetSource(),
-			Encode: (*statement.SetSource).Encode,
-			Equal:  (*statement.SetSource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetSource(), canonical.SizeOf(0, 1), statement.SetSourceToWire, statement.SetSourceFromWire, (*statement.SetSource).Equal, (*statement.SetSource).Clone))
 	})
 	t.Run("SetDecoding", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetDecoding]{
-			Clone:  (*statement.SetDecoding).Clone,
-			Decode: statement.DecodeSetDecoding,
-			Draw:   statementtest.SetDecoding(),
-			Encode: (*statement.SetDecoding).Encode,
-			Equal:  (*statement.SetDecoding).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetDecoding(), canonical.SizeOf(0, 1), statement.SetDecodingToWire, statement.SetDecodingFromWire, (*statement.SetDecoding).Equal, (*statement.SetDecoding).Clone))
 	})
 	t.Run("SetTimestamp", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetTimestamp]{
-			Clone:  (*statement.SetTimestamp).Clone,
-			Decode: statement.DecodeSetTimestamp,
-			Draw:   statementtest.SetTimestamp(),
-			Encode: (*statement.SetTimestamp).Encode,
-			Equal:  (*statement.SetTimestamp).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetTimestamp(), canonical.SizeOf(0, 1), statement.SetTimestampToWire, statement.SetTimestampFromWire, (*statement.SetTimestamp).Equal, (*statement.SetTimestamp).Clone))
 	})
 	t.Run("SetQuiesce", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetQuiesce]{
-			Clone:  (*statement.SetQuiesce).Clone,
-			Decode: statement.DecodeSetQuiesce,
-			Draw:   statementtest.SetQuiesce(),
-			Encode: (*statement.SetQuiesce).Encode,
-			Equal:  (*statement.SetQuiesce).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetQuiesce(), canonical.SizeOf(0, 1), statement.SetQuiesceToWire, statement.SetQuiesceFromWire, (*statement.SetQuiesce).Equal, (*statement.SetQuiesce).Clone))
 	})
 	t.Run("SetGeneralError", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetGeneralError]{
-			Clone:  (*statement.SetGeneralError).Clone,
-			Decode: statement.DecodeSetGeneralError,
-			Draw:   statementtest.SetGeneralError(),
-			Encode: (*statement.SetGeneralError).Encode,
-			Equal:  (*statement.SetGeneralError).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetGeneralError(), canonical.SizeOf(1, 1), statement.SetGeneralErrorToWire, statement.SetGeneralErrorFromWire, (*statement.SetGeneralError).Equal, (*statement.SetGeneralError).Clone))
 	})
 	t.Run("AddInput", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.AddInput]{
-			Clone:  (*statement.AddInput).Clone,
-			Decode: statement.DecodeAddInput,
-			Draw:   statementtest.AddInput(),
-			Encode: (*statement.AddInput).Encode,
-			Equal:  (*statement.AddInput).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.AddInput(), canonical.SizeOf(0, 1), statement.AddInputToWire, statement.AddInputFromWire, (*statement.AddInput).Equal, (*statement.AddInput).Clone))
 	})
 	t.Run("DropInput", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DropInput]{
-			Clone:  (*statement.DropInput).Clone,
-			Decode: statement.DecodeDropInput,
-			Draw:   statementtest.DropInput(),
-			Encode: (*statement.DropInput).Encode,
-			Equal:  (*statement.DropInput).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DropInput(), canonical.SizeOf(0, 1), statement.DropInputToWire, statement.DropInputFromWire, (*statement.DropInput).Equal, (*statement.DropInput).Clone))
 	})
 	t.Run("SetInputWhere", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetInputWhere]{
-			Clone:  (*statement.SetInputWhere).Clone,
-			Decode: statement.DecodeSetInputWhere,
-			Draw:   statementtest.SetInputWhere(),
-			Encode: (*statement.SetInputWhere).Encode,
-			Equal:  (*statement.SetInputWhere).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetInputWhere(), canonical.SizeOf(0, 2), statement.SetInputWhereToWire, statement.SetInputWhereFromWire, (*statement.SetInputWhere).Equal, (*statement.SetInputWhere).Clone))
 	})
 	t.Run("SetCollect", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetCollect]{
-			Clone:  (*statement.SetCollect).Clone,
-			Decode: statement.DecodeSetCollect,
-			Draw:   statementtest.SetCollect(),
-			Encode: (*statement.SetCollect).Encode,
-			Equal:  (*statement.SetCollect).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetCollect(), canonical.SizeOf(0, 1), statement.SetCollectToWire, statement.SetCollectFromWire, (*statement.SetCollect).Equal, (*statement.SetCollect).Clone))
 	})
 	t.Run("SetFilter", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetFilter]{
-			Clone:  (*statement.SetFilter).Clone,
-			Decode: statement.DecodeSetFilter,
-			Draw:   statementtest.SetFilter(),
-			Encode: (*statement.SetFilter).Encode,
-			Equal:  (*statement.SetFilter).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetFilter(), canonical.SizeOf(0, 1), statement.SetFilterToWire, statement.SetFilterFromWire, (*statement.SetFilter).Equal, (*statement.SetFilter).Clone))
 	})
 	t.Run("SetAttachment", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetAttachment]{
-			Clone:  (*statement.SetAttachment).Clone,
-			Decode: statement.DecodeSetAttachment,
-			Draw:   statementtest.SetAttachment(),
-			Encode: (*statement.SetAttachment).Encode,
-			Equal:  (*statement.SetAttachment).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetAttachment(), canonical.SizeOf(1, 0), statement.SetAttachmentToWire, statement.SetAttachmentFromWire, (*statement.SetAttachment).Equal, (*statement.SetAttachment).Clone))
 	})
 	t.Run("AddState", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.AddState]{
-			Clone:  (*statement.AddState).Clone,
-			Decode: statement.DecodeAddState,
-			Draw:   statementtest.AddState(),
-			Encode: (*statement.AddState).Encode,
-			Equal:  (*statement.AddState).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.AddState(), canonical.SizeOf(0, 1), statement.AddStateToWire, statement.AddStateFromWire, (*statement.AddState).Equal, (*statement.AddState).Clone))
 	})
 	t.Run("DropState", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DropState]{
-			Clone:  (*statement.DropState).Clone,
-			Decode: statement.DecodeDropState,
-			Draw:   statementtest.DropState(),
-			Encode: (*statement.DropState).Encode,
-			Equal:  (*statement.DropState).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DropState(), canonical.SizeOf(0, 1), statement.DropStateToWire, statement.DropStateFromWire, (*statement.DropState).Equal, (*statement.DropState).Clone))
 	})
 	t.Run("SetStatePolicy", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetStatePolicy]{
-			Clone:  (*statement.SetStatePolicy).Clone,
-			Decode: statement.DecodeSetStatePolicy,
-			Draw:   statementtest.SetStatePolicy(),
-			Encode: (*statement.SetStatePolicy).Encode,
-			Equal:  (*statement.SetStatePolicy).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetStatePolicy(), canonical.SizeOf(0, 2), statement.SetStatePolicyToWire, statement.SetStatePolicyFromWire, (*statement.SetStatePolicy).Equal, (*statement.SetStatePolicy).Clone))
 	})
 	t.Run("AddRoute", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.AddRoute]{
-			Clone:  (*statement.AddRoute).Clone,
-			Decode: statement.DecodeAddRoute,
-			Draw:   statementtest.AddRoute(),
-			Encode: (*statement.AddRoute).Encode,
-			Equal:  (*statement.AddRoute).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.AddRoute(), canonical.SizeOf(0, 1), statement.AddRouteToWire, statement.AddRouteFromWire, (*statement.AddRoute).Equal, (*statement.AddRoute).Clone))
 	})
 	t.Run("ReplaceRoute", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ReplaceRoute]{
-			Clone:  (*statement.ReplaceRoute).Clone,
-			Decode: statement.DecodeReplaceRoute,
-			Draw:   statementtest.ReplaceRoute(),
-			Encode: (*statement.ReplaceRoute).Encode,
-			Equal:  (*statement.ReplaceRoute).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ReplaceRoute(), canonical.SizeOf(0, 1), statement.ReplaceRouteToWire, statement.ReplaceRouteFromWire, (*statement.ReplaceRoute).Equal, (*statement.ReplaceRoute).Clone))
 	})
 	t.Run("AddEntryRoute", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.AddEntryRoute]{
-			Clone:  (*statement.AddEntryRoute).Clone,
-			Decode: statement.DecodeAddEntryRoute,
-			Draw:   statementtest.AddEntryRoute(),
-			Encode: (*statement.AddEntryRoute).Encode,
-			Equal:  (*statement.AddEntryRoute).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.AddEntryRoute(), canonical.SizeOf(0, 1), statement.AddEntryRouteToWire, statement.AddEntryRouteFromWire, (*statement.AddEntryRoute).Equal, (*statement.AddEntryRoute).Clone))
 	})
 	t.Run("ReplaceEntryRoute", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ReplaceEntryRoute]{
-			Clone:  (*statement.ReplaceEntryRoute).Clone,
-			Decode: statement.DecodeReplaceEntryRoute,
-			Draw:   statementtest.ReplaceEntryRoute(),
-			Encode: (*statement.ReplaceEntryRoute).Encode,
-			Equal:  (*statement.ReplaceEntryRoute).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ReplaceEntryRoute(), canonical.SizeOf(0, 1), statement.ReplaceEntryRouteToWire, statement.ReplaceEntryRouteFromWire, (*statement.ReplaceEntryRoute).Equal, (*statement.ReplaceEntryRoute).Clone))
 	})
 	t.Run("AddSetRoute", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.AddSetRoute]{
-			Clone:  (*statement.AddSetRoute).Clone,
-			Decode: statement.DecodeAddSetRoute,
-			Draw:   statementtest.AddSetRoute(),
-			Encode: (*statement.AddSetRoute).Encode,
-			Equal:  (*statement.AddSetRoute).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.AddSetRoute(), canonical.SizeOf(0, 1), statement.AddSetRouteToWire, statement.AddSetRouteFromWire, (*statement.AddSetRoute).Equal, (*statement.AddSetRoute).Clone))
 	})
 	t.Run("ReplaceSetRoute", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ReplaceSetRoute]{
-			Clone:  (*statement.ReplaceSetRoute).Clone,
-			Decode: statement.DecodeReplaceSetRoute,
-			Draw:   statementtest.ReplaceSetRoute(),
-			Encode: (*statement.ReplaceSetRoute).Encode,
-			Equal:  (*statement.ReplaceSetRoute).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ReplaceSetRoute(), canonical.SizeOf(0, 1), statement.ReplaceSetRouteToWire, statement.ReplaceSetRouteFromWire, (*statement.ReplaceSetRoute).Equal, (*statement.ReplaceSetRoute).Clone))
 	})
 	t.Run("DropRoute", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DropRoute]{
-			Clone:  (*statement.DropRoute).Clone,
-			Decode: statement.DecodeDropRoute,
-			Draw:   statementtest.DropRoute(),
-			Encode: (*statement.DropRoute).Encode,
-			Equal:  (*statement.DropRoute).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DropRoute(), canonical.SizeOf(0, 1), statement.DropRouteToWire, statement.DropRouteFromWire, (*statement.DropRoute).Equal, (*statement.DropRoute).Clone))
 	})
 	t.Run("SetKeys", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetKeys]{
-			Clone:  (*statement.SetKeys).Clone,
-			Decode: statement.DecodeSetKeys,
-			Draw:   statementtest.SetKeys(),
-			Encode: (*statement.SetKeys).Encode,
-			Equal:  (*statement.SetKeys).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetKeys(), canonical.SizeOf(0, 1), statement.SetKeysToWire, statement.SetKeysFromWire, (*statement.SetKeys).Equal, (*statement.SetKeys).Clone))
 	})
 	t.Run("SetOrder", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetOrder]{
-			Clone:  (*statement.SetOrder).Clone,
-			Decode: statement.DecodeSetOrder,
-			Draw:   statementtest.SetOrder(),
-			Encode: (*statement.SetOrder).Encode,
-			Equal:  (*statement.SetOrder).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetOrder(), canonical.SizeOf(0, 1), statement.SetOrderToWire, statement.SetOrderFromWire, (*statement.SetOrder).Equal, (*statement.SetOrder).Clone))
 	})
 	t.Run("SetMaxTime", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetMaxTime]{
-			Clone:  (*statement.SetMaxTime).Clone,
-			Decode: statement.DecodeSetMaxTime,
-			Draw:   statementtest.SetMaxTime(),
-			Encode: (*statement.SetMaxTime).Encode,
-			Equal:  (*statement.SetMaxTime).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetMaxTime(), canonical.SizeOf(0, 1), statement.SetMaxTimeToWire, statement.SetMaxTimeFromWire, (*statement.SetMaxTime).Equal, (*statement.SetMaxTime).Clone))
 	})
 	t.Run("SetGeneratorState", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetGeneratorState]{
-			Clone:  (*statement.SetGeneratorState).Clone,
-			Decode: statement.DecodeSetGeneratorState,
-			Draw:   statementtest.SetGeneratorState(),
-			Encode: (*statement.SetGeneratorState).Encode,
-			Equal:  (*statement.SetGeneratorState).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetGeneratorState(), canonical.SizeOf(0, 1), statement.SetGeneratorStateToWire, statement.SetGeneratorStateFromWire, (*statement.SetGeneratorState).Equal, (*statement.SetGeneratorState).Clone))
 	})
 	t.Run("SetInterval", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetInterval]{
-			Clone:  (*statement.SetInterval).Clone,
-			Decode: statement.DecodeSetInterval,
-			Draw:   statementtest.SetInterval(),
-			Encode: (*statement.SetInterval).Encode,
-			Equal:  (*statement.SetInterval).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetInterval(), canonical.SizeOf(0, 1), statement.SetIntervalToWire, statement.SetIntervalFromWire, (*statement.SetInterval).Equal, (*statement.SetInterval).Clone))
 	})
 	t.Run("SetSink", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetSink]{
-			Clone:  (*statement.SetSink).Clone,
-			Decode: statement.DecodeSetSink,
-			Draw:   statementtest.SetSink(),
-			Encode: (*statement.SetSink).Encode,
-			Equal:  (*statement.SetSink).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetSink(), canonical.SizeOf(0, 1), statement.SetSinkToWire, statement.SetSinkFromWire, (*statement.SetSink).Equal, (*statement.SetSink).Clone))
 	})
 	t.Run("ModeBroker", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ModeBroker]{
-			Clone:  (*statement.ModeBroker).Clone,
-			Decode: statement.DecodeModeBroker,
-			Draw:   statementtest.ModeBroker(),
-			Encode: (*statement.ModeBroker).Encode,
-			Equal:  (*statement.ModeBroker).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ModeBroker(), canonical.SizeOf(0, 1), statement.ModeBrokerToWire, statement.ModeBrokerFromWire, (*statement.ModeBroker).Equal, (*statement.ModeBroker).Clone))
 	})
 	t.Run("ModeMQTT", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ModeMQTT]{
-			Clone:  (*statement.ModeMQTT).Clone,
-			Decode: statement.DecodeModeMQTT,
-			Draw:   statementtest.ModeMQTT(),
-			Encode: (*statement.ModeMQTT).Encode,
-			Equal:  (*statement.ModeMQTT).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ModeMQTT(), canonical.SizeOf(1, 1), statement.ModeMQTTToWire, statement.ModeMQTTFromWire, (*statement.ModeMQTT).Equal, (*statement.ModeMQTT).Clone))
 	})
 	t.Run("ModeJetStream", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ModeJetStream]{
-			Clone:  (*statement.ModeJetStream).Clone,
-			Decode: statement.DecodeModeJetStream,
-			Draw:   statementtest.ModeJetStream(),
-			Encode: (*statement.ModeJetStream).Encode,
-			Equal:  (*statement.ModeJetStream).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ModeJetStream(), canonical.SizeOf(0, 1), statement.ModeJetStreamToWire, statement.ModeJetStreamFromWire, (*statement.ModeJetStream).Equal, (*statement.ModeJetStream).Clone))
 	})
 	t.Run("ModeSQS", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ModeSQS]{
-			Clone:  (*statement.ModeSQS).Clone,
-			Decode: statement.DecodeModeSQS,
-			Draw:   statementtest.ModeSQS(),
-			Encode: (*statement.ModeSQS).Encode,
-			Equal:  (*statement.ModeSQS).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ModeSQS(), canonical.SizeOf(1, 1), statement.ModeSQSToWire, statement.ModeSQSFromWire, (*statement.ModeSQS).Equal, (*statement.ModeSQS).Clone))
 	})
 	t.Run("ModeRequest", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ModeRequest]{
-			Clone:  (*statement.ModeRequest).Clone,
-			Decode: statement.DecodeModeRequest,
-			Draw:   statementtest.ModeRequest(),
-			Encode: (*statement.ModeRequest).Encode,
-			Equal:  (*statement.ModeRequest).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ModeRequest(), canonical.SizeOf(0, 1), statement.ModeRequestToWire, statement.ModeRequestFromWire, (*statement.ModeRequest).Equal, (*statement.ModeRequest).Clone))
 	})
 	t.Run("SetSinkMode", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetSinkMode]{
-			Clone:  (*statement.SetSinkMode).Clone,
-			Decode: statement.DecodeSetSinkMode,
-			Draw:   statementtest.SetSinkMode(),
-			Encode: (*statement.SetSinkMode).Encode,
-			Equal:  (*statement.SetSinkMode).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetSinkMode(), canonical.SizeOf(0, 1), statement.SetSinkModeToWire, statement.SetSinkModeFromWire, (*statement.SetSinkMode).Equal, (*statement.SetSinkMode).Clone))
 	})
 	t.Run("SetClient", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetClient]{
-			Clone:  (*statement.SetClient).Clone,
-			Decode: statement.DecodeSetClient,
-			Draw:   statementtest.SetClient(),
-			Encode: (*statement.SetClient).Encode,
-			Equal:  (*statement.SetClient).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetClient(), canonical.SizeOf(0, 1), statement.SetClientToWire, statement.SetClientFromWire, (*statement.SetClient).Equal, (*statement.SetClient).Clone))
 	})
 	t.Run("SetEncoding", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetEncoding]{
-			Clone:  (*statement.SetEncoding).Clone,
-			Decode: statement.DecodeSetEncoding,
-			Draw:   statementtest.SetEncoding(),
-			Encode: (*statement.SetEncoding).Encode,
-			Equal:  (*statement.SetEncoding).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetEncoding(), canonical.SizeOf(0, 1), statement.SetEncodingToWire, statement.SetEncodingFromWire, (*statement.SetEncoding).Equal, (*statement.SetEncoding).Clone))
 	})
 	t.Run("SetFlush", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetFlush]{
-			Clone:  (*statement.SetFlush).Clone,
-			Decode: statement.DecodeSetFlush,
-			Draw:   statementtest.SetFlush(),
-			Encode: (*statement.SetFlush).Encode,
-			Equal:  (*statement.SetFlush).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetFlush(), canonical.SizeOf(0, 1), statement.SetFlushToWire, statement.SetFlushFromWire, (*statement.SetFlush).Equal, (*statement.SetFlush).Clone))
 	})
 	t.Run("SetCommit", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetCommit]{
-			Clone:  (*statement.SetCommit).Clone,
-			Decode: statement.DecodeSetCommit,
-			Draw:   statementtest.SetCommit(),
-			Encode: (*statement.SetCommit).Encode,
-			Equal:  (*statement.SetCommit).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetCommit(), canonical.SizeOf(0, 1), statement.SetCommitToWire, statement.SetCommitFromWire, (*statement.SetCommit).Equal, (*statement.SetCommit).Clone))
 	})
 	t.Run("SetPlacementPolicy", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetPlacementPolicy]{
-			Clone:  (*statement.SetPlacementPolicy).Clone,
-			Decode: statement.DecodeSetPlacementPolicy,
-			Draw:   statementtest.SetPlacementPolicy(),
-			Encode: (*statement.SetPlacementPolicy).Encode,
-			Equal:  (*statement.SetPlacementPolicy).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetPlacementPolicy(), canonical.SizeOf(1, 0), statement.SetPlacementPolicyToWire, statement.SetPlacementPolicyFromWire, (*statement.SetPlacementPolicy).Equal, (*statement.SetPlacementPolicy).Clone))
 	})
 	t.Run("SetRank", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetRank]{
-			Clone:  (*statement.SetRank).Clone,
-			Decode: statement.DecodeSetRank,
-			Draw:   statementtest.SetRank(),
-			Encode: (*statement.SetRank).Encode,
-			Equal:  (*statement.SetRank).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetRank(), canonical.SizeOf(1, 0), statement.SetRankToWire, statement.SetRankFromWire, (*statement.SetRank).Equal, (*statement.SetRank).Clone))
 	})
 	t.Run("SetMembers", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.SetMembers]{
-			Clone:  (*statement.SetMembers).Clone,
-			Decode: statement.DecodeSetMembers,
-			Draw:   statementtest.SetMembers(),
-			Encode: (*statement.SetMembers).Encode,
-			Equal:  (*statement.SetMembers).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.SetMembers(), canonical.SizeOf(0, 2), statement.SetMembersToWire, statement.SetMembersFromWire, (*statement.SetMembers).Equal, (*statement.SetMembers).Clone))
 	})
 	t.Run("RenameModel", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.RenameModel]{
-			Clone:  (*statement.RenameModel).Clone,
-			Decode: statement.DecodeRenameModel,
-			Draw:   statementtest.RenameModel(),
-			Encode: (*statement.RenameModel).Encode,
-			Equal:  (*statement.RenameModel).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.RenameModel(), canonical.SizeOf(0, 1), statement.RenameModelToWire, statement.RenameModelFromWire, (*statement.RenameModel).Equal, (*statement.RenameModel).Clone))
 	})
 	t.Run("CreateModel", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.CreateModel]{
-			Clone:  (*statement.CreateModel).Clone,
-			Decode: statement.DecodeCreateModel,
-			Draw:   statementtest.CreateModel(),
-			Encode: (*statement.CreateModel).Encode,
-			Equal:  (*statement.CreateModel).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.CreateModel(), canonical.SizeOf(1, 2), statement.CreateModelToWire, statement.CreateModelFromWire, (*statement.CreateModel).Equal, (*statement.CreateModel).Clone))
 	})
 	t.Run("Abbreviation", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Abbreviation]{
-			Clone:  (*statement.Abbreviation).Clone,
-			Decode: statement.DecodeAbbreviation,
-			Draw:   statementtest.Abbreviation(),
-			Encode: (*statement.Abbreviation).Encode,
-			Equal:  (*statement.Abbreviation).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.Abbreviation(), canonical.SizeOf(1, 4), statement.AbbreviationToWire, statement.AbbreviationFromWire, (*statement.Abbreviation).Equal, (*statement.Abbreviation).Clone))
 	})
 	t.Run("OpenRoute", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.OpenRoute]{
-			Clone:  (*statement.OpenRoute).Clone,
-			Decode: statement.DecodeOpenRoute,
-			Draw:   statementtest.OpenRoute(),
-			Encode: (*statement.OpenRoute).Encode,
-			Equal:  (*statement.OpenRoute).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.OpenRoute(), canonical.SizeOf(1, 1), statement.OpenRouteToWire, statement.OpenRouteFromWire, (*statement.OpenRoute).Equal, (*statement.OpenRoute).Clone))
 	})
 	t.Run("OpenEncoding", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.OpenEncoding]{
-			Clone:  (*statement.OpenEncoding).Clone,
-			Decode: statement.DecodeOpenEncoding,
-			Draw:   statementtest.OpenEncoding(),
-			Encode: (*statement.OpenEncoding).Encode,
-			Equal:  (*statement.OpenEncoding).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.OpenEncoding(), canonical.SizeOf(0, 1), statement.OpenEncodingToWire, statement.OpenEncodingFromWire, (*statement.OpenEncoding).Equal, (*statement.OpenEncoding).Clone))
 	})
 	t.Run("AlterModel", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.AlterModel]{
-			Clone:  (*statement.AlterModel).Clone,
-			Decode: statement.DecodeAlterModel,
-			Draw:   statementtest.AlterModel(),
-			Encode: (*statement.AlterModel).Encode,
-			Equal:  (*statement.AlterModel).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.AlterModel(), canonical.SizeOf(1, 2), statement.AlterModelToWire, statement.AlterModelFromWire, (*statement.AlterModel).Equal, (*statement.AlterModel).Clone))
 	})
 	t.Run("DropModel", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DropModel]{
-			Clone:  (*statement.DropModel).Clone,
-			Decode: statement.DecodeDropModel,
-			Draw:   statementtest.DropModel(),
-			Encode: (*statement.DropModel).Encode,
-			Equal:  (*statement.DropModel).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DropModel(), canonical.SizeOf(1, 1), statement.DropModelToWire, statement.DropModelFromWire, (*statement.DropModel).Equal, (*statement.DropModel).Clone))
 	})
 	t.Run("RebindResource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.RebindResource]{
-			Clone:  (*statement.RebindResource).Clone,
-			Decode: statement.DecodeRebindResource,
-			Draw:   statementtest.RebindResource(),
-			Encode: (*statement.RebindResource).Encode,
-			Equal:  (*statement.RebindResource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.RebindResource(), canonical.SizeOf(1, 2), statement.RebindResourceToWire, statement.RebindResourceFromWire, (*statement.RebindResource).Equal, (*statement.RebindResource).Clone))
 	})
 	t.Run("Pace", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Pace]{
-			Clone:  (*statement.Pace).Clone,
-			Decode: statement.DecodePace,
-			Draw:   statementtest.Pace(),
-			Encode: (*statement.Pace).Encode,
-			Equal:  (*statement.Pace).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.Pace(), canonical.SizeOf(0, 2), statement.PaceToWire, statement.PaceFromWire, (*statement.Pace).Equal, (*statement.Pace).Clone))
 	})
 	t.Run("CreateDomain", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.CreateDomain]{
-			Clone:  (*statement.CreateDomain).Clone,
-			Decode: statement.DecodeCreateDomain,
-			Draw:   statementtest.CreateDomain(),
-			Encode: (*statement.CreateDomain).Encode,
-			Equal:  (*statement.CreateDomain).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.CreateDomain(), canonical.SizeOf(1, 2), statement.CreateDomainToWire, statement.CreateDomainFromWire, (*statement.CreateDomain).Equal, (*statement.CreateDomain).Clone))
 	})
 	t.Run("AlterDomain", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.AlterDomain]{
-			Clone:  (*statement.AlterDomain).Clone,
-			Decode: statement.DecodeAlterDomain,
-			Draw:   statementtest.AlterDomain(),
-			Encode: (*statement.AlterDomain).Encode,
-			Equal:  (*statement.AlterDomain).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.AlterDomain(), canonical.SizeOf(1, 0), statement.AlterDomainToWire, statement.AlterDomainFromWire, (*statement.AlterDomain).Equal, (*statement.AlterDomain).Clone))
 	})
 	t.Run("CreateUser", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.CreateUser]{
-			Clone:  (*statement.CreateUser).Clone,
-			Decode: statement.DecodeCreateUser,
-			Draw:   statementtest.CreateUser(),
-			Encode: (*statement.CreateUser).Encode,
-			Equal:  (*statement.CreateUser).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.CreateUser(), canonical.SizeOf(1, 2), statement.CreateUserToWire, statement.CreateUserFromWire, (*statement.CreateUser).Equal, (*statement.CreateUser).Clone))
 	})
 	t.Run("StartPoint", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.StartPoint]{
-			Clone:  (*statement.StartPoint).Clone,
-			Decode: statement.DecodeStartPoint,
-			Draw:   statementtest.StartPoint(),
-			Encode: (*statement.StartPoint).Encode,
-			Equal:  (*statement.StartPoint).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.StartPoint(), canonical.SizeOf(3, 1), statement.StartPointToWire, statement.StartPointFromWire, (*statement.StartPoint).Equal, (*statement.StartPoint).Clone))
 	})
 	t.Run("StartDomain", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.StartDomain]{
-			Clone:  (*statement.StartDomain).Clone,
-			Decode: statement.DecodeStartDomain,
-			Draw:   statementtest.StartDomain(),
-			Encode: (*statement.StartDomain).Encode,
-			Equal:  (*statement.StartDomain).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.StartDomain(), canonical.SizeOf(0, 1), statement.StartDomainToWire, statement.StartDomainFromWire, (*statement.StartDomain).Equal, (*statement.StartDomain).Clone))
 	})
 	t.Run("StopDomain", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.StopDomain]{
-			Clone:  (*statement.StopDomain).Clone,
-			Decode: statement.DecodeStopDomain,
-			Draw:   statementtest.StopDomain(),
-			Encode: (*statement.StopDomain).Encode,
-			Equal:  (*statement.StopDomain).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.StopDomain(), canonical.SizeOf(0, 0), statement.StopDomainToWire, statement.StopDomainFromWire, (*statement.StopDomain).Equal, (*statement.StopDomain).Clone))
 	})
 	t.Run("CreateResource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.CreateResource]{
-			Clone:  (*statement.CreateResource).Clone,
-			Decode: statement.DecodeCreateResource,
-			Draw:   statementtest.CreateResource(),
-			Encode: (*statement.CreateResource).Encode,
-			Equal:  (*statement.CreateResource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.CreateResource(), canonical.SizeOf(1, 1), statement.CreateResourceToWire, statement.CreateResourceFromWire, (*statement.CreateResource).Equal, (*statement.CreateResource).Clone))
 	})
 	t.Run("UploadResource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.UploadResource]{
-			Clone:  (*statement.UploadResource).Clone,
-			Decode: statement.DecodeUploadResource,
-			Draw:   statementtest.UploadResource(),
-			Encode: (*statement.UploadResource).Encode,
-			Equal:  (*statement.UploadResource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.UploadResource(), canonical.SizeOf(0, 2), statement.UploadResourceToWire, statement.UploadResourceFromWire, (*statement.UploadResource).Equal, (*statement.UploadResource).Clone))
 	})
 	t.Run("ResetUnbranched", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ResetUnbranched]{
-			Clone:  (*statement.ResetUnbranched).Clone,
-			Decode: statement.DecodeResetUnbranched,
-			Draw:   statementtest.ResetUnbranched(),
-			Encode: (*statement.ResetUnbranched).Encode,
-			Equal:  (*statement.ResetUnbranched).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ResetUnbranched(), canonical.SizeOf(0, 0), statement.ResetUnbranchedToWire, statement.ResetUnbranchedFromWire, (*statement.ResetUnbranched).Equal, (*statement.ResetUnbranched).Clone))
 	})
 	t.Run("ResetAll", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ResetAll]{
-			Clone:  (*statement.ResetAll).Clone,
-			Decode: statement.DecodeResetAll,
-			Draw:   statementtest.ResetAll(),
-			Encode: (*statement.ResetAll).Encode,
-			Equal:  (*statement.ResetAll).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ResetAll(), canonical.SizeOf(0, 0), statement.ResetAllToWire, statement.ResetAllFromWire, (*statement.ResetAll).Equal, (*statement.ResetAll).Clone))
 	})
 	t.Run("ResetBranch", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ResetBranch]{
-			Clone:  (*statement.ResetBranch).Clone,
-			Decode: statement.DecodeResetBranch,
-			Draw:   statementtest.ResetBranch(),
-			Encode: (*statement.ResetBranch).Encode,
-			Equal:  (*statement.ResetBranch).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ResetBranch(), canonical.SizeOf(0, 1), statement.ResetBranchToWire, statement.ResetBranchFromWire, (*statement.ResetBranch).Equal, (*statement.ResetBranch).Clone))
 	})
 	t.Run("ResetState", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ResetState]{
-			Clone:  (*statement.ResetState).Clone,
-			Decode: statement.DecodeResetState,
-			Draw:   statementtest.ResetState(),
-			Encode: (*statement.ResetState).Encode,
-			Equal:  (*statement.ResetState).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ResetState(), canonical.SizeOf(0, 3), statement.ResetStateToWire, statement.ResetStateFromWire, (*statement.ResetState).Equal, (*statement.ResetState).Clone))
 	})
 	t.Run("ShowCreate", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowCreate]{
-			Clone:  (*statement.ShowCreate).Clone,
-			Decode: statement.DecodeShowCreate,
-			Draw:   statementtest.ShowCreate(),
-			Encode: (*statement.ShowCreate).Encode,
-			Equal:  (*statement.ShowCreate).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowCreate(), canonical.SizeOf(1, 1), statement.ShowCreateToWire, statement.ShowCreateFromWire, (*statement.ShowCreate).Equal, (*statement.ShowCreate).Clone))
 	})
 	t.Run("ShowState", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowState]{
-			Clone:  (*statement.ShowState).Clone,
-			Decode: statement.DecodeShowState,
-			Draw:   statementtest.ShowState(),
-			Encode: (*statement.ShowState).Encode,
-			Equal:  (*statement.ShowState).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowState(), canonical.SizeOf(0, 1), statement.ShowStateToWire, statement.ShowStateFromWire, (*statement.ShowState).Equal, (*statement.ShowState).Clone))
 	})
 	t.Run("ShowClusterStatus", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowClusterStatus]{
-			Clone:  (*statement.ShowClusterStatus).Clone,
-			Decode: statement.DecodeShowClusterStatus,
-			Draw:   statementtest.ShowClusterStatus(),
-			Encode: (*statement.ShowClusterStatus).Encode,
-			Equal:  (*statement.ShowClusterStatus).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowClusterStatus(), canonical.SizeOf(1, 0), statement.ShowClusterStatusToWire, statement.ShowClusterStatusFromWire, (*statement.ShowClusterStatus).Equal, (*statement.ShowClusterStatus).Clone))
 	})
 	t.Run("ShowPlacements", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowPlacements]{
-			Clone:  (*statement.ShowPlacements).Clone,
-			Decode: statement.DecodeShowPlacements,
-			Draw:   statementtest.ShowPlacements(),
-			Encode: (*statement.ShowPlacements).Encode,
-			Equal:  (*statement.ShowPlacements).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowPlacements(), canonical.SizeOf(0, 0), statement.ShowPlacementsToWire, statement.ShowPlacementsFromWire, (*statement.ShowPlacements).Equal, (*statement.ShowPlacements).Clone))
 	})
 	t.Run("ShowUDFs", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowUDFs]{
-			Clone:  (*statement.ShowUDFs).Clone,
-			Decode: statement.DecodeShowUDFs,
-			Draw:   statementtest.ShowUDFs(),
-			Encode: (*statement.ShowUDFs).Encode,
-			Equal:  (*statement.ShowUDFs).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowUDFs(), canonical.SizeOf(0, 0), statement.ShowUDFsToWire, statement.ShowUDFsFromWire, (*statement.ShowUDFs).Equal, (*statement.ShowUDFs).Clone))
 	})
 	t.Run("ShowTransactions", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowTransactions]{
-			Clone:  (*statement.ShowTransactions).Clone,
-			Decode: statement.DecodeShowTransactions,
-			Draw:   statementtest.ShowTransactions(),
-			Encode: (*statement.ShowTransactions).Encode,
-			Equal:  (*statement.ShowTransactions).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowTransactions(), canonical.SizeOf(0, 0), statement.ShowTransactionsToWire, statement.ShowTransactionsFromWire, (*statement.ShowTransactions).Equal, (*statement.ShowTransactions).Clone))
 	})
 	t.Run("DescribeDomain", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DescribeDomain]{
-			Clone:  (*statement.DescribeDomain).Clone,
-			Decode: statement.DecodeDescribeDomain,
-			Draw:   statementtest.DescribeDomain(),
-			Encode: (*statement.DescribeDomain).Encode,
-			Equal:  (*statement.DescribeDomain).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DescribeDomain(), canonical.SizeOf(0, 0), statement.DescribeDomainToWire, statement.DescribeDomainFromWire, (*statement.DescribeDomain).Equal, (*statement.DescribeDomain).Clone))
 	})
 	t.Run("DescribeModel", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DescribeModel]{
-			Clone:  (*statement.DescribeModel).Clone,
-			Decode: statement.DecodeDescribeModel,
-			Draw:   statementtest.DescribeModel(),
-			Encode: (*statement.DescribeModel).Encode,
-			Equal:  (*statement.DescribeModel).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DescribeModel(), canonical.SizeOf(1, 2), statement.DescribeModelToWire, statement.DescribeModelFromWire, (*statement.DescribeModel).Equal, (*statement.DescribeModel).Clone))
 	})
 	t.Run("DescribeResource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DescribeResource]{
-			Clone:  (*statement.DescribeResource).Clone,
-			Decode: statement.DecodeDescribeResource,
-			Draw:   statementtest.DescribeResource(),
-			Encode: (*statement.DescribeResource).Encode,
-			Equal:  (*statement.DescribeResource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DescribeResource(), canonical.SizeOf(1, 1), statement.DescribeResourceToWire, statement.DescribeResourceFromWire, (*statement.DescribeResource).Equal, (*statement.DescribeResource).Clone))
 	})
 	t.Run("DescribeTransaction", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DescribeTransaction]{
-			Clone:  (*statement.DescribeTransaction).Clone,
-			Decode: statement.DecodeDescribeTransaction,
-			Draw:   statementtest.DescribeTransaction(),
-			Encode: (*statement.DescribeTransaction).Encode,
-			Equal:  (*statement.DescribeTransaction).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DescribeTransaction(), canonical.SizeOf(2, 1), statement.DescribeTransactionToWire, statement.DescribeTransactionFromWire, (*statement.DescribeTransaction).Equal, (*statement.DescribeTransaction).Clone))
 	})
 	t.Run("DescribeRelocation", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DescribeRelocation]{
-			Clone:  (*statement.DescribeRelocation).Clone,
-			Decode: statement.DecodeDescribeRelocation,
-			Draw:   statementtest.DescribeRelocation(),
-			Encode: (*statement.DescribeRelocation).Encode,
-			Equal:  (*statement.DescribeRelocation).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DescribeRelocation(), canonical.SizeOf(0, 1), statement.DescribeRelocationToWire, statement.DescribeRelocationFromWire, (*statement.DescribeRelocation).Equal, (*statement.DescribeRelocation).Clone))
 	})
 	t.Run("Lookup", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Lookup]{
-			Clone:  (*statement.Lookup).Clone,
-			Decode: statement.DecodeLookup,
-			Draw:   statementtest.Lookup(),
-			Encode: (*statement.Lookup).Encode,
-			Equal:  (*statement.Lookup).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.Lookup(), canonical.SizeOf(0, 2), statement.LookupToWire, statement.LookupFromWire, (*statement.Lookup).Equal, (*statement.Lookup).Clone))
 	})
 	t.Run("BranchBinding", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.BranchBinding]{
-			Clone:  (*statement.BranchBinding).Clone,
-			Decode: statement.DecodeBranchBinding,
-			Draw:   statementtest.BranchBinding(),
-			Encode: (*statement.BranchBinding).Encode,
-			Equal:  (*statement.BranchBinding).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.BranchBinding(), canonical.SizeOf(0, 2), statement.BranchBindingToWire, statement.BranchBindingFromWire, (*statement.BranchBinding).Equal, (*statement.BranchBinding).Clone))
 	})
 	t.Run("CordonNode", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.CordonNode]{
-			Clone:  (*statement.CordonNode).Clone,
-			Decode: statement.DecodeCordonNode,
-			Draw:   statementtest.CordonNode(),
-			Encode: (*statement.CordonNode).Encode,
-			Equal:  (*statement.CordonNode).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.CordonNode(), canonical.SizeOf(0, 1), statement.CordonNodeToWire, statement.CordonNodeFromWire, (*statement.CordonNode).Equal, (*statement.CordonNode).Clone))
 	})
 	t.Run("UncordonNode", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.UncordonNode]{
-			Clone:  (*statement.UncordonNode).Clone,
-			Decode: statement.DecodeUncordonNode,
-			Draw:   statementtest.UncordonNode(),
-			Encode: (*statement.UncordonNode).Encode,
-			Equal:  (*statement.UncordonNode).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.UncordonNode(), canonical.SizeOf(0, 1), statement.UncordonNodeToWire, statement.UncordonNodeFromWire, (*statement.UncordonNode).Equal, (*statement.UncordonNode).Clone))
 	})
 	t.Run("DrainNode", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DrainNode]{
-			Clone:  (*statement.DrainNode).Clone,
-			Decode: statement.DecodeDrainNode,
-			Draw:   statementtest.DrainNode(),
-			Encode: (*statement.DrainNode).Encode,
-			Equal:  (*statement.DrainNode).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DrainNode(), canonical.SizeOf(0, 1), statement.DrainNodeToWire, statement.DrainNodeFromWire, (*statement.DrainNode).Equal, (*statement.DrainNode).Clone))
 	})
 	t.Run("DropNode", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DropNode]{
-			Clone:  (*statement.DropNode).Clone,
-			Decode: statement.DecodeDropNode,
-			Draw:   statementtest.DropNode(),
-			Encode: (*statement.DropNode).Encode,
-			Equal:  (*statement.DropNode).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DropNode(), canonical.SizeOf(1, 1), statement.DropNodeToWire, statement.DropNodeFromWire, (*statement.DropNode).Equal, (*statement.DropNode).Clone))
 	})
 	t.Run("RelocationException", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.RelocationException]{
-			Clone:  (*statement.RelocationException).Clone,
-			Decode: statement.DecodeRelocationException,
-			Draw:   statementtest.RelocationException(),
-			Encode: (*statement.RelocationException).Encode,
-			Equal:  (*statement.RelocationException).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.RelocationException(), canonical.SizeOf(1, 1), statement.RelocationExceptionToWire, statement.RelocationExceptionFromWire, (*statement.RelocationException).Equal, (*statement.RelocationException).Clone))
 	})
 	t.Run("MemberPartition", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.MemberPartition]{
-			Clone:  (*statement.MemberPartition).Clone,
-			Decode: statement.DecodeMemberPartition,
-			Draw:   statementtest.MemberPartition(),
-			Encode: (*statement.MemberPartition).Encode,
-			Equal:  (*statement.MemberPartition).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.MemberPartition(), canonical.SizeOf(1, 1), statement.MemberPartitionToWire, statement.MemberPartitionFromWire, (*statement.MemberPartition).Equal, (*statement.MemberPartition).Clone))
 	})
 	t.Run("Relocation", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Relocation]{
-			Clone:  (*statement.Relocation).Clone,
-			Decode: statement.DecodeRelocation,
-			Draw:   statementtest.Relocation(),
-			Encode: (*statement.Relocation).Encode,
-			Equal:  (*statement.Relocation).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.Relocation(), canonical.SizeOf(1, 6), statement.RelocationToWire, statement.RelocationFromWire, (*statement.Relocation).Equal, (*statement.Relocation).Clone))
 	})
 	t.Run("Relocate", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Relocate]{
-			Clone:  (*statement.Relocate).Clone,
-			Decode: statement.DecodeRelocate,
-			Draw:   statementtest.Relocate(),
-			Encode: (*statement.Relocate).Encode,
-			Equal:  (*statement.Relocate).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.Relocate(), canonical.SizeOf(0, 1), statement.RelocateToWire, statement.RelocateFromWire, (*statement.Relocate).Equal, (*statement.Relocate).Clone))
 	})
 	t.Run("Begin", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Begin]{
-			Clone:  (*statement.Begin).Clone,
-			Decode: statement.DecodeBegin,
-			Draw:   statementtest.Begin(),
-			Encode: (*statement.Begin).Encode,
-			Equal:  (*statement.Begin).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.Begin(), canonical.SizeOf(0, 0), statement.BeginToWire, statement.BeginFromWire, (*statement.Begin).Equal, (*statement.Begin).Clone))
 	})
 	t.Run("Commit", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Commit]{
-			Clone:  (*statement.Commit).Clone,
-			Decode: statement.DecodeCommit,
-			Draw:   statementtest.Commit(),
-			Encode: (*statement.Commit).Encode,
-			Equal:  (*statement.Commit).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.Commit(), canonical.SizeOf(0, 0), statement.CommitToWire, statement.CommitFromWire, (*statement.Commit).Equal, (*statement.Commit).Clone))
 	})
 	t.Run("Revert", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Revert]{
-			Clone:  (*statement.Revert).Clone,
-			Decode: statement.DecodeRevert,
-			Draw:   statementtest.Revert(),
-			Encode: (*statement.Revert).Encode,
-			Equal:  (*statement.Revert).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.Revert(), canonical.SizeOf(0, 0), statement.RevertToWire, statement.RevertFromWire, (*statement.Revert).Equal, (*statement.Revert).Clone))
 	})
 	t.Run("AttachTransaction", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.AttachTransaction]{
-			Clone:  (*statement.AttachTransaction).Clone,
-			Decode: statement.DecodeAttachTransaction,
-			Draw:   statementtest.AttachTransaction(),
-			Encode: (*statement.AttachTransaction).Encode,
-			Equal:  (*statement.AttachTransaction).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.AttachTransaction(), canonical.SizeOf(0, 1), statement.AttachTransactionToWire, statement.AttachTransactionFromWire, (*statement.AttachTransaction).Equal, (*statement.AttachTransaction).Clone))
 	})
 	t.Run("CreateSubscription", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.CreateSubscription]{
-			Clone:  (*statement.CreateSubscription).Clone,
-			Decode: statement.DecodeCreateSubscription,
-			Draw:   statementtest.CreateSubscription(),
-			Encode: (*statement.CreateSubscription).Encode,
-			Equal:  (*statement.CreateSubscription).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.CreateSubscription(), canonical.SizeOf(2, 3), statement.CreateSubscriptionToWire, statement.CreateSubscriptionFromWire, (*statement.CreateSubscription).Equal, (*statement.CreateSubscription).Clone))
 	})
 	t.Run("DeleteSubscription", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DeleteSubscription]{
-			Clone:  (*statement.DeleteSubscription).Clone,
-			Decode: statement.DecodeDeleteSubscription,
-			Draw:   statementtest.DeleteSubscription(),
-			Encode: (*statement.DeleteSubscription).Encode,
-			Equal:  (*statement.DeleteSubscription).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DeleteSubscription(), canonical.SizeOf(0, 1), statement.DeleteSubscriptionToWire, statement.DeleteSubscriptionFromWire, (*statement.DeleteSubscription).Equal, (*statement.DeleteSubscription).Clone))
 	})
 	t.Run("UseDomain", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.UseDomain]{
-			Clone:  (*statement.UseDomain).Clone,
-			Decode: statement.DecodeUseDomain,
-			Draw:   statementtest.UseDomain(),
-			Encode: (*statement.UseDomain).Encode,
-			Equal:  (*statement.UseDomain).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.UseDomain(), canonical.SizeOf(0, 1), statement.UseDomainToWire, statement.UseDomainFromWire, (*statement.UseDomain).Equal, (*statement.UseDomain).Clone))
 	})
 	t.Run("ListDomains", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ListDomains]{
-			Clone:  (*statement.ListDomains).Clone,
-			Decode: statement.DecodeListDomains,
-			Draw:   statementtest.ListDomains(),
-			Encode: (*statement.ListDomains).Encode,
-			Equal:  (*statement.ListDomains).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ListDomains(), canonical.SizeOf(0, 0), statement.ListDomainsToWire, statement.ListDomainsFromWire, (*statement.ListDomains).Equal, (*statement.ListDomains).Clone))
 	})
 	t.Run("Backup", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Backup]{
-			Clone:  (*statement.Backup).Clone,
-			Decode: statement.DecodeBackup,
-			Draw:   statementtest.Backup(),
-			Encode: (*statement.Backup).Encode,
-			Equal:  (*statement.Backup).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.Backup(), canonical.SizeOf(1, 3), statement.BackupToWire, statement.BackupFromWire, (*statement.Backup).Equal, (*statement.Backup).Clone))
 	})
 	t.Run("Restore", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Restore]{
-			Clone:  (*statement.Restore).Clone,
-			Decode: statement.DecodeRestore,
-			Draw:   statementtest.Restore(),
-			Encode: (*statement.Restore).Encode,
-			Equal:  (*statement.Restore).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.Restore(), canonical.SizeOf(1, 3), statement.RestoreToWire, statement.RestoreFromWire, (*statement.Restore).Equal, (*statement.Restore).Clone))
 	})
 	t.Run("DescribeBackup", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DescribeBackup]{
-			Clone:  (*statement.DescribeBackup).Clone,
-			Decode: statement.DecodeDescribeBackup,
-			Draw:   statementtest.DescribeBackup(),
-			Encode: (*statement.DescribeBackup).Encode,
-			Equal:  (*statement.DescribeBackup).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DescribeBackup(), canonical.SizeOf(1, 1), statement.DescribeBackupToWire, statement.DescribeBackupFromWire, (*statement.DescribeBackup).Equal, (*statement.DescribeBackup).Clone))
 	})
 	t.Run("AlterUser", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.AlterUser]{
-			Clone:  (*statement.AlterUser).Clone,
-			Decode: statement.DecodeAlterUser,
-			Draw:   statementtest.AlterUser(),
-			Encode: (*statement.AlterUser).Encode,
-			Equal:  (*statement.AlterUser).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.AlterUser(), canonical.SizeOf(0, 2), statement.AlterUserToWire, statement.AlterUserFromWire, (*statement.AlterUser).Equal, (*statement.AlterUser).Clone))
 	})
 	t.Run("DropUser", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DropUser]{
-			Clone:  (*statement.DropUser).Clone,
-			Decode: statement.DecodeDropUser,
-			Draw:   statementtest.DropUser(),
-			Encode: (*statement.DropUser).Encode,
-			Equal:  (*statement.DropUser).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DropUser(), canonical.SizeOf(1, 1), statement.DropUserToWire, statement.DropUserFromWire, (*statement.DropUser).Equal, (*statement.DropUser).Clone))
 	})
 	t.Run("Grant", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Grant]{
-			Clone:  (*statement.Grant).Clone,
-			Decode: statement.DecodeGrant,
-			Draw:   statementtest.Grant(),
-			Encode: (*statement.Grant).Encode,
-			Equal:  (*statement.Grant).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.Grant(), canonical.SizeOf(1, 1), statement.GrantToWire, statement.GrantFromWire, (*statement.Grant).Equal, (*statement.Grant).Clone))
 	})
 	t.Run("GrantRight", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.GrantRight]{
-			Clone:  (*statement.GrantRight).Clone,
-			Decode: statement.DecodeGrantRight,
-			Draw:   statementtest.GrantRight(),
-			Encode: (*statement.GrantRight).Encode,
-			Equal:  (*statement.GrantRight).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.GrantRight(), canonical.SizeOf(0, 2), statement.GrantRightToWire, statement.GrantRightFromWire, (*statement.GrantRight).Equal, (*statement.GrantRight).Clone))
 	})
 	t.Run("RevokeRight", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.RevokeRight]{
-			Clone:  (*statement.RevokeRight).Clone,
-			Decode: statement.DecodeRevokeRight,
-			Draw:   statementtest.RevokeRight(),
-			Encode: (*statement.RevokeRight).Encode,
-			Equal:  (*statement.RevokeRight).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.RevokeRight(), canonical.SizeOf(0, 2), statement.RevokeRightToWire, statement.RevokeRightFromWire, (*statement.RevokeRight).Equal, (*statement.RevokeRight).Clone))
 	})
 	t.Run("CreateToken", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.CreateToken]{
-			Clone:  (*statement.CreateToken).Clone,
-			Decode: statement.DecodeCreateToken,
-			Draw:   statementtest.CreateToken(),
-			Encode: (*statement.CreateToken).Encode,
-			Equal:  (*statement.CreateToken).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.CreateToken(), canonical.SizeOf(0, 3), statement.CreateTokenToWire, statement.CreateTokenFromWire, (*statement.CreateToken).Equal, (*statement.CreateToken).Clone))
 	})
 	t.Run("DropToken", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DropToken]{
-			Clone:  (*statement.DropToken).Clone,
-			Decode: statement.DecodeDropToken,
-			Draw:   statementtest.DropToken(),
-			Encode: (*statement.DropToken).Encode,
-			Equal:  (*statement.DropToken).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DropToken(), canonical.SizeOf(1, 2), statement.DropTokenToWire, statement.DropTokenFromWire, (*statement.DropToken).Equal, (*statement.DropToken).Clone))
 	})
 	t.Run("ShowUsers", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowUsers]{
-			Clone:  (*statement.ShowUsers).Clone,
-			Decode: statement.DecodeShowUsers,
-			Draw:   statementtest.ShowUsers(),
-			Encode: (*statement.ShowUsers).Encode,
-			Equal:  (*statement.ShowUsers).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowUsers(), canonical.SizeOf(0, 0), statement.ShowUsersToWire, statement.ShowUsersFromWire, (*statement.ShowUsers).Equal, (*statement.ShowUsers).Clone))
 	})
 	t.Run("ShowGrants", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowGrants]{
-			Clone:  (*statement.ShowGrants).Clone,
-			Decode: statement.DecodeShowGrants,
-			Draw:   statementtest.ShowGrants(),
-			Encode: (*statement.ShowGrants).Encode,
-			Equal:  (*statement.ShowGrants).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowGrants(), canonical.SizeOf(0, 1), statement.ShowGrantsToWire, statement.ShowGrantsFromWire, (*statement.ShowGrants).Equal, (*statement.ShowGrants).Clone))
 	})
 	t.Run("ShowTokens", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowTokens]{
-			Clone:  (*statement.ShowTokens).Clone,
-			Decode: statement.DecodeShowTokens,
-			Draw:   statementtest.ShowTokens(),
-			Encode: (*statement.ShowTokens).Encode,
-			Equal:  (*statement.ShowTokens).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowTokens(), canonical.SizeOf(0, 0), statement.ShowTokensToWire, statement.ShowTokensFromWire, (*statement.ShowTokens).Equal, (*statement.ShowTokens).Clone))
 	})
 	t.Run("ShowModels", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowModels]{
-			Clone:  (*statement.ShowModels).Clone,
-			Decode: statement.DecodeShowModels,
-			Draw:   statementtest.ShowModels(),
-			Encode: (*statement.ShowModels).Encode,
-			Equal:  (*statement.ShowModels).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowModels(), canonical.SizeOf(0, 0), statement.ShowModelsToWire, statement.ShowModelsFromWire, (*statement.ShowModels).Equal, (*statement.ShowModels).Clone))
 	})
 	t.Run("ShowCreateDomain", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowCreateDomain]{
-			Clone:  (*statement.ShowCreateDomain).Clone,
-			Decode: statement.DecodeShowCreateDomain,
-			Draw:   statementtest.ShowCreateDomain(),
-			Encode: (*statement.ShowCreateDomain).Encode,
-			Equal:  (*statement.ShowCreateDomain).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowCreateDomain(), canonical.SizeOf(0, 1), statement.ShowCreateDomainToWire, statement.ShowCreateDomainFromWire, (*statement.ShowCreateDomain).Equal, (*statement.ShowCreateDomain).Clone))
 	})
 	t.Run("DropDomain", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DropDomain]{
-			Clone:  (*statement.DropDomain).Clone,
-			Decode: statement.DecodeDropDomain,
-			Draw:   statementtest.DropDomain(),
-			Encode: (*statement.DropDomain).Encode,
-			Equal:  (*statement.DropDomain).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DropDomain(), canonical.SizeOf(1, 1), statement.DropDomainToWire, statement.DropDomainFromWire, (*statement.DropDomain).Equal, (*statement.DropDomain).Clone))
 	})
 	t.Run("DropResource", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DropResource]{
-			Clone:  (*statement.DropResource).Clone,
-			Decode: statement.DecodeDropResource,
-			Draw:   statementtest.DropResource(),
-			Encode: (*statement.DropResource).Encode,
-			Equal:  (*statement.DropResource).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DropResource(), canonical.SizeOf(1, 1), statement.DropResourceToWire, statement.DropResourceFromWire, (*statement.DropResource).Equal, (*statement.DropResource).Clone))
 	})
 	t.Run("Rebalance", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.Rebalance]{
-			Clone:  (*statement.Rebalance).Clone,
-			Decode: statement.DecodeRebalance,
-			Draw:   statementtest.Rebalance(),
-			Encode: (*statement.Rebalance).Encode,
-			Equal:  (*statement.Rebalance).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.Rebalance(), canonical.SizeOf(0, 1), statement.RebalanceToWire, statement.RebalanceFromWire, (*statement.Rebalance).Equal, (*statement.Rebalance).Clone))
 	})
 	t.Run("DescribeRebalance", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.DescribeRebalance]{
-			Clone:  (*statement.DescribeRebalance).Clone,
-			Decode: statement.DecodeDescribeRebalance,
-			Draw:   statementtest.DescribeRebalance(),
-			Encode: (*statement.DescribeRebalance).Encode,
-			Equal:  (*statement.DescribeRebalance).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.DescribeRebalance(), canonical.SizeOf(0, 1), statement.DescribeRebalanceToWire, statement.DescribeRebalanceFromWire, (*statement.DescribeRebalance).Equal, (*statement.DescribeRebalance).Clone))
 	})
 	t.Run("ShowGraph", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowGraph]{
-			Clone:  (*statement.ShowGraph).Clone,
-			Decode: statement.DecodeShowGraph,
-			Draw:   statementtest.ShowGraph(),
-			Encode: (*statement.ShowGraph).Encode,
-			Equal:  (*statement.ShowGraph).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowGraph(), canonical.SizeOf(1, 0), statement.ShowGraphToWire, statement.ShowGraphFromWire, (*statement.ShowGraph).Equal, (*statement.ShowGraph).Clone))
 	})
 	t.Run("ShowTraffic", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowTraffic]{
-			Clone:  (*statement.ShowTraffic).Clone,
-			Decode: statement.DecodeShowTraffic,
-			Draw:   statementtest.ShowTraffic(),
-			Encode: (*statement.ShowTraffic).Encode,
-			Equal:  (*statement.ShowTraffic).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowTraffic(), canonical.SizeOf(1, 0), statement.ShowTrafficToWire, statement.ShowTrafficFromWire, (*statement.ShowTraffic).Equal, (*statement.ShowTraffic).Clone))
 	})
 	t.Run("ShowErrors", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[*statement.ShowErrors]{
-			Clone:  (*statement.ShowErrors).Clone,
-			Decode: statement.DecodeShowErrors,
-			Draw:   statementtest.ShowErrors(),
-			Encode: (*statement.ShowErrors).Encode,
-			Equal:  (*statement.ShowErrors).Equal,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Struct(statementtest.ShowErrors(), canonical.SizeOf(1, 0), statement.ShowErrorsToWire, statement.ShowErrorsFromWire, (*statement.ShowErrors).Equal, (*statement.ShowErrors).Clone))
 	})
 	t.Run("WrittenMode", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[statement.WrittenMode]{
-			Clone:  statement.CloneWrittenMode,
-			Decode: statement.DecodeWrittenMode,
-			Draw:   statementtest.WrittenMode(),
-			Encode: statement.EncodeWrittenMode,
-			Equal:  statement.EqualWrittenMode,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(statementtest.WrittenMode(), statement.WrittenModeToWire, statement.WrittenModeFromWire, statement.EqualWrittenMode, statement.CloneWrittenMode))
 	})
 	t.Run("Operation", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[statement.Operation]{
-			Clone:  statement.CloneOperation,
-			Decode: statement.DecodeOperation,
-			Draw:   statementtest.Operation(),
-			Encode: statement.EncodeOperation,
-			Equal:  statement.EqualOperation,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(statementtest.Operation(), statement.OperationToWire, statement.OperationFromWire, statement.EqualOperation, statement.CloneOperation))
 	})
 	t.Run("ResetScope", func(t *testing.T) {
-		canonicaltest.RoundTrip(t, canonicaltest.Codec[statement.ResetScope]{
-			Clone:  statement.CloneResetScope,
-			Decode: statement.DecodeResetScope,
-			Draw:   statementtest.ResetScope(),
-			Encode: statement.EncodeResetScope,
-			Equal:  statement.EqualResetScope,
-		})
+		canonicaltest.RoundTrip(t, canonicaltest.Union(statementtest.ResetScope(), statement.ResetScopeToWire, statement.ResetScopeFromWire, statement.EqualResetScope, statement.CloneResetScope))
 	})
 	t.Run("Statement", func(t *testing.T) {
 		canonicaltest.RoundTrip(t, canonicaltest.Codec[statement.Statement]{

@@ -5,7 +5,6 @@ package statement
 import (
 	"math"
 	"nervix/generated/model"
-	"slices"
 )
 
 // Equal compares all fields deeply.
@@ -327,9 +326,7 @@ func (a *SetKeys) Equal(b *SetKeys) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Keys, b.Keys, func(x, y model.Expression) bool {
-		return model.EqualExpression(x, y)
-	})
+	return equalModelExpressionLists(a.Keys, b.Keys)
 }
 
 // Equal compares all fields deeply.
@@ -337,9 +334,7 @@ func (a *SetOrder) Equal(b *SetOrder) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.By, b.By, func(x, y model.Expression) bool {
-		return model.EqualExpression(x, y)
-	})
+	return equalModelExpressionLists(a.By, b.By)
 }
 
 // Equal compares all fields deeply.
@@ -477,8 +472,8 @@ func (a *SetMembers) Equal(b *SetMembers) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.Equal(a.From, b.From) &&
-		slices.Equal(a.To, b.To)
+	return equalTextLists(a.From, b.From) &&
+		equalTextLists(a.To, b.To)
 }
 
 // Equal compares all fields deeply.
@@ -507,13 +502,9 @@ func (a *Abbreviation) Equal(b *Abbreviation) bool {
 		return a == b
 	}
 	return a.Text == b.Text &&
-		slices.EqualFunc(a.Implied, b.Implied, func(x, y model.Model) bool {
-			return model.EqualModel(x, y)
-		}) &&
+		equalModelModelLists(a.Implied, b.Implied) &&
 		a.Branch == b.Branch &&
-		slices.EqualFunc(a.Routes, b.Routes, func(x, y OpenRoute) bool {
-			return x.Equal(&y)
-		}) &&
+		equalStatementOpenRouteLists(a.Routes, b.Routes) &&
 		a.Encoding.Equal(b.Encoding)
 }
 
@@ -543,9 +534,7 @@ func (a *AlterModel) Equal(b *AlterModel) bool {
 	}
 	return a.Entity == b.Entity &&
 		a.Key.Equal(&b.Key) &&
-		slices.EqualFunc(a.Operations, b.Operations, func(x, y Operation) bool {
-			return EqualOperation(x, y)
-		}) &&
+		equalStatementOperationLists(a.Operations, b.Operations) &&
 		a.Force == b.Force
 }
 
@@ -566,9 +555,7 @@ func (a *RebindResource) Equal(b *RebindResource) bool {
 	}
 	return a.Resource == b.Resource &&
 		a.Version == b.Version &&
-		slices.EqualFunc(a.Users, b.Users, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		})
+		equalModelKeyLists(a.Users, b.Users)
 }
 
 // Equal compares all fields deeply.
@@ -675,9 +662,7 @@ func (a *ResetBranch) Equal(b *ResetBranch) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Values, b.Values, func(x, y BranchBinding) bool {
-		return x.Equal(&y)
-	})
+	return equalStatementBranchBindingLists(a.Values, b.Values)
 }
 
 // Equal compares all fields deeply.
@@ -754,9 +739,7 @@ func (a *DescribeModel) Equal(b *DescribeModel) bool {
 	}
 	return a.Entity == b.Entity &&
 		a.Key.Equal(&b.Key) &&
-		slices.EqualFunc(a.Bindings, b.Bindings, func(x, y BranchBinding) bool {
-			return x.Equal(&y)
-		}) &&
+		equalStatementBranchBindingLists(a.Bindings, b.Bindings) &&
 		a.Format == b.Format
 }
 
@@ -861,23 +844,13 @@ func (a *Relocation) Equal(b *Relocation) bool {
 	if a == nil || b == nil {
 		return a == b
 	}
-	return slices.EqualFunc(a.Members, b.Members, func(x, y model.Key) bool {
-		return x.Equal(&y)
-	}) &&
-		slices.EqualFunc(a.From, b.From, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.To, b.To, func(x, y model.Key) bool {
-			return x.Equal(&y)
-		}) &&
+	return equalModelKeyLists(a.Members, b.Members) &&
+		equalModelKeyLists(a.From, b.From) &&
+		equalModelKeyLists(a.To, b.To) &&
 		a.Node == b.Node &&
 		a.Follow == b.Follow &&
-		slices.EqualFunc(a.Exceptions, b.Exceptions, func(x, y RelocationException) bool {
-			return x.Equal(&y)
-		}) &&
-		slices.EqualFunc(a.Partitions, b.Partitions, func(x, y MemberPartition) bool {
-			return x.Equal(&y)
-		})
+		equalStatementRelocationExceptionLists(a.Exceptions, b.Exceptions) &&
+		equalStatementMemberPartitionLists(a.Partitions, b.Partitions)
 }
 
 // Equal compares all fields deeply.
@@ -1539,4 +1512,85 @@ func EqualStatement(a, b Statement) bool {
 		return same && x.Equal(y)
 	}
 	return a == nil && b == nil
+}
+
+//go:noinline
+func equalModelExpressionLists(a, b []model.Expression) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = model.EqualExpression(a[i], b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalTextLists(a, b []string) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i] == b[i]
+	}
+	return same
+}
+
+//go:noinline
+func equalModelModelLists(a, b []model.Model) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = model.EqualModel(a[i], b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalStatementOpenRouteLists(a, b []OpenRoute) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalStatementOperationLists(a, b []Operation) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = EqualOperation(a[i], b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalModelKeyLists(a, b []model.Key) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalStatementBranchBindingLists(a, b []BranchBinding) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalStatementRelocationExceptionLists(a, b []RelocationException) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
+}
+
+//go:noinline
+func equalStatementMemberPartitionLists(a, b []MemberPartition) bool {
+	same := len(a) == len(b)
+	for i := 0; same && i < len(a); i++ {
+		same = a[i].Equal(&b[i])
+	}
+	return same
 }

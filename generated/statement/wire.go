@@ -4,2271 +4,2777 @@ package statement
 
 import (
 	"nervix/generated/canonical"
+	"nervix/generated/datatype"
 	"nervix/generated/model"
-	"nervix/generated/statement/statementwire"
 )
 
-// ToWire fills the wire form of the record.
-func (v *AddField) ToWire(w statementwire.AddField, e *canonical.Encoder) {
-	canonical.PutStruct(e, "field", w.NewField, v.Field.ToWire)
+// AddFieldToWire fills the wire form of the record.
+func AddFieldToWire(e *canonical.Encoder, v *AddField) {
+	if e.Enter("field", 0, canonical.SizeOf(1, 2)) {
+		model.SchemaFieldToWire(e, &v.Field)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *AddField) FromWire(w statementwire.AddField, d *canonical.Decoder) {
-	canonical.Struct(d, "field", w.Field, v.Field.FromWire)
+// AddFieldFromWire reads the wire form of the record.
+func AddFieldFromWire(d *canonical.Decoder, v *AddField) {
+	if d.Enter("field", 0) {
+		model.SchemaFieldFromWire(d, &v.Field)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *AddWireField) ToWire(w statementwire.AddWireField, e *canonical.Encoder) {
-	canonical.PutStruct(e, "field", canonical.Sized(w.Segment(), v.Field.WireSize(), w.SetField), v.Field.ToWire)
+// AddWireFieldToWire fills the wire form of the record.
+func AddWireFieldToWire(e *canonical.Encoder, v *AddWireField) {
+	if e.Enter("field", 0, v.Field.WireSize()) {
+		model.WireJSONFieldToWire(e, &v.Field)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *AddWireField) FromWire(w statementwire.AddWireField, d *canonical.Decoder) {
-	canonical.Struct(d, "field", w.Field, v.Field.FromWire)
+// AddWireFieldFromWire reads the wire form of the record.
+func AddWireFieldFromWire(d *canonical.Decoder, v *AddWireField) {
+	if d.Enter("field", 0) {
+		model.WireJSONFieldFromWire(d, &v.Field)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *AddAVROField) ToWire(w statementwire.AddAVROField, e *canonical.Encoder) {
-	canonical.PutStruct(e, "field", w.NewField, v.Field.ToWire)
+// AddAVROFieldToWire fills the wire form of the record.
+func AddAVROFieldToWire(e *canonical.Encoder, v *AddAVROField) {
+	if e.Enter("field", 0, canonical.SizeOf(1, 2)) {
+		model.WireAVROFieldToWire(e, &v.Field)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *AddAVROField) FromWire(w statementwire.AddAVROField, d *canonical.Decoder) {
-	canonical.Struct(d, "field", w.Field, v.Field.FromWire)
+// AddAVROFieldFromWire reads the wire form of the record.
+func AddAVROFieldFromWire(d *canonical.Decoder, v *AddAVROField) {
+	if d.Enter("field", 0) {
+		model.WireAVROFieldFromWire(d, &v.Field)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *DropField) ToWire(w statementwire.DropField, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
+// DropFieldToWire fills the wire form of the record.
+func DropFieldToWire(e *canonical.Encoder, v *DropField) {
+	e.Text("field", 0, v.Field)
 }
 
-// FromWire reads the wire form of the record.
-func (v *DropField) FromWire(w statementwire.DropField, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
+// DropFieldFromWire reads the wire form of the record.
+func DropFieldFromWire(d *canonical.Decoder, v *DropField) {
+	v.Field = d.Text("field", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *RenameField) ToWire(w statementwire.RenameField, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
-	e.Text("to", v.To, w.SetTo)
+// RenameFieldToWire fills the wire form of the record.
+func RenameFieldToWire(e *canonical.Encoder, v *RenameField) {
+	e.Text("field", 0, v.Field)
+	e.Text("to", 1, v.To)
 }
 
-// FromWire reads the wire form of the record.
-func (v *RenameField) FromWire(w statementwire.RenameField, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
-	v.To = d.Text("to", w.To)
+// RenameFieldFromWire reads the wire form of the record.
+func RenameFieldFromWire(d *canonical.Decoder, v *RenameField) {
+	v.Field = d.Text("field", 0)
+	v.To = d.Text("to", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetFieldType) ToWire(w statementwire.SetFieldType, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
-	canonical.PutStruct(e, "type", w.NewType, v.Type.ToWire)
+// SetFieldTypeToWire fills the wire form of the record.
+func SetFieldTypeToWire(e *canonical.Encoder, v *SetFieldType) {
+	e.Text("field", 0, v.Field)
+	if e.Enter("type", 1, canonical.SizeOf(1, 1)) {
+		datatype.TypeToWire(e, &v.Type)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetFieldType) FromWire(w statementwire.SetFieldType, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
-	canonical.Struct(d, "type", w.Type, v.Type.FromWire)
+// SetFieldTypeFromWire reads the wire form of the record.
+func SetFieldTypeFromWire(d *canonical.Decoder, v *SetFieldType) {
+	v.Field = d.Text("field", 0)
+	if d.Enter("type", 1) {
+		datatype.TypeFromWire(d, &v.Type)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetWireFieldType) ToWire(w statementwire.SetWireFieldType, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
-	canonical.PutEnum(e, "type", v.Type, w.SetType)
+// SetWireFieldTypeToWire fills the wire form of the record.
+func SetWireFieldTypeToWire(e *canonical.Encoder, v *SetWireFieldType) {
+	e.Text("field", 0, v.Field)
+	e.Enum("type", 0, uint8(v.Type), 7)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetWireFieldType) FromWire(w statementwire.SetWireFieldType, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
-	v.Type = canonical.Enum[model.JSONType](d, "type", w.Type())
+// SetWireFieldTypeFromWire reads the wire form of the record.
+func SetWireFieldTypeFromWire(d *canonical.Decoder, v *SetWireFieldType) {
+	v.Field = d.Text("field", 0)
+	v.Type = model.JSONType(d.Enum("type", 0, 7))
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetAVROFieldType) ToWire(w statementwire.SetAVROFieldType, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
-	canonical.PutEnum(e, "type", v.Type, w.SetType)
+// SetAVROFieldTypeToWire fills the wire form of the record.
+func SetAVROFieldTypeToWire(e *canonical.Encoder, v *SetAVROFieldType) {
+	e.Text("field", 0, v.Field)
+	e.Enum("type", 0, uint8(v.Type), 13)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetAVROFieldType) FromWire(w statementwire.SetAVROFieldType, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
-	v.Type = canonical.Enum[model.AVROType](d, "type", w.Type())
+// SetAVROFieldTypeFromWire reads the wire form of the record.
+func SetAVROFieldTypeFromWire(d *canonical.Decoder, v *SetAVROFieldType) {
+	v.Field = d.Text("field", 0)
+	v.Type = model.AVROType(d.Enum("type", 0, 13))
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetFieldOptional) ToWire(w statementwire.SetFieldOptional, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
-	w.SetOptional(v.Optional)
+// SetFieldOptionalToWire fills the wire form of the record.
+func SetFieldOptionalToWire(e *canonical.Encoder, v *SetFieldOptional) {
+	e.Text("field", 0, v.Field)
+	e.Bool(0, v.Optional)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetFieldOptional) FromWire(w statementwire.SetFieldOptional, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
-	v.Optional = w.Optional()
+// SetFieldOptionalFromWire reads the wire form of the record.
+func SetFieldOptionalFromWire(d *canonical.Decoder, v *SetFieldOptional) {
+	v.Field = d.Text("field", 0)
+	v.Optional = d.Bool(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetFieldSensitive) ToWire(w statementwire.SetFieldSensitive, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
-	w.SetSensitive(v.Sensitive)
+// SetFieldSensitiveToWire fills the wire form of the record.
+func SetFieldSensitiveToWire(e *canonical.Encoder, v *SetFieldSensitive) {
+	e.Text("field", 0, v.Field)
+	e.Bool(0, v.Sensitive)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetFieldSensitive) FromWire(w statementwire.SetFieldSensitive, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
-	v.Sensitive = w.Sensitive()
+// SetFieldSensitiveFromWire reads the wire form of the record.
+func SetFieldSensitiveFromWire(d *canonical.Decoder, v *SetFieldSensitive) {
+	v.Field = d.Text("field", 0)
+	v.Sensitive = d.Bool(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetFieldExternal) ToWire(w statementwire.SetFieldExternal, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
+// SetFieldExternalToWire fills the wire form of the record.
+func SetFieldExternalToWire(e *canonical.Encoder, v *SetFieldExternal) {
+	e.Text("field", 0, v.Field)
 	if v.External != nil {
-		w.SetExternalPresent(true)
-		e.Text("external", *v.External, w.SetExternal)
+		e.Bool(0, true)
+		e.Text("external", 1, *v.External)
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetFieldExternal) FromWire(w statementwire.SetFieldExternal, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
-	if w.ExternalPresent() {
-		value := d.Text("external", w.External)
-		v.External = &value
+// SetFieldExternalFromWire reads the wire form of the record.
+func SetFieldExternalFromWire(d *canonical.Decoder, v *SetFieldExternal) {
+	v.Field = d.Text("field", 0)
+	if d.Bool(0) {
+		v.External = new(d.Text("external", 1))
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetWireMode) ToWire(w statementwire.SetWireMode, e *canonical.Encoder) {
-	canonical.PutEnum(e, "mode", v.Mode, w.SetMode)
+// SetWireModeToWire fills the wire form of the record.
+func SetWireModeToWire(e *canonical.Encoder, v *SetWireMode) {
+	e.Enum("mode", 0, uint8(v.Mode), 2)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetWireMode) FromWire(w statementwire.SetWireMode, d *canonical.Decoder) {
-	v.Mode = canonical.Enum[model.WireMode](d, "mode", w.Mode())
+// SetWireModeFromWire reads the wire form of the record.
+func SetWireModeFromWire(d *canonical.Decoder, v *SetWireMode) {
+	v.Mode = model.WireMode(d.Enum("mode", 0, 2))
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetPartitions) ToWire(w statementwire.SetPartitions, e *canonical.Encoder) {
-	w.SetPartitions(v.Partitions)
+// SetPartitionsToWire fills the wire form of the record.
+func SetPartitionsToWire(e *canonical.Encoder, v *SetPartitions) {
+	e.Uint64(0, v.Partitions)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetPartitions) FromWire(w statementwire.SetPartitions, d *canonical.Decoder) {
-	v.Partitions = w.Partitions()
+// SetPartitionsFromWire reads the wire form of the record.
+func SetPartitionsFromWire(d *canonical.Decoder, v *SetPartitions) {
+	v.Partitions = d.Uint64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetCapacity) ToWire(w statementwire.SetCapacity, e *canonical.Encoder) {
-	w.SetCapacity(v.Capacity)
+// SetCapacityToWire fills the wire form of the record.
+func SetCapacityToWire(e *canonical.Encoder, v *SetCapacity) {
+	e.Uint64(0, v.Capacity)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetCapacity) FromWire(w statementwire.SetCapacity, d *canonical.Decoder) {
-	v.Capacity = w.Capacity()
+// SetCapacityFromWire reads the wire form of the record.
+func SetCapacityFromWire(d *canonical.Decoder, v *SetCapacity) {
+	v.Capacity = d.Uint64(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetSchema) ToWire(w statementwire.SetSchema, e *canonical.Encoder) {
-	e.Text("schema", v.Schema, w.SetSchema)
+// SetSchemaToWire fills the wire form of the record.
+func SetSchemaToWire(e *canonical.Encoder, v *SetSchema) {
+	e.Text("schema", 0, v.Schema)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetSchema) FromWire(w statementwire.SetSchema, d *canonical.Decoder) {
-	v.Schema = d.Text("schema", w.Schema)
+// SetSchemaFromWire reads the wire form of the record.
+func SetSchemaFromWire(d *canonical.Decoder, v *SetSchema) {
+	v.Schema = d.Text("schema", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetBranching) ToWire(w statementwire.SetBranching, e *canonical.Encoder) {
-	canonical.PutStruct(e, "branching", w.NewBranching, v.Branching.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetBranching) FromWire(w statementwire.SetBranching, d *canonical.Decoder) {
-	canonical.Struct(d, "branching", w.Branching, v.Branching.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetMaterialized) ToWire(w statementwire.SetMaterialized, e *canonical.Encoder) {
-	w.SetMaterialized(v.Materialized)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetMaterialized) FromWire(w statementwire.SetMaterialized, d *canonical.Decoder) {
-	v.Materialized = w.Materialized()
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetSource) ToWire(w statementwire.SetSource, e *canonical.Encoder) {
-	canonical.PutUnion(e, "source", v.Source, w.NewSource, model.SourceToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetSource) FromWire(w statementwire.SetSource, d *canonical.Decoder) {
-	v.Source = canonical.Union(d, "source", w.Source, model.SourceFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetDecoding) ToWire(w statementwire.SetDecoding, e *canonical.Encoder) {
-	e.Text("codec", v.Codec, w.SetCodec)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetDecoding) FromWire(w statementwire.SetDecoding, d *canonical.Decoder) {
-	v.Codec = d.Text("codec", w.Codec)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetTimestamp) ToWire(w statementwire.SetTimestamp, e *canonical.Encoder) {
-	if v.Timestamp != nil {
-		canonical.PutUnion(e, "timestamp", v.Timestamp, w.NewTimestamp, model.TimestampToWire)
+// SetBranchingToWire fills the wire form of the record.
+func SetBranchingToWire(e *canonical.Encoder, v *SetBranching) {
+	if e.Enter("branching", 0, canonical.SizeOf(0, 1)) {
+		model.BranchingToWire(e, &v.Branching)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetTimestamp) FromWire(w statementwire.SetTimestamp, d *canonical.Decoder) {
-	if w.HasTimestamp() {
-		v.Timestamp = canonical.Union(d, "timestamp", w.Timestamp, model.TimestampFromWire)
+// SetBranchingFromWire reads the wire form of the record.
+func SetBranchingFromWire(d *canonical.Decoder, v *SetBranching) {
+	if d.Enter("branching", 0) {
+		model.BranchingFromWire(d, &v.Branching)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetQuiesce) ToWire(w statementwire.SetQuiesce, e *canonical.Encoder) {
-	canonical.PutUnion(e, "quiesce", v.Quiesce, w.NewQuiesce, model.QuiesceToWire)
+// SetMaterializedToWire fills the wire form of the record.
+func SetMaterializedToWire(e *canonical.Encoder, v *SetMaterialized) {
+	e.Bool(0, v.Materialized)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetQuiesce) FromWire(w statementwire.SetQuiesce, d *canonical.Decoder) {
-	v.Quiesce = canonical.Union(d, "quiesce", w.Quiesce, model.QuiesceFromWire)
+// SetMaterializedFromWire reads the wire form of the record.
+func SetMaterializedFromWire(d *canonical.Decoder, v *SetMaterialized) {
+	v.Materialized = d.Bool(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetGeneralError) ToWire(w statementwire.SetGeneralError, e *canonical.Encoder) {
-	canonical.PutEnum(e, "action", v.Action, w.SetAction)
-	if v.Route != nil {
-		canonical.PutStruct(e, "route", w.NewRoute, v.Route.ToWire)
+// SetSourceToWire fills the wire form of the record.
+func SetSourceToWire(e *canonical.Encoder, v *SetSource) {
+	if e.Enter("source", 0, canonical.UnionSize()) {
+		model.SourceToWire(e, v.Source)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetGeneralError) FromWire(w statementwire.SetGeneralError, d *canonical.Decoder) {
-	v.Action = canonical.Enum[model.ErrorAction](d, "action", w.Action())
-	if w.HasRoute() {
+// SetSourceFromWire reads the wire form of the record.
+func SetSourceFromWire(d *canonical.Decoder, v *SetSource) {
+	if d.Enter("source", 0) {
+		v.Source = model.SourceFromWire(d)
+		d.Leave()
+	}
+}
+
+// SetDecodingToWire fills the wire form of the record.
+func SetDecodingToWire(e *canonical.Encoder, v *SetDecoding) {
+	e.Text("codec", 0, v.Codec)
+}
+
+// SetDecodingFromWire reads the wire form of the record.
+func SetDecodingFromWire(d *canonical.Decoder, v *SetDecoding) {
+	v.Codec = d.Text("codec", 0)
+}
+
+// SetTimestampToWire fills the wire form of the record.
+func SetTimestampToWire(e *canonical.Encoder, v *SetTimestamp) {
+	if v.Timestamp != nil && e.Enter("timestamp", 0, canonical.UnionSize()) {
+		model.TimestampToWire(e, v.Timestamp)
+		e.Leave()
+	}
+}
+
+// SetTimestampFromWire reads the wire form of the record.
+func SetTimestampFromWire(d *canonical.Decoder, v *SetTimestamp) {
+	if d.Has(0) && d.Enter("timestamp", 0) {
+		v.Timestamp = model.TimestampFromWire(d)
+		d.Leave()
+	}
+}
+
+// SetQuiesceToWire fills the wire form of the record.
+func SetQuiesceToWire(e *canonical.Encoder, v *SetQuiesce) {
+	if e.Enter("quiesce", 0, canonical.UnionSize()) {
+		model.QuiesceToWire(e, v.Quiesce)
+		e.Leave()
+	}
+}
+
+// SetQuiesceFromWire reads the wire form of the record.
+func SetQuiesceFromWire(d *canonical.Decoder, v *SetQuiesce) {
+	if d.Enter("quiesce", 0) {
+		v.Quiesce = model.QuiesceFromWire(d)
+		d.Leave()
+	}
+}
+
+// SetGeneralErrorToWire fills the wire form of the record.
+func SetGeneralErrorToWire(e *canonical.Encoder, v *SetGeneralError) {
+	e.Enum("action", 0, uint8(v.Action), 2)
+	if v.Route != nil && e.Enter("route", 0, canonical.SizeOf(0, 2)) {
+		model.GeneralRouteToWire(e, v.Route)
+		e.Leave()
+	}
+}
+
+// SetGeneralErrorFromWire reads the wire form of the record.
+func SetGeneralErrorFromWire(d *canonical.Decoder, v *SetGeneralError) {
+	v.Action = model.ErrorAction(d.Enum("action", 0, 2))
+	if d.Has(0) && d.Enter("route", 0) {
 		v.Route = new(model.GeneralRoute)
-		canonical.Struct(d, "route", w.Route, v.Route.FromWire)
+		model.GeneralRouteFromWire(d, v.Route)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *AddInput) ToWire(w statementwire.AddInput, e *canonical.Encoder) {
-	canonical.PutStruct(e, "input", w.NewInput, v.Input.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *AddInput) FromWire(w statementwire.AddInput, d *canonical.Decoder) {
-	canonical.Struct(d, "input", w.Input, v.Input.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *DropInput) ToWire(w statementwire.DropInput, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DropInput) FromWire(w statementwire.DropInput, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetInputWhere) ToWire(w statementwire.SetInputWhere, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	if v.Where != nil {
-		canonical.PutUnion(e, "where", v.Where, w.NewWhere, model.ExpressionToWire)
+// AddInputToWire fills the wire form of the record.
+func AddInputToWire(e *canonical.Encoder, v *AddInput) {
+	if e.Enter("input", 0, canonical.SizeOf(0, 2)) {
+		model.InputToWire(e, &v.Input)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetInputWhere) FromWire(w statementwire.SetInputWhere, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	if w.HasWhere() {
-		v.Where = canonical.Union(d, "where", w.Where, model.ExpressionFromWire)
+// AddInputFromWire reads the wire form of the record.
+func AddInputFromWire(d *canonical.Decoder, v *AddInput) {
+	if d.Enter("input", 0) {
+		model.InputFromWire(d, &v.Input)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetCollect) ToWire(w statementwire.SetCollect, e *canonical.Encoder) {
-	if v.Collect != nil {
-		canonical.PutStruct(e, "collect", w.NewCollect, v.Collect.ToWire)
+// DropInputToWire fills the wire form of the record.
+func DropInputToWire(e *canonical.Encoder, v *DropInput) {
+	e.Text("relay", 0, v.Relay)
+}
+
+// DropInputFromWire reads the wire form of the record.
+func DropInputFromWire(d *canonical.Decoder, v *DropInput) {
+	v.Relay = d.Text("relay", 0)
+}
+
+// SetInputWhereToWire fills the wire form of the record.
+func SetInputWhereToWire(e *canonical.Encoder, v *SetInputWhere) {
+	e.Text("relay", 0, v.Relay)
+	if v.Where != nil && e.Enter("where", 1, canonical.UnionSize()) {
+		model.ExpressionToWire(e, v.Where)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetCollect) FromWire(w statementwire.SetCollect, d *canonical.Decoder) {
-	if w.HasCollect() {
+// SetInputWhereFromWire reads the wire form of the record.
+func SetInputWhereFromWire(d *canonical.Decoder, v *SetInputWhere) {
+	v.Relay = d.Text("relay", 0)
+	if d.Has(1) && d.Enter("where", 1) {
+		v.Where = model.ExpressionFromWire(d)
+		d.Leave()
+	}
+}
+
+// SetCollectToWire fills the wire form of the record.
+func SetCollectToWire(e *canonical.Encoder, v *SetCollect) {
+	if v.Collect != nil && e.Enter("collect", 0, canonical.SizeOf(0, 2)) {
+		model.CollectToWire(e, v.Collect)
+		e.Leave()
+	}
+}
+
+// SetCollectFromWire reads the wire form of the record.
+func SetCollectFromWire(d *canonical.Decoder, v *SetCollect) {
+	if d.Has(0) && d.Enter("collect", 0) {
 		v.Collect = new(model.Collect)
-		canonical.Struct(d, "collect", w.Collect, v.Collect.FromWire)
+		model.CollectFromWire(d, v.Collect)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetFilter) ToWire(w statementwire.SetFilter, e *canonical.Encoder) {
-	if v.Filter != nil {
-		canonical.PutUnion(e, "filter", v.Filter, w.NewFilter, model.ExpressionToWire)
+// SetFilterToWire fills the wire form of the record.
+func SetFilterToWire(e *canonical.Encoder, v *SetFilter) {
+	if v.Filter != nil && e.Enter("filter", 0, canonical.UnionSize()) {
+		model.ExpressionToWire(e, v.Filter)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetFilter) FromWire(w statementwire.SetFilter, d *canonical.Decoder) {
-	if w.HasFilter() {
-		v.Filter = canonical.Union(d, "filter", w.Filter, model.ExpressionFromWire)
+// SetFilterFromWire reads the wire form of the record.
+func SetFilterFromWire(d *canonical.Decoder, v *SetFilter) {
+	if d.Has(0) && d.Enter("filter", 0) {
+		v.Filter = model.ExpressionFromWire(d)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *SetAttachment) ToWire(w statementwire.SetAttachment, e *canonical.Encoder) {
-	w.SetDetached(v.Detached)
+// SetAttachmentToWire fills the wire form of the record.
+func SetAttachmentToWire(e *canonical.Encoder, v *SetAttachment) {
+	e.Bool(0, v.Detached)
 }
 
-// FromWire reads the wire form of the record.
-func (v *SetAttachment) FromWire(w statementwire.SetAttachment, d *canonical.Decoder) {
-	v.Detached = w.Detached()
+// SetAttachmentFromWire reads the wire form of the record.
+func SetAttachmentFromWire(d *canonical.Decoder, v *SetAttachment) {
+	v.Detached = d.Bool(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *AddState) ToWire(w statementwire.AddState, e *canonical.Encoder) {
-	canonical.PutStruct(e, "state", w.NewState, v.State.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *AddState) FromWire(w statementwire.AddState, d *canonical.Decoder) {
-	canonical.Struct(d, "state", w.State, v.State.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *DropState) ToWire(w statementwire.DropState, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DropState) FromWire(w statementwire.DropState, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetStatePolicy) ToWire(w statementwire.SetStatePolicy, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-	canonical.PutUnion(e, "policy", v.Policy, w.NewPolicy, model.StatePolicyToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetStatePolicy) FromWire(w statementwire.SetStatePolicy, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-	v.Policy = canonical.Union(d, "policy", w.Policy, model.StatePolicyFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *AddRoute) ToWire(w statementwire.AddRoute, e *canonical.Encoder) {
-	canonical.PutStruct(e, "route", w.NewRoute, v.Route.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *AddRoute) FromWire(w statementwire.AddRoute, d *canonical.Decoder) {
-	canonical.Struct(d, "route", w.Route, v.Route.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ReplaceRoute) ToWire(w statementwire.ReplaceRoute, e *canonical.Encoder) {
-	canonical.PutStruct(e, "route", w.NewRoute, v.Route.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ReplaceRoute) FromWire(w statementwire.ReplaceRoute, d *canonical.Decoder) {
-	canonical.Struct(d, "route", w.Route, v.Route.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *AddEntryRoute) ToWire(w statementwire.AddEntryRoute, e *canonical.Encoder) {
-	canonical.PutStruct(e, "route", w.NewRoute, v.Route.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *AddEntryRoute) FromWire(w statementwire.AddEntryRoute, d *canonical.Decoder) {
-	canonical.Struct(d, "route", w.Route, v.Route.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ReplaceEntryRoute) ToWire(w statementwire.ReplaceEntryRoute, e *canonical.Encoder) {
-	canonical.PutStruct(e, "route", w.NewRoute, v.Route.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ReplaceEntryRoute) FromWire(w statementwire.ReplaceEntryRoute, d *canonical.Decoder) {
-	canonical.Struct(d, "route", w.Route, v.Route.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *AddSetRoute) ToWire(w statementwire.AddSetRoute, e *canonical.Encoder) {
-	canonical.PutStruct(e, "route", w.NewRoute, v.Route.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *AddSetRoute) FromWire(w statementwire.AddSetRoute, d *canonical.Decoder) {
-	canonical.Struct(d, "route", w.Route, v.Route.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ReplaceSetRoute) ToWire(w statementwire.ReplaceSetRoute, e *canonical.Encoder) {
-	canonical.PutStruct(e, "route", w.NewRoute, v.Route.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ReplaceSetRoute) FromWire(w statementwire.ReplaceSetRoute, d *canonical.Decoder) {
-	canonical.Struct(d, "route", w.Route, v.Route.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *DropRoute) ToWire(w statementwire.DropRoute, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DropRoute) FromWire(w statementwire.DropRoute, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetKeys) ToWire(w statementwire.SetKeys, e *canonical.Encoder) {
-	canonical.PutUnions(e, "keys", v.Keys, w.NewKeys, model.ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetKeys) FromWire(w statementwire.SetKeys, d *canonical.Decoder) {
-	v.Keys = canonical.Unions(d, "keys", w.Keys, model.ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetOrder) ToWire(w statementwire.SetOrder, e *canonical.Encoder) {
-	canonical.PutUnions(e, "by", v.By, w.NewBy, model.ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetOrder) FromWire(w statementwire.SetOrder, d *canonical.Decoder) {
-	v.By = canonical.Unions(d, "by", w.By, model.ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetMaxTime) ToWire(w statementwire.SetMaxTime, e *canonical.Encoder) {
-	canonical.PutStruct(e, "max_time", w.NewMaxTime, v.MaxTime.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetMaxTime) FromWire(w statementwire.SetMaxTime, d *canonical.Decoder) {
-	canonical.Struct(d, "max_time", w.MaxTime, v.MaxTime.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetGeneratorState) ToWire(w statementwire.SetGeneratorState, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetGeneratorState) FromWire(w statementwire.SetGeneratorState, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetInterval) ToWire(w statementwire.SetInterval, e *canonical.Encoder) {
-	canonical.PutStruct(e, "interval", w.NewInterval, v.Interval.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetInterval) FromWire(w statementwire.SetInterval, d *canonical.Decoder) {
-	canonical.Struct(d, "interval", w.Interval, v.Interval.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetSink) ToWire(w statementwire.SetSink, e *canonical.Encoder) {
-	canonical.PutUnion(e, "sink", v.Sink, w.NewSink, model.SinkToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetSink) FromWire(w statementwire.SetSink, d *canonical.Decoder) {
-	v.Sink = canonical.Union(d, "sink", w.Sink, model.SinkFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ModeBroker) ToWire(w statementwire.ModeBroker, e *canonical.Encoder) {
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, model.SinkModeToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ModeBroker) FromWire(w statementwire.ModeBroker, d *canonical.Decoder) {
-	v.Mode = canonical.Union(d, "mode", w.Mode, model.SinkModeFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ModeMQTT) ToWire(w statementwire.ModeMQTT, e *canonical.Encoder) {
-	w.SetQoS(v.QoS)
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, model.SinkModeToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ModeMQTT) FromWire(w statementwire.ModeMQTT, d *canonical.Decoder) {
-	v.QoS = w.QoS()
-	v.Mode = canonical.Union(d, "mode", w.Mode, model.SinkModeFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ModeJetStream) ToWire(w statementwire.ModeJetStream, e *canonical.Encoder) {
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, model.SinkModeToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ModeJetStream) FromWire(w statementwire.ModeJetStream, d *canonical.Decoder) {
-	v.Mode = canonical.Union(d, "mode", w.Mode, model.SinkModeFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ModeSQS) ToWire(w statementwire.ModeSQS, e *canonical.Encoder) {
-	w.SetBatch(v.Batch)
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ModeSQS) FromWire(w statementwire.ModeSQS, d *canonical.Decoder) {
-	v.Batch = w.Batch()
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ModeRequest) ToWire(w statementwire.ModeRequest, e *canonical.Encoder) {
-	canonical.PutStruct(e, "retry", w.NewRetry, v.Retry.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ModeRequest) FromWire(w statementwire.ModeRequest, d *canonical.Decoder) {
-	canonical.Struct(d, "retry", w.Retry, v.Retry.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetSinkMode) ToWire(w statementwire.SetSinkMode, e *canonical.Encoder) {
-	canonical.PutUnion(e, "mode", v.Mode, w.NewMode, WrittenModeToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetSinkMode) FromWire(w statementwire.SetSinkMode, d *canonical.Decoder) {
-	v.Mode = canonical.Union(d, "mode", w.Mode, WrittenModeFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetClient) ToWire(w statementwire.SetClient, e *canonical.Encoder) {
-	e.Text("client", v.Client, w.SetClient)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetClient) FromWire(w statementwire.SetClient, d *canonical.Decoder) {
-	v.Client = d.Text("client", w.Client)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetEncoding) ToWire(w statementwire.SetEncoding, e *canonical.Encoder) {
-	e.Text("codec", v.Codec, w.SetCodec)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetEncoding) FromWire(w statementwire.SetEncoding, d *canonical.Decoder) {
-	v.Codec = d.Text("codec", w.Codec)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetFlush) ToWire(w statementwire.SetFlush, e *canonical.Encoder) {
-	canonical.PutUnion(e, "flush", v.Flush, w.NewFlush, model.FlushToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetFlush) FromWire(w statementwire.SetFlush, d *canonical.Decoder) {
-	v.Flush = canonical.Union(d, "flush", w.Flush, model.FlushFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetCommit) ToWire(w statementwire.SetCommit, e *canonical.Encoder) {
-	canonical.PutStruct(e, "commit", w.NewCommit, v.Commit.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetCommit) FromWire(w statementwire.SetCommit, d *canonical.Decoder) {
-	canonical.Struct(d, "commit", w.Commit, v.Commit.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetPlacementPolicy) ToWire(w statementwire.SetPlacementPolicy, e *canonical.Encoder) {
-	canonical.PutEnum(e, "policy", v.Policy, w.SetPolicy)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetPlacementPolicy) FromWire(w statementwire.SetPlacementPolicy, d *canonical.Decoder) {
-	v.Policy = canonical.Enum[model.PlacementPolicy](d, "policy", w.Policy())
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetRank) ToWire(w statementwire.SetRank, e *canonical.Encoder) {
-	w.SetRank(v.Rank)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetRank) FromWire(w statementwire.SetRank, d *canonical.Decoder) {
-	v.Rank = w.Rank()
-}
-
-// ToWire fills the wire form of the record.
-func (v *SetMembers) ToWire(w statementwire.SetMembers, e *canonical.Encoder) {
-	canonical.PutTexts(e, "from", v.From, w.NewFrom)
-	canonical.PutTexts(e, "to", v.To, w.NewTo)
-}
-
-// FromWire reads the wire form of the record.
-func (v *SetMembers) FromWire(w statementwire.SetMembers, d *canonical.Decoder) {
-	v.From = canonical.Texts(d, "from", w.From)
-	v.To = canonical.Texts(d, "to", w.To)
-}
-
-// ToWire fills the wire form of the record.
-func (v *RenameModel) ToWire(w statementwire.RenameModel, e *canonical.Encoder) {
-	e.Text("to", v.To, w.SetTo)
-}
-
-// FromWire reads the wire form of the record.
-func (v *RenameModel) FromWire(w statementwire.RenameModel, d *canonical.Decoder) {
-	v.To = d.Text("to", w.To)
-}
-
-// ToWire fills the wire form of the record.
-func (v *CreateModel) ToWire(w statementwire.CreateModel, e *canonical.Encoder) {
-	w.SetIfNotExists(v.IfNotExists)
-	canonical.PutEnum(e, "entity", v.Entity, w.SetEntity)
-	canonical.PutUnion(e, "model", v.Model, w.NewModel, model.ModelToWire)
-	if v.OrReplace {
-		w.SetOrReplace(v.OrReplace)
-	}
-	if v.Short != nil {
-		canonical.PutStruct(e, "short", w.NewShort, v.Short.ToWire)
+// AddStateToWire fills the wire form of the record.
+func AddStateToWire(e *canonical.Encoder, v *AddState) {
+	if e.Enter("state", 0, canonical.SizeOf(0, 2)) {
+		model.StateDependencyToWire(e, &v.State)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *CreateModel) FromWire(w statementwire.CreateModel, d *canonical.Decoder) {
-	v.IfNotExists = w.IfNotExists()
-	v.Entity = canonical.Enum[Entity](d, "entity", w.Entity())
-	v.Model = canonical.Union(d, "model", w.Model, model.ModelFromWire)
-	v.OrReplace = w.OrReplace()
-	if w.HasShort() {
+// AddStateFromWire reads the wire form of the record.
+func AddStateFromWire(d *canonical.Decoder, v *AddState) {
+	if d.Enter("state", 0) {
+		model.StateDependencyFromWire(d, &v.State)
+		d.Leave()
+	}
+}
+
+// DropStateToWire fills the wire form of the record.
+func DropStateToWire(e *canonical.Encoder, v *DropState) {
+	e.Text("relay", 0, v.Relay)
+}
+
+// DropStateFromWire reads the wire form of the record.
+func DropStateFromWire(d *canonical.Decoder, v *DropState) {
+	v.Relay = d.Text("relay", 0)
+}
+
+// SetStatePolicyToWire fills the wire form of the record.
+func SetStatePolicyToWire(e *canonical.Encoder, v *SetStatePolicy) {
+	e.Text("relay", 0, v.Relay)
+	if e.Enter("policy", 1, canonical.UnionSize()) {
+		model.StatePolicyToWire(e, v.Policy)
+		e.Leave()
+	}
+}
+
+// SetStatePolicyFromWire reads the wire form of the record.
+func SetStatePolicyFromWire(d *canonical.Decoder, v *SetStatePolicy) {
+	v.Relay = d.Text("relay", 0)
+	if d.Enter("policy", 1) {
+		v.Policy = model.StatePolicyFromWire(d)
+		d.Leave()
+	}
+}
+
+// AddRouteToWire fills the wire form of the record.
+func AddRouteToWire(e *canonical.Encoder, v *AddRoute) {
+	if e.Enter("route", 0, canonical.SizeOf(0, 4)) {
+		model.RouteToWire(e, &v.Route)
+		e.Leave()
+	}
+}
+
+// AddRouteFromWire reads the wire form of the record.
+func AddRouteFromWire(d *canonical.Decoder, v *AddRoute) {
+	if d.Enter("route", 0) {
+		model.RouteFromWire(d, &v.Route)
+		d.Leave()
+	}
+}
+
+// ReplaceRouteToWire fills the wire form of the record.
+func ReplaceRouteToWire(e *canonical.Encoder, v *ReplaceRoute) {
+	if e.Enter("route", 0, canonical.SizeOf(0, 4)) {
+		model.RouteToWire(e, &v.Route)
+		e.Leave()
+	}
+}
+
+// ReplaceRouteFromWire reads the wire form of the record.
+func ReplaceRouteFromWire(d *canonical.Decoder, v *ReplaceRoute) {
+	if d.Enter("route", 0) {
+		model.RouteFromWire(d, &v.Route)
+		d.Leave()
+	}
+}
+
+// AddEntryRouteToWire fills the wire form of the record.
+func AddEntryRouteToWire(e *canonical.Encoder, v *AddEntryRoute) {
+	if e.Enter("route", 0, canonical.SizeOf(0, 6)) {
+		model.EntryRouteToWire(e, &v.Route)
+		e.Leave()
+	}
+}
+
+// AddEntryRouteFromWire reads the wire form of the record.
+func AddEntryRouteFromWire(d *canonical.Decoder, v *AddEntryRoute) {
+	if d.Enter("route", 0) {
+		model.EntryRouteFromWire(d, &v.Route)
+		d.Leave()
+	}
+}
+
+// ReplaceEntryRouteToWire fills the wire form of the record.
+func ReplaceEntryRouteToWire(e *canonical.Encoder, v *ReplaceEntryRoute) {
+	if e.Enter("route", 0, canonical.SizeOf(0, 6)) {
+		model.EntryRouteToWire(e, &v.Route)
+		e.Leave()
+	}
+}
+
+// ReplaceEntryRouteFromWire reads the wire form of the record.
+func ReplaceEntryRouteFromWire(d *canonical.Decoder, v *ReplaceEntryRoute) {
+	if d.Enter("route", 0) {
+		model.EntryRouteFromWire(d, &v.Route)
+		d.Leave()
+	}
+}
+
+// AddSetRouteToWire fills the wire form of the record.
+func AddSetRouteToWire(e *canonical.Encoder, v *AddSetRoute) {
+	if e.Enter("route", 0, canonical.SizeOf(0, 5)) {
+		model.SetRouteToWire(e, &v.Route)
+		e.Leave()
+	}
+}
+
+// AddSetRouteFromWire reads the wire form of the record.
+func AddSetRouteFromWire(d *canonical.Decoder, v *AddSetRoute) {
+	if d.Enter("route", 0) {
+		model.SetRouteFromWire(d, &v.Route)
+		d.Leave()
+	}
+}
+
+// ReplaceSetRouteToWire fills the wire form of the record.
+func ReplaceSetRouteToWire(e *canonical.Encoder, v *ReplaceSetRoute) {
+	if e.Enter("route", 0, canonical.SizeOf(0, 5)) {
+		model.SetRouteToWire(e, &v.Route)
+		e.Leave()
+	}
+}
+
+// ReplaceSetRouteFromWire reads the wire form of the record.
+func ReplaceSetRouteFromWire(d *canonical.Decoder, v *ReplaceSetRoute) {
+	if d.Enter("route", 0) {
+		model.SetRouteFromWire(d, &v.Route)
+		d.Leave()
+	}
+}
+
+// DropRouteToWire fills the wire form of the record.
+func DropRouteToWire(e *canonical.Encoder, v *DropRoute) {
+	e.Text("relay", 0, v.Relay)
+}
+
+// DropRouteFromWire reads the wire form of the record.
+func DropRouteFromWire(d *canonical.Decoder, v *DropRoute) {
+	v.Relay = d.Text("relay", 0)
+}
+
+// SetKeysToWire fills the wire form of the record.
+func SetKeysToWire(e *canonical.Encoder, v *SetKeys) {
+	if e.List("keys", 0, len(v.Keys), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			model.ExpressionToWire(e, v.Keys[i])
+		}
+	}
+}
+
+// SetKeysFromWire reads the wire form of the record.
+func SetKeysFromWire(d *canonical.Decoder, v *SetKeys) {
+	if n := d.List("keys", 0); n > 0 {
+		v.Keys = make([]model.Expression, n)
+		for i := 0; d.Element(i); i++ {
+			v.Keys[i] = model.ExpressionFromWire(d)
+		}
+	}
+}
+
+// SetOrderToWire fills the wire form of the record.
+func SetOrderToWire(e *canonical.Encoder, v *SetOrder) {
+	if e.List("by", 0, len(v.By), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			model.ExpressionToWire(e, v.By[i])
+		}
+	}
+}
+
+// SetOrderFromWire reads the wire form of the record.
+func SetOrderFromWire(d *canonical.Decoder, v *SetOrder) {
+	if n := d.List("by", 0); n > 0 {
+		v.By = make([]model.Expression, n)
+		for i := 0; d.Element(i); i++ {
+			v.By[i] = model.ExpressionFromWire(d)
+		}
+	}
+}
+
+// SetMaxTimeToWire fills the wire form of the record.
+func SetMaxTimeToWire(e *canonical.Encoder, v *SetMaxTime) {
+	if e.Enter("max_time", 0, canonical.SizeOf(1, 1)) {
+		model.DurationToWire(e, &v.MaxTime)
+		e.Leave()
+	}
+}
+
+// SetMaxTimeFromWire reads the wire form of the record.
+func SetMaxTimeFromWire(d *canonical.Decoder, v *SetMaxTime) {
+	if d.Enter("max_time", 0) {
+		model.DurationFromWire(d, &v.MaxTime)
+		d.Leave()
+	}
+}
+
+// SetGeneratorStateToWire fills the wire form of the record.
+func SetGeneratorStateToWire(e *canonical.Encoder, v *SetGeneratorState) {
+	e.Text("relay", 0, v.Relay)
+}
+
+// SetGeneratorStateFromWire reads the wire form of the record.
+func SetGeneratorStateFromWire(d *canonical.Decoder, v *SetGeneratorState) {
+	v.Relay = d.Text("relay", 0)
+}
+
+// SetIntervalToWire fills the wire form of the record.
+func SetIntervalToWire(e *canonical.Encoder, v *SetInterval) {
+	if e.Enter("interval", 0, canonical.SizeOf(1, 1)) {
+		model.DurationToWire(e, &v.Interval)
+		e.Leave()
+	}
+}
+
+// SetIntervalFromWire reads the wire form of the record.
+func SetIntervalFromWire(d *canonical.Decoder, v *SetInterval) {
+	if d.Enter("interval", 0) {
+		model.DurationFromWire(d, &v.Interval)
+		d.Leave()
+	}
+}
+
+// SetSinkToWire fills the wire form of the record.
+func SetSinkToWire(e *canonical.Encoder, v *SetSink) {
+	if e.Enter("sink", 0, canonical.UnionSize()) {
+		model.SinkToWire(e, v.Sink)
+		e.Leave()
+	}
+}
+
+// SetSinkFromWire reads the wire form of the record.
+func SetSinkFromWire(d *canonical.Decoder, v *SetSink) {
+	if d.Enter("sink", 0) {
+		v.Sink = model.SinkFromWire(d)
+		d.Leave()
+	}
+}
+
+// ModeBrokerToWire fills the wire form of the record.
+func ModeBrokerToWire(e *canonical.Encoder, v *ModeBroker) {
+	if e.Enter("mode", 0, canonical.UnionSize()) {
+		model.SinkModeToWire(e, v.Mode)
+		e.Leave()
+	}
+}
+
+// ModeBrokerFromWire reads the wire form of the record.
+func ModeBrokerFromWire(d *canonical.Decoder, v *ModeBroker) {
+	if d.Enter("mode", 0) {
+		v.Mode = model.SinkModeFromWire(d)
+		d.Leave()
+	}
+}
+
+// ModeMQTTToWire fills the wire form of the record.
+func ModeMQTTToWire(e *canonical.Encoder, v *ModeMQTT) {
+	e.Uint8(0, v.QoS)
+	if e.Enter("mode", 0, canonical.UnionSize()) {
+		model.SinkModeToWire(e, v.Mode)
+		e.Leave()
+	}
+}
+
+// ModeMQTTFromWire reads the wire form of the record.
+func ModeMQTTFromWire(d *canonical.Decoder, v *ModeMQTT) {
+	v.QoS = d.Uint8(0)
+	if d.Enter("mode", 0) {
+		v.Mode = model.SinkModeFromWire(d)
+		d.Leave()
+	}
+}
+
+// ModeJetStreamToWire fills the wire form of the record.
+func ModeJetStreamToWire(e *canonical.Encoder, v *ModeJetStream) {
+	if e.Enter("mode", 0, canonical.UnionSize()) {
+		model.SinkModeToWire(e, v.Mode)
+		e.Leave()
+	}
+}
+
+// ModeJetStreamFromWire reads the wire form of the record.
+func ModeJetStreamFromWire(d *canonical.Decoder, v *ModeJetStream) {
+	if d.Enter("mode", 0) {
+		v.Mode = model.SinkModeFromWire(d)
+		d.Leave()
+	}
+}
+
+// ModeSQSToWire fills the wire form of the record.
+func ModeSQSToWire(e *canonical.Encoder, v *ModeSQS) {
+	e.Bool(0, v.Batch)
+	if e.Enter("retry", 0, canonical.SizeOf(0, 2)) {
+		model.RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
+}
+
+// ModeSQSFromWire reads the wire form of the record.
+func ModeSQSFromWire(d *canonical.Decoder, v *ModeSQS) {
+	v.Batch = d.Bool(0)
+	if d.Enter("retry", 0) {
+		model.RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
+}
+
+// ModeRequestToWire fills the wire form of the record.
+func ModeRequestToWire(e *canonical.Encoder, v *ModeRequest) {
+	if e.Enter("retry", 0, canonical.SizeOf(0, 2)) {
+		model.RetryToWire(e, &v.Retry)
+		e.Leave()
+	}
+}
+
+// ModeRequestFromWire reads the wire form of the record.
+func ModeRequestFromWire(d *canonical.Decoder, v *ModeRequest) {
+	if d.Enter("retry", 0) {
+		model.RetryFromWire(d, &v.Retry)
+		d.Leave()
+	}
+}
+
+// SetSinkModeToWire fills the wire form of the record.
+func SetSinkModeToWire(e *canonical.Encoder, v *SetSinkMode) {
+	if e.Enter("mode", 0, canonical.UnionSize()) {
+		WrittenModeToWire(e, v.Mode)
+		e.Leave()
+	}
+}
+
+// SetSinkModeFromWire reads the wire form of the record.
+func SetSinkModeFromWire(d *canonical.Decoder, v *SetSinkMode) {
+	if d.Enter("mode", 0) {
+		v.Mode = WrittenModeFromWire(d)
+		d.Leave()
+	}
+}
+
+// SetClientToWire fills the wire form of the record.
+func SetClientToWire(e *canonical.Encoder, v *SetClient) {
+	e.Text("client", 0, v.Client)
+}
+
+// SetClientFromWire reads the wire form of the record.
+func SetClientFromWire(d *canonical.Decoder, v *SetClient) {
+	v.Client = d.Text("client", 0)
+}
+
+// SetEncodingToWire fills the wire form of the record.
+func SetEncodingToWire(e *canonical.Encoder, v *SetEncoding) {
+	e.Text("codec", 0, v.Codec)
+}
+
+// SetEncodingFromWire reads the wire form of the record.
+func SetEncodingFromWire(d *canonical.Decoder, v *SetEncoding) {
+	v.Codec = d.Text("codec", 0)
+}
+
+// SetFlushToWire fills the wire form of the record.
+func SetFlushToWire(e *canonical.Encoder, v *SetFlush) {
+	if e.Enter("flush", 0, canonical.UnionSize()) {
+		model.FlushToWire(e, v.Flush)
+		e.Leave()
+	}
+}
+
+// SetFlushFromWire reads the wire form of the record.
+func SetFlushFromWire(d *canonical.Decoder, v *SetFlush) {
+	if d.Enter("flush", 0) {
+		v.Flush = model.FlushFromWire(d)
+		d.Leave()
+	}
+}
+
+// SetCommitToWire fills the wire form of the record.
+func SetCommitToWire(e *canonical.Encoder, v *SetCommit) {
+	if e.Enter("commit", 0, canonical.SizeOf(0, 2)) {
+		model.CommitPolicyToWire(e, &v.Commit)
+		e.Leave()
+	}
+}
+
+// SetCommitFromWire reads the wire form of the record.
+func SetCommitFromWire(d *canonical.Decoder, v *SetCommit) {
+	if d.Enter("commit", 0) {
+		model.CommitPolicyFromWire(d, &v.Commit)
+		d.Leave()
+	}
+}
+
+// SetPlacementPolicyToWire fills the wire form of the record.
+func SetPlacementPolicyToWire(e *canonical.Encoder, v *SetPlacementPolicy) {
+	e.Enum("policy", 0, uint8(v.Policy), 4)
+}
+
+// SetPlacementPolicyFromWire reads the wire form of the record.
+func SetPlacementPolicyFromWire(d *canonical.Decoder, v *SetPlacementPolicy) {
+	v.Policy = model.PlacementPolicy(d.Enum("policy", 0, 4))
+}
+
+// SetRankToWire fills the wire form of the record.
+func SetRankToWire(e *canonical.Encoder, v *SetRank) {
+	e.Uint64(0, v.Rank)
+}
+
+// SetRankFromWire reads the wire form of the record.
+func SetRankFromWire(d *canonical.Decoder, v *SetRank) {
+	v.Rank = d.Uint64(0)
+}
+
+// SetMembersToWire fills the wire form of the record.
+func SetMembersToWire(e *canonical.Encoder, v *SetMembers) {
+	e.TextList("from", 0, v.From)
+	e.TextList("to", 1, v.To)
+}
+
+// SetMembersFromWire reads the wire form of the record.
+func SetMembersFromWire(d *canonical.Decoder, v *SetMembers) {
+	v.From = d.TextList("from", 0)
+	v.To = d.TextList("to", 1)
+}
+
+// RenameModelToWire fills the wire form of the record.
+func RenameModelToWire(e *canonical.Encoder, v *RenameModel) {
+	e.Text("to", 0, v.To)
+}
+
+// RenameModelFromWire reads the wire form of the record.
+func RenameModelFromWire(d *canonical.Decoder, v *RenameModel) {
+	v.To = d.Text("to", 0)
+}
+
+// CreateModelToWire fills the wire form of the record.
+func CreateModelToWire(e *canonical.Encoder, v *CreateModel) {
+	e.Bool(0, v.IfNotExists)
+	e.Enum("entity", 2, uint8(v.Entity), 18)
+	if e.Enter("model", 0, canonical.UnionSize()) {
+		model.ModelToWire(e, v.Model)
+		e.Leave()
+	}
+	e.Bool(1, v.OrReplace)
+	if v.Short != nil && e.Enter("short", 1, canonical.SizeOf(1, 4)) {
+		AbbreviationToWire(e, v.Short)
+		e.Leave()
+	}
+}
+
+// CreateModelFromWire reads the wire form of the record.
+func CreateModelFromWire(d *canonical.Decoder, v *CreateModel) {
+	v.IfNotExists = d.Bool(0)
+	v.Entity = Entity(d.Enum("entity", 2, 18))
+	if d.Enter("model", 0) {
+		v.Model = model.ModelFromWire(d)
+		d.Leave()
+	}
+	v.OrReplace = d.Bool(1)
+	if d.Has(1) && d.Enter("short", 1) {
 		v.Short = new(Abbreviation)
-		canonical.Struct(d, "short", w.Short, v.Short.FromWire)
+		AbbreviationFromWire(d, v.Short)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Abbreviation) ToWire(w statementwire.Abbreviation, e *canonical.Encoder) {
-	e.Text("text", v.Text, w.SetText)
-	canonical.PutUnions(e, "implied", v.Implied, w.NewImplied, model.ModelToWire)
-	w.SetBranch(v.Branch)
-	canonical.PutStructs(e, "routes", v.Routes, w.NewRoutes, (*OpenRoute).ToWire)
-	if v.Encoding != nil {
-		canonical.PutStruct(e, "encoding", w.NewEncoding, v.Encoding.ToWire)
+// AbbreviationToWire fills the wire form of the record.
+func AbbreviationToWire(e *canonical.Encoder, v *Abbreviation) {
+	e.Text("text", 0, v.Text)
+	if e.List("implied", 1, len(v.Implied), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			model.ModelToWire(e, v.Implied[i])
+		}
+	}
+	e.Bool(0, v.Branch)
+	if e.List("routes", 2, len(v.Routes), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			OpenRouteToWire(e, &v.Routes[i])
+		}
+	}
+	if v.Encoding != nil && e.Enter("encoding", 3, canonical.SizeOf(0, 1)) {
+		OpenEncodingToWire(e, v.Encoding)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Abbreviation) FromWire(w statementwire.Abbreviation, d *canonical.Decoder) {
-	v.Text = d.Text("text", w.Text)
-	v.Implied = canonical.Unions(d, "implied", w.Implied, model.ModelFromWire)
-	v.Branch = w.Branch()
-	v.Routes = canonical.Structs(d, "routes", w.Routes, (*OpenRoute).FromWire)
-	if w.HasEncoding() {
+// AbbreviationFromWire reads the wire form of the record.
+func AbbreviationFromWire(d *canonical.Decoder, v *Abbreviation) {
+	v.Text = d.Text("text", 0)
+	if n := d.List("implied", 1); n > 0 {
+		v.Implied = make([]model.Model, n)
+		for i := 0; d.Element(i); i++ {
+			v.Implied[i] = model.ModelFromWire(d)
+		}
+	}
+	v.Branch = d.Bool(0)
+	if n := d.List("routes", 2); n > 0 {
+		v.Routes = make([]OpenRoute, n)
+		for i := 0; d.Element(i); i++ {
+			OpenRouteFromWire(d, &v.Routes[i])
+		}
+	}
+	if d.Has(3) && d.Enter("encoding", 3) {
 		v.Encoding = new(OpenEncoding)
-		canonical.Struct(d, "encoding", w.Encoding, v.Encoding.FromWire)
+		OpenEncodingFromWire(d, v.Encoding)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *OpenRoute) ToWire(w statementwire.OpenRoute, e *canonical.Encoder) {
-	e.Text("path", v.Path, w.SetPath)
-	w.SetInto(v.Into)
-	w.SetMaterialized(v.Materialized)
-	w.SetBranch(v.Branch)
+// OpenRouteToWire fills the wire form of the record.
+func OpenRouteToWire(e *canonical.Encoder, v *OpenRoute) {
+	e.Text("path", 0, v.Path)
+	e.Bool(0, v.Into)
+	e.Bool(1, v.Materialized)
+	e.Bool(2, v.Branch)
 }
 
-// FromWire reads the wire form of the record.
-func (v *OpenRoute) FromWire(w statementwire.OpenRoute, d *canonical.Decoder) {
-	v.Path = d.Text("path", w.Path)
-	v.Into = w.Into()
-	v.Materialized = w.Materialized()
-	v.Branch = w.Branch()
+// OpenRouteFromWire reads the wire form of the record.
+func OpenRouteFromWire(d *canonical.Decoder, v *OpenRoute) {
+	v.Path = d.Text("path", 0)
+	v.Into = d.Bool(0)
+	v.Materialized = d.Bool(1)
+	v.Branch = d.Bool(2)
 }
 
-// ToWire fills the wire form of the record.
-func (v *OpenEncoding) ToWire(w statementwire.OpenEncoding, e *canonical.Encoder) {
-	e.Text("rest", v.Rest, w.SetRest)
+// OpenEncodingToWire fills the wire form of the record.
+func OpenEncodingToWire(e *canonical.Encoder, v *OpenEncoding) {
+	e.Text("rest", 0, v.Rest)
 }
 
-// FromWire reads the wire form of the record.
-func (v *OpenEncoding) FromWire(w statementwire.OpenEncoding, d *canonical.Decoder) {
-	v.Rest = d.Text("rest", w.Rest)
+// OpenEncodingFromWire reads the wire form of the record.
+func OpenEncodingFromWire(d *canonical.Decoder, v *OpenEncoding) {
+	v.Rest = d.Text("rest", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *AlterModel) ToWire(w statementwire.AlterModel, e *canonical.Encoder) {
-	canonical.PutEnum(e, "entity", v.Entity, w.SetEntity)
-	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
-	canonical.PutUnions(e, "operations", v.Operations, w.NewOperations, OperationToWire)
-	if v.Force {
-		w.SetForce(v.Force)
+// AlterModelToWire fills the wire form of the record.
+func AlterModelToWire(e *canonical.Encoder, v *AlterModel) {
+	e.Enum("entity", 0, uint8(v.Entity), 18)
+	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, &v.Key)
+		e.Leave()
+	}
+	if e.List("operations", 1, len(v.Operations), canonical.UnionSize()) {
+		for i := 0; e.Element(i); i++ {
+			OperationToWire(e, v.Operations[i])
+		}
+	}
+	e.Bool(16, v.Force)
+}
+
+// AlterModelFromWire reads the wire form of the record.
+func AlterModelFromWire(d *canonical.Decoder, v *AlterModel) {
+	v.Entity = Entity(d.Enum("entity", 0, 18))
+	if d.Enter("key", 0) {
+		model.KeyFromWire(d, &v.Key)
+		d.Leave()
+	}
+	if n := d.List("operations", 1); n > 0 {
+		v.Operations = make([]Operation, n)
+		for i := 0; d.Element(i); i++ {
+			v.Operations[i] = OperationFromWire(d)
+		}
+	}
+	v.Force = d.Bool(16)
+}
+
+// DropModelToWire fills the wire form of the record.
+func DropModelToWire(e *canonical.Encoder, v *DropModel) {
+	e.Enum("entity", 0, uint8(v.Entity), 18)
+	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, &v.Key)
+		e.Leave()
+	}
+	e.Bool(16, v.IfExists)
+}
+
+// DropModelFromWire reads the wire form of the record.
+func DropModelFromWire(d *canonical.Decoder, v *DropModel) {
+	v.Entity = Entity(d.Enum("entity", 0, 18))
+	if d.Enter("key", 0) {
+		model.KeyFromWire(d, &v.Key)
+		d.Leave()
+	}
+	v.IfExists = d.Bool(16)
+}
+
+// RebindResourceToWire fills the wire form of the record.
+func RebindResourceToWire(e *canonical.Encoder, v *RebindResource) {
+	e.Text("resource", 0, v.Resource)
+	e.Uint64(0, v.Version)
+	if e.List("users", 1, len(v.Users), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Users[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *AlterModel) FromWire(w statementwire.AlterModel, d *canonical.Decoder) {
-	v.Entity = canonical.Enum[Entity](d, "entity", w.Entity())
-	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
-	v.Operations = canonical.Unions(d, "operations", w.Operations, OperationFromWire)
-	v.Force = w.Force()
-}
-
-// ToWire fills the wire form of the record.
-func (v *DropModel) ToWire(w statementwire.DropModel, e *canonical.Encoder) {
-	canonical.PutEnum(e, "entity", v.Entity, w.SetEntity)
-	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
-	if v.IfExists {
-		w.SetIfExists(v.IfExists)
+// RebindResourceFromWire reads the wire form of the record.
+func RebindResourceFromWire(d *canonical.Decoder, v *RebindResource) {
+	v.Resource = d.Text("resource", 0)
+	v.Version = d.Uint64(0)
+	if n := d.List("users", 1); n > 0 {
+		v.Users = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Users[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *DropModel) FromWire(w statementwire.DropModel, d *canonical.Decoder) {
-	v.Entity = canonical.Enum[Entity](d, "entity", w.Entity())
-	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
-	v.IfExists = w.IfExists()
-}
-
-// ToWire fills the wire form of the record.
-func (v *RebindResource) ToWire(w statementwire.RebindResource, e *canonical.Encoder) {
-	e.Text("resource", v.Resource, w.SetResource)
-	w.SetVersion(v.Version)
-	canonical.PutStructs(e, "users", v.Users, w.NewUsers, (*model.Key).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *RebindResource) FromWire(w statementwire.RebindResource, d *canonical.Decoder) {
-	v.Resource = d.Text("resource", w.Resource)
-	v.Version = w.Version()
-	v.Users = canonical.Structs(d, "users", w.Users, (*model.Key).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Pace) ToWire(w statementwire.Pace, e *canonical.Encoder) {
-	canonical.PutStruct(e, "period", w.NewPeriod, v.Period.ToWire)
-	canonical.PutStruct(e, "skew", w.NewSkew, v.Skew.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Pace) FromWire(w statementwire.Pace, d *canonical.Decoder) {
-	canonical.Struct(d, "period", w.Period, v.Period.FromWire)
-	canonical.Struct(d, "skew", w.Skew, v.Skew.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *CreateDomain) ToWire(w statementwire.CreateDomain, e *canonical.Encoder) {
-	w.SetIfNotExists(v.IfNotExists)
-	e.Text("name", v.Name, w.SetName)
-	if v.Pace != nil {
-		canonical.PutStruct(e, "pace", w.NewPace, v.Pace.ToWire)
+// PaceToWire fills the wire form of the record.
+func PaceToWire(e *canonical.Encoder, v *Pace) {
+	if e.Enter("period", 0, canonical.SizeOf(1, 1)) {
+		model.DurationToWire(e, &v.Period)
+		e.Leave()
 	}
-	canonical.PutEnum(e, "placement", v.Placement, w.SetPlacement)
+	if e.Enter("skew", 1, canonical.SizeOf(1, 1)) {
+		model.DurationToWire(e, &v.Skew)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *CreateDomain) FromWire(w statementwire.CreateDomain, d *canonical.Decoder) {
-	v.IfNotExists = w.IfNotExists()
-	v.Name = d.Text("name", w.Name)
-	if w.HasPace() {
+// PaceFromWire reads the wire form of the record.
+func PaceFromWire(d *canonical.Decoder, v *Pace) {
+	if d.Enter("period", 0) {
+		model.DurationFromWire(d, &v.Period)
+		d.Leave()
+	}
+	if d.Enter("skew", 1) {
+		model.DurationFromWire(d, &v.Skew)
+		d.Leave()
+	}
+}
+
+// CreateDomainToWire fills the wire form of the record.
+func CreateDomainToWire(e *canonical.Encoder, v *CreateDomain) {
+	e.Bool(0, v.IfNotExists)
+	e.Text("name", 0, v.Name)
+	if v.Pace != nil && e.Enter("pace", 1, canonical.SizeOf(0, 2)) {
+		PaceToWire(e, v.Pace)
+		e.Leave()
+	}
+	e.Enum("placement", 2, uint8(v.Placement), 4)
+}
+
+// CreateDomainFromWire reads the wire form of the record.
+func CreateDomainFromWire(d *canonical.Decoder, v *CreateDomain) {
+	v.IfNotExists = d.Bool(0)
+	v.Name = d.Text("name", 0)
+	if d.Has(1) && d.Enter("pace", 1) {
 		v.Pace = new(Pace)
-		canonical.Struct(d, "pace", w.Pace, v.Pace.FromWire)
+		PaceFromWire(d, v.Pace)
+		d.Leave()
 	}
-	v.Placement = canonical.Enum[model.PlacementPolicy](d, "placement", w.Placement())
+	v.Placement = model.PlacementPolicy(d.Enum("placement", 2, 4))
 }
 
-// ToWire fills the wire form of the record.
-func (v *AlterDomain) ToWire(w statementwire.AlterDomain, e *canonical.Encoder) {
-	canonical.PutEnum(e, "placement", v.Placement, w.SetPlacement)
+// AlterDomainToWire fills the wire form of the record.
+func AlterDomainToWire(e *canonical.Encoder, v *AlterDomain) {
+	e.Enum("placement", 0, uint8(v.Placement), 4)
 }
 
-// FromWire reads the wire form of the record.
-func (v *AlterDomain) FromWire(w statementwire.AlterDomain, d *canonical.Decoder) {
-	v.Placement = canonical.Enum[model.PlacementPolicy](d, "placement", w.Placement())
+// AlterDomainFromWire reads the wire form of the record.
+func AlterDomainFromWire(d *canonical.Decoder, v *AlterDomain) {
+	v.Placement = model.PlacementPolicy(d.Enum("placement", 0, 4))
 }
 
-// ToWire fills the wire form of the record.
-func (v *CreateUser) ToWire(w statementwire.CreateUser, e *canonical.Encoder) {
-	w.SetIfNotExists(v.IfNotExists)
-	e.Text("name", v.Name, w.SetName)
-	e.Text("password", v.Password, w.SetPassword)
+// CreateUserToWire fills the wire form of the record.
+func CreateUserToWire(e *canonical.Encoder, v *CreateUser) {
+	e.Bool(0, v.IfNotExists)
+	e.Text("name", 0, v.Name)
+	e.Text("password", 1, v.Password)
 }
 
-// FromWire reads the wire form of the record.
-func (v *CreateUser) FromWire(w statementwire.CreateUser, d *canonical.Decoder) {
-	v.IfNotExists = w.IfNotExists()
-	v.Name = d.Text("name", w.Name)
-	v.Password = d.Text("password", w.Password)
+// CreateUserFromWire reads the wire form of the record.
+func CreateUserFromWire(d *canonical.Decoder, v *CreateUser) {
+	v.IfNotExists = d.Bool(0)
+	v.Name = d.Text("name", 0)
+	v.Password = d.Text("password", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *StartPoint) ToWire(w statementwire.StartPoint, e *canonical.Encoder) {
-	w.SetNow(v.Now)
-	e.Text("text", v.Text, w.SetText)
-	w.SetInstant(v.Instant)
-	w.SetRate(v.Rate)
+// StartPointToWire fills the wire form of the record.
+func StartPointToWire(e *canonical.Encoder, v *StartPoint) {
+	e.Bool(0, v.Now)
+	e.Text("text", 0, v.Text)
+	e.Int64(8, v.Instant)
+	e.Float64(16, v.Rate)
 }
 
-// FromWire reads the wire form of the record.
-func (v *StartPoint) FromWire(w statementwire.StartPoint, d *canonical.Decoder) {
-	v.Now = w.Now()
-	v.Text = d.Text("text", w.Text)
-	v.Instant = w.Instant()
-	v.Rate = w.Rate()
+// StartPointFromWire reads the wire form of the record.
+func StartPointFromWire(d *canonical.Decoder, v *StartPoint) {
+	v.Now = d.Bool(0)
+	v.Text = d.Text("text", 0)
+	v.Instant = d.Int64(8)
+	v.Rate = d.Float64(16)
 }
 
-// ToWire fills the wire form of the record.
-func (v *StartDomain) ToWire(w statementwire.StartDomain, e *canonical.Encoder) {
-	if v.At != nil {
-		canonical.PutStruct(e, "at", w.NewAt, v.At.ToWire)
+// StartDomainToWire fills the wire form of the record.
+func StartDomainToWire(e *canonical.Encoder, v *StartDomain) {
+	if v.At != nil && e.Enter("at", 0, canonical.SizeOf(3, 1)) {
+		StartPointToWire(e, v.At)
+		e.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *StartDomain) FromWire(w statementwire.StartDomain, d *canonical.Decoder) {
-	if w.HasAt() {
+// StartDomainFromWire reads the wire form of the record.
+func StartDomainFromWire(d *canonical.Decoder, v *StartDomain) {
+	if d.Has(0) && d.Enter("at", 0) {
 		v.At = new(StartPoint)
-		canonical.Struct(d, "at", w.At, v.At.FromWire)
+		StartPointFromWire(d, v.At)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (*StopDomain) ToWire(w statementwire.StopDomain, e *canonical.Encoder) {}
+// StopDomainToWire fills the wire form of the record.
+func StopDomainToWire(e *canonical.Encoder, v *StopDomain) {}
 
-// FromWire reads the wire form of the record.
-func (*StopDomain) FromWire(w statementwire.StopDomain, d *canonical.Decoder) {}
+// StopDomainFromWire reads the wire form of the record.
+func StopDomainFromWire(d *canonical.Decoder, v *StopDomain) {}
 
-// ToWire fills the wire form of the record.
-func (v *CreateResource) ToWire(w statementwire.CreateResource, e *canonical.Encoder) {
-	w.SetIfNotExists(v.IfNotExists)
-	e.Text("name", v.Name, w.SetName)
+// CreateResourceToWire fills the wire form of the record.
+func CreateResourceToWire(e *canonical.Encoder, v *CreateResource) {
+	e.Bool(0, v.IfNotExists)
+	e.Text("name", 0, v.Name)
 }
 
-// FromWire reads the wire form of the record.
-func (v *CreateResource) FromWire(w statementwire.CreateResource, d *canonical.Decoder) {
-	v.IfNotExists = w.IfNotExists()
-	v.Name = d.Text("name", w.Name)
+// CreateResourceFromWire reads the wire form of the record.
+func CreateResourceFromWire(d *canonical.Decoder, v *CreateResource) {
+	v.IfNotExists = d.Bool(0)
+	v.Name = d.Text("name", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *UploadResource) ToWire(w statementwire.UploadResource, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("directory", v.Directory, w.SetDirectory)
+// UploadResourceToWire fills the wire form of the record.
+func UploadResourceToWire(e *canonical.Encoder, v *UploadResource) {
+	e.Text("name", 0, v.Name)
+	e.Text("directory", 1, v.Directory)
 }
 
-// FromWire reads the wire form of the record.
-func (v *UploadResource) FromWire(w statementwire.UploadResource, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Directory = d.Text("directory", w.Directory)
+// UploadResourceFromWire reads the wire form of the record.
+func UploadResourceFromWire(d *canonical.Decoder, v *UploadResource) {
+	v.Name = d.Text("name", 0)
+	v.Directory = d.Text("directory", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (*ResetUnbranched) ToWire(w statementwire.ResetUnbranched, e *canonical.Encoder) {}
+// ResetUnbranchedToWire fills the wire form of the record.
+func ResetUnbranchedToWire(e *canonical.Encoder, v *ResetUnbranched) {}
 
-// FromWire reads the wire form of the record.
-func (*ResetUnbranched) FromWire(w statementwire.ResetUnbranched, d *canonical.Decoder) {}
+// ResetUnbranchedFromWire reads the wire form of the record.
+func ResetUnbranchedFromWire(d *canonical.Decoder, v *ResetUnbranched) {}
 
-// ToWire fills the wire form of the record.
-func (*ResetAll) ToWire(w statementwire.ResetAll, e *canonical.Encoder) {}
+// ResetAllToWire fills the wire form of the record.
+func ResetAllToWire(e *canonical.Encoder, v *ResetAll) {}
 
-// FromWire reads the wire form of the record.
-func (*ResetAll) FromWire(w statementwire.ResetAll, d *canonical.Decoder) {}
+// ResetAllFromWire reads the wire form of the record.
+func ResetAllFromWire(d *canonical.Decoder, v *ResetAll) {}
 
-// ToWire fills the wire form of the record.
-func (v *ResetBranch) ToWire(w statementwire.ResetBranch, e *canonical.Encoder) {
-	canonical.PutStructs(e, "values", v.Values, w.NewValues, (*BranchBinding).ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ResetBranch) FromWire(w statementwire.ResetBranch, d *canonical.Decoder) {
-	v.Values = canonical.Structs(d, "values", w.Values, (*BranchBinding).FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ResetState) ToWire(w statementwire.ResetState, e *canonical.Encoder) {
-	e.Text("processor", v.Processor, w.SetProcessor)
-	e.Text("domain", v.Domain, w.SetDomain)
-	canonical.PutUnion(e, "scope", v.Scope, w.NewScope, ResetScopeToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ResetState) FromWire(w statementwire.ResetState, d *canonical.Decoder) {
-	v.Processor = d.Text("processor", w.Processor)
-	v.Domain = d.Text("domain", w.Domain)
-	v.Scope = canonical.Union(d, "scope", w.Scope, ResetScopeFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ShowCreate) ToWire(w statementwire.ShowCreate, e *canonical.Encoder) {
-	canonical.PutEnum(e, "entity", v.Entity, w.SetEntity)
-	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ShowCreate) FromWire(w statementwire.ShowCreate, d *canonical.Decoder) {
-	v.Entity = canonical.Enum[Entity](d, "entity", w.Entity())
-	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ShowState) ToWire(w statementwire.ShowState, e *canonical.Encoder) {
-	e.Text("relay", v.Relay, w.SetRelay)
-}
-
-// FromWire reads the wire form of the record.
-func (v *ShowState) FromWire(w statementwire.ShowState, d *canonical.Decoder) {
-	v.Relay = d.Text("relay", w.Relay)
-}
-
-// ToWire fills the wire form of the record.
-func (v *ShowClusterStatus) ToWire(w statementwire.ShowClusterStatus, e *canonical.Encoder) {
-	if v.Format != 0 {
-		canonical.PutEnum(e, "format", v.Format, w.SetFormat)
+// ResetBranchToWire fills the wire form of the record.
+func ResetBranchToWire(e *canonical.Encoder, v *ResetBranch) {
+	if e.List("values", 0, len(v.Values), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			BranchBindingToWire(e, &v.Values[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *ShowClusterStatus) FromWire(w statementwire.ShowClusterStatus, d *canonical.Decoder) {
-	v.Format = canonical.Enum[Format](d, "format", w.Format())
-}
-
-// ToWire fills the wire form of the record.
-func (*ShowPlacements) ToWire(w statementwire.ShowPlacements, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*ShowPlacements) FromWire(w statementwire.ShowPlacements, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (*ShowUDFs) ToWire(w statementwire.ShowUDFs, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*ShowUDFs) FromWire(w statementwire.ShowUDFs, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (*ShowTransactions) ToWire(w statementwire.ShowTransactions, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*ShowTransactions) FromWire(w statementwire.ShowTransactions, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (*DescribeDomain) ToWire(w statementwire.DescribeDomain, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*DescribeDomain) FromWire(w statementwire.DescribeDomain, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (v *DescribeModel) ToWire(w statementwire.DescribeModel, e *canonical.Encoder) {
-	canonical.PutEnum(e, "entity", v.Entity, w.SetEntity)
-	canonical.PutStruct(e, "key", w.NewKey, v.Key.ToWire)
-	canonical.PutStructs(e, "bindings", v.Bindings, w.NewBindings, (*BranchBinding).ToWire)
-	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DescribeModel) FromWire(w statementwire.DescribeModel, d *canonical.Decoder) {
-	v.Entity = canonical.Enum[Entity](d, "entity", w.Entity())
-	canonical.Struct(d, "key", w.Key, v.Key.FromWire)
-	v.Bindings = canonical.Structs(d, "bindings", w.Bindings, (*BranchBinding).FromWire)
-	v.Format = canonical.Enum[Format](d, "format", w.Format())
-}
-
-// ToWire fills the wire form of the record.
-func (v *DescribeResource) ToWire(w statementwire.DescribeResource, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetVersion(v.Version)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DescribeResource) FromWire(w statementwire.DescribeResource, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Version = w.Version()
-}
-
-// ToWire fills the wire form of the record.
-func (v *DescribeTransaction) ToWire(w statementwire.DescribeTransaction, e *canonical.Encoder) {
-	e.Text("transaction", v.Transaction, w.SetTransaction)
-	w.SetOperation(v.Operation)
-	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DescribeTransaction) FromWire(w statementwire.DescribeTransaction, d *canonical.Decoder) {
-	v.Transaction = d.Text("transaction", w.Transaction)
-	v.Operation = w.Operation()
-	v.Format = canonical.Enum[Format](d, "format", w.Format())
-}
-
-// ToWire fills the wire form of the record.
-func (v *DescribeRelocation) ToWire(w statementwire.DescribeRelocation, e *canonical.Encoder) {
-	canonical.PutStruct(e, "relocation", canonical.Sized(w.Segment(), v.Relocation.WireSize(), w.SetRelocation), v.Relocation.ToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DescribeRelocation) FromWire(w statementwire.DescribeRelocation, d *canonical.Decoder) {
-	canonical.Struct(d, "relocation", w.Relocation, v.Relocation.FromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *Lookup) ToWire(w statementwire.Lookup, e *canonical.Encoder) {
-	e.Text("hash_map", v.HashMap, w.SetHashMap)
-	canonical.PutUnion(e, "key", v.Key, w.NewKey, model.ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *Lookup) FromWire(w statementwire.Lookup, d *canonical.Decoder) {
-	v.HashMap = d.Text("hash_map", w.HashMap)
-	v.Key = canonical.Union(d, "key", w.Key, model.ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *BranchBinding) ToWire(w statementwire.BranchBinding, e *canonical.Encoder) {
-	e.Text("field", v.Field, w.SetField)
-	canonical.PutUnion(e, "value", v.Value, w.NewValue, model.ExpressionToWire)
-}
-
-// FromWire reads the wire form of the record.
-func (v *BranchBinding) FromWire(w statementwire.BranchBinding, d *canonical.Decoder) {
-	v.Field = d.Text("field", w.Field)
-	v.Value = canonical.Union(d, "value", w.Value, model.ExpressionFromWire)
-}
-
-// ToWire fills the wire form of the record.
-func (v *CordonNode) ToWire(w statementwire.CordonNode, e *canonical.Encoder) {
-	e.Text("node", v.Node, w.SetNode)
-}
-
-// FromWire reads the wire form of the record.
-func (v *CordonNode) FromWire(w statementwire.CordonNode, d *canonical.Decoder) {
-	v.Node = d.Text("node", w.Node)
-}
-
-// ToWire fills the wire form of the record.
-func (v *UncordonNode) ToWire(w statementwire.UncordonNode, e *canonical.Encoder) {
-	e.Text("node", v.Node, w.SetNode)
-}
-
-// FromWire reads the wire form of the record.
-func (v *UncordonNode) FromWire(w statementwire.UncordonNode, d *canonical.Decoder) {
-	v.Node = d.Text("node", w.Node)
-}
-
-// ToWire fills the wire form of the record.
-func (v *DrainNode) ToWire(w statementwire.DrainNode, e *canonical.Encoder) {
-	e.Text("node", v.Node, w.SetNode)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DrainNode) FromWire(w statementwire.DrainNode, d *canonical.Decoder) {
-	v.Node = d.Text("node", w.Node)
-}
-
-// ToWire fills the wire form of the record.
-func (v *DropNode) ToWire(w statementwire.DropNode, e *canonical.Encoder) {
-	e.Text("node", v.Node, w.SetNode)
-	if v.IfExists {
-		w.SetIfExists(v.IfExists)
+// ResetBranchFromWire reads the wire form of the record.
+func ResetBranchFromWire(d *canonical.Decoder, v *ResetBranch) {
+	if n := d.List("values", 0); n > 0 {
+		v.Values = make([]BranchBinding, n)
+		for i := 0; d.Element(i); i++ {
+			BranchBindingFromWire(d, &v.Values[i])
+		}
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *DropNode) FromWire(w statementwire.DropNode, d *canonical.Decoder) {
-	v.Node = d.Text("node", w.Node)
-	v.IfExists = w.IfExists()
+// ResetStateToWire fills the wire form of the record.
+func ResetStateToWire(e *canonical.Encoder, v *ResetState) {
+	e.Text("processor", 0, v.Processor)
+	e.Text("domain", 1, v.Domain)
+	if e.Enter("scope", 2, canonical.UnionSize()) {
+		ResetScopeToWire(e, v.Scope)
+		e.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *RelocationException) ToWire(w statementwire.RelocationException, e *canonical.Encoder) {
-	canonical.PutStruct(e, "member", w.NewMember, v.Member.ToWire)
-	w.SetFollow(v.Follow)
+// ResetStateFromWire reads the wire form of the record.
+func ResetStateFromWire(d *canonical.Decoder, v *ResetState) {
+	v.Processor = d.Text("processor", 0)
+	v.Domain = d.Text("domain", 1)
+	if d.Enter("scope", 2) {
+		v.Scope = ResetScopeFromWire(d)
+		d.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *RelocationException) FromWire(w statementwire.RelocationException, d *canonical.Decoder) {
-	canonical.Struct(d, "member", w.Member, v.Member.FromWire)
-	v.Follow = w.Follow()
+// ShowCreateToWire fills the wire form of the record.
+func ShowCreateToWire(e *canonical.Encoder, v *ShowCreate) {
+	e.Enum("entity", 0, uint8(v.Entity), 18)
+	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, &v.Key)
+		e.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *MemberPartition) ToWire(w statementwire.MemberPartition, e *canonical.Encoder) {
-	canonical.PutStruct(e, "member", w.NewMember, v.Member.ToWire)
-	w.SetNumber(v.Number)
+// ShowCreateFromWire reads the wire form of the record.
+func ShowCreateFromWire(d *canonical.Decoder, v *ShowCreate) {
+	v.Entity = Entity(d.Enum("entity", 0, 18))
+	if d.Enter("key", 0) {
+		model.KeyFromWire(d, &v.Key)
+		d.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *MemberPartition) FromWire(w statementwire.MemberPartition, d *canonical.Decoder) {
-	canonical.Struct(d, "member", w.Member, v.Member.FromWire)
-	v.Number = w.Number()
+// ShowStateToWire fills the wire form of the record.
+func ShowStateToWire(e *canonical.Encoder, v *ShowState) {
+	e.Text("relay", 0, v.Relay)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Relocation) ToWire(w statementwire.Relocation, e *canonical.Encoder) {
-	canonical.PutStructs(e, "members", v.Members, w.NewMembers, (*model.Key).ToWire)
-	canonical.PutStructs(e, "from", v.From, w.NewFrom, (*model.Key).ToWire)
-	canonical.PutStructs(e, "to", v.To, w.NewTo, (*model.Key).ToWire)
-	e.Text("node", v.Node, w.SetNode)
-	w.SetFollow(v.Follow)
-	canonical.PutStructs(e, "exceptions", v.Exceptions, w.NewExceptions, (*RelocationException).ToWire)
-	canonical.PutStructs(e, "partitions", v.Partitions, w.NewPartitions, (*MemberPartition).ToWire)
+// ShowStateFromWire reads the wire form of the record.
+func ShowStateFromWire(d *canonical.Decoder, v *ShowState) {
+	v.Relay = d.Text("relay", 0)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Relocation) FromWire(w statementwire.Relocation, d *canonical.Decoder) {
-	v.Members = canonical.Structs(d, "members", w.Members, (*model.Key).FromWire)
-	v.From = canonical.Structs(d, "from", w.From, (*model.Key).FromWire)
-	v.To = canonical.Structs(d, "to", w.To, (*model.Key).FromWire)
-	v.Node = d.Text("node", w.Node)
-	v.Follow = w.Follow()
-	v.Exceptions = canonical.Structs(d, "exceptions", w.Exceptions, (*RelocationException).FromWire)
-	v.Partitions = canonical.Structs(d, "partitions", w.Partitions, (*MemberPartition).FromWire)
+// ShowClusterStatusToWire fills the wire form of the record.
+func ShowClusterStatusToWire(e *canonical.Encoder, v *ShowClusterStatus) {
+	e.Enum("format", 0, uint8(v.Format), 2)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Relocate) ToWire(w statementwire.Relocate, e *canonical.Encoder) {
-	canonical.PutStruct(e, "relocation", canonical.Sized(w.Segment(), v.Relocation.WireSize(), w.SetRelocation), v.Relocation.ToWire)
+// ShowClusterStatusFromWire reads the wire form of the record.
+func ShowClusterStatusFromWire(d *canonical.Decoder, v *ShowClusterStatus) {
+	v.Format = Format(d.Enum("format", 0, 2))
 }
 
-// FromWire reads the wire form of the record.
-func (v *Relocate) FromWire(w statementwire.Relocate, d *canonical.Decoder) {
-	canonical.Struct(d, "relocation", w.Relocation, v.Relocation.FromWire)
+// ShowPlacementsToWire fills the wire form of the record.
+func ShowPlacementsToWire(e *canonical.Encoder, v *ShowPlacements) {}
+
+// ShowPlacementsFromWire reads the wire form of the record.
+func ShowPlacementsFromWire(d *canonical.Decoder, v *ShowPlacements) {}
+
+// ShowUDFsToWire fills the wire form of the record.
+func ShowUDFsToWire(e *canonical.Encoder, v *ShowUDFs) {}
+
+// ShowUDFsFromWire reads the wire form of the record.
+func ShowUDFsFromWire(d *canonical.Decoder, v *ShowUDFs) {}
+
+// ShowTransactionsToWire fills the wire form of the record.
+func ShowTransactionsToWire(e *canonical.Encoder, v *ShowTransactions) {}
+
+// ShowTransactionsFromWire reads the wire form of the record.
+func ShowTransactionsFromWire(d *canonical.Decoder, v *ShowTransactions) {}
+
+// DescribeDomainToWire fills the wire form of the record.
+func DescribeDomainToWire(e *canonical.Encoder, v *DescribeDomain) {}
+
+// DescribeDomainFromWire reads the wire form of the record.
+func DescribeDomainFromWire(d *canonical.Decoder, v *DescribeDomain) {}
+
+// DescribeModelToWire fills the wire form of the record.
+func DescribeModelToWire(e *canonical.Encoder, v *DescribeModel) {
+	e.Enum("entity", 0, uint8(v.Entity), 18)
+	if e.Enter("key", 0, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, &v.Key)
+		e.Leave()
+	}
+	if e.List("bindings", 1, len(v.Bindings), canonical.SizeOf(0, 2)) {
+		for i := 0; e.Element(i); i++ {
+			BranchBindingToWire(e, &v.Bindings[i])
+		}
+	}
+	e.Enum("format", 2, uint8(v.Format), 2)
 }
 
-// ToWire fills the wire form of the record.
-func (*Begin) ToWire(w statementwire.Begin, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*Begin) FromWire(w statementwire.Begin, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (*Commit) ToWire(w statementwire.Commit, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*Commit) FromWire(w statementwire.Commit, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (*Revert) ToWire(w statementwire.Revert, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*Revert) FromWire(w statementwire.Revert, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (v *AttachTransaction) ToWire(w statementwire.AttachTransaction, e *canonical.Encoder) {
-	e.Text("transaction", v.Transaction, w.SetTransaction)
+// DescribeModelFromWire reads the wire form of the record.
+func DescribeModelFromWire(d *canonical.Decoder, v *DescribeModel) {
+	v.Entity = Entity(d.Enum("entity", 0, 18))
+	if d.Enter("key", 0) {
+		model.KeyFromWire(d, &v.Key)
+		d.Leave()
+	}
+	if n := d.List("bindings", 1); n > 0 {
+		v.Bindings = make([]BranchBinding, n)
+		for i := 0; d.Element(i); i++ {
+			BranchBindingFromWire(d, &v.Bindings[i])
+		}
+	}
+	v.Format = Format(d.Enum("format", 2, 2))
 }
 
-// FromWire reads the wire form of the record.
-func (v *AttachTransaction) FromWire(w statementwire.AttachTransaction, d *canonical.Decoder) {
-	v.Transaction = d.Text("transaction", w.Transaction)
+// DescribeResourceToWire fills the wire form of the record.
+func DescribeResourceToWire(e *canonical.Encoder, v *DescribeResource) {
+	e.Text("name", 0, v.Name)
+	e.Uint64(0, v.Version)
 }
 
-// ToWire fills the wire form of the record.
-func (v *CreateSubscription) ToWire(w statementwire.CreateSubscription, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("relay", v.Relay, w.SetRelay)
-	canonical.PutEnum(e, "delivery", v.Delivery, w.SetDelivery)
+// DescribeResourceFromWire reads the wire form of the record.
+func DescribeResourceFromWire(d *canonical.Decoder, v *DescribeResource) {
+	v.Name = d.Text("name", 0)
+	v.Version = d.Uint64(0)
+}
+
+// DescribeTransactionToWire fills the wire form of the record.
+func DescribeTransactionToWire(e *canonical.Encoder, v *DescribeTransaction) {
+	e.Text("transaction", 0, v.Transaction)
+	e.Uint64(0, v.Operation)
+	e.Enum("format", 8, uint8(v.Format), 2)
+}
+
+// DescribeTransactionFromWire reads the wire form of the record.
+func DescribeTransactionFromWire(d *canonical.Decoder, v *DescribeTransaction) {
+	v.Transaction = d.Text("transaction", 0)
+	v.Operation = d.Uint64(0)
+	v.Format = Format(d.Enum("format", 8, 2))
+}
+
+// DescribeRelocationToWire fills the wire form of the record.
+func DescribeRelocationToWire(e *canonical.Encoder, v *DescribeRelocation) {
+	if e.Enter("relocation", 0, v.Relocation.WireSize()) {
+		RelocationToWire(e, &v.Relocation)
+		e.Leave()
+	}
+}
+
+// DescribeRelocationFromWire reads the wire form of the record.
+func DescribeRelocationFromWire(d *canonical.Decoder, v *DescribeRelocation) {
+	if d.Enter("relocation", 0) {
+		RelocationFromWire(d, &v.Relocation)
+		d.Leave()
+	}
+}
+
+// LookupToWire fills the wire form of the record.
+func LookupToWire(e *canonical.Encoder, v *Lookup) {
+	e.Text("hash_map", 0, v.HashMap)
+	if e.Enter("key", 1, canonical.UnionSize()) {
+		model.ExpressionToWire(e, v.Key)
+		e.Leave()
+	}
+}
+
+// LookupFromWire reads the wire form of the record.
+func LookupFromWire(d *canonical.Decoder, v *Lookup) {
+	v.HashMap = d.Text("hash_map", 0)
+	if d.Enter("key", 1) {
+		v.Key = model.ExpressionFromWire(d)
+		d.Leave()
+	}
+}
+
+// BranchBindingToWire fills the wire form of the record.
+func BranchBindingToWire(e *canonical.Encoder, v *BranchBinding) {
+	e.Text("field", 0, v.Field)
+	if e.Enter("value", 1, canonical.UnionSize()) {
+		model.ExpressionToWire(e, v.Value)
+		e.Leave()
+	}
+}
+
+// BranchBindingFromWire reads the wire form of the record.
+func BranchBindingFromWire(d *canonical.Decoder, v *BranchBinding) {
+	v.Field = d.Text("field", 0)
+	if d.Enter("value", 1) {
+		v.Value = model.ExpressionFromWire(d)
+		d.Leave()
+	}
+}
+
+// CordonNodeToWire fills the wire form of the record.
+func CordonNodeToWire(e *canonical.Encoder, v *CordonNode) {
+	e.Text("node", 0, v.Node)
+}
+
+// CordonNodeFromWire reads the wire form of the record.
+func CordonNodeFromWire(d *canonical.Decoder, v *CordonNode) {
+	v.Node = d.Text("node", 0)
+}
+
+// UncordonNodeToWire fills the wire form of the record.
+func UncordonNodeToWire(e *canonical.Encoder, v *UncordonNode) {
+	e.Text("node", 0, v.Node)
+}
+
+// UncordonNodeFromWire reads the wire form of the record.
+func UncordonNodeFromWire(d *canonical.Decoder, v *UncordonNode) {
+	v.Node = d.Text("node", 0)
+}
+
+// DrainNodeToWire fills the wire form of the record.
+func DrainNodeToWire(e *canonical.Encoder, v *DrainNode) {
+	e.Text("node", 0, v.Node)
+}
+
+// DrainNodeFromWire reads the wire form of the record.
+func DrainNodeFromWire(d *canonical.Decoder, v *DrainNode) {
+	v.Node = d.Text("node", 0)
+}
+
+// DropNodeToWire fills the wire form of the record.
+func DropNodeToWire(e *canonical.Encoder, v *DropNode) {
+	e.Text("node", 0, v.Node)
+	e.Bool(0, v.IfExists)
+}
+
+// DropNodeFromWire reads the wire form of the record.
+func DropNodeFromWire(d *canonical.Decoder, v *DropNode) {
+	v.Node = d.Text("node", 0)
+	v.IfExists = d.Bool(0)
+}
+
+// RelocationExceptionToWire fills the wire form of the record.
+func RelocationExceptionToWire(e *canonical.Encoder, v *RelocationException) {
+	if e.Enter("member", 0, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, &v.Member)
+		e.Leave()
+	}
+	e.Bool(0, v.Follow)
+}
+
+// RelocationExceptionFromWire reads the wire form of the record.
+func RelocationExceptionFromWire(d *canonical.Decoder, v *RelocationException) {
+	if d.Enter("member", 0) {
+		model.KeyFromWire(d, &v.Member)
+		d.Leave()
+	}
+	v.Follow = d.Bool(0)
+}
+
+// MemberPartitionToWire fills the wire form of the record.
+func MemberPartitionToWire(e *canonical.Encoder, v *MemberPartition) {
+	if e.Enter("member", 0, canonical.SizeOf(1, 1)) {
+		model.KeyToWire(e, &v.Member)
+		e.Leave()
+	}
+	e.Uint64(0, v.Number)
+}
+
+// MemberPartitionFromWire reads the wire form of the record.
+func MemberPartitionFromWire(d *canonical.Decoder, v *MemberPartition) {
+	if d.Enter("member", 0) {
+		model.KeyFromWire(d, &v.Member)
+		d.Leave()
+	}
+	v.Number = d.Uint64(0)
+}
+
+// RelocationToWire fills the wire form of the record.
+func RelocationToWire(e *canonical.Encoder, v *Relocation) {
+	if e.List("members", 0, len(v.Members), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.Members[i])
+		}
+	}
+	if e.List("from", 1, len(v.From), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.From[i])
+		}
+	}
+	if e.List("to", 2, len(v.To), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			model.KeyToWire(e, &v.To[i])
+		}
+	}
+	e.Text("node", 3, v.Node)
+	e.Bool(0, v.Follow)
+	if e.List("exceptions", 4, len(v.Exceptions), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			RelocationExceptionToWire(e, &v.Exceptions[i])
+		}
+	}
+	if e.List("partitions", 5, len(v.Partitions), canonical.SizeOf(1, 1)) {
+		for i := 0; e.Element(i); i++ {
+			MemberPartitionToWire(e, &v.Partitions[i])
+		}
+	}
+}
+
+// RelocationFromWire reads the wire form of the record.
+func RelocationFromWire(d *canonical.Decoder, v *Relocation) {
+	if n := d.List("members", 0); n > 0 {
+		v.Members = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.Members[i])
+		}
+	}
+	if n := d.List("from", 1); n > 0 {
+		v.From = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.From[i])
+		}
+	}
+	if n := d.List("to", 2); n > 0 {
+		v.To = make([]model.Key, n)
+		for i := 0; d.Element(i); i++ {
+			model.KeyFromWire(d, &v.To[i])
+		}
+	}
+	v.Node = d.Text("node", 3)
+	v.Follow = d.Bool(0)
+	if n := d.List("exceptions", 4); n > 0 {
+		v.Exceptions = make([]RelocationException, n)
+		for i := 0; d.Element(i); i++ {
+			RelocationExceptionFromWire(d, &v.Exceptions[i])
+		}
+	}
+	if n := d.List("partitions", 5); n > 0 {
+		v.Partitions = make([]MemberPartition, n)
+		for i := 0; d.Element(i); i++ {
+			MemberPartitionFromWire(d, &v.Partitions[i])
+		}
+	}
+}
+
+// RelocateToWire fills the wire form of the record.
+func RelocateToWire(e *canonical.Encoder, v *Relocate) {
+	if e.Enter("relocation", 0, v.Relocation.WireSize()) {
+		RelocationToWire(e, &v.Relocation)
+		e.Leave()
+	}
+}
+
+// RelocateFromWire reads the wire form of the record.
+func RelocateFromWire(d *canonical.Decoder, v *Relocate) {
+	if d.Enter("relocation", 0) {
+		RelocationFromWire(d, &v.Relocation)
+		d.Leave()
+	}
+}
+
+// BeginToWire fills the wire form of the record.
+func BeginToWire(e *canonical.Encoder, v *Begin) {}
+
+// BeginFromWire reads the wire form of the record.
+func BeginFromWire(d *canonical.Decoder, v *Begin) {}
+
+// CommitToWire fills the wire form of the record.
+func CommitToWire(e *canonical.Encoder, v *Commit) {}
+
+// CommitFromWire reads the wire form of the record.
+func CommitFromWire(d *canonical.Decoder, v *Commit) {}
+
+// RevertToWire fills the wire form of the record.
+func RevertToWire(e *canonical.Encoder, v *Revert) {}
+
+// RevertFromWire reads the wire form of the record.
+func RevertFromWire(d *canonical.Decoder, v *Revert) {}
+
+// AttachTransactionToWire fills the wire form of the record.
+func AttachTransactionToWire(e *canonical.Encoder, v *AttachTransaction) {
+	e.Text("transaction", 0, v.Transaction)
+}
+
+// AttachTransactionFromWire reads the wire form of the record.
+func AttachTransactionFromWire(d *canonical.Decoder, v *AttachTransaction) {
+	v.Transaction = d.Text("transaction", 0)
+}
+
+// CreateSubscriptionToWire fills the wire form of the record.
+func CreateSubscriptionToWire(e *canonical.Encoder, v *CreateSubscription) {
+	e.Text("name", 0, v.Name)
+	e.Text("relay", 1, v.Relay)
+	e.Enum("delivery", 0, uint8(v.Delivery), 2)
 	if v.SampleRate != nil {
-		w.SetSampleRatePresent(true)
-		w.SetSampleRate(*v.SampleRate)
+		e.Bool(16, true)
+		e.Float64(8, *v.SampleRate)
 	}
-	if v.Where != nil {
-		canonical.PutUnion(e, "where", v.Where, w.NewWhere, model.ExpressionToWire)
-	}
-}
-
-// FromWire reads the wire form of the record.
-func (v *CreateSubscription) FromWire(w statementwire.CreateSubscription, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Relay = d.Text("relay", w.Relay)
-	v.Delivery = canonical.Enum[Delivery](d, "delivery", w.Delivery())
-	if w.SampleRatePresent() {
-		value := w.SampleRate()
-		v.SampleRate = &value
-	}
-	if w.HasWhere() {
-		v.Where = canonical.Union(d, "where", w.Where, model.ExpressionFromWire)
+	if v.Where != nil && e.Enter("where", 2, canonical.UnionSize()) {
+		model.ExpressionToWire(e, v.Where)
+		e.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *DeleteSubscription) ToWire(w statementwire.DeleteSubscription, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-}
-
-// FromWire reads the wire form of the record.
-func (v *DeleteSubscription) FromWire(w statementwire.DeleteSubscription, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-}
-
-// ToWire fills the wire form of the record.
-func (v *UseDomain) ToWire(w statementwire.UseDomain, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-}
-
-// FromWire reads the wire form of the record.
-func (v *UseDomain) FromWire(w statementwire.UseDomain, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-}
-
-// ToWire fills the wire form of the record.
-func (*ListDomains) ToWire(w statementwire.ListDomains, e *canonical.Encoder) {}
-
-// FromWire reads the wire form of the record.
-func (*ListDomains) FromWire(w statementwire.ListDomains, d *canonical.Decoder) {}
-
-// ToWire fills the wire form of the record.
-func (v *Backup) ToWire(w statementwire.Backup, e *canonical.Encoder) {
-	w.SetCluster(v.Cluster)
-	e.Text("domain", v.Domain, w.SetDomain)
-	e.Text("path", v.Path, w.SetPath)
-	w.SetWithoutResources(v.WithoutResources)
-	canonical.PutEnum(e, "mode", v.Mode, w.SetMode)
-	if v.Timeout != nil {
-		canonical.PutStruct(e, "timeout", w.NewTimeout, v.Timeout.ToWire)
+// CreateSubscriptionFromWire reads the wire form of the record.
+func CreateSubscriptionFromWire(d *canonical.Decoder, v *CreateSubscription) {
+	v.Name = d.Text("name", 0)
+	v.Relay = d.Text("relay", 1)
+	v.Delivery = Delivery(d.Enum("delivery", 0, 2))
+	if d.Bool(16) {
+		v.SampleRate = new(d.Float64(8))
+	}
+	if d.Has(2) && d.Enter("where", 2) {
+		v.Where = model.ExpressionFromWire(d)
+		d.Leave()
 	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *Backup) FromWire(w statementwire.Backup, d *canonical.Decoder) {
-	v.Cluster = w.Cluster()
-	v.Domain = d.Text("domain", w.Domain)
-	v.Path = d.Text("path", w.Path)
-	v.WithoutResources = w.WithoutResources()
-	v.Mode = canonical.Enum[BackupMode](d, "mode", w.Mode())
-	if w.HasTimeout() {
+// DeleteSubscriptionToWire fills the wire form of the record.
+func DeleteSubscriptionToWire(e *canonical.Encoder, v *DeleteSubscription) {
+	e.Text("name", 0, v.Name)
+}
+
+// DeleteSubscriptionFromWire reads the wire form of the record.
+func DeleteSubscriptionFromWire(d *canonical.Decoder, v *DeleteSubscription) {
+	v.Name = d.Text("name", 0)
+}
+
+// UseDomainToWire fills the wire form of the record.
+func UseDomainToWire(e *canonical.Encoder, v *UseDomain) {
+	e.Text("name", 0, v.Name)
+}
+
+// UseDomainFromWire reads the wire form of the record.
+func UseDomainFromWire(d *canonical.Decoder, v *UseDomain) {
+	v.Name = d.Text("name", 0)
+}
+
+// ListDomainsToWire fills the wire form of the record.
+func ListDomainsToWire(e *canonical.Encoder, v *ListDomains) {}
+
+// ListDomainsFromWire reads the wire form of the record.
+func ListDomainsFromWire(d *canonical.Decoder, v *ListDomains) {}
+
+// BackupToWire fills the wire form of the record.
+func BackupToWire(e *canonical.Encoder, v *Backup) {
+	e.Bool(0, v.Cluster)
+	e.Text("domain", 0, v.Domain)
+	e.Text("path", 1, v.Path)
+	e.Bool(1, v.WithoutResources)
+	e.Enum("mode", 2, uint8(v.Mode), 3)
+	if v.Timeout != nil && e.Enter("timeout", 2, canonical.SizeOf(1, 1)) {
+		model.DurationToWire(e, v.Timeout)
+		e.Leave()
+	}
+}
+
+// BackupFromWire reads the wire form of the record.
+func BackupFromWire(d *canonical.Decoder, v *Backup) {
+	v.Cluster = d.Bool(0)
+	v.Domain = d.Text("domain", 0)
+	v.Path = d.Text("path", 1)
+	v.WithoutResources = d.Bool(1)
+	v.Mode = BackupMode(d.Enum("mode", 2, 3))
+	if d.Has(2) && d.Enter("timeout", 2) {
 		v.Timeout = new(model.Duration)
-		canonical.Struct(d, "timeout", w.Timeout, v.Timeout.FromWire)
+		model.DurationFromWire(d, v.Timeout)
+		d.Leave()
 	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *Restore) ToWire(w statementwire.Restore, e *canonical.Encoder) {
-	w.SetCluster(v.Cluster)
-	e.Text("domain", v.Domain, w.SetDomain)
-	e.Text("as", v.As, w.SetAs)
-	e.Text("path", v.Path, w.SetPath)
-	w.SetResume(v.Resume)
-	canonical.PutEnum(e, "existing_user", v.ExistingUser, w.SetExistingUser)
-	w.SetDryRun(v.DryRun)
-	canonical.PutEnum(e, "without", v.Without, w.SetWithout)
+// RestoreToWire fills the wire form of the record.
+func RestoreToWire(e *canonical.Encoder, v *Restore) {
+	e.Bool(0, v.Cluster)
+	e.Text("domain", 0, v.Domain)
+	e.Text("as", 1, v.As)
+	e.Text("path", 2, v.Path)
+	e.Bool(1, v.Resume)
+	e.Enum("existing_user", 2, uint8(v.ExistingUser), 3)
+	e.Bool(2, v.DryRun)
+	e.Enum("without", 4, uint8(v.Without), 3)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Restore) FromWire(w statementwire.Restore, d *canonical.Decoder) {
-	v.Cluster = w.Cluster()
-	v.Domain = d.Text("domain", w.Domain)
-	v.As = d.Text("as", w.As)
-	v.Path = d.Text("path", w.Path)
-	v.Resume = w.Resume()
-	v.ExistingUser = canonical.Enum[ExistingUser](d, "existing_user", w.ExistingUser())
-	v.DryRun = w.DryRun()
-	v.Without = canonical.Enum[RestoreOmission](d, "without", w.Without())
+// RestoreFromWire reads the wire form of the record.
+func RestoreFromWire(d *canonical.Decoder, v *Restore) {
+	v.Cluster = d.Bool(0)
+	v.Domain = d.Text("domain", 0)
+	v.As = d.Text("as", 1)
+	v.Path = d.Text("path", 2)
+	v.Resume = d.Bool(1)
+	v.ExistingUser = ExistingUser(d.Enum("existing_user", 2, 3))
+	v.DryRun = d.Bool(2)
+	v.Without = RestoreOmission(d.Enum("without", 4, 3))
 }
 
-// ToWire fills the wire form of the record.
-func (v *DescribeBackup) ToWire(w statementwire.DescribeBackup, e *canonical.Encoder) {
-	e.Text("path", v.Path, w.SetPath)
-	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
+// DescribeBackupToWire fills the wire form of the record.
+func DescribeBackupToWire(e *canonical.Encoder, v *DescribeBackup) {
+	e.Text("path", 0, v.Path)
+	e.Enum("format", 0, uint8(v.Format), 2)
 }
 
-// FromWire reads the wire form of the record.
-func (v *DescribeBackup) FromWire(w statementwire.DescribeBackup, d *canonical.Decoder) {
-	v.Path = d.Text("path", w.Path)
-	v.Format = canonical.Enum[Format](d, "format", w.Format())
+// DescribeBackupFromWire reads the wire form of the record.
+func DescribeBackupFromWire(d *canonical.Decoder, v *DescribeBackup) {
+	v.Path = d.Text("path", 0)
+	v.Format = Format(d.Enum("format", 0, 2))
 }
 
-// ToWire fills the wire form of the record.
-func (v *AlterUser) ToWire(w statementwire.AlterUser, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("password", v.Password, w.SetPassword)
+// AlterUserToWire fills the wire form of the record.
+func AlterUserToWire(e *canonical.Encoder, v *AlterUser) {
+	e.Text("name", 0, v.Name)
+	e.Text("password", 1, v.Password)
 }
 
-// FromWire reads the wire form of the record.
-func (v *AlterUser) FromWire(w statementwire.AlterUser, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.Password = d.Text("password", w.Password)
+// AlterUserFromWire reads the wire form of the record.
+func AlterUserFromWire(d *canonical.Decoder, v *AlterUser) {
+	v.Name = d.Text("name", 0)
+	v.Password = d.Text("password", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *DropUser) ToWire(w statementwire.DropUser, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetIfExists(v.IfExists)
+// DropUserToWire fills the wire form of the record.
+func DropUserToWire(e *canonical.Encoder, v *DropUser) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.IfExists)
 }
 
-// FromWire reads the wire form of the record.
-func (v *DropUser) FromWire(w statementwire.DropUser, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.IfExists = w.IfExists()
+// DropUserFromWire reads the wire form of the record.
+func DropUserFromWire(d *canonical.Decoder, v *DropUser) {
+	v.Name = d.Text("name", 0)
+	v.IfExists = d.Bool(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Grant) ToWire(w statementwire.Grant, e *canonical.Encoder) {
-	canonical.PutEnum(e, "right", v.Right, w.SetRight)
-	e.Text("domain", v.Domain, w.SetDomain)
+// GrantToWire fills the wire form of the record.
+func GrantToWire(e *canonical.Encoder, v *Grant) {
+	e.Enum("right", 0, uint8(v.Right), 4)
+	e.Text("domain", 0, v.Domain)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Grant) FromWire(w statementwire.Grant, d *canonical.Decoder) {
-	v.Right = canonical.Enum[Right](d, "right", w.Right())
-	v.Domain = d.Text("domain", w.Domain)
+// GrantFromWire reads the wire form of the record.
+func GrantFromWire(d *canonical.Decoder, v *Grant) {
+	v.Right = Right(d.Enum("right", 0, 4))
+	v.Domain = d.Text("domain", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *GrantRight) ToWire(w statementwire.GrantRight, e *canonical.Encoder) {
-	canonical.PutStruct(e, "grant", w.NewGrant, v.Grant.ToWire)
-	e.Text("user", v.User, w.SetUser)
+// GrantRightToWire fills the wire form of the record.
+func GrantRightToWire(e *canonical.Encoder, v *GrantRight) {
+	if e.Enter("grant", 0, canonical.SizeOf(1, 1)) {
+		GrantToWire(e, &v.Grant)
+		e.Leave()
+	}
+	e.Text("user", 1, v.User)
 }
 
-// FromWire reads the wire form of the record.
-func (v *GrantRight) FromWire(w statementwire.GrantRight, d *canonical.Decoder) {
-	canonical.Struct(d, "grant", w.Grant, v.Grant.FromWire)
-	v.User = d.Text("user", w.User)
+// GrantRightFromWire reads the wire form of the record.
+func GrantRightFromWire(d *canonical.Decoder, v *GrantRight) {
+	if d.Enter("grant", 0) {
+		GrantFromWire(d, &v.Grant)
+		d.Leave()
+	}
+	v.User = d.Text("user", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *RevokeRight) ToWire(w statementwire.RevokeRight, e *canonical.Encoder) {
-	canonical.PutStruct(e, "grant", w.NewGrant, v.Grant.ToWire)
-	e.Text("user", v.User, w.SetUser)
+// RevokeRightToWire fills the wire form of the record.
+func RevokeRightToWire(e *canonical.Encoder, v *RevokeRight) {
+	if e.Enter("grant", 0, canonical.SizeOf(1, 1)) {
+		GrantToWire(e, &v.Grant)
+		e.Leave()
+	}
+	e.Text("user", 1, v.User)
 }
 
-// FromWire reads the wire form of the record.
-func (v *RevokeRight) FromWire(w statementwire.RevokeRight, d *canonical.Decoder) {
-	canonical.Struct(d, "grant", w.Grant, v.Grant.FromWire)
-	v.User = d.Text("user", w.User)
+// RevokeRightFromWire reads the wire form of the record.
+func RevokeRightFromWire(d *canonical.Decoder, v *RevokeRight) {
+	if d.Enter("grant", 0) {
+		GrantFromWire(d, &v.Grant)
+		d.Leave()
+	}
+	v.User = d.Text("user", 1)
 }
 
-// ToWire fills the wire form of the record.
-func (v *CreateToken) ToWire(w statementwire.CreateToken, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("user", v.User, w.SetUser)
-	canonical.PutStruct(e, "lifetime", w.NewLifetime, v.Lifetime.ToWire)
+// CreateTokenToWire fills the wire form of the record.
+func CreateTokenToWire(e *canonical.Encoder, v *CreateToken) {
+	e.Text("name", 0, v.Name)
+	e.Text("user", 1, v.User)
+	if e.Enter("lifetime", 2, canonical.SizeOf(1, 1)) {
+		model.DurationToWire(e, &v.Lifetime)
+		e.Leave()
+	}
 }
 
-// FromWire reads the wire form of the record.
-func (v *CreateToken) FromWire(w statementwire.CreateToken, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.User = d.Text("user", w.User)
-	canonical.Struct(d, "lifetime", w.Lifetime, v.Lifetime.FromWire)
+// CreateTokenFromWire reads the wire form of the record.
+func CreateTokenFromWire(d *canonical.Decoder, v *CreateToken) {
+	v.Name = d.Text("name", 0)
+	v.User = d.Text("user", 1)
+	if d.Enter("lifetime", 2) {
+		model.DurationFromWire(d, &v.Lifetime)
+		d.Leave()
+	}
 }
 
-// ToWire fills the wire form of the record.
-func (v *DropToken) ToWire(w statementwire.DropToken, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	e.Text("user", v.User, w.SetUser)
-	w.SetIfExists(v.IfExists)
+// DropTokenToWire fills the wire form of the record.
+func DropTokenToWire(e *canonical.Encoder, v *DropToken) {
+	e.Text("name", 0, v.Name)
+	e.Text("user", 1, v.User)
+	e.Bool(0, v.IfExists)
 }
 
-// FromWire reads the wire form of the record.
-func (v *DropToken) FromWire(w statementwire.DropToken, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.User = d.Text("user", w.User)
-	v.IfExists = w.IfExists()
+// DropTokenFromWire reads the wire form of the record.
+func DropTokenFromWire(d *canonical.Decoder, v *DropToken) {
+	v.Name = d.Text("name", 0)
+	v.User = d.Text("user", 1)
+	v.IfExists = d.Bool(0)
 }
 
-// ToWire fills the wire form of the record.
-func (*ShowUsers) ToWire(w statementwire.ShowUsers, e *canonical.Encoder) {}
+// ShowUsersToWire fills the wire form of the record.
+func ShowUsersToWire(e *canonical.Encoder, v *ShowUsers) {}
 
-// FromWire reads the wire form of the record.
-func (*ShowUsers) FromWire(w statementwire.ShowUsers, d *canonical.Decoder) {}
+// ShowUsersFromWire reads the wire form of the record.
+func ShowUsersFromWire(d *canonical.Decoder, v *ShowUsers) {}
 
-// ToWire fills the wire form of the record.
-func (v *ShowGrants) ToWire(w statementwire.ShowGrants, e *canonical.Encoder) {
-	e.Text("user", v.User, w.SetUser)
+// ShowGrantsToWire fills the wire form of the record.
+func ShowGrantsToWire(e *canonical.Encoder, v *ShowGrants) {
+	e.Text("user", 0, v.User)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ShowGrants) FromWire(w statementwire.ShowGrants, d *canonical.Decoder) {
-	v.User = d.Text("user", w.User)
+// ShowGrantsFromWire reads the wire form of the record.
+func ShowGrantsFromWire(d *canonical.Decoder, v *ShowGrants) {
+	v.User = d.Text("user", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (*ShowTokens) ToWire(w statementwire.ShowTokens, e *canonical.Encoder) {}
+// ShowTokensToWire fills the wire form of the record.
+func ShowTokensToWire(e *canonical.Encoder, v *ShowTokens) {}
 
-// FromWire reads the wire form of the record.
-func (*ShowTokens) FromWire(w statementwire.ShowTokens, d *canonical.Decoder) {}
+// ShowTokensFromWire reads the wire form of the record.
+func ShowTokensFromWire(d *canonical.Decoder, v *ShowTokens) {}
 
-// ToWire fills the wire form of the record.
-func (*ShowModels) ToWire(w statementwire.ShowModels, e *canonical.Encoder) {}
+// ShowModelsToWire fills the wire form of the record.
+func ShowModelsToWire(e *canonical.Encoder, v *ShowModels) {}
 
-// FromWire reads the wire form of the record.
-func (*ShowModels) FromWire(w statementwire.ShowModels, d *canonical.Decoder) {}
+// ShowModelsFromWire reads the wire form of the record.
+func ShowModelsFromWire(d *canonical.Decoder, v *ShowModels) {}
 
-// ToWire fills the wire form of the record.
-func (v *ShowCreateDomain) ToWire(w statementwire.ShowCreateDomain, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
+// ShowCreateDomainToWire fills the wire form of the record.
+func ShowCreateDomainToWire(e *canonical.Encoder, v *ShowCreateDomain) {
+	e.Text("name", 0, v.Name)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ShowCreateDomain) FromWire(w statementwire.ShowCreateDomain, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
+// ShowCreateDomainFromWire reads the wire form of the record.
+func ShowCreateDomainFromWire(d *canonical.Decoder, v *ShowCreateDomain) {
+	v.Name = d.Text("name", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *DropDomain) ToWire(w statementwire.DropDomain, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetIfExists(v.IfExists)
+// DropDomainToWire fills the wire form of the record.
+func DropDomainToWire(e *canonical.Encoder, v *DropDomain) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.IfExists)
 }
 
-// FromWire reads the wire form of the record.
-func (v *DropDomain) FromWire(w statementwire.DropDomain, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.IfExists = w.IfExists()
+// DropDomainFromWire reads the wire form of the record.
+func DropDomainFromWire(d *canonical.Decoder, v *DropDomain) {
+	v.Name = d.Text("name", 0)
+	v.IfExists = d.Bool(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *DropResource) ToWire(w statementwire.DropResource, e *canonical.Encoder) {
-	e.Text("name", v.Name, w.SetName)
-	w.SetIfExists(v.IfExists)
+// DropResourceToWire fills the wire form of the record.
+func DropResourceToWire(e *canonical.Encoder, v *DropResource) {
+	e.Text("name", 0, v.Name)
+	e.Bool(0, v.IfExists)
 }
 
-// FromWire reads the wire form of the record.
-func (v *DropResource) FromWire(w statementwire.DropResource, d *canonical.Decoder) {
-	v.Name = d.Text("name", w.Name)
-	v.IfExists = w.IfExists()
+// DropResourceFromWire reads the wire form of the record.
+func DropResourceFromWire(d *canonical.Decoder, v *DropResource) {
+	v.Name = d.Text("name", 0)
+	v.IfExists = d.Bool(0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *Rebalance) ToWire(w statementwire.Rebalance, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
+// RebalanceToWire fills the wire form of the record.
+func RebalanceToWire(e *canonical.Encoder, v *Rebalance) {
+	e.Text("domain", 0, v.Domain)
 }
 
-// FromWire reads the wire form of the record.
-func (v *Rebalance) FromWire(w statementwire.Rebalance, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
+// RebalanceFromWire reads the wire form of the record.
+func RebalanceFromWire(d *canonical.Decoder, v *Rebalance) {
+	v.Domain = d.Text("domain", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *DescribeRebalance) ToWire(w statementwire.DescribeRebalance, e *canonical.Encoder) {
-	e.Text("domain", v.Domain, w.SetDomain)
+// DescribeRebalanceToWire fills the wire form of the record.
+func DescribeRebalanceToWire(e *canonical.Encoder, v *DescribeRebalance) {
+	e.Text("domain", 0, v.Domain)
 }
 
-// FromWire reads the wire form of the record.
-func (v *DescribeRebalance) FromWire(w statementwire.DescribeRebalance, d *canonical.Decoder) {
-	v.Domain = d.Text("domain", w.Domain)
+// DescribeRebalanceFromWire reads the wire form of the record.
+func DescribeRebalanceFromWire(d *canonical.Decoder, v *DescribeRebalance) {
+	v.Domain = d.Text("domain", 0)
 }
 
-// ToWire fills the wire form of the record.
-func (v *ShowGraph) ToWire(w statementwire.ShowGraph, e *canonical.Encoder) {
-	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
+// ShowGraphToWire fills the wire form of the record.
+func ShowGraphToWire(e *canonical.Encoder, v *ShowGraph) {
+	e.Enum("format", 0, uint8(v.Format), 2)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ShowGraph) FromWire(w statementwire.ShowGraph, d *canonical.Decoder) {
-	v.Format = canonical.Enum[Format](d, "format", w.Format())
+// ShowGraphFromWire reads the wire form of the record.
+func ShowGraphFromWire(d *canonical.Decoder, v *ShowGraph) {
+	v.Format = Format(d.Enum("format", 0, 2))
 }
 
-// ToWire fills the wire form of the record.
-func (v *ShowTraffic) ToWire(w statementwire.ShowTraffic, e *canonical.Encoder) {
-	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
+// ShowTrafficToWire fills the wire form of the record.
+func ShowTrafficToWire(e *canonical.Encoder, v *ShowTraffic) {
+	e.Enum("format", 0, uint8(v.Format), 2)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ShowTraffic) FromWire(w statementwire.ShowTraffic, d *canonical.Decoder) {
-	v.Format = canonical.Enum[Format](d, "format", w.Format())
+// ShowTrafficFromWire reads the wire form of the record.
+func ShowTrafficFromWire(d *canonical.Decoder, v *ShowTraffic) {
+	v.Format = Format(d.Enum("format", 0, 2))
 }
 
-// ToWire fills the wire form of the record.
-func (v *ShowErrors) ToWire(w statementwire.ShowErrors, e *canonical.Encoder) {
-	canonical.PutEnum(e, "format", v.Format, w.SetFormat)
+// ShowErrorsToWire fills the wire form of the record.
+func ShowErrorsToWire(e *canonical.Encoder, v *ShowErrors) {
+	e.Enum("format", 0, uint8(v.Format), 2)
 }
 
-// FromWire reads the wire form of the record.
-func (v *ShowErrors) FromWire(w statementwire.ShowErrors, d *canonical.Decoder) {
-	v.Format = canonical.Enum[Format](d, "format", w.Format())
+// ShowErrorsFromWire reads the wire form of the record.
+func ShowErrorsFromWire(d *canonical.Decoder, v *ShowErrors) {
+	v.Format = Format(d.Enum("format", 0, 2))
 }
 
 // WrittenModeToWire fills the wire form of the union.
-func WrittenModeToWire(value WrittenMode, w statementwire.WrittenMode, e *canonical.Encoder) {
+func WrittenModeToWire(e *canonical.Encoder, value WrittenMode) {
 	switch v := value.(type) {
 	case *ModeBroker:
-		canonical.PutVariant(e, w.NewModeBroker, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 1))
+		ModeBrokerToWire(e, v)
 	case *ModeMQTT:
-		canonical.PutVariant(e, w.NewModeMqtt, v.ToWire)
+		e.Variant(2, canonical.SizeOf(1, 1))
+		ModeMQTTToWire(e, v)
 	case *ModeJetStream:
-		canonical.PutVariant(e, w.NewModeJetStream, v.ToWire)
+		e.Variant(3, canonical.SizeOf(0, 1))
+		ModeJetStreamToWire(e, v)
 	case *ModeSQS:
-		canonical.PutVariant(e, w.NewModeSqs, v.ToWire)
+		e.Variant(4, canonical.SizeOf(1, 1))
+		ModeSQSToWire(e, v)
 	case *ModeRequest:
-		canonical.PutVariant(e, w.NewModeRequest, v.ToWire)
+		e.Variant(5, canonical.SizeOf(0, 1))
+		ModeRequestToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // WrittenModeFromWire reads the wire form of the union.
-func WrittenModeFromWire(w statementwire.WrittenMode, d *canonical.Decoder) WrittenMode {
-	switch w.Which() {
-	case statementwire.WrittenMode_Which_modeBroker:
+func WrittenModeFromWire(d *canonical.Decoder) WrittenMode {
+	switch d.Variant(5) {
+	case 1:
 		v := new(ModeBroker)
-		canonical.Variant(d, w.ModeBroker, v.FromWire)
+		ModeBrokerFromWire(d, v)
 		return v
-	case statementwire.WrittenMode_Which_modeMqtt:
+	case 2:
 		v := new(ModeMQTT)
-		canonical.Variant(d, w.ModeMqtt, v.FromWire)
+		ModeMQTTFromWire(d, v)
 		return v
-	case statementwire.WrittenMode_Which_modeJetStream:
+	case 3:
 		v := new(ModeJetStream)
-		canonical.Variant(d, w.ModeJetStream, v.FromWire)
+		ModeJetStreamFromWire(d, v)
 		return v
-	case statementwire.WrittenMode_Which_modeSqs:
+	case 4:
 		v := new(ModeSQS)
-		canonical.Variant(d, w.ModeSqs, v.FromWire)
+		ModeSQSFromWire(d, v)
 		return v
-	case statementwire.WrittenMode_Which_modeRequest:
+	case 5:
 		v := new(ModeRequest)
-		canonical.Variant(d, w.ModeRequest, v.FromWire)
+		ModeRequestFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // OperationToWire fills the wire form of the union.
-func OperationToWire(value Operation, w statementwire.Operation, e *canonical.Encoder) {
+func OperationToWire(e *canonical.Encoder, value Operation) {
 	switch v := value.(type) {
 	case *AddField:
-		canonical.PutVariant(e, w.NewAddField, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 1))
+		AddFieldToWire(e, v)
 	case *AddWireField:
-		canonical.PutVariant(e, w.NewAddWireField, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 1))
+		AddWireFieldToWire(e, v)
 	case *AddAVROField:
-		canonical.PutVariant(e, w.NewAddAvroField, v.ToWire)
+		e.Variant(3, canonical.SizeOf(0, 1))
+		AddAVROFieldToWire(e, v)
 	case *DropField:
-		canonical.PutVariant(e, w.NewDropField, v.ToWire)
+		e.Variant(4, canonical.SizeOf(0, 1))
+		DropFieldToWire(e, v)
 	case *RenameField:
-		canonical.PutVariant(e, w.NewRenameField, v.ToWire)
+		e.Variant(5, canonical.SizeOf(0, 2))
+		RenameFieldToWire(e, v)
 	case *SetFieldType:
-		canonical.PutVariant(e, w.NewSetFieldType, v.ToWire)
+		e.Variant(6, canonical.SizeOf(0, 2))
+		SetFieldTypeToWire(e, v)
 	case *SetWireFieldType:
-		canonical.PutVariant(e, w.NewSetWireFieldType, v.ToWire)
+		e.Variant(7, canonical.SizeOf(1, 1))
+		SetWireFieldTypeToWire(e, v)
 	case *SetAVROFieldType:
-		canonical.PutVariant(e, w.NewSetAvroFieldType, v.ToWire)
+		e.Variant(8, canonical.SizeOf(1, 1))
+		SetAVROFieldTypeToWire(e, v)
 	case *SetFieldOptional:
-		canonical.PutVariant(e, w.NewSetFieldOptional, v.ToWire)
+		e.Variant(9, canonical.SizeOf(1, 1))
+		SetFieldOptionalToWire(e, v)
 	case *SetFieldSensitive:
-		canonical.PutVariant(e, w.NewSetFieldSensitive, v.ToWire)
+		e.Variant(10, canonical.SizeOf(1, 1))
+		SetFieldSensitiveToWire(e, v)
 	case *SetFieldExternal:
-		canonical.PutVariant(e, w.NewSetFieldExternal, v.ToWire)
+		e.Variant(11, canonical.SizeOf(1, 2))
+		SetFieldExternalToWire(e, v)
 	case *SetWireMode:
-		canonical.PutVariant(e, w.NewSetWireMode, v.ToWire)
+		e.Variant(12, canonical.SizeOf(1, 0))
+		SetWireModeToWire(e, v)
 	case *SetCapacity:
-		canonical.PutVariant(e, w.NewSetCapacity, v.ToWire)
+		e.Variant(13, canonical.SizeOf(1, 0))
+		SetCapacityToWire(e, v)
 	case *SetSchema:
-		canonical.PutVariant(e, w.NewSetSchema, v.ToWire)
+		e.Variant(14, canonical.SizeOf(0, 1))
+		SetSchemaToWire(e, v)
 	case *SetBranching:
-		canonical.PutVariant(e, w.NewSetBranching, v.ToWire)
+		e.Variant(15, canonical.SizeOf(0, 1))
+		SetBranchingToWire(e, v)
 	case *SetMaterialized:
-		canonical.PutVariant(e, w.NewSetMaterialized, v.ToWire)
+		e.Variant(16, canonical.SizeOf(1, 0))
+		SetMaterializedToWire(e, v)
 	case *SetSource:
-		canonical.PutVariant(e, w.NewSetSource, v.ToWire)
+		e.Variant(17, canonical.SizeOf(0, 1))
+		SetSourceToWire(e, v)
 	case *SetDecoding:
-		canonical.PutVariant(e, w.NewSetDecoding, v.ToWire)
+		e.Variant(18, canonical.SizeOf(0, 1))
+		SetDecodingToWire(e, v)
 	case *SetTimestamp:
-		canonical.PutVariant(e, w.NewSetTimestamp, v.ToWire)
+		e.Variant(19, canonical.SizeOf(0, 1))
+		SetTimestampToWire(e, v)
 	case *SetQuiesce:
-		canonical.PutVariant(e, w.NewSetQuiesce, v.ToWire)
+		e.Variant(20, canonical.SizeOf(0, 1))
+		SetQuiesceToWire(e, v)
 	case *SetGeneralError:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetSetGeneralError), v.ToWire)
+		e.Variant(21, v.WireSize())
+		SetGeneralErrorToWire(e, v)
 	case *AddInput:
-		canonical.PutVariant(e, w.NewAddInput, v.ToWire)
+		e.Variant(22, canonical.SizeOf(0, 1))
+		AddInputToWire(e, v)
 	case *DropInput:
-		canonical.PutVariant(e, w.NewDropInput, v.ToWire)
+		e.Variant(23, canonical.SizeOf(0, 1))
+		DropInputToWire(e, v)
 	case *SetInputWhere:
-		canonical.PutVariant(e, w.NewSetInputWhere, v.ToWire)
+		e.Variant(24, canonical.SizeOf(0, 2))
+		SetInputWhereToWire(e, v)
 	case *SetCollect:
-		canonical.PutVariant(e, w.NewSetCollect, v.ToWire)
+		e.Variant(25, canonical.SizeOf(0, 1))
+		SetCollectToWire(e, v)
 	case *SetFilter:
-		canonical.PutVariant(e, w.NewSetFilter, v.ToWire)
+		e.Variant(26, canonical.SizeOf(0, 1))
+		SetFilterToWire(e, v)
 	case *SetAttachment:
-		canonical.PutVariant(e, w.NewSetAttachment, v.ToWire)
+		e.Variant(27, canonical.SizeOf(1, 0))
+		SetAttachmentToWire(e, v)
 	case *AddState:
-		canonical.PutVariant(e, w.NewAddState, v.ToWire)
+		e.Variant(28, canonical.SizeOf(0, 1))
+		AddStateToWire(e, v)
 	case *DropState:
-		canonical.PutVariant(e, w.NewDropState, v.ToWire)
+		e.Variant(29, canonical.SizeOf(0, 1))
+		DropStateToWire(e, v)
 	case *SetStatePolicy:
-		canonical.PutVariant(e, w.NewSetStatePolicy, v.ToWire)
+		e.Variant(30, canonical.SizeOf(0, 2))
+		SetStatePolicyToWire(e, v)
 	case *AddRoute:
-		canonical.PutVariant(e, w.NewAddRoute, v.ToWire)
+		e.Variant(31, canonical.SizeOf(0, 1))
+		AddRouteToWire(e, v)
 	case *ReplaceRoute:
-		canonical.PutVariant(e, w.NewReplaceRoute, v.ToWire)
+		e.Variant(32, canonical.SizeOf(0, 1))
+		ReplaceRouteToWire(e, v)
 	case *AddEntryRoute:
-		canonical.PutVariant(e, w.NewAddEntryRoute, v.ToWire)
+		e.Variant(33, canonical.SizeOf(0, 1))
+		AddEntryRouteToWire(e, v)
 	case *ReplaceEntryRoute:
-		canonical.PutVariant(e, w.NewReplaceEntryRoute, v.ToWire)
+		e.Variant(34, canonical.SizeOf(0, 1))
+		ReplaceEntryRouteToWire(e, v)
 	case *AddSetRoute:
-		canonical.PutVariant(e, w.NewAddSetRoute, v.ToWire)
+		e.Variant(35, canonical.SizeOf(0, 1))
+		AddSetRouteToWire(e, v)
 	case *ReplaceSetRoute:
-		canonical.PutVariant(e, w.NewReplaceSetRoute, v.ToWire)
+		e.Variant(36, canonical.SizeOf(0, 1))
+		ReplaceSetRouteToWire(e, v)
 	case *DropRoute:
-		canonical.PutVariant(e, w.NewDropRoute, v.ToWire)
+		e.Variant(37, canonical.SizeOf(0, 1))
+		DropRouteToWire(e, v)
 	case *SetKeys:
-		canonical.PutVariant(e, w.NewSetKeys, v.ToWire)
+		e.Variant(38, canonical.SizeOf(0, 1))
+		SetKeysToWire(e, v)
 	case *SetOrder:
-		canonical.PutVariant(e, w.NewSetOrder, v.ToWire)
+		e.Variant(39, canonical.SizeOf(0, 1))
+		SetOrderToWire(e, v)
 	case *SetMaxTime:
-		canonical.PutVariant(e, w.NewSetMaxTime, v.ToWire)
+		e.Variant(40, canonical.SizeOf(0, 1))
+		SetMaxTimeToWire(e, v)
 	case *SetGeneratorState:
-		canonical.PutVariant(e, w.NewSetGeneratorState, v.ToWire)
+		e.Variant(41, canonical.SizeOf(0, 1))
+		SetGeneratorStateToWire(e, v)
 	case *SetInterval:
-		canonical.PutVariant(e, w.NewSetInterval, v.ToWire)
+		e.Variant(42, canonical.SizeOf(0, 1))
+		SetIntervalToWire(e, v)
 	case *SetSink:
-		canonical.PutVariant(e, w.NewSetSink, v.ToWire)
+		e.Variant(43, canonical.SizeOf(0, 1))
+		SetSinkToWire(e, v)
 	case *SetSinkMode:
-		canonical.PutVariant(e, w.NewSetSinkMode, v.ToWire)
+		e.Variant(44, canonical.SizeOf(0, 1))
+		SetSinkModeToWire(e, v)
 	case *SetClient:
-		canonical.PutVariant(e, w.NewSetClient, v.ToWire)
+		e.Variant(45, canonical.SizeOf(0, 1))
+		SetClientToWire(e, v)
 	case *SetEncoding:
-		canonical.PutVariant(e, w.NewSetEncoding, v.ToWire)
+		e.Variant(46, canonical.SizeOf(0, 1))
+		SetEncodingToWire(e, v)
 	case *SetFlush:
-		canonical.PutVariant(e, w.NewSetFlush, v.ToWire)
+		e.Variant(47, canonical.SizeOf(0, 1))
+		SetFlushToWire(e, v)
 	case *SetCommit:
-		canonical.PutVariant(e, w.NewSetCommit, v.ToWire)
+		e.Variant(48, canonical.SizeOf(0, 1))
+		SetCommitToWire(e, v)
 	case *SetPlacementPolicy:
-		canonical.PutVariant(e, w.NewSetPlacementPolicy, v.ToWire)
+		e.Variant(49, canonical.SizeOf(1, 0))
+		SetPlacementPolicyToWire(e, v)
 	case *SetRank:
-		canonical.PutVariant(e, w.NewSetRank, v.ToWire)
+		e.Variant(50, canonical.SizeOf(1, 0))
+		SetRankToWire(e, v)
 	case *SetMembers:
-		canonical.PutVariant(e, w.NewSetMembers, v.ToWire)
+		e.Variant(51, canonical.SizeOf(0, 2))
+		SetMembersToWire(e, v)
 	case *RenameModel:
-		canonical.PutVariant(e, w.NewRenameModel, v.ToWire)
+		e.Variant(52, canonical.SizeOf(0, 1))
+		RenameModelToWire(e, v)
 	case *SetPartitions:
-		canonical.PutVariant(e, w.NewSetPartitions, v.ToWire)
+		e.Variant(53, canonical.SizeOf(1, 0))
+		SetPartitionsToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // OperationFromWire reads the wire form of the union.
-func OperationFromWire(w statementwire.Operation, d *canonical.Decoder) Operation {
-	switch w.Which() {
-	case statementwire.Operation_Which_addField:
+func OperationFromWire(d *canonical.Decoder) Operation {
+	switch d.Variant(53) {
+	case 1:
 		v := new(AddField)
-		canonical.Variant(d, w.AddField, v.FromWire)
+		AddFieldFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_addWireField:
+	case 2:
 		v := new(AddWireField)
-		canonical.Variant(d, w.AddWireField, v.FromWire)
+		AddWireFieldFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_addAvroField:
+	case 3:
 		v := new(AddAVROField)
-		canonical.Variant(d, w.AddAvroField, v.FromWire)
+		AddAVROFieldFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_dropField:
+	case 4:
 		v := new(DropField)
-		canonical.Variant(d, w.DropField, v.FromWire)
+		DropFieldFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_renameField:
+	case 5:
 		v := new(RenameField)
-		canonical.Variant(d, w.RenameField, v.FromWire)
+		RenameFieldFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setFieldType:
+	case 6:
 		v := new(SetFieldType)
-		canonical.Variant(d, w.SetFieldType, v.FromWire)
+		SetFieldTypeFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setWireFieldType:
+	case 7:
 		v := new(SetWireFieldType)
-		canonical.Variant(d, w.SetWireFieldType, v.FromWire)
+		SetWireFieldTypeFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setAvroFieldType:
+	case 8:
 		v := new(SetAVROFieldType)
-		canonical.Variant(d, w.SetAvroFieldType, v.FromWire)
+		SetAVROFieldTypeFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setFieldOptional:
+	case 9:
 		v := new(SetFieldOptional)
-		canonical.Variant(d, w.SetFieldOptional, v.FromWire)
+		SetFieldOptionalFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setFieldSensitive:
+	case 10:
 		v := new(SetFieldSensitive)
-		canonical.Variant(d, w.SetFieldSensitive, v.FromWire)
+		SetFieldSensitiveFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setFieldExternal:
+	case 11:
 		v := new(SetFieldExternal)
-		canonical.Variant(d, w.SetFieldExternal, v.FromWire)
+		SetFieldExternalFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setWireMode:
+	case 12:
 		v := new(SetWireMode)
-		canonical.Variant(d, w.SetWireMode, v.FromWire)
+		SetWireModeFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setCapacity:
+	case 13:
 		v := new(SetCapacity)
-		canonical.Variant(d, w.SetCapacity, v.FromWire)
+		SetCapacityFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setSchema:
+	case 14:
 		v := new(SetSchema)
-		canonical.Variant(d, w.SetSchema, v.FromWire)
+		SetSchemaFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setBranching:
+	case 15:
 		v := new(SetBranching)
-		canonical.Variant(d, w.SetBranching, v.FromWire)
+		SetBranchingFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setMaterialized:
+	case 16:
 		v := new(SetMaterialized)
-		canonical.Variant(d, w.SetMaterialized, v.FromWire)
+		SetMaterializedFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setSource:
+	case 17:
 		v := new(SetSource)
-		canonical.Variant(d, w.SetSource, v.FromWire)
+		SetSourceFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setDecoding:
+	case 18:
 		v := new(SetDecoding)
-		canonical.Variant(d, w.SetDecoding, v.FromWire)
+		SetDecodingFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setTimestamp:
+	case 19:
 		v := new(SetTimestamp)
-		canonical.Variant(d, w.SetTimestamp, v.FromWire)
+		SetTimestampFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setQuiesce:
+	case 20:
 		v := new(SetQuiesce)
-		canonical.Variant(d, w.SetQuiesce, v.FromWire)
+		SetQuiesceFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setGeneralError:
+	case 21:
 		v := new(SetGeneralError)
-		canonical.Variant(d, w.SetGeneralError, v.FromWire)
+		SetGeneralErrorFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_addInput:
+	case 22:
 		v := new(AddInput)
-		canonical.Variant(d, w.AddInput, v.FromWire)
+		AddInputFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_dropInput:
+	case 23:
 		v := new(DropInput)
-		canonical.Variant(d, w.DropInput, v.FromWire)
+		DropInputFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setInputWhere:
+	case 24:
 		v := new(SetInputWhere)
-		canonical.Variant(d, w.SetInputWhere, v.FromWire)
+		SetInputWhereFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setCollect:
+	case 25:
 		v := new(SetCollect)
-		canonical.Variant(d, w.SetCollect, v.FromWire)
+		SetCollectFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setFilter:
+	case 26:
 		v := new(SetFilter)
-		canonical.Variant(d, w.SetFilter, v.FromWire)
+		SetFilterFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setAttachment:
+	case 27:
 		v := new(SetAttachment)
-		canonical.Variant(d, w.SetAttachment, v.FromWire)
+		SetAttachmentFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_addState:
+	case 28:
 		v := new(AddState)
-		canonical.Variant(d, w.AddState, v.FromWire)
+		AddStateFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_dropState:
+	case 29:
 		v := new(DropState)
-		canonical.Variant(d, w.DropState, v.FromWire)
+		DropStateFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setStatePolicy:
+	case 30:
 		v := new(SetStatePolicy)
-		canonical.Variant(d, w.SetStatePolicy, v.FromWire)
+		SetStatePolicyFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_addRoute:
+	case 31:
 		v := new(AddRoute)
-		canonical.Variant(d, w.AddRoute, v.FromWire)
+		AddRouteFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_replaceRoute:
+	case 32:
 		v := new(ReplaceRoute)
-		canonical.Variant(d, w.ReplaceRoute, v.FromWire)
+		ReplaceRouteFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_addEntryRoute:
+	case 33:
 		v := new(AddEntryRoute)
-		canonical.Variant(d, w.AddEntryRoute, v.FromWire)
+		AddEntryRouteFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_replaceEntryRoute:
+	case 34:
 		v := new(ReplaceEntryRoute)
-		canonical.Variant(d, w.ReplaceEntryRoute, v.FromWire)
+		ReplaceEntryRouteFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_addSetRoute:
+	case 35:
 		v := new(AddSetRoute)
-		canonical.Variant(d, w.AddSetRoute, v.FromWire)
+		AddSetRouteFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_replaceSetRoute:
+	case 36:
 		v := new(ReplaceSetRoute)
-		canonical.Variant(d, w.ReplaceSetRoute, v.FromWire)
+		ReplaceSetRouteFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_dropRoute:
+	case 37:
 		v := new(DropRoute)
-		canonical.Variant(d, w.DropRoute, v.FromWire)
+		DropRouteFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setKeys:
+	case 38:
 		v := new(SetKeys)
-		canonical.Variant(d, w.SetKeys, v.FromWire)
+		SetKeysFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setOrder:
+	case 39:
 		v := new(SetOrder)
-		canonical.Variant(d, w.SetOrder, v.FromWire)
+		SetOrderFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setMaxTime:
+	case 40:
 		v := new(SetMaxTime)
-		canonical.Variant(d, w.SetMaxTime, v.FromWire)
+		SetMaxTimeFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setGeneratorState:
+	case 41:
 		v := new(SetGeneratorState)
-		canonical.Variant(d, w.SetGeneratorState, v.FromWire)
+		SetGeneratorStateFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setInterval:
+	case 42:
 		v := new(SetInterval)
-		canonical.Variant(d, w.SetInterval, v.FromWire)
+		SetIntervalFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setSink:
+	case 43:
 		v := new(SetSink)
-		canonical.Variant(d, w.SetSink, v.FromWire)
+		SetSinkFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setSinkMode:
+	case 44:
 		v := new(SetSinkMode)
-		canonical.Variant(d, w.SetSinkMode, v.FromWire)
+		SetSinkModeFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setClient:
+	case 45:
 		v := new(SetClient)
-		canonical.Variant(d, w.SetClient, v.FromWire)
+		SetClientFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setEncoding:
+	case 46:
 		v := new(SetEncoding)
-		canonical.Variant(d, w.SetEncoding, v.FromWire)
+		SetEncodingFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setFlush:
+	case 47:
 		v := new(SetFlush)
-		canonical.Variant(d, w.SetFlush, v.FromWire)
+		SetFlushFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setCommit:
+	case 48:
 		v := new(SetCommit)
-		canonical.Variant(d, w.SetCommit, v.FromWire)
+		SetCommitFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setPlacementPolicy:
+	case 49:
 		v := new(SetPlacementPolicy)
-		canonical.Variant(d, w.SetPlacementPolicy, v.FromWire)
+		SetPlacementPolicyFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setRank:
+	case 50:
 		v := new(SetRank)
-		canonical.Variant(d, w.SetRank, v.FromWire)
+		SetRankFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setMembers:
+	case 51:
 		v := new(SetMembers)
-		canonical.Variant(d, w.SetMembers, v.FromWire)
+		SetMembersFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_renameModel:
+	case 52:
 		v := new(RenameModel)
-		canonical.Variant(d, w.RenameModel, v.FromWire)
+		RenameModelFromWire(d, v)
 		return v
-	case statementwire.Operation_Which_setPartitions:
+	case 53:
 		v := new(SetPartitions)
-		canonical.Variant(d, w.SetPartitions, v.FromWire)
+		SetPartitionsFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // ResetScopeToWire fills the wire form of the union.
-func ResetScopeToWire(value ResetScope, w statementwire.ResetScope, e *canonical.Encoder) {
+func ResetScopeToWire(e *canonical.Encoder, value ResetScope) {
 	switch v := value.(type) {
 	case *ResetUnbranched:
-		canonical.PutVariant(e, w.NewResetUnbranched, v.ToWire)
+		e.Variant(1, canonical.SizeOf(0, 0))
+		ResetUnbranchedToWire(e, v)
 	case *ResetAll:
-		canonical.PutVariant(e, w.NewResetAll, v.ToWire)
+		e.Variant(2, canonical.SizeOf(0, 0))
+		ResetAllToWire(e, v)
 	case *ResetBranch:
-		canonical.PutVariant(e, w.NewResetBranch, v.ToWire)
+		e.Variant(3, canonical.SizeOf(0, 1))
+		ResetBranchToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // ResetScopeFromWire reads the wire form of the union.
-func ResetScopeFromWire(w statementwire.ResetScope, d *canonical.Decoder) ResetScope {
-	switch w.Which() {
-	case statementwire.ResetScope_Which_resetUnbranched:
+func ResetScopeFromWire(d *canonical.Decoder) ResetScope {
+	switch d.Variant(3) {
+	case 1:
 		v := new(ResetUnbranched)
-		canonical.Variant(d, w.ResetUnbranched, v.FromWire)
+		ResetUnbranchedFromWire(d, v)
 		return v
-	case statementwire.ResetScope_Which_resetAll:
+	case 2:
 		v := new(ResetAll)
-		canonical.Variant(d, w.ResetAll, v.FromWire)
+		ResetAllFromWire(d, v)
 		return v
-	case statementwire.ResetScope_Which_resetBranch:
+	case 3:
 		v := new(ResetBranch)
-		canonical.Variant(d, w.ResetBranch, v.FromWire)
+		ResetBranchFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }
 
 // StatementToWire fills the wire form of the union.
-func StatementToWire(value Statement, w statementwire.Statement, e *canonical.Encoder) {
+func StatementToWire(e *canonical.Encoder, value Statement) {
 	switch v := value.(type) {
 	case *CreateModel:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetCreateModel), v.ToWire)
+		e.Variant(1, v.WireSize())
+		CreateModelToWire(e, v)
 	case *AlterModel:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetAlterModel), v.ToWire)
+		e.Variant(2, v.WireSize())
+		AlterModelToWire(e, v)
 	case *DropModel:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetDropModel), v.ToWire)
+		e.Variant(3, v.WireSize())
+		DropModelToWire(e, v)
 	case *RebindResource:
-		canonical.PutVariant(e, w.NewRebindResource, v.ToWire)
+		e.Variant(4, canonical.SizeOf(1, 2))
+		RebindResourceToWire(e, v)
 	case *CreateDomain:
-		canonical.PutVariant(e, w.NewCreateDomain, v.ToWire)
+		e.Variant(5, canonical.SizeOf(1, 2))
+		CreateDomainToWire(e, v)
 	case *AlterDomain:
-		canonical.PutVariant(e, w.NewAlterDomain, v.ToWire)
+		e.Variant(6, canonical.SizeOf(1, 0))
+		AlterDomainToWire(e, v)
 	case *CreateUser:
-		canonical.PutVariant(e, w.NewCreateUser, v.ToWire)
+		e.Variant(7, canonical.SizeOf(1, 2))
+		CreateUserToWire(e, v)
 	case *StartDomain:
-		canonical.PutVariant(e, w.NewStartDomain, v.ToWire)
+		e.Variant(8, canonical.SizeOf(0, 1))
+		StartDomainToWire(e, v)
 	case *StopDomain:
-		canonical.PutVariant(e, w.NewStopDomain, v.ToWire)
+		e.Variant(9, canonical.SizeOf(0, 0))
+		StopDomainToWire(e, v)
 	case *CreateResource:
-		canonical.PutVariant(e, w.NewCreateResource, v.ToWire)
+		e.Variant(10, canonical.SizeOf(1, 1))
+		CreateResourceToWire(e, v)
 	case *UploadResource:
-		canonical.PutVariant(e, w.NewUploadResource, v.ToWire)
+		e.Variant(11, canonical.SizeOf(0, 2))
+		UploadResourceToWire(e, v)
 	case *ResetState:
-		canonical.PutVariant(e, w.NewResetState, v.ToWire)
+		e.Variant(12, canonical.SizeOf(0, 3))
+		ResetStateToWire(e, v)
 	case *ShowCreate:
-		canonical.PutVariant(e, w.NewShowCreate, v.ToWire)
+		e.Variant(13, canonical.SizeOf(1, 1))
+		ShowCreateToWire(e, v)
 	case *ShowState:
-		canonical.PutVariant(e, w.NewShowState, v.ToWire)
+		e.Variant(14, canonical.SizeOf(0, 1))
+		ShowStateToWire(e, v)
 	case *ShowClusterStatus:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetShowClusterStatus), v.ToWire)
+		e.Variant(15, v.WireSize())
+		ShowClusterStatusToWire(e, v)
 	case *ShowPlacements:
-		canonical.PutVariant(e, w.NewShowPlacements, v.ToWire)
+		e.Variant(16, canonical.SizeOf(0, 0))
+		ShowPlacementsToWire(e, v)
 	case *ShowUDFs:
-		canonical.PutVariant(e, w.NewShowUdFs, v.ToWire)
+		e.Variant(17, canonical.SizeOf(0, 0))
+		ShowUDFsToWire(e, v)
 	case *ShowTransactions:
-		canonical.PutVariant(e, w.NewShowTransactions, v.ToWire)
+		e.Variant(18, canonical.SizeOf(0, 0))
+		ShowTransactionsToWire(e, v)
 	case *DescribeDomain:
-		canonical.PutVariant(e, w.NewDescribeDomain, v.ToWire)
+		e.Variant(19, canonical.SizeOf(0, 0))
+		DescribeDomainToWire(e, v)
 	case *DescribeModel:
-		canonical.PutVariant(e, w.NewDescribeModel, v.ToWire)
+		e.Variant(20, canonical.SizeOf(1, 2))
+		DescribeModelToWire(e, v)
 	case *DescribeResource:
-		canonical.PutVariant(e, w.NewDescribeResource, v.ToWire)
+		e.Variant(21, canonical.SizeOf(1, 1))
+		DescribeResourceToWire(e, v)
 	case *DescribeTransaction:
-		canonical.PutVariant(e, w.NewDescribeTransaction, v.ToWire)
+		e.Variant(22, canonical.SizeOf(2, 1))
+		DescribeTransactionToWire(e, v)
 	case *DescribeRelocation:
-		canonical.PutVariant(e, w.NewDescribeRelocation, v.ToWire)
+		e.Variant(23, canonical.SizeOf(0, 1))
+		DescribeRelocationToWire(e, v)
 	case *Lookup:
-		canonical.PutVariant(e, w.NewLookup, v.ToWire)
+		e.Variant(24, canonical.SizeOf(0, 2))
+		LookupToWire(e, v)
 	case *CordonNode:
-		canonical.PutVariant(e, w.NewCordonNode, v.ToWire)
+		e.Variant(25, canonical.SizeOf(0, 1))
+		CordonNodeToWire(e, v)
 	case *UncordonNode:
-		canonical.PutVariant(e, w.NewUncordonNode, v.ToWire)
+		e.Variant(26, canonical.SizeOf(0, 1))
+		UncordonNodeToWire(e, v)
 	case *DrainNode:
-		canonical.PutVariant(e, w.NewDrainNode, v.ToWire)
+		e.Variant(27, canonical.SizeOf(0, 1))
+		DrainNodeToWire(e, v)
 	case *DropNode:
-		canonical.PutVariant(e, canonical.Sized(w.Segment(), v.WireSize(), w.SetDropNode), v.ToWire)
+		e.Variant(28, v.WireSize())
+		DropNodeToWire(e, v)
 	case *Relocate:
-		canonical.PutVariant(e, w.NewRelocate, v.ToWire)
+		e.Variant(29, canonical.SizeOf(0, 1))
+		RelocateToWire(e, v)
 	case *Begin:
-		canonical.PutVariant(e, w.NewBegin, v.ToWire)
+		e.Variant(30, canonical.SizeOf(0, 0))
+		BeginToWire(e, v)
 	case *Commit:
-		canonical.PutVariant(e, w.NewCommit, v.ToWire)
+		e.Variant(31, canonical.SizeOf(0, 0))
+		CommitToWire(e, v)
 	case *Revert:
-		canonical.PutVariant(e, w.NewRevert, v.ToWire)
+		e.Variant(32, canonical.SizeOf(0, 0))
+		RevertToWire(e, v)
 	case *AttachTransaction:
-		canonical.PutVariant(e, w.NewAttachTransaction, v.ToWire)
+		e.Variant(33, canonical.SizeOf(0, 1))
+		AttachTransactionToWire(e, v)
 	case *CreateSubscription:
-		canonical.PutVariant(e, w.NewCreateSubscription, v.ToWire)
+		e.Variant(34, canonical.SizeOf(2, 3))
+		CreateSubscriptionToWire(e, v)
 	case *DeleteSubscription:
-		canonical.PutVariant(e, w.NewDeleteSubscription, v.ToWire)
+		e.Variant(35, canonical.SizeOf(0, 1))
+		DeleteSubscriptionToWire(e, v)
 	case *UseDomain:
-		canonical.PutVariant(e, w.NewUseDomain, v.ToWire)
+		e.Variant(36, canonical.SizeOf(0, 1))
+		UseDomainToWire(e, v)
 	case *ListDomains:
-		canonical.PutVariant(e, w.NewListDomains, v.ToWire)
+		e.Variant(37, canonical.SizeOf(0, 0))
+		ListDomainsToWire(e, v)
 	case *Backup:
-		canonical.PutVariant(e, w.NewBackup, v.ToWire)
+		e.Variant(38, canonical.SizeOf(1, 3))
+		BackupToWire(e, v)
 	case *Restore:
-		canonical.PutVariant(e, w.NewRestore, v.ToWire)
+		e.Variant(39, canonical.SizeOf(1, 3))
+		RestoreToWire(e, v)
 	case *DescribeBackup:
-		canonical.PutVariant(e, w.NewDescribeBackup, v.ToWire)
+		e.Variant(40, canonical.SizeOf(1, 1))
+		DescribeBackupToWire(e, v)
 	case *AlterUser:
-		canonical.PutVariant(e, w.NewAlterUser, v.ToWire)
+		e.Variant(41, canonical.SizeOf(0, 2))
+		AlterUserToWire(e, v)
 	case *DropUser:
-		canonical.PutVariant(e, w.NewDropUser, v.ToWire)
+		e.Variant(42, canonical.SizeOf(1, 1))
+		DropUserToWire(e, v)
 	case *GrantRight:
-		canonical.PutVariant(e, w.NewGrantRight, v.ToWire)
+		e.Variant(43, canonical.SizeOf(0, 2))
+		GrantRightToWire(e, v)
 	case *RevokeRight:
-		canonical.PutVariant(e, w.NewRevokeRight, v.ToWire)
+		e.Variant(44, canonical.SizeOf(0, 2))
+		RevokeRightToWire(e, v)
 	case *CreateToken:
-		canonical.PutVariant(e, w.NewCreateToken, v.ToWire)
+		e.Variant(45, canonical.SizeOf(0, 3))
+		CreateTokenToWire(e, v)
 	case *DropToken:
-		canonical.PutVariant(e, w.NewDropToken, v.ToWire)
+		e.Variant(46, canonical.SizeOf(1, 2))
+		DropTokenToWire(e, v)
 	case *ShowUsers:
-		canonical.PutVariant(e, w.NewShowUsers, v.ToWire)
+		e.Variant(47, canonical.SizeOf(0, 0))
+		ShowUsersToWire(e, v)
 	case *ShowGrants:
-		canonical.PutVariant(e, w.NewShowGrants, v.ToWire)
+		e.Variant(48, canonical.SizeOf(0, 1))
+		ShowGrantsToWire(e, v)
 	case *ShowTokens:
-		canonical.PutVariant(e, w.NewShowTokens, v.ToWire)
+		e.Variant(49, canonical.SizeOf(0, 0))
+		ShowTokensToWire(e, v)
 	case *ShowModels:
-		canonical.PutVariant(e, w.NewShowModels, v.ToWire)
+		e.Variant(50, canonical.SizeOf(0, 0))
+		ShowModelsToWire(e, v)
 	case *ShowCreateDomain:
-		canonical.PutVariant(e, w.NewShowCreateDomain, v.ToWire)
+		e.Variant(51, canonical.SizeOf(0, 1))
+		ShowCreateDomainToWire(e, v)
 	case *DropDomain:
-		canonical.PutVariant(e, w.NewDropDomain, v.ToWire)
+		e.Variant(52, canonical.SizeOf(1, 1))
+		DropDomainToWire(e, v)
 	case *DropResource:
-		canonical.PutVariant(e, w.NewDropResource, v.ToWire)
+		e.Variant(53, canonical.SizeOf(1, 1))
+		DropResourceToWire(e, v)
 	case *Rebalance:
-		canonical.PutVariant(e, w.NewRebalance, v.ToWire)
+		e.Variant(54, canonical.SizeOf(0, 1))
+		RebalanceToWire(e, v)
 	case *DescribeRebalance:
-		canonical.PutVariant(e, w.NewDescribeRebalance, v.ToWire)
+		e.Variant(55, canonical.SizeOf(0, 1))
+		DescribeRebalanceToWire(e, v)
 	case *ShowGraph:
-		canonical.PutVariant(e, w.NewShowGraph, v.ToWire)
+		e.Variant(56, canonical.SizeOf(1, 0))
+		ShowGraphToWire(e, v)
 	case *ShowTraffic:
-		canonical.PutVariant(e, w.NewShowTraffic, v.ToWire)
+		e.Variant(57, canonical.SizeOf(1, 0))
+		ShowTrafficToWire(e, v)
 	case *ShowErrors:
-		canonical.PutVariant(e, w.NewShowErrors, v.ToWire)
+		e.Variant(58, canonical.SizeOf(1, 0))
+		ShowErrorsToWire(e, v)
 	default:
 		e.Missing()
 	}
 }
 
 // StatementFromWire reads the wire form of the union.
-func StatementFromWire(w statementwire.Statement, d *canonical.Decoder) Statement {
-	switch w.Which() {
-	case statementwire.Statement_Which_createModel:
+func StatementFromWire(d *canonical.Decoder) Statement {
+	switch d.Variant(58) {
+	case 1:
 		v := new(CreateModel)
-		canonical.Variant(d, w.CreateModel, v.FromWire)
+		CreateModelFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_alterModel:
+	case 2:
 		v := new(AlterModel)
-		canonical.Variant(d, w.AlterModel, v.FromWire)
+		AlterModelFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_dropModel:
+	case 3:
 		v := new(DropModel)
-		canonical.Variant(d, w.DropModel, v.FromWire)
+		DropModelFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_rebindResource:
+	case 4:
 		v := new(RebindResource)
-		canonical.Variant(d, w.RebindResource, v.FromWire)
+		RebindResourceFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_createDomain:
+	case 5:
 		v := new(CreateDomain)
-		canonical.Variant(d, w.CreateDomain, v.FromWire)
+		CreateDomainFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_alterDomain:
+	case 6:
 		v := new(AlterDomain)
-		canonical.Variant(d, w.AlterDomain, v.FromWire)
+		AlterDomainFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_createUser:
+	case 7:
 		v := new(CreateUser)
-		canonical.Variant(d, w.CreateUser, v.FromWire)
+		CreateUserFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_startDomain:
+	case 8:
 		v := new(StartDomain)
-		canonical.Variant(d, w.StartDomain, v.FromWire)
+		StartDomainFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_stopDomain:
+	case 9:
 		v := new(StopDomain)
-		canonical.Variant(d, w.StopDomain, v.FromWire)
+		StopDomainFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_createResource:
+	case 10:
 		v := new(CreateResource)
-		canonical.Variant(d, w.CreateResource, v.FromWire)
+		CreateResourceFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_uploadResource:
+	case 11:
 		v := new(UploadResource)
-		canonical.Variant(d, w.UploadResource, v.FromWire)
+		UploadResourceFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_resetState:
+	case 12:
 		v := new(ResetState)
-		canonical.Variant(d, w.ResetState, v.FromWire)
+		ResetStateFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_showCreate:
+	case 13:
 		v := new(ShowCreate)
-		canonical.Variant(d, w.ShowCreate, v.FromWire)
+		ShowCreateFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_showState:
+	case 14:
 		v := new(ShowState)
-		canonical.Variant(d, w.ShowState, v.FromWire)
+		ShowStateFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_showClusterStatus:
+	case 15:
 		v := new(ShowClusterStatus)
-		canonical.Variant(d, w.ShowClusterStatus, v.FromWire)
+		ShowClusterStatusFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_showPlacements:
+	case 16:
 		v := new(ShowPlacements)
-		canonical.Variant(d, w.ShowPlacements, v.FromWire)
+		ShowPlacementsFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_showUdFs:
+	case 17:
 		v := new(ShowUDFs)
-		canonical.Variant(d, w.ShowUdFs, v.FromWire)
+		ShowUDFsFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_showTransactions:
+	case 18:
 		v := new(ShowTransactions)
-		canonical.Variant(d, w.ShowTransactions, v.FromWire)
+		ShowTransactionsFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_describeDomain:
+	case 19:
 		v := new(DescribeDomain)
-		canonical.Variant(d, w.DescribeDomain, v.FromWire)
+		DescribeDomainFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_describeModel:
+	case 20:
 		v := new(DescribeModel)
-		canonical.Variant(d, w.DescribeModel, v.FromWire)
+		DescribeModelFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_describeResource:
+	case 21:
 		v := new(DescribeResource)
-		canonical.Variant(d, w.DescribeResource, v.FromWire)
+		DescribeResourceFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_describeTransaction:
+	case 22:
 		v := new(DescribeTransaction)
-		canonical.Variant(d, w.DescribeTransaction, v.FromWire)
+		DescribeTransactionFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_describeRelocation:
+	case 23:
 		v := new(DescribeRelocation)
-		canonical.Variant(d, w.DescribeRelocation, v.FromWire)
+		DescribeRelocationFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_lookup:
+	case 24:
 		v := new(Lookup)
-		canonical.Variant(d, w.Lookup, v.FromWire)
+		LookupFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_cordonNode:
+	case 25:
 		v := new(CordonNode)
-		canonical.Variant(d, w.CordonNode, v.FromWire)
+		CordonNodeFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_uncordonNode:
+	case 26:
 		v := new(UncordonNode)
-		canonical.Variant(d, w.UncordonNode, v.FromWire)
+		UncordonNodeFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_drainNode:
+	case 27:
 		v := new(DrainNode)
-		canonical.Variant(d, w.DrainNode, v.FromWire)
+		DrainNodeFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_dropNode:
+	case 28:
 		v := new(DropNode)
-		canonical.Variant(d, w.DropNode, v.FromWire)
+		DropNodeFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_relocate:
+	case 29:
 		v := new(Relocate)
-		canonical.Variant(d, w.Relocate, v.FromWire)
+		RelocateFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_begin:
+	case 30:
 		v := new(Begin)
-		canonical.Variant(d, w.Begin, v.FromWire)
+		BeginFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_commit:
+	case 31:
 		v := new(Commit)
-		canonical.Variant(d, w.Commit, v.FromWire)
+		CommitFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_revert:
+	case 32:
 		v := new(Revert)
-		canonical.Variant(d, w.Revert, v.FromWire)
+		RevertFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_attachTransaction:
+	case 33:
 		v := new(AttachTransaction)
-		canonical.Variant(d, w.AttachTransaction, v.FromWire)
+		AttachTransactionFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_createSubscription:
+	case 34:
 		v := new(CreateSubscription)
-		canonical.Variant(d, w.CreateSubscription, v.FromWire)
+		CreateSubscriptionFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_deleteSubscription:
+	case 35:
 		v := new(DeleteSubscription)
-		canonical.Variant(d, w.DeleteSubscription, v.FromWire)
+		DeleteSubscriptionFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_useDomain:
+	case 36:
 		v := new(UseDomain)
-		canonical.Variant(d, w.UseDomain, v.FromWire)
+		UseDomainFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_listDomains:
+	case 37:
 		v := new(ListDomains)
-		canonical.Variant(d, w.ListDomains, v.FromWire)
+		ListDomainsFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_backup:
+	case 38:
 		v := new(Backup)
-		canonical.Variant(d, w.Backup, v.FromWire)
+		BackupFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_restore:
+	case 39:
 		v := new(Restore)
-		canonical.Variant(d, w.Restore, v.FromWire)
+		RestoreFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_describeBackup:
+	case 40:
 		v := new(DescribeBackup)
-		canonical.Variant(d, w.DescribeBackup, v.FromWire)
+		DescribeBackupFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_alterUser:
+	case 41:
 		v := new(AlterUser)
-		canonical.Variant(d, w.AlterUser, v.FromWire)
+		AlterUserFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_dropUser:
+	case 42:
 		v := new(DropUser)
-		canonical.Variant(d, w.DropUser, v.FromWire)
+		DropUserFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_grantRight:
+	case 43:
 		v := new(GrantRight)
-		canonical.Variant(d, w.GrantRight, v.FromWire)
+		GrantRightFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_revokeRight:
+	case 44:
 		v := new(RevokeRight)
-		canonical.Variant(d, w.RevokeRight, v.FromWire)
+		RevokeRightFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_createToken:
+	case 45:
 		v := new(CreateToken)
-		canonical.Variant(d, w.CreateToken, v.FromWire)
+		CreateTokenFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_dropToken:
+	case 46:
 		v := new(DropToken)
-		canonical.Variant(d, w.DropToken, v.FromWire)
+		DropTokenFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_showUsers:
+	case 47:
 		v := new(ShowUsers)
-		canonical.Variant(d, w.ShowUsers, v.FromWire)
+		ShowUsersFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_showGrants:
+	case 48:
 		v := new(ShowGrants)
-		canonical.Variant(d, w.ShowGrants, v.FromWire)
+		ShowGrantsFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_showTokens:
+	case 49:
 		v := new(ShowTokens)
-		canonical.Variant(d, w.ShowTokens, v.FromWire)
+		ShowTokensFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_showModels:
+	case 50:
 		v := new(ShowModels)
-		canonical.Variant(d, w.ShowModels, v.FromWire)
+		ShowModelsFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_showCreateDomain:
+	case 51:
 		v := new(ShowCreateDomain)
-		canonical.Variant(d, w.ShowCreateDomain, v.FromWire)
+		ShowCreateDomainFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_dropDomain:
+	case 52:
 		v := new(DropDomain)
-		canonical.Variant(d, w.DropDomain, v.FromWire)
+		DropDomainFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_dropResource:
+	case 53:
 		v := new(DropResource)
-		canonical.Variant(d, w.DropResource, v.FromWire)
+		DropResourceFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_rebalance:
+	case 54:
 		v := new(Rebalance)
-		canonical.Variant(d, w.Rebalance, v.FromWire)
+		RebalanceFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_describeRebalance:
+	case 55:
 		v := new(DescribeRebalance)
-		canonical.Variant(d, w.DescribeRebalance, v.FromWire)
+		DescribeRebalanceFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_showGraph:
+	case 56:
 		v := new(ShowGraph)
-		canonical.Variant(d, w.ShowGraph, v.FromWire)
+		ShowGraphFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_showTraffic:
+	case 57:
 		v := new(ShowTraffic)
-		canonical.Variant(d, w.ShowTraffic, v.FromWire)
+		ShowTrafficFromWire(d, v)
 		return v
-	case statementwire.Statement_Which_showErrors:
+	case 58:
 		v := new(ShowErrors)
-		canonical.Variant(d, w.ShowErrors, v.FromWire)
+		ShowErrorsFromWire(d, v)
 		return v
 	}
-	d.Missing()
 	return nil
 }

@@ -1,5 +1,6 @@
 # Schemas, codecs, clients, resources and what binds them.
 package: model
+roots: [Schema, Vhost, Relay, UDF]
 enums:
   - name: ScriptLanguage
     doc: The tag of the code of a function. Both mean the same subset of Roto.

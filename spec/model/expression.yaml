@@ -3,6 +3,7 @@ imports: [datatype]
 doc: |
   Semantic Models: what NSPL declares, without any text of it. Models are persisted through the
   control plane and never reach the data plane.
+roots: [Expression]
 enums:
   - name: Scope
     doc: Where a field reference reads from.

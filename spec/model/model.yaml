@@ -1,6 +1,7 @@
 # What all Models share: kinds, enums, quantities and the clauses of routes.
 package: model
 imports: [datatype]
+roots: [Key, Model]
 enums:
   - name: Kind
     doc: |

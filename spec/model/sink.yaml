@@ -1,5 +1,6 @@
 # Emitters: where records leave a graph.
 package: model
+roots: [Emitter]
 structs:
   - name: SinkNoAck
     doc: NO_ACK publishing.

@@ -1,5 +1,6 @@
 # Ingestors, reingestors and generators: where records enter a graph.
 package: model
+roots: [Ingestor]
 structs:
   - name: AckSequential
     doc: One record in flight.

@@ -3,6 +3,7 @@ imports: [datatype, model]
 doc: |
   Semantic statements: what a request asks for, without any text of it. Transactions replicate
   them; execution never reparses source text (CP-046).
+roots: [Statement]
 enums:
   - name: Class
     doc: How a statement is admitted and routed.

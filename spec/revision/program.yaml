@@ -3,6 +3,7 @@ imports: [datatype]
 doc: |
   Typed execution revisions: the complete in-memory plan that the data plane executes. A revision
   is derived from one committed schedule and holds no Model and no NSPL text (Execution Plans).
+roots: [Values]
 enums:
   - name: RecordAttribute
     doc: What an emitted record has beside its payload and headers.

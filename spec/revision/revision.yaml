@@ -1,5 +1,6 @@
 package: revision
 imports: [datatype]
+roots: [Schema, WindowProcessor, ExecutionRevision]
 enums:
   - name: Compression
     doc: How objects are compressed.

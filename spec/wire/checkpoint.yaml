@@ -4,6 +4,7 @@ doc: |
   Durable node state as the store of a node keeps it: a header for each place and the sections that
   were written since the last complete one. Rows are Arrow streams with one record batch, whose
   columns the owner of the state knows.
+roots: [Offsets, Sessions, Header, Section, Series, Flow]
 structs:
   - name: Offsets
     doc: |

@@ -4,6 +4,10 @@ imports: [datatype]
 doc: |
   What nodes send to each other. Nothing of it is stored. Package operation says which operation
   carries which record.
+roots: [Hello, Welcome, Reconnect, Refusal, Process, Gossip, GossipAnswer, RaftMessage, RaftMessages, RaftRoute, Chunk, Receipt, Content,
+  ContentQuestion, ContentAnswer, Offer, Verdict, Report, ReportAnswer, Interests, Probe, ProbeAnswer, Progresses, BranchQuestion, BranchAnswer,
+  Subject, Moves, Roll, Attendance, ClockProgress, ClockReceipt, Order, Compliance, Departure, DepartureStatus, Question, Readings, Notices,
+  PipeOpening, PipePiece, ClientOpening, ClientFrame, StatePiece, StateWrite, StateQuestion, StateAnswer, Applied, CutOrder, CutReport, CutQuestion]
 enums:
   - name: Ground
     doc: Why an exchange has no answer. The first four come from a handler, the others from the transport.

@@ -5,6 +5,8 @@ exchanged: true
 doc: |
   Replicated commands and the records that the replicated state machine stores. States are the
   values of the generated machines; instants are UTC, in Unix milliseconds.
+roots: [Settings, Progress, User, Domain, Resource, Preview, Outcome, Execution, Transaction, Operation, Step, Engagement, Topology, TopologyHeader,
+  TopologyNode, TopologyEdge, Envelope, Copies]
 enums:
   - name: Lifecycle
     doc: What a lifecycle step asks for.
@@ -110,15 +112,6 @@ structs:
       - {name: Bytes, type: u64, doc: Bytes of all files.}
       - {name: Node, type: string, doc: Cluster node that took the upload.}
       - {name: Created, type: i64, doc: Instant of the upload.}
-  - name: Manifest
-    doc: The files of a resource version, by path.
-    fields: [{name: Files, type: "[]ManifestFile", doc: In the order of their paths.}]
-  - name: ManifestFile
-    doc: One file of a resource version.
-    fields:
-      - {name: Path, type: string, doc: "Relative and clean, with slashes."}
-      - {name: Size, type: u64, doc: Bytes.}
-      - {name: SHA256, type: bytes, doc: Digest of its content.}
   - name: Fault
     doc: The projection of a failure that a result retains.
     fields:

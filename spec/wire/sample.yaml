@@ -3,6 +3,7 @@ stored: true
 doc: |
   Records by which tests show that stored shapes may grow; no store holds them. What their first release
   had stands in released/0.shapes.
+roots: [Twig, Tree]
 enums:
   - name: Color
     doc: A color.

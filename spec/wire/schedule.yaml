@@ -1,4 +1,5 @@
 package: record
+roots: [DomainSchedule]
 enums:
   - name: DomainStatus
     doc: Lifecycle of a domain.

@@ -191,16 +191,16 @@ func (s *site) await(c *content) <-chan error {
 // content is an empty file, and one with bytes in a folder.
 type content struct {
 	record.ResourceVersion
-	manifest record.Manifest
+	manifest fileset.Manifest
 	bytes    []byte
 }
 
 func newContent(t *testing.T, text string, times int) *content {
 	c := &content{bytes: bytes.Repeat([]byte(text), times)}
 	empty, full := sha256.Sum256(nil), sha256.Sum256(c.bytes)
-	c.manifest.Files = []record.ManifestFile{{Path: "empty", SHA256: empty[:]}, {Path: "in/rows", Size: uint64(len(c.bytes)), SHA256: full[:]}}
+	c.manifest.Files = []fileset.ManifestFile{{Path: "empty", SHA256: empty[:]}, {Path: "in/rows", Size: uint64(len(c.bytes)), SHA256: full[:]}}
 	var err error
-	c.ResourceVersion, err = fileset.Describe(&c.manifest)
+	c.ResourceVersion, err = resource.Describe(&c.manifest)
 	require.NoError(t, err)
 	return c
 }

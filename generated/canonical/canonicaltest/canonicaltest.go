@@ -10,6 +10,7 @@ package canonicaltest
 import (
 	"errors"
 	"math"
+	"reflect"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -28,6 +29,49 @@ type Codec[T any] struct {
 	Decode func([]byte) (T, error)
 	Equal  func(T, T) bool
 	Clone  func(T) T
+}
+
+// Struct is the codec of a record that is no root, and so has no encoding of its own; P points to the record.
+// A record that has grown knows its size better than the caller.
+func Struct[P any](draw *rapid.Generator[P], size canonical.Size, write func(*canonical.Encoder, P), read func(*canonical.Decoder, P), equal func(P, P) bool, clone func(P) P) Codec[P] {
+	encode := func(value P) ([]byte, error) {
+		room := size
+		grown, isGrown := any(value).(interface{ WireSize() canonical.Size })
+		if isGrown {
+			room = grown.WireSize()
+		}
+		e := canonical.NewEncoder("Struct", room)
+		write(e, value)
+		return e.Finish()
+	}
+	decode := func(data []byte) (P, error) {
+		value := reflect.New(reflect.TypeFor[P]().Elem()).Interface().(P)
+		d := canonical.NewDecoder("Struct", data)
+		read(d, value)
+		if d.Err() == nil {
+			d.Canonical(encode(value))
+		}
+		return value, d.Err()
+	}
+	return Codec[P]{draw, encode, decode, equal, clone}
+}
+
+// Union is the codec of a union that is no root.
+func Union[U any](draw *rapid.Generator[U], write func(*canonical.Encoder, U), read func(*canonical.Decoder) U, equal func(U, U) bool, clone func(U) U) Codec[U] {
+	encode := func(value U) ([]byte, error) {
+		e := canonical.NewEncoder("Union", canonical.UnionSize())
+		write(e, value)
+		return e.Finish()
+	}
+	decode := func(data []byte) (U, error) {
+		d := canonical.NewDecoder("Union", data)
+		value := read(d)
+		if d.Err() == nil {
+			d.Canonical(encode(value))
+		}
+		return value, d.Err()
+	}
+	return Codec[U]{draw, encode, decode, equal, clone}
 }
 
 // List draws between least and most elements; none gives nil.

@@ -4,10 +4,6 @@
 # Rows are Arrow streams with one record batch, whose columns the owner of the state knows.
 @0x9878d750f7b4e537;
 
-using Go = import "/go.capnp";
-$Go.package("checkpointwire");
-$Go.import("nervix/generated/checkpoint/checkpointwire");
-
 struct Offsets {
   # The positions of a source in a partitioned log, where the domain and not the log keeps them.
   topic @0 :Text;

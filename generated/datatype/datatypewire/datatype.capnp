@@ -4,10 +4,6 @@
 # converted without a written cast.
 @0xe1b9199becd2946c;
 
-using Go = import "/go.capnp";
-$Go.package("datatypewire");
-$Go.import("nervix/generated/datatype/datatypewire");
-
 enum Kind {
   # The kind of an NSPL type; scalar kinds come first.
   u8 @0;

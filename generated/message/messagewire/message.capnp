@@ -2,10 +2,6 @@
 # Wire form of the records of package message. What nodes send to each other. Nothing of it is
 # stored. Package operation says which operation carries which record.
 @0xc434583e5fe46b05;
-
-using Go = import "/go.capnp";
-$Go.package("messagewire");
-$Go.import("nervix/generated/message/messagewire");
 using Datatype = import "/datatype/datatypewire/datatype.capnp";
 
 enum Ground {
@@ -338,7 +334,7 @@ struct Fault {
   # Stable code; empty for a failure without one.
   class @1 :Text;
   # How callers decide on it.
-  message @2 :Text $Go.name("MessageField");
+  message @2 :Text;
   # Text without values.
   hint @3 :Text;
   # Advice. Only a fault that goes to a client has this and what follows.

@@ -2,10 +2,6 @@
 # Wire form of the records of package model. Semantic Models: what NSPL declares, without any
 # text of it. Models are persisted through the control plane and never reach the data plane.
 @0xa700eaa7fc546461;
-
-using Go = import "/go.capnp";
-$Go.package("modelwire");
-$Go.import("nervix/generated/model/modelwire");
 using Datatype = import "/datatype/datatypewire/datatype.capnp";
 
 enum Level {
@@ -611,7 +607,7 @@ struct WireProtobuf {
   # Holds the proto files.
   config @1 :List(ConfigEntry);
   # The entries file, files, include and includes.
-  message @2 :Text $Go.name("MessageField");
+  message @2 :Text;
   # Full name of the message.
   transformation @3 :Transformation;
   # The programs.

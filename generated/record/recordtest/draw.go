@@ -204,38 +204,6 @@ func DrawResourceVersion(t *rapid.T, _ int) *record.ResourceVersion {
 	}
 }
 
-// Manifest draws values of any shape.
-func Manifest() *rapid.Generator[*record.Manifest] {
-	return rapid.Custom(func(t *rapid.T) *record.Manifest {
-		return DrawManifest(t, canonicaltest.Depth)
-	})
-}
-
-// DrawManifest draws a value that nests freely for depth levels.
-func DrawManifest(t *rapid.T, depth int) *record.Manifest {
-	return &record.Manifest{
-		Files: canonicaltest.List(t, "Files", 0, max(0, min(3, depth)), func() record.ManifestFile {
-			return *DrawManifestFile(t, depth-1)
-		}),
-	}
-}
-
-// ManifestFile draws values of any shape.
-func ManifestFile() *rapid.Generator[*record.ManifestFile] {
-	return rapid.Custom(func(t *rapid.T) *record.ManifestFile {
-		return DrawManifestFile(t, canonicaltest.Depth)
-	})
-}
-
-// DrawManifestFile draws a value that nests freely for depth levels.
-func DrawManifestFile(t *rapid.T, _ int) *record.ManifestFile {
-	return &record.ManifestFile{
-		Path:   canonicaltest.Text().Draw(t, "Path"),
-		Size:   rapid.Uint64().Draw(t, "Size"),
-		SHA256: rapid.SliceOfN(rapid.Byte(), 0, 8).Draw(t, "SHA256"),
-	}
-}
-
 // Fault draws values of any shape.
 func Fault() *rapid.Generator[*record.Fault] {
 	return rapid.Custom(func(t *rapid.T) *record.Fault {

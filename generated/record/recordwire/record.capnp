@@ -3,10 +3,6 @@
 # replicated state machine stores. States are the values of the generated machines; instants are
 # UTC, in Unix milliseconds.
 @0xe49b99b22cbb51cc;
-
-using Go = import "/go.capnp";
-$Go.package("recordwire");
-$Go.import("nervix/generated/record/recordwire");
 using Model = import "/model/modelwire/model.capnp";
 using Statement = import "/statement/statementwire/statement.capnp";
 
@@ -208,29 +204,13 @@ struct ResourceVersion {
   # Instant of the upload.
 }
 
-struct Manifest {
-  # The files of a resource version, by path.
-  files @0 :List(ManifestFile);
-  # In the order of their paths.
-}
-
-struct ManifestFile {
-  # One file of a resource version.
-  path @0 :Text;
-  # Relative and clean, with slashes.
-  size @1 :UInt64;
-  # Bytes.
-  sha256 @2 :Data;
-  # Digest of its content.
-}
-
 struct Fault {
   # The projection of a failure that a result retains.
   code @0 :Text;
   # Stable code.
   class @1 :Text;
   # Failure class.
-  message @2 :Text $Go.name("MessageField");
+  message @2 :Text;
   # Text without causes.
   hint @3 :Text;
   # Advice.

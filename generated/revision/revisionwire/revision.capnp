@@ -3,10 +3,6 @@
 # plan that the data plane executes. A revision is derived from one committed schedule and holds
 # no Model and no NSPL text (Execution Plans).
 @0xef78c78aa74125af;
-
-using Go = import "/go.capnp";
-$Go.package("revisionwire");
-$Go.import("nervix/generated/revision/revisionwire");
 using Datatype = import "/datatype/datatypewire/datatype.capnp";
 
 enum RecordAttribute {
@@ -868,7 +864,7 @@ struct ProtobufWire {
   # Compiled files; every proto file when empty.
   includes @2 :List(Text);
   # Directories that imports start at besides that of the resource.
-  message @3 :Text $Go.name("MessageField");
+  message @3 :Text;
   # Full name of the message.
   ingestionPresent @4 :Bool;
   # Whether ingestion has a value.

@@ -3,10 +3,6 @@
 # grow; no store holds them. What their first release had stands in released/0.shapes.
 @0x8daddc5249f3d173;
 
-using Go = import "/go.capnp";
-$Go.package("samplewire");
-$Go.import("nervix/generated/sample/samplewire");
-
 enum Color {
   # A color.
   green @0;

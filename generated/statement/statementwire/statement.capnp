@@ -3,10 +3,6 @@
 # without any text of it. Transactions replicate them; execution never reparses source text
 # (CP-046).
 @0xefa967ca19778484;
-
-using Go = import "/go.capnp";
-$Go.package("statementwire");
-$Go.import("nervix/generated/statement/statementwire");
 using Datatype = import "/datatype/datatypewire/datatype.capnp";
 using Model = import "/model/modelwire/model.capnp";
 

@@ -94,6 +94,13 @@ func TestImportRules(t *testing.T) {
 				t.Errorf("%s imports %s: %s", p.ImportPath, imported, fault)
 			}
 		}
+		if p.ImportPath == "nervix/controlplane/client" {
+			for _, dependency := range p.Deps {
+				if slices.Contains(models, dependency) {
+					t.Errorf("%s depends on %s: programs of users compile no Model, statement or replicated record", p.ImportPath, dependency)
+				}
+			}
+		}
 		if layer != "runtime" {
 			continue
 		}

@@ -1,5 +1,6 @@
 package: shape
 doc: Every form that a field can have.
+roots: [All, Tree]
 enums:
   - name: Color
     doc: A color.

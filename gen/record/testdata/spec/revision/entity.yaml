@@ -1,5 +1,6 @@
 package: entity
 imports: [shape]
+roots: [Model]
 enums:
   - {name: Kind, doc: Kinds., values: [{name: HOUSE, text: house, doc: A house.}, {name: ROAD, doc: A road.}]}
   - {name: Level, doc: Levels., values: [{name: DYNAMIC, doc: Low.}, {name: ENTITY_PAUSE, doc: Middle.}, {name: DOMAIN_PAUSE, doc: High.}]}
