@@ -48,8 +48,11 @@ func (w *work) putCopies(c record.Copies) error {
 }
 
 func (w *work) removeCopies(domain string, k model.Key) {
-	if _, existed := w.copies.Delete(modelName(domain, k)); existed {
-		w.remove(key(kindCopies, modelName(domain, k)))
+	name := modelName(domain, k)
+	_, existed := w.copies.Get(name)
+	if existed {
+		w.copies.Delete(name)
+		w.remove(key(kindCopies, name))
 	}
 }
 
