@@ -9,7 +9,8 @@ export GOFLAGS := $(shell go env GOFLAGS) $(shell grep -v '^\#' tools/gate/gofla
 BIN := bin
 VERSION ?= $(shell ./tools/pack/version)
 
-.PHONY: build demo cluster-demo test quick simulation mutants scenarios-on-three mysql models duckdb race generate toolchain check compat bench bench-cluster microbench soak soak-cluster crowd fuzz clean
+# Every target with a description is a command, and no file.
+.PHONY: clean $(shell sed -n 's/^\([a-z-]*\):.*\#\#.*/\1/p' Makefile)
 
 build: ## Build the server and the command line client into bin/
 	go build -ldflags '-w -X main.version=$(VERSION)' -o $(BIN)/ ./cmd/...
@@ -37,7 +38,6 @@ define stripped
 	cd tools/pack && go build -buildvcs=false -o ../../$(BIN)/pack .
 endef
 
-.PHONY: package install
 package: ## Write archives, .deb, .rpm and OCI images of PLATFORMS, and the libraries, into dist/; needs node and npm
 	$(call stripped,$(PLATFORMS))
 	rm -rf dist
@@ -49,25 +49,85 @@ install: ## Install the programs, completions, manual pages and the systemd unit
 	$(call stripped)
 	umask 022 && $(PACK) -destdir '$(DESTDIR)' -prefix '$(patsubst ~/%,$(HOME)/%,$(or $(PREFIX),/))'
 
-# Tests start the programs of `make build`, which are the shipped ones. Their own code checks its invariants.
-test scenarios-on-three partitions mysql mongodb clickhouse rabbitmq duckdb compat crowd: export TEST_BINARIES := $(abspath $(BIN))
+# tools/gate/tiers.yaml tells which tests belong to each target below, and which tier runs the target.
+# Tests start the programs of `make build`, which are the shipped ones.
+export TEST_BINARIES := $(abspath $(BIN))
 SUITE := go run ./tools/gate/suite
-TEST := $(SUITE) -vet=off -timeout=40m
-# The packages that mostly wait start first, and have places beside those that compute. So does the longest of those, which
-# uses one core and would otherwise end alone.
-WAITING := ./tools/test/scenario
-LONGEST := ./controlplane/rollout
-PACKAGES ?= $(WAITING) $(LONGEST) ./... $(addprefix ./tools/bench/,. crossing engine peers) ./tools/pack ./tools/gate/vulnerability/gate
-JOBS ?= $(shell expr $$(getconf _NPROCESSORS_ONLN) + 2)
+TESTFLAGS := -vet=off -timeout=40m
+TEST := $(SUITE) test $(TESTFLAGS)
+PART = $(SUITE) part $@ $(TESTFLAGS)
+# Many tests wait for a part of their time, so more packages run at once than there are cores.
+JOBS ?= $(shell expr $$(getconf _NPROCESSORS_ONLN) + 1)
 
-test: build ## Run the whole test suite, or PACKAGES; THOROUGH=1 repeats random cases as often as CI does
-	$(TEST) -p=$(JOBS) $(if $(THOROUGH),-count=1) $(PACKAGES)
+test: build ## Test every package of the product that needs no other system, or PACKAGES; THOROUGH=1 runs all cases of each test
+	$(if $(PACKAGES),$(TEST) $(PACKAGES),$(PART)) -p=$(JOBS) $(if $(THOROUGH),-count=1)
+
+full: ## Install and run what .ci/run leaves out, except for soaks and long series of kills
+	./.ci/run full
+
+plan: ## Print the targets that .ci/run would run for this change, or with TIER=full those of `make full`
+	@$(SUITE) plan $(or $(TIER),ci)
 
 quick: ## Run the checks and tests that the uncommitted change can affect
 	@git diff --quiet HEAD -- spec gen || $(MAKE) generate
-	@packages=$$($(SUITE) -affected $(PACKAGES)) && if [ -z "$$packages" ]; then echo "nothing has changed"; else \
+	@packages=$$($(SUITE) affected ./... $(addprefix ./tools/bench/,. crossing engine peers) ./tools/pack ./tools/gate/vulnerability/gate) && \
+	  if [ -z "$$packages" ]; then echo "nothing has changed"; else \
 	  ./tools/gate/check/run text tidy $$(git diff --quiet HEAD -- go.mod || echo vulnerabilities) code $$packages && \
 	  $(MAKE) test PACKAGES="$$(echo $$packages)"; fi
+
+generate: ## Write generated/ and the frames of the libraries from spec/, and build the web console
+	go generate ./...
+
+NPM_CI := npm ci --ignore-scripts --no-audit --no-fund
+toolchain: ## Install what generation needs below tools/toolchain and tools/console, and check the rest
+	cd tools/toolchain && $(NPM_CI)
+	cd tools/console && $(NPM_CI)
+	@command -v capnp >/dev/null || { echo "capnp is missing: apt-get install capnproto"; exit 1; }
+	@command -v python3 >/dev/null || { echo "python3 is missing: apt-get install python3"; exit 1; }
+
+tools/%/node_modules: tools/%/package-lock.json
+	cd $(@D) && $(NPM_CI)
+
+generation: tools/toolchain/node_modules tools/console/node_modules generate ## Fail if generating changes a committed file
+	@! git status --porcelain -- generated spec runtime gen tools/python tools/typescript tools/console | grep . || \
+	  { echo "these files differ from what spec/ says"; exit 1; }
+
+CHECKS ?= text tidy code vulnerabilities
+check: ## Run check-text, check-code and check-modules, or the groups of CHECKS
+	./tools/gate/check/run $(CHECKS)
+
+check-text: ## Check wording, formatting and the rules for imports
+	./tools/gate/check/run text
+
+check-code: ## Run vet and static analysis
+	./tools/gate/check/run code
+
+check-modules: ## Check that the modules are tidy, and have no known vulnerability
+	./tools/gate/check/run tidy vulnerabilities
+
+gates: build ## Check the tiers of the tests, the limits of the build, and the tools of the gate
+	$(PART) -count=1
+
+scenarios: build ## Run all scripts, the examples of the manual, and the scenarios with clusters and kills
+	$(PART) -count=1
+
+connectors: ## Test the connectors against the servers that Debian has
+	$(PART) -count=1
+
+searches: ## Search random graphs, commands and simulated clusters for faults
+	$(PART) -count=1
+
+generators: tools/toolchain/node_modules ## Test the generators and what they write
+	$(PART)
+
+packaging: build ## Test the archives, packages and images
+	$(PART)
+
+bench-tests: build ## Test the tools of the benchmarks
+	$(PART)
+
+limits: build ## Take the programs to their limits of memory and connections
+	$(PART) -count=1
 
 simulation: ## Run seeded clusters, deliveries and replicas with cuts, stalls, resets and restarts, on two cores; SAMPLE=3 runs a third of the seeds
 	./tools/gate/check/worlds ./tools/test/simulation TestCommandsSurviveFaults 1 300
@@ -80,7 +140,6 @@ simulation: ## Run seeded clusters, deliveries and replicas with cuts, stalls, r
 	SHARE=2 ./tools/gate/check/worlds ./controlplane/rollout TestPartitionsSurviveFaults 1 6
 	SHARE=2 ./tools/gate/check/worlds ./controlplane/rollout TestSplitsSurviveFaults 1 12
 
-.PHONY: simulation-large partitions
 simulation-large: ## Run the faults of `make simulation` on 16 nodes with 64 partitions
 	SHARE=1 ./tools/gate/check/worlds ./controlplane/rollout TestPartitionsSurviveFaults 1 2 -nodes 16 -partitions 64
 
@@ -92,115 +151,104 @@ mutants: ## Take the invariants of replicas out one by one, and see their simula
 	./tools/gate/check/mutants ./runtime/replica TestCopiesSurviveFaults
 
 scenarios-on-three: build ## Run the scenarios of one node on three; SCENARIOFLAGS='-sample -draws 2' runs those that a change touches and a tenth
-	go test -vet=off -count=1 -timeout 40m -run '^Test(DataFlow|ControlPlane|Disks|Jobs)$$' ./tools/test/scenario -nodes 3 $(SCENARIOFLAGS)
+	go test $(TESTFLAGS) -count=1 -run '^Test(DataFlow|ControlPlane|Disks|Jobs)$$' ./tools/test/scenario -nodes 3 $(SCENARIOFLAGS)
 
-mysql: build ## Run the tests that `make test` runs against MariaDB against MySQL; MYSQLD=/path/to/mysqld
-	test -x '$(MYSQLD)' || { echo "MYSQLD must name the program mysqld"; exit 1; }
-	$(TEST) ./runtime/connector/mysql
-	$(TEST) '-run=^Test(Databases|EveryRunningConnectorConforms)$$/(?i)mysql' ./runtime/connector/connectortest ./tools/test/scenario
+CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd/*.go' 'controlplane/*.go' 'runtime/*.go' ':!*_test.go')))
+# The detector needs each path only once, and makes it ten times slower, so it runs no sweeps.
+race: ## Run the packages that start goroutines under the race detector; CORE=1 runs only the core of the data plane
+	THOROUGH= CGO_ENABLED=1 $(TEST) -race $(if $(CORE),$(addprefix ./runtime/,ack relay node execution forward replica),$(addprefix ./,$(CONCURRENT)))
+
+stores: build ## Open the stores that the releases wrote
+	go run ./tools/test/compat -bin $(BIN) -built 0
+
+compat: build ## Show that what was stored with a release, and written against one, goes on working; BUILT=1 builds only the latest release
+	go build -o $(BIN)/ ./tools/test/compat ./tools/test/compat/customer
+	$(BIN)/compat -bin $(BIN) $(if $(BUILT),-built $(BUILT))
+	grep -v '^#' tools/test/compat/releases.txt | cat -n | tail -n +$$(($$(cat spec/released/build) - 1)) | tail -n $(or $(BUILT),2) | while read -r number commit; do \
+	  TEST_RELEASE=$$number TEST_RELEASED=$(TEST_BINARIES)/releases/$$(git rev-parse $$commit)/bin $(PART) -count=1 || exit; \
+	done
+
+console: build tools/console/node_modules ## Drive the web console in Chromium against one node and three; CONSOLE_SCREENSHOTS=DIR keeps the screenshots
+	$(PART) -count=1 $(CONSOLEFLAGS) -browser
+
+console-load: build tools/console/node_modules ## Measure what an open console costs a server at full load, and watch its heap for ten minutes; needs Linux
+	$(PART) -count=1 -v -load=10m
+
+typescript: build tools/typescript/node_modules tools/console/node_modules ## Check and test the TypeScript library, and check the sources of the web console
+	./tools/gate/check/run typescript
+	$(PART) -count=1
+
+# The targets that install their programs from conda-forge need micromamba.
+CONDA := micromamba create -q -y -c conda-forge -p
+
+$(BIN)/python:
+	$(CONDA) $(abspath $@) python=3.11 grpcio python-flatbuffers pyarrow-core pandas polars pytest pip ruff=0.14 mypy=1.19
+
+python: build $(BIN)/python ## Check and test the Python library, and run its example from the wheel
+	cd tools/python && PATH=$(abspath $(BIN))/python/bin:$$PATH && ruff check -n && ruff format -n --check && mypy --cache-dir=/dev/null && python -B -m pytest -q
+	TEST_PYTHON=$(abspath $(BIN))/python/bin/python $(PART) -count=1
+
+clientsuite: build $(BIN)/python tools/typescript/node_modules ## Drive the libraries for Go, TypeScript and Python through the faults of three nodes
+	cd tools/typescript && npm run --silent build
+	TEST_PYTHON=$(abspath $(BIN))/python/bin/python $(PART) -count=1
 
 # The Python of tools/models needs these to be checked, and the package onnx has the node tests.
 $(BIN)/onnx:
-	micromamba create -q -y -p $(abspath $@) -c conda-forge python=3.12 onnx=1.21 ruff=0.14 mypy=1.19
+	$(CONDA) $(abspath $@) python=3.12 onnx=1.21 ruff=0.14 mypy=1.19
 
-models: $(BIN)/onnx ## Run ONNX's own node tests, and check the Python that makes the models of the tests; needs micromamba
+models: $(BIN)/onnx ## Run ONNX's own node tests, and check the Python that makes the models of the tests
 	cd tools/models && PATH=$(abspath $<)/bin:$$PATH && ruff check -n && ruff format -n --check && mypy --cache-dir=/dev/null .
-	ONNX_NODE_TESTS=$(abspath $<)/lib/python3.12/site-packages/onnx/backend/test/data/node $(TEST) -count=1 -run=TestNodeTestsOfONNX ./runtime/onnx
-
-$(BIN)/python:
-	micromamba create -q -y -p $(abspath $@) -c conda-forge python=3.11 grpcio python-flatbuffers pyarrow-core pandas polars pytest pip ruff=0.14 mypy=1.19
-
-.PHONY: python clientsuite
-python clientsuite: export TEST_BINARIES := $(abspath $(BIN))
-python: build $(BIN)/python ## Check and test the Python library, and run its example from the wheel; needs micromamba
-	cd tools/python && PATH=$(abspath $(BIN))/python/bin:$$PATH && ruff check -n && ruff format -n --check && mypy --cache-dir=/dev/null && python -B -m pytest -q
-	TEST_PYTHON=$(abspath $(BIN))/python/bin/python $(TEST) -count=1 -run=TestTheWheel ./tools/pack
-
-clientsuite: build $(BIN)/python ## Drive the libraries for Go, TypeScript and Python through the faults of three nodes; needs micromamba, node and npm
-	cd tools/typescript && { test -d node_modules || npm ci --ignore-scripts --no-audit --no-fund; } && npm run --silent build
-	TEST_PYTHON=$(abspath $(BIN))/python/bin/python $(TEST) -count=1 ./tools/clientsuite
-
-.PHONY: console console-load
-console console-load: export TEST_BINARIES := $(abspath $(BIN))
-console: build ## Drive the web console in Chromium against one node and three; CONSOLE_SCREENSHOTS=DIR keeps the screenshots. Needs `make toolchain`
-	go test -vet=off -count=1 -timeout 15m ./tools/console -browser $(CONSOLEFLAGS)
-
-console-load: build ## Measure what an open console costs a server at full load, and watch its heap for ten minutes; needs Linux
-	go test -vet=off -count=1 -timeout 30m -v -run TestUnderLoad ./tools/console -load 10m
-
-$(BIN)/mongodb:
-	micromamba create -q -y -p $(abspath $@) -c conda-forge mongodb=8
-
-.PHONY: mongodb
-mongodb: build $(BIN)/mongodb ## Test the connector against MongoDB; KILLS=30 kills each side so often; needs micromamba
-	MONGOD=$(abspath $(BIN))/mongodb/bin/mongod $(TEST) -count=1 '-run=^Test(AgainstMongoDB|MongoDB)$$|Conforms/MONGODB' \
-	  ./runtime/connector/mongodb ./runtime/connector/connectortest ./tools/test/scenario
-
-$(BIN)/clickhouse/node_modules:
-	npm install --silent --ignore-scripts --prefix $(abspath $(@D)) @chdb/lib-linux-x64-gnu@26.7.3-stable.1
-
-.PHONY: clickhouse
-clickhouse: build $(BIN)/clickhouse/node_modules ## Test the connector against the engine of ClickHouse; KILLS=30 kills each side so often; needs npm and Linux on x86-64
-	go build -o $(BIN)/clickhouse/ ./runtime/connector/clickhouse/clickhousetest/engine
-	CLICKHOUSE=$(abspath $(BIN))/clickhouse $(TEST) -count=1 '-run=^Test(AgainstClickHouse|ClickHouse)$$|Conforms/CLICKHOUSE' \
-	  ./runtime/connector/clickhouse ./runtime/connector/connectortest ./tools/test/scenario
+	ONNX_NODE_TESTS=$(abspath $<)/lib/python3.12/site-packages/onnx/backend/test/data/node $(PART) -count=1
 
 $(BIN)/duckdb:
-	micromamba create -q -y -p $(abspath $@) -c conda-forge duckdb-cli
+	$(CONDA) $(abspath $@) duckdb-cli
 
-duckdb: build $(BIN)/duckdb ## Compare expressions and windows with DuckDB on random tables; needs micromamba
-	DUCKDB=$(abspath $(BIN))/duckdb/bin/duckdb $(TEST) -count=1 ./tools/test/duckdb
+duckdb: build $(BIN)/duckdb ## Compare expressions and windows with DuckDB on random tables
+	DUCKDB=$(abspath $(BIN))/duckdb/bin/duckdb $(PART) -count=1
+
+# MySQL runs as the user nobody, who may be unable to read bin/.
+mysql: build ## Run the tests of MariaDB against MySQL; MYSQLD=/path/to/mysqld names an installed one
+	home=$$(mktemp -d) && trap 'rm -rf "$$home"' EXIT && chmod 755 "$$home" && export MYSQLD="$(or $(MYSQLD),$$home/mysql/bin/mysqld)" && \
+	  $(if $(MYSQLD),,$(CONDA) "$$home/mysql" mysql-server=9.6 &&) \
+	  $(TEST) -count=1 '-run=^TestAgainstTheServer$$|^Test(Databases|EveryRunningConnectorConforms)$$/(?i)mysql' \
+	    ./runtime/connector/mysql ./runtime/connector/connectortest ./tools/test/scenario
+
+$(BIN)/mongodb:
+	$(CONDA) $(abspath $@) mongodb=8
+
+mongodb: build $(BIN)/mongodb ## Test the connector against MongoDB; KILLS=30 kills each side so often
+	MONGOD=$(abspath $(BIN))/mongodb/bin/mongod $(PART) -count=1
 
 $(BIN)/rabbitmq:
-	micromamba create -q -y -p $(abspath $@) -c conda-forge rabbitmq-server=4.2
+	$(CONDA) $(abspath $@) rabbitmq-server=4.2
 
-.PHONY: rabbitmq
-rabbitmq: build $(BIN)/rabbitmq ## Test the connector against RabbitMQ; KILLS=30 kills each side so often; needs micromamba
-	RABBITMQ=$(abspath $(BIN))/rabbitmq $(TEST) -count=1 '-run=^Test(WhatIsParticularToTheBroker|RabbitMQ|EveryRunningConnectorConforms)$$' \
-	  -skip='Conforms/^([^R]|RE)' ./runtime/connector/rabbitmq ./runtime/connector/connectortest ./tools/test/scenario
-
-.PHONY: kills
-kills: export TEST_BINARIES := $(abspath $(BIN))
-kills: build ## Kill Nervix during commands and records, and the servers of JetStream and Redis streams, each KILLS times
-	KILLS=$(or $(KILLS),30) REQUIRE_SERVERS=1 $(TEST) -count=1 '-run=^Test(JetStream|RedisStreams|(Cluster)?Kills.*)$$' ./tools/test/scenario
+rabbitmq: build $(BIN)/rabbitmq ## Test the connector against RabbitMQ; KILLS=30 kills each side so often
+	RABBITMQ=$(abspath $(BIN))/rabbitmq $(PART) -count=1
 
 $(BIN)/lake:
-	micromamba create -q -y -p $(abspath $@) -c conda-forge seaweedfs=4.18 python=3.13 pyiceberg=0.11 pyarrow
+	$(CONDA) $(abspath $@) seaweedfs=4.18 python=3.13 pyiceberg=0.11 pyarrow
 
-.PHONY: lake lake-emulators
-lake: export TEST_BINARIES := $(abspath $(BIN))
-lake: build $(BIN)/lake ## Test Iceberg and objects against SeaweedFS, PyIceberg and PyArrow; KILLS=30 kills each side so often; needs micromamba
-	LAKE=$(abspath $(BIN))/lake $(TEST) -count=1 '-run=^Test(ForeignReadersSeeWhatWasWritten|SeaweedFS)$$' ./runtime/connector/lake ./tools/test/scenario
+lake: build $(BIN)/lake ## Test Iceberg and objects against SeaweedFS, PyIceberg and PyArrow; KILLS=30 kills each side so often
+	LAKE=$(abspath $(BIN))/lake $(PART) -count=1
 
 lake-emulators: ## Test the stores of Azure and GCS against Azurite and fake-gcs-server; needs node and npm
 	test -d $(BIN)/azurite || npm install --prefix $(BIN)/azurite --ignore-scripts --no-audit --no-fund azurite@3.37
 	test -d $(BIN)/gcs || GOBIN=$(abspath $(BIN))/gcs go install github.com/fsouza/fake-gcs-server@v1.56.1
-	AZURITE=$(abspath $(BIN))/azurite/node_modules/.bin/azurite-blob FAKE_GCS=$(abspath $(BIN))/gcs/fake-gcs-server \
-	  $(TEST) -count=1 -run=^TestEmulator ./runtime/connector/lake/storage
+	AZURITE=$(abspath $(BIN))/azurite/node_modules/.bin/azurite-blob FAKE_GCS=$(abspath $(BIN))/gcs/fake-gcs-server $(PART) -count=1
 
-CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd/*.go' 'controlplane/*.go' 'runtime/*.go' ':!*_test.go')))
-race: ## Run the packages with goroutines of their own under the race detector; with SAMPLE, only the simulations of LONGEST
-	CGO_ENABLED=1 $(TEST) -race $(if $(SAMPLE),'-run=Survives?Faults') $(LONGEST)
-	CGO_ENABLED=1 $(TEST) -race $(filter-out $(LONGEST)/,$(addprefix ./,$(CONCURRENT)))
+$(BIN)/clickhouse/node_modules:
+	npm install --silent --ignore-scripts --prefix $(abspath $(@D)) @chdb/lib-linux-x64-gnu@26.7.3-stable.1
 
-generate: ## Write generated/ and the frames of the libraries from spec/, and build the web console
-	go generate ./...
+clickhouse: build $(BIN)/clickhouse/node_modules ## Test the connector against the engine of ClickHouse; KILLS=30 kills each side so often; needs npm and Linux on x86-64
+	go build -o $(BIN)/clickhouse/ ./runtime/connector/clickhouse/clickhousetest/engine
+	CLICKHOUSE=$(abspath $(BIN))/clickhouse $(PART) -count=1
 
-toolchain: ## Install what generation needs below tools/toolchain and tools/console, and check the rest
-	cd tools/toolchain && npm ci --ignore-scripts --no-audit --no-fund
-	cd tools/console && npm ci --ignore-scripts --no-audit --no-fund
-	@command -v capnp >/dev/null || { echo "capnp is missing: apt-get install capnproto"; exit 1; }
-	@command -v python3 >/dev/null || { echo "python3 is missing: apt-get install python3"; exit 1; }
+kills: build ## Kill Nervix during commands, records and a restore, and the servers of JetStream and Redis streams, each KILLS times
+	KILLS=$(or $(KILLS),30) REQUIRE_SERVERS=1 $(TEST) -count=1 '-run=^Test(JetStream|RedisStreams|(Cluster)?Kills.*)$$' ./tools/test/scenario
+	$(PART) -count=1 -backup-faults=0
 
-CHECKS ?= text tidy code vulnerabilities
-check: ## Wording, formatting, import rules and tidiness; vet and static analysis; known vulnerabilities
-	./tools/gate/check/run $(CHECKS)
-
-compat: build ## Show that what was stored with a release, and written against one, goes on working
-	go build -o $(BIN)/ ./tools/test/compat ./tools/test/compat/customer
-	$(BIN)/compat -bin $(BIN)
-	$(TEST) -run='TestRollingUpgrade|TestArchivesOfReleases' ./tools/test/scenario \
-	  -released=$(TEST_BINARIES)/releases/$$(git rev-parse $$(tail -n 1 tools/test/compat/releases.txt))/bin
+cluster-times: build ## Measure how long commands and failovers take on three nodes
+	$(PART) -count=1 -v -parallel=1 -timed-commands=500 -timed-failovers=6
 
 SCALE ?= 1
 BASE ?=
@@ -229,7 +277,7 @@ soak: build ## Run a disturbed server for DURATION and judge it; SOAKFLAGS='-ove
 LOSSES ?= 200
 soak-cluster: build ## Kill, freeze, wipe, cut off, drain and alter three nodes for DURATION and at least LOSSES times; needs Linux and iproute2
 	go test -vet=off -c -o $(BIN)/scenario.test ./tools/test/scenario
-	cd tools/test/scenario && TEST_BINARIES=$(abspath $(BIN)) unshare --net --map-root-user $(abspath $(BIN))/scenario.test -test.v -test.timeout 0 \
+	cd tools/test/scenario && unshare --net --map-root-user $(abspath $(BIN))/scenario.test -test.v -test.timeout 0 \
 	  -test.run '^TestNoRecordIsLostWithItsNode$$' -namespaces -losses $(LOSSES) -losses-for $(DURATION)
 
 FUZZTIME ?= 20s

@@ -4,7 +4,6 @@ import (
 	"runtime"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -71,12 +70,10 @@ func TestHostileTexts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var before, after runtime.MemStats
 			runtime.ReadMemStats(&before)
-			start := time.Now()
 			_, err := grammar.Parse(test.text)
 			require.ErrorIs(t, err, test.code)
 			require.LessOrEqual(t, len(leaves(err)), 100)
 			require.Less(t, len(err.Error()), 100_000)
-			require.Less(t, time.Since(start), 20*time.Second)
 			runtime.ReadMemStats(&after)
 			require.Less(t, after.TotalAlloc-before.TotalAlloc, uint64(1<<30))
 		})

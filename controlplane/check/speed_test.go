@@ -5,11 +5,11 @@ import (
 	"runtime"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/check"
+	"nervix/tools/harness/effort"
 )
 
 // long writes a valid script of about so many statements: pipelines of ten models each.
@@ -35,14 +35,18 @@ CREATE JUNCTION large_%[1]d FROM orders_%[1]d BRANCHED BY tenant_%[1]d
 	return text.String()
 }
 
-// Ten thousand statements are judged within seconds, in a transaction or one by one; the bound is
-// generous, because other tests run beside this one.
+// The work grows only with the number of statements, in a transaction or one by one. BenchmarkScript has the time.
 func TestLongScripts(t *testing.T) {
-	script := long(10_000)
-	for _, text := range []string{script, strings.Replace(script, "USE long;", "USE long; BEGIN;", 1) + "COMMIT;"} {
-		began := time.Now()
-		require.Empty(t, check.New(check.Options{}).Script(text, unwatched))
-		require.Less(t, time.Since(began), 30*time.Second)
+	statements := effort.Times(1000, 10_000)
+	for _, inTransaction := range []bool{false, true} {
+		work := func(statements int) uint64 {
+			script := long(statements)
+			if inTransaction {
+				script = strings.Replace(script, "USE long;", "USE long; BEGIN;", 1) + "COMMIT;"
+			}
+			return effort.Allocated(func() { require.Empty(t, check.New(check.Options{}).Script(script, unwatched)) })
+		}
+		require.Less(t, work(statements), 15*work(statements/10))
 	}
 }
 

@@ -17,11 +17,12 @@ import (
 	"nervix/controlplane/session/sessiontest"
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
+	"nervix/tools/harness/effort"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-const patience = 10 * time.Second
+const patience = effort.Patience
 
 // background is a context that no test outlives.
 func background(t *testing.T) context.Context {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"sync"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -17,7 +18,9 @@ import (
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-func TestSoleVoterLeadsAtOnceAndResumes(t *testing.T) {
+func TestSoleVoterLeadsAtOnceAndResumes(t *testing.T) { synctest.Test(t, leadsAtOnceAndResumes) }
+
+func leadsAtOnceAndResumes(t *testing.T) {
 	fs := vfs.NewMem()
 	begin := time.Now()
 	s := openSeat(t, fs, nil)

@@ -18,12 +18,13 @@ import (
 	"nervix/controlplane/session/frames"
 	"nervix/controlplane/session/sessiontest"
 	wire "nervix/generated/session"
+	"nervix/tools/harness/effort"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // patience bounds every wait of a test.
-const patience = 10 * time.Second
+const patience = effort.Patience
 
 // raw is a client that sends what it is told, right or wrong.
 type raw struct {

@@ -7,7 +7,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/cockroachdb/datadriven"
 	"github.com/stretchr/testify/require"
@@ -16,6 +15,7 @@ import (
 	"nervix/generated/statement"
 	"nervix/grammar"
 	"nervix/grammar/format"
+	"nervix/tools/harness/effort"
 )
 
 // The layout, by example.
@@ -149,19 +149,22 @@ func TestMistakes(t *testing.T) {
 	require.ErrorContains(t, err, "end of statement")
 }
 
-// The time grows with the length of the text, also where units nest or lines never end.
+// The work grows with the length of the text, also where units nest or lines never end.
 func TestLinear(t *testing.T) {
-	nested := "CREATE SUBSCRIPTION s TO r WHERE " + strings.Repeat("(", 400) + "a" + strings.Repeat(")", 400)
-	chain := "CREATE SUBSCRIPTION s TO r WHERE a" + strings.Repeat(" AND b", 400)
-	fields := "CREATE SCHEMA s (f0 I64"
-	for i := range 5_000 {
-		fields += fmt.Sprintf(", f%d STRING // %d\n", i+1, i)
+	nested := func(n int) string {
+		return "CREATE SUBSCRIPTION s TO r WHERE " + strings.Repeat("(", 40*n) + "a" + strings.Repeat(")", 40*n)
 	}
-	fields += ")"
-	for _, text := range []string{nested, chain, fields} {
-		began := time.Now()
-		check(t, text)
-		require.Less(t, time.Since(began), 20*time.Second)
+	chain := func(n int) string { return "CREATE SUBSCRIPTION s TO r WHERE a" + strings.Repeat(" AND b", 40*n) }
+	fields := func(n int) string {
+		text := "CREATE SCHEMA s (f0 I64"
+		for i := range 500 * n {
+			text += fmt.Sprintf(", f%d STRING // %d\n", i+1, i)
+		}
+		return text + ")"
+	}
+	for _, text := range []func(int) string{nested, chain, fields} {
+		short, long := text(1), text(10)
+		require.Less(t, effort.Allocated(func() { check(t, long) }), 20*effort.Allocated(func() { check(t, short) }), short[:40])
 	}
 }
 

@@ -106,8 +106,8 @@ func TestHeldIngestorsAndFailingConnectionsShow(t *testing.T) {
 // TestPauseLimits shows that an entity pause and a domain pause have limits of their own.
 func TestPauseLimits(t *testing.T) {
 	for name, whole := range map[string]bool{"entity": false, "domain": true} {
-		t.Run(name, func(t *testing.T) {
-			b := newBench(t)
+		inBubble(t, func(t *testing.T, b *bench) {
+			t.Log("the pause of the", name)
 			b.host.config.GateTimeout, b.host.config.DrainTimeout = time.Minute, time.Minute
 			if whole {
 				b.host.config.DrainTimeout = 20 * time.Millisecond

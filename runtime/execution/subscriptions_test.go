@@ -34,8 +34,9 @@ func TestStopDeliversWhatItDrains(t *testing.T) {
 
 // TestStopWaitsForNoSubscriber has a subscriber that takes nothing: the domain stops well before
 // its drain would give up, and the sink still gets the row.
-func TestStopWaitsForNoSubscriber(t *testing.T) {
-	b := newBench(t)
+func TestStopWaitsForNoSubscriber(t *testing.T) { inBubble(t, stopWaitsForNoSubscriber) }
+
+func stopWaitsForNoSubscriber(t *testing.T, b *bench) {
 	b.host.config.DrainTimeout = time.Minute
 	b.run(b.with(base(), "pass", &revision.Junction{}, revision.Route{Relay: 1, Construction: inherit(0, 1), Flush: immediate, OnError: logged}))
 	ended := make(chan error, 1)

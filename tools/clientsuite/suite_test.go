@@ -66,7 +66,7 @@ func TestLibraries(t *testing.T) {
 	if python == "" {
 		t.Skip("make clientsuite drives the libraries")
 	}
-	page, err := launch.LastingAddress()
+	page, err := launch.FreeAddress()
 	require.NoError(t, err)
 	s := &stage{proxies: &proxies{front: map[string]string{}, back: map[string]string{}}, libraries: libraries(t, python, page)}
 	s.Cluster, err = localcluster.New(t.Context(), t.TempDir(), localcluster.Config{

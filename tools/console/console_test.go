@@ -111,7 +111,7 @@ func onOne(t *testing.T, file, password string) {
 	n := node{Name: "node-1"}
 	for _, address := range []*string{&n.Console, &n.HTTP, &n.Session} {
 		var err error
-		*address, err = launch.LastingAddress()
+		*address, err = launch.FreeAddress()
 		require.NoError(t, err)
 	}
 	var server *launch.Server

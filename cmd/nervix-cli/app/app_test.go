@@ -11,7 +11,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/apache/arrow-go/v18/arrow"
 	"github.com/apache/arrow-go/v18/arrow/array"
@@ -24,12 +23,13 @@ import (
 	"nervix/controlplane/session/sessiontest"
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
+	"nervix/tools/harness/effort"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
 // patience bounds everything that should end by itself.
-const patience = 20 * time.Second
+const patience = effort.Patience
 
 // run is one run of the client against a server.
 type run struct {

@@ -27,10 +27,11 @@ import (
 	"nervix/controlplane/session"
 	"nervix/controlplane/session/sessiontest"
 	wire "nervix/generated/session"
+	"nervix/tools/harness/effort"
 )
 
 // patience bounds everything that should happen by itself.
-const patience = 2 * time.Minute
+const patience = effort.Patience
 
 // seat is a person at a pseudo-terminal with a shell and a server behind it.
 type seat struct {

@@ -7,7 +7,6 @@ import (
 	"net"
 	"net/http"
 	"testing"
-	"time"
 
 	"github.com/coder/websocket"
 	"github.com/stretchr/testify/require"
@@ -16,10 +15,11 @@ import (
 	"nervix/controlplane/session"
 	"nervix/controlplane/session/frames"
 	wire "nervix/generated/session"
+	"nervix/tools/harness/effort"
 )
 
 // patience bounds each wait of a Socket.
-const patience = 30 * time.Second
+const patience = effort.Patience
 
 // Web is where a server takes sessions over WebSocket.
 type Web struct {

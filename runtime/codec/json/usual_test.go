@@ -26,7 +26,7 @@ var usualRecords = []string{
 // twins returns a decoder with vectors and one without.
 func twins(t testing.TB) (vectors, plain *Decoder) {
 	if !hasVectors() {
-		t.Skip("this processor runs only the plain code")
+		t.Skip("this machine has a processor that runs only the plain code")
 	}
 	plain = decoder(t, false, declared{"i", datatype.KindI64, true}, declared{"s", datatype.KindString, true},
 		declared{"d", datatype.KindF64, true}, declared{"t", datatype.KindDatetime, true}, declared{"k", datatype.KindString, true})

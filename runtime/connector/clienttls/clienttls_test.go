@@ -20,9 +20,10 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/net/certificate/certificatetest"
+	"nervix/tools/harness/effort"
 )
 
-const patience = 20 * time.Second
+const patience = effort.Patience
 
 // all are the names of a system that has every part.
 var all = Names{

@@ -11,11 +11,12 @@ import (
 	"nervix/generated/driver"
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
+	"nervix/tools/harness/effort"
 )
 
 const (
 	// Patience bounds every wait for something that must happen.
-	Patience = 30 * time.Second
+	Patience = effort.Patience
 	// window is the MAX of the parallel modes.
 	window = 4
 )

@@ -24,11 +24,12 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/budget"
 	"nervix/runtime/connector"
+	"nervix/tools/harness/effort"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 
-const patience = 10 * time.Second
+const patience = effort.Patience
 
 // graph is an Admission that keeps what it got.
 type graph struct {

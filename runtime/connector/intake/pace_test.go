@@ -91,7 +91,7 @@ func dialSite(t *testing.T, options Options) net.Conn {
 	conn, err := net.Dial("tcp", strings.TrimPrefix(serve(t, options).url, "http://"))
 	require.NoError(t, err)
 	t.Cleanup(func() { _ = conn.Close() })
-	require.NoError(t, conn.SetDeadline(time.Now().Add(6*patience)))
+	require.NoError(t, conn.SetDeadline(time.Now().Add(patience)))
 	return conn
 }
 

@@ -19,9 +19,10 @@ import (
 	"nervix/generated/revision"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/connectortest"
+	"nervix/tools/harness/effort"
 )
 
-const patience = 20 * time.Second
+const patience = effort.Patience
 
 func TestMain(m *testing.M) {
 	goleak.VerifyTestMain(m)

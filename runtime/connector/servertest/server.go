@@ -10,11 +10,13 @@ import (
 	"strconv"
 	"syscall"
 	"time"
+
+	"nervix/tools/harness/effort"
 )
 
 const (
 	// patience bounds the start and the end of a process.
-	patience = time.Minute
+	patience = effort.Patience
 	// The system gives none of these ports to outgoing connections, and tools/harness/launch uses higher ones.
 	firstPort, ports = 9300, 1700
 )

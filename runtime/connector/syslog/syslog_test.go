@@ -89,7 +89,7 @@ func free(t *testing.T, protocol string) string {
 	}
 	probe, err := net.ListenPacket("udp", "127.0.0.2:"+port)
 	if err != nil {
-		t.Skip("127.0.0.2 is no address of this machine")
+		t.Skip("this machine has only one loopback address")
 	}
 	require.NoError(t, probe.Close())
 	return "127.0.0.2:" + port

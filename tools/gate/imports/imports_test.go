@@ -53,6 +53,11 @@ var guarded = []struct {
 	{"runtime/execution", []string{"controlplane", "cmd", "tools"}},
 }
 
+// unwanted lists packages that another one must not depend on, not even indirectly.
+var unwanted = map[string][]string{
+	"nervix/cmd/nervix-cli": {"go.etcd.io/raft/v3", "nervix/controlplane/state"},
+}
+
 // trespass returns why guarded forbids an import; empty when it does not.
 func trespass(importer, imported string) string {
 	for _, rule := range guarded {
@@ -90,6 +95,10 @@ func TestImportRules(t *testing.T) {
 	for _, p := range list(t) {
 		layer := layerOf(p.ImportPath)
 		for _, imported := range p.Imports {
+			// TestProgramsContainNoHarness keeps the helpers of tests out of the programs.
+			if imported == "nervix/tools/harness/effort" && strings.HasSuffix(p.ImportPath, "test") {
+				continue
+			}
 			if fault := cmp.Or(breach(layer, imported), trespass(p.ImportPath, imported)); fault != "" {
 				t.Errorf("%s imports %s: %s", p.ImportPath, imported, fault)
 			}
@@ -99,6 +108,11 @@ func TestImportRules(t *testing.T) {
 				if slices.Contains(models, dependency) {
 					t.Errorf("%s depends on %s: programs of users compile no Model, statement or replicated record", p.ImportPath, dependency)
 				}
+			}
+		}
+		for _, heavy := range unwanted[p.ImportPath] {
+			if slices.Contains(p.Deps, heavy) {
+				t.Errorf("%s depends on %s, which it does not need and which is expensive to compile", p.ImportPath, heavy)
 			}
 		}
 		if layer != "runtime" {

@@ -12,7 +12,7 @@ import (
 // listing makes go list print each package and test program with all that it imports.
 const listing = `{{.ImportPath}} {{join .Deps " "}}`
 
-func printAffected(modules []module, _ []string) error {
+func printAffected(modules []module) error {
 	changed, err := output(".", "sh", "-c", "git diff --name-only --no-renames HEAD && git ls-files --others --exclude-standard")
 	if err != nil {
 		return err

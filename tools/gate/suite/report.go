@@ -34,15 +34,19 @@ type event struct {
 // report is the writer for the output of go test -json.
 type report struct {
 	out io.Writer
+	// verbose shows the output of tests that pass, such as measurements.
+	verbose bool
 	// partial is a line whose end has not come yet.
 	partial []byte
 	// said is the output of what still runs, by package and test.
 	said map[string]map[string][]byte
 	// counts are the tests by their result; skipped has the package of each skipped test, by the reason.
-	counts   map[string]int
-	skipped  map[string][]string
-	failed   []string
-	packages []event
+	counts  map[string]int
+	skipped map[string][]string
+	failed  []string
+	// unrun are the whole tests that were skipped for another reason than the machine.
+	unrun           []string
+	packages, tests []event
 }
 
 func newReport(out io.Writer) *report {
@@ -91,7 +95,15 @@ func (r *report) take(e event) {
 
 func (r *report) endTest(e event, said string) {
 	r.counts[e.Action]++
+	whole := !strings.Contains(e.Test, "/")
+	if whole {
+		r.tests = append(r.tests, e)
+	}
 	switch e.Action {
+	case "pass":
+		if r.verbose {
+			fmt.Fprint(r.out, said)
+		}
 	case "fail":
 		// The logs of servers bury the cause, so the summary repeats it.
 		r.failed = append(r.failed, strings.TrimSpace(e.Package+" "+e.Test+"\n"+cause.FindString(said)))
@@ -101,6 +113,9 @@ func (r *report) endTest(e event, said string) {
 		if found := logged.FindAllStringSubmatch(said, -1); found != nil {
 			reason = found[len(found)-1][1]
 		}
+		if whole && !strings.HasPrefix(reason, "this machine") {
+			r.unrun = append(r.unrun, e.Package+" "+e.Test)
+		}
 		if found := missing.FindStringSubmatch(reason); found != nil {
 			reason += ": apt-get install " + cmp.Or(providers[found[1]], found[1])
 		}
@@ -108,12 +123,17 @@ func (r *report) endTest(e event, said string) {
 	}
 }
 
-func (r *report) sumUp() {
-	slices.SortStableFunc(r.packages, func(a, b event) int { return cmp.Compare(b.Elapsed, a.Elapsed) })
-	fmt.Fprintln(r.out, "\nThe slowest packages:")
-	for _, e := range r.packages[:min(10, len(r.packages))] {
-		fmt.Fprintf(r.out, "      %-50s %6.1fs\n", e.Package, e.Elapsed)
+func (r *report) slowest(kind string, ended []event) {
+	slices.SortStableFunc(ended, func(a, b event) int { return cmp.Compare(b.Elapsed, a.Elapsed) })
+	fmt.Fprintf(r.out, "\nThe slowest %s:\n", kind)
+	for _, e := range ended[:min(10, len(ended))] {
+		fmt.Fprintf(r.out, "      %-50s %6.1fs\n", e.Package+" "+e.Test, e.Elapsed)
 	}
+}
+
+func (r *report) sumUp() {
+	r.slowest("tests", r.tests)
+	r.slowest("packages", r.packages)
 	fmt.Fprintf(r.out, "\n%d packages: %d tests passed, %d failed, %d skipped\n", len(r.packages), r.counts["pass"], r.counts["fail"], r.counts["skip"])
 	for _, reason := range slices.Sorted(maps.Keys(r.skipped)) {
 		packages := slices.Compact(slices.Sorted(slices.Values(r.skipped[reason])))

@@ -2,8 +2,14 @@ package effort
 
 import (
 	"os"
+	"runtime"
 	"strconv"
+	"time"
 )
+
+// Patience bounds every wait of a test for something that must happen. A wait ends with its condition, so this long
+// bound costs time only in a test that fails, and a busy machine fails none.
+const Patience = 2 * time.Minute
 
 // Times returns the first number, or the second under THOROUGH=1.
 func Times[N int | uint64](usual, thorough N) N {
@@ -11,6 +17,16 @@ func Times[N int | uint64](usual, thorough N) N {
 		return thorough
 	}
 	return usual
+}
+
+// Allocated returns the bytes that a function allocates. Unlike its time, that measure of work is the same on every
+// machine. No other test may run meanwhile.
+func Allocated(work func()) uint64 {
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	work()
+	runtime.ReadMemStats(&after)
+	return after.TotalAlloc - before.TotalAlloc
 }
 
 // Kills returns the length of a series of kills: $KILLS, or else that of the sample which make test and CI run.

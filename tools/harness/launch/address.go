@@ -4,49 +4,57 @@ import (
 	"errors"
 	"math/rand/v2"
 	"net"
+	"slices"
 	"strconv"
 	"sync"
 )
 
-// The ports from which addresses are taken. The system gives none of them to outgoing connections.
+// Addresses are taken in blocks from these ports. The system gives none of them to outgoing connections.
 const (
-	firstPort = 20000
-	ports     = 12000
-	// firstLastingPort begins the ports below those.
-	firstLastingPort = 11000
-	// storedPorts begins a hundred that are left out, because the stores of tools/test/compat name them.
-	storedPorts = 25900
+	firstPort, lastPort = 11000, 32000
+	blockSize           = 100
 )
 
-// given are the ports that this process has handed out, so that one stays free while no server
-// listens on it, such as between two runs of a server.
-var given = struct {
-	mu    sync.Mutex
-	ports map[int]bool
-}{ports: map[int]bool{}}
+// storedBlocks are left out, because the stores of tools/test/compat name their ports.
+var storedBlocks = []int{25900, 26900}
 
-// FreeAddress finds a loopback address that is free now and that the process gets only once.
-func FreeAddress() (string, error) { return freeAddress(firstPort, ports) }
-
-// LastingAddress is like FreeAddress, for a server that is away for seconds while others dial it. The
-// many single servers of other test processes never take such a port meanwhile.
-func LastingAddress() (string, error) {
-	return freeAddress(firstLastingPort, firstPort-firstLastingPort)
+// owned are the blocks of this process. A process claims a block by holding the UDP port at its start until it ends.
+// No other process then takes a port of the block, not even before a server has bound it or between two runs of a server.
+var owned struct {
+	mu     sync.Mutex
+	claims []net.PacketConn
+	// last is the port that was looked at last. It is the end of a block, or 0, when a new block is needed.
+	last int
 }
 
-func freeAddress(first, count int) (string, error) {
-	given.mu.Lock()
-	defer given.mu.Unlock()
+// FreeAddress returns a free loopback address, which no other call returns in any process while this process lives.
+func FreeAddress() (string, error) {
+	owned.mu.Lock()
+	defer owned.mu.Unlock()
 	for range 1000 {
-		port := first + rand.IntN(count)
-		if given.ports[port] || port/100 == storedPorts/100 {
+		if owned.last == 0 || owned.last%blockSize == blockSize-1 {
+			claimBlock()
 			continue
 		}
-		listener, err := net.Listen("tcp", "127.0.0.1:"+strconv.Itoa(port))
+		owned.last++
+		listener, err := net.Listen("tcp", loopback(owned.last))
 		if err == nil {
-			given.ports[port] = true
 			return listener.Addr().String(), listener.Close()
 		}
 	}
 	return "", errors.New("no free port was found")
 }
+
+// claimBlock tries one random block.
+func claimBlock() {
+	first := firstPort + blockSize*rand.IntN((lastPort-firstPort)/blockSize)
+	if slices.Contains(storedBlocks, first) {
+		return
+	}
+	claim, err := net.ListenPacket("udp", loopback(first))
+	if err == nil {
+		owned.claims, owned.last = append(owned.claims, claim), first
+	}
+}
+
+func loopback(port int) string { return "127.0.0.1:" + strconv.Itoa(port) }

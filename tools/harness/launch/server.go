@@ -10,15 +10,12 @@ import (
 	"path/filepath"
 	"syscall"
 	"time"
+
+	"nervix/tools/harness/effort"
 )
 
-const (
-	// readyPatience bounds the start of the server, stopPatience its clean end.
-	readyPatience = 20 * time.Second
-	stopPatience  = 20 * time.Second
-	// probe is the interval between two looks at /readyz.
-	probe = 20 * time.Millisecond
-)
+// probe is the interval between two looks at /readyz.
+const probe = 20 * time.Millisecond
 
 // AnyConsolePort keeps a server off the default port of --console-listen. It is a variable of the environment, because
 // released servers refuse the flag.
@@ -76,7 +73,7 @@ func Start(ctx context.Context, binary, directory string, flags ...string) (*Ser
 
 // ready waits until /readyz answers with 200.
 func (s *Server) ready(ctx context.Context) error {
-	ctx, cancel := context.WithTimeout(ctx, readyPatience)
+	ctx, cancel := context.WithTimeout(ctx, effort.Patience)
 	defer cancel()
 	ticker := time.NewTicker(probe)
 	defer ticker.Stop()
@@ -88,7 +85,7 @@ func (s *Server) ready(ctx context.Context) error {
 		case <-s.ended:
 			return fmt.Errorf("the server ended at its start: %v\n%s", s.result, s.Output())
 		case <-ctx.Done():
-			return fmt.Errorf("the server was not ready within %s\n%s", readyPatience, s.Output())
+			return fmt.Errorf("the server was not ready within %s\n%s", effort.Patience, s.Output())
 		case <-ticker.C:
 		}
 	}
@@ -114,10 +111,10 @@ func (s *Server) Stop() error {
 	_ = s.command.Process.Signal(syscall.SIGTERM)
 	select {
 	case <-s.ended:
-	case <-time.After(stopPatience):
+	case <-time.After(effort.Patience):
 		_ = s.command.Process.Kill()
 		<-s.ended
-		return fmt.Errorf("the server did not end within %s of SIGTERM\n%s", stopPatience, s.Output())
+		return fmt.Errorf("the server did not end within %s of SIGTERM\n%s", effort.Patience, s.Output())
 	}
 	if s.result != nil {
 		return fmt.Errorf("the server ended with %w\n%s", s.result, s.Output())

@@ -12,15 +12,15 @@ import (
 	"strings"
 	"syscall"
 	"testing"
-	"time"
 
 	"nervix/cmd/nervix-cli/cluster"
 	"nervix/controlplane/client"
+	"nervix/tools/harness/effort"
 	"nervix/tools/harness/launch"
 )
 
 // patience bounds the founding of a cluster and the end of a process, on a machine that is busy.
-const patience = time.Minute
+const patience = effort.Patience
 
 // Config describes a cluster.
 type Config struct {
@@ -124,7 +124,7 @@ func (c *Cluster) newNode() (_ *Node, err error) {
 		}
 	}
 	for _, address := range []*string{&n.Endpoint, &n.Session, &n.Console, &n.HTTP, &n.HTTPS, &n.Observability} {
-		if *address, err = launch.LastingAddress(); err != nil {
+		if *address, err = launch.FreeAddress(); err != nil {
 			return nil, err
 		}
 		if n.host != nil {

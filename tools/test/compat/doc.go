@@ -15,7 +15,8 @@
 //   - flags, metrics and the exported API: nothing may vanish or change its type; more is welcome;
 //   - stores: what the release wrote opens whole and goes on (testdata/COMMIT).
 //
-// make compat then upgrades a running cluster of the latest release: TestRollingUpgrade of tools/test/scenario.
+// make compat then upgrades a running cluster of each release that can run beside this build:
+// TestRollingUpgrade of tools/test/scenario.
 // TestArchivesOfReleasesAreRestored beside it restores the backups in testdata.
 //
 // A deliberate difference stands in corrections.txt with its reason. compat judges nothing else: a script

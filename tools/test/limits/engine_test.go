@@ -23,10 +23,11 @@ import (
 	"nervix/runtime/execution"
 	"nervix/runtime/pause"
 	"nervix/runtime/report"
+	"nervix/tools/harness/effort"
 )
 
 // patience bounds every wait of the tests.
-const patience = 60 * time.Second
+const patience = effort.Patience
 
 // engine runs a graph without control plane or listeners.
 type engine struct {

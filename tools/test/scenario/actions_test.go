@@ -265,7 +265,7 @@ func request(ts *testscript.TestScript, neg bool, args []string) error {
 }
 
 func send(given map[string]string, method, url, body string) (int, string, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), stretched(endPatience))
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	r, err := http.NewRequestWithContext(ctx, method, url, strings.NewReader(body))
 	if err != nil {
@@ -308,19 +308,13 @@ func gone(ts *testscript.TestScript, neg bool, args []string) error {
 // eventually repeats an action until it passes. The pauses grow to 50 ms.
 func eventually(actions map[string]action) action {
 	return func(ts *testscript.TestScript, neg bool, args []string) error {
-		patience := 10 * time.Second
-		if len(args) > 0 {
-			if given, err := time.ParseDuration(args[0]); err == nil {
-				patience, args = given, args[1:]
-			}
-		}
 		if len(args) > 0 && args[0] == "!" {
 			neg, args = !neg, args[1:]
 		}
 		if len(args) == 0 || actions[args[0]] == nil {
-			return errors.New("usage: eventually [TIMEOUT] [!] COMMAND…")
+			return errors.New("usage: eventually [!] COMMAND…")
 		}
-		deadline := time.Now().Add(stretched(patience))
+		deadline := time.Now().Add(patience)
 		for pause := glance; ; pause = min(2*pause, 50*time.Millisecond) {
 			err := actions[args[0]](ts, neg, args[1:])
 			if err == nil || time.Now().After(deadline) {

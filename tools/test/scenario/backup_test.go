@@ -203,7 +203,7 @@ func TestLargeArchiveNeedsLittleMemory(t *testing.T) {
 	c.until("no archive is left", isEmpty("staging"))
 	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", c.Nodes[0].PID()))
 	if err != nil {
-		t.Skip("the system does not tell the peak of a process")
+		t.Skip("this machine does not tell the peak of a process")
 	}
 	peak, err := strconv.Atoi(string(regexp.MustCompile(`VmHWM:\s*(\d+) kB`).FindSubmatch(status)[1]))
 	c.must(err)

@@ -102,7 +102,7 @@ func TestThawedLeaderStopsExecuting(t *testing.T) {
 	c.must(err)
 	broker.Start()
 	t.Cleanup(broker.Shutdown)
-	require.True(t, broker.ReadyForConnections(readyPatience))
+	require.True(t, broker.ReadyForConnections(patience))
 	connections := func(count int) (ids []uint64) {
 		c.must(c.Until(c.ctx, func() error {
 			open, err := broker.Connz(nil)

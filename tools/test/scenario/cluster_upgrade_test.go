@@ -2,33 +2,41 @@ package scenario
 
 import (
 	"errors"
-	"flag"
 	"fmt"
 	"maps"
 	"net/http"
+	"os"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/client"
+	"nervix/controlplane/state"
 	"nervix/generated/failure"
 	"nervix/tools/harness/localcluster"
 )
 
-var released = flag.String("released", "", "directory of the programs of the latest release; empty skips TestRollingUpgrade")
+// releasedPrograms returns the directory with the programs of the release that make compat upgrades from, and its number.
+// An upgrade raises the release of the cluster only if this build has a higher number; see spec/released/README.md.
+func releasedPrograms(t *testing.T) (directory string, number int) {
+	number, err := strconv.Atoi(os.Getenv("TEST_RELEASE"))
+	if err != nil {
+		t.Skip("needs a release: make compat")
+	}
+	return os.Getenv("TEST_RELEASED"), number
+}
 
 // TestRollingUpgrade replaces the nodes of a released cluster one by one. In each mixture each build leads in turn,
 // and rows, drains and a STOP cross all three nodes. One domain takes rows and one window stays open all the while,
 // also when the release of the cluster is raised and the window gets a replica.
 func TestRollingUpgrade(t *testing.T) {
-	if *released == "" {
-		t.Skip("needs the latest release: make compat")
-	}
+	released, release := releasedPrograms(t)
 	config := lasting
-	config.Binaries = *released
+	config.Binaries = released
 	c := startCluster(t, config)
 	// Every node takes a row before the upgrade, after each of its three steps, and when the owner of the window has lost its disk.
 	const counted = 15
@@ -52,13 +60,16 @@ func TestRollingUpgrade(t *testing.T) {
 		n.Binaries = binaries
 		c.restart(n)
 		load.flows()
-		if upgraded < 2 {
-			c.showsRelease(n, 2)
+		if upgraded < 2 && release == 2 {
 			c.refusesPipe(n, c.Nodes[1])
 			if upgraded == 0 { // later parts drain the older node
 				c.showsTrafficOfOlder(n, c.Nodes[1], "window processor", "total")
 			}
-			require.Contains(t, strings.Join(c.status(n).Sections["warnings"], "\n"), "are upgraded or dropped: ")
+		}
+		if upgraded < 2 {
+			c.showsRelease(n, release)
+			warned := strings.Contains(strings.Join(c.status(n).Sections["warnings"], "\n"), "are upgraded or dropped: ")
+			require.Equal(t, release < state.ReleaseOfBuild, warned)
 			c.part(fmt.Sprintf("new%d_%s", upgraded+1, leading(c.settle())), alterationsLoseNoRow)
 			c.electOtherBuild()
 			load.flows()
@@ -68,7 +79,7 @@ func TestRollingUpgrade(t *testing.T) {
 	}
 
 	for _, n := range c.Nodes {
-		c.showsRelease(n, 3)
+		c.showsRelease(n, state.ReleaseOfBuild)
 	}
 	c.run(countsRows)
 	c.shows(c.Nodes[1], "a replica of the window", func(s localcluster.Status) bool {
@@ -84,10 +95,13 @@ func TestRollingUpgrade(t *testing.T) {
 	c.run("STOP;")
 	require.Equal(t, map[int]int{1<<counted - 1: 1}, line{c, totals}.arrived())
 
+	if release == state.ReleaseOfBuild {
+		return
+	}
 	// The way back is closed now, and the node says so.
 	late := c.Nodes[1]
 	c.must(late.Wipe())
-	late.Binaries = *released
+	late.Binaries = released
 	c.must(late.Start())
 	c.must(c.Until(c.ctx, func() error {
 		if !strings.Contains(late.Output(), "uses another wire contract") {
@@ -99,10 +113,8 @@ func TestRollingUpgrade(t *testing.T) {
 
 // TestRollingUpgradeLetsANodeGoBack has a node of the release take its whole state from a snapshot of this build.
 func TestRollingUpgradeLetsANodeGoBack(t *testing.T) {
-	if *released == "" {
-		t.Skip("needs the latest release: make compat")
-	}
-	config := localcluster.Config{Binaries: *released, Settings: maps.Clone(lasting.Settings)}
+	released, release := releasedPrograms(t)
+	config := localcluster.Config{Binaries: released, Settings: maps.Clone(lasting.Settings)}
 	config.Settings["snapshot-log-entries"] = "100"
 	c := startCluster(t, config)
 	for _, n := range c.Nodes[:2] {
@@ -114,18 +126,20 @@ func TestRollingUpgradeLetsANodeGoBack(t *testing.T) {
 	}
 	leader := c.settle()
 	c.run(createRelay("totals"))
-	refused(t, c.ctx, c.session(client.Config{}), countsRows, failure.CodeReleasePending)
+	if release == 2 {
+		refused(t, c.ctx, c.session(client.Config{}), countsRows, failure.CodeReleasePending)
+	}
 	for before := c.status(leader).Applied; c.status(leader).Applied < before+150; {
 		c.run(slices.Repeat([]string{createRelay("passing"), "DROP RELAY passing;"}, 5)...)
 	}
 
 	back := c.Running(leader, c.Nodes[2])[0]
 	c.must(back.Wipe())
-	back.Binaries = *released
+	back.Binaries = released
 	require.Same(t, leader, c.startAll())
 	c.holds(c.Nodes, "totals")
 	c.takes(c.Nodes...)
-	c.showsRelease(leader, 2)
+	c.showsRelease(leader, release)
 }
 
 const countsRows = "CREATE WINDOW PROCESSOR counted FROM rows WIDTH 99 MESSAGES STEP 99 MESSAGES UNBRANCHED TO totals SET id = count(*) ON MESSAGE ERROR LOG;"

@@ -54,8 +54,7 @@
 //	                             lines that a race may or may not produce
 //	guest DIRECTORY              write the modules of tools/test/guest there: guest.wasm, plain.wasm and second.wasm
 //	gone FILE                    assert that the file does not exist
-//	eventually [TIMEOUT] [!] COMMAND…
-//	                             repeat any of these commands until it passes (default 10s)
+//	eventually [!] COMMAND…      repeat any of these commands until it passes
 //
 // await only waits. A script that receives rows ends with outputs and cmp stdout outputs.want, so that
 // a surplus or wrong row fails it. Read what -update writes there before you keep it.

@@ -143,7 +143,7 @@ func sendBytes(ts *testscript.TestScript, neg bool, args []string) error {
 		return errors.New("usage: tcp ADDRESS FILE")
 	}
 	var dialer net.Dialer
-	ctx, cancel := context.WithTimeout(context.Background(), endPatience)
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	conn, err := dialer.DialContext(ctx, "tcp", args[0])
 	if err != nil {

@@ -44,7 +44,7 @@ func kafkaCommand(ts *testscript.TestScript, neg bool, args []string) error {
 	if !known {
 		return fmt.Errorf("there is no Kafka broker %s", name)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), endPatience)
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	switch {
 	case verb == "produce" && len(rest) >= 2:

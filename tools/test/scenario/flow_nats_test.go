@@ -30,7 +30,7 @@ func (b *natsBroker) start() error {
 		return err
 	}
 	b.server.Start()
-	if !b.server.ReadyForConnections(readyPatience) {
+	if !b.server.ReadyForConnections(patience) {
 		return errors.New("the NATS server is not ready")
 	}
 	if b.client == nil {
@@ -93,7 +93,7 @@ func startNats(ts *testscript.TestScript, name string, rest []string) error {
 		Host: "127.0.0.1", Port: -1, NoSigs: true, NoLog: true, JetStream: len(rest) > 0, StoreDir: ts.MkAbs(name + "-jetstream"),
 	}}
 	if protection.server != nil {
-		b.options.TLS, b.options.TLSConfig, b.options.TLSTimeout = true, protection.server, readyPatience.Seconds()
+		b.options.TLS, b.options.TLSConfig, b.options.TLSTimeout = true, protection.server, patience.Seconds()
 		b.secure = []nats.Option{nats.Secure(protection.client)}
 	}
 	if err := b.start(); err != nil {
@@ -127,7 +127,7 @@ func (b *natsBroker) publish(ts *testscript.TestScript, subject, file string, he
 			return err
 		}
 	}
-	return b.client.FlushTimeout(endPatience)
+	return b.client.FlushTimeout(patience)
 }
 
 func (b *natsBroker) record(ts *testscript.TestScript, subject, file string) error {
@@ -149,7 +149,7 @@ func (b *natsBroker) record(ts *testscript.TestScript, subject, file string) err
 	if err != nil {
 		return err
 	}
-	return b.client.FlushTimeout(endPatience)
+	return b.client.FlushTimeout(patience)
 }
 
 // delivered waits until the recordings hold every message that the broker has routed.

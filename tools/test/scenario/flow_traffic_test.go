@@ -148,7 +148,7 @@ func sendFrame(ts *testscript.TestScript, neg bool, args []string) error {
 		return err
 	}
 	defer connection.Close()
-	ctx, cancel := context.WithTimeout(context.Background(), endPatience)
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	stream, err := connection.NewStream(ctx, &frames.StreamDesc, frames.Path)
 	if err != nil {

@@ -52,7 +52,7 @@ func (s *stage) taker(ts *testscript.TestScript, g *group) *process {
 
 // holdsRecords reports whether a record that the node has taken may still be on it.
 func (p *process) holdsRecords() bool {
-	ctx, cancel := context.WithTimeout(context.Background(), endPatience)
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	page, err := p.metrics(ctx)
 	return err != nil || total(page, "nervix_ack_pending")+total(page, "nervix_intake_in_flight")+total(page, `nervix_memory_reserved_bytes{holding="intake"}`) > 0

@@ -19,9 +19,6 @@ import (
 // calm keeps a busy machine from causing an election or a failover. No script is about them.
 var calm = []string{"--raft-tick", "400ms", "--node-unavailability-interval", "1m"}
 
-// stretched is the bound of a wait for the present number of nodes, which share the cores of one machine.
-func stretched(bound time.Duration) time.Duration { return bound * time.Duration(*clusterSize) }
-
 // group is what a script calls a server: one process, or the nodes of a cluster.
 // The variables of the script name the first node.
 type group struct {
@@ -85,7 +82,7 @@ func (g *group) enrol(directory string, replicas int) (err error) {
 func initCluster(directory string, size int) (membership [][]string, _ error) {
 	arguments := []string{"cluster", "init", directory}
 	for i := range size {
-		endpoint, err := launch.LastingAddress()
+		endpoint, err := launch.FreeAddress()
 		if err != nil {
 			return nil, err
 		}
@@ -125,7 +122,7 @@ func (g *group) start() error {
 	if err := g.each((*process).start); err != nil || g.membership == nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), stretched(readyPatience))
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	return g.each(func(p *process) error {
 		for {

@@ -177,7 +177,7 @@ func (r *reader) moveCluster(folder string) (observed []string) {
 
 func (r *reader) shell(ctx context.Context, command string) *exec.Cmd {
 	shell := exec.CommandContext(ctx, "sh", "-c", command)
-	shell.Dir, shell.Env, shell.WaitDelay = r.folder, r.environment, endPatience
+	shell.Dir, shell.Env, shell.WaitDelay = r.folder, r.environment, patience
 	return shell
 }
 
@@ -220,7 +220,7 @@ func (r *reader) awaitTerminals() {
 			output, err := os.ReadFile(open.output)
 			require.NoError(t, err)
 			r.compare(t, open.command, open.shown, string(output))
-		}, awaitPatience, glance)
+		}, patience, glance)
 	}
 }
 

@@ -16,13 +16,8 @@ import (
 	"nervix/tools/harness/launch"
 )
 
-const (
-	// readyPatience bounds a start of a server, endPatience its end.
-	readyPatience = 30 * time.Second
-	endPatience   = 20 * time.Second
-	// glance is the time between two looks at a condition.
-	glance = 10 * time.Millisecond
-)
+// glance is the time between two looks at a condition.
+const glance = 10 * time.Millisecond
 
 // process is a server with a store and ports that outlive its runs.
 type process struct {
@@ -102,14 +97,14 @@ func (p *process) start() error {
 	if err := p.launch(); err != nil {
 		return err
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), stretched(readyPatience))
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	for {
 		select {
 		case <-p.ended:
 			return fmt.Errorf("server %s ended with %d at its start", p.name, p.code)
 		case <-ctx.Done():
-			return fmt.Errorf("server %s was not ready within %s", p.name, stretched(readyPatience))
+			return fmt.Errorf("server %s was not ready within %s", p.name, patience)
 		case <-time.After(glance):
 		}
 		if status, _, err := fetch(ctx, "http://"+p.observability+"/readyz"); err == nil && status == http.StatusOK {
@@ -161,8 +156,8 @@ func (p *process) wait() (int, error) {
 	select {
 	case <-p.ended:
 		return p.code, nil
-	case <-time.After(stretched(endPatience)):
-		return 0, fmt.Errorf("server %s did not end within %s", p.name, stretched(endPatience))
+	case <-time.After(patience):
+		return 0, fmt.Errorf("server %s did not end within %s", p.name, patience)
 	}
 }
 

@@ -11,13 +11,14 @@ import (
 
 	"nervix/controlplane/client"
 	"nervix/generated/failure"
+	"nervix/tools/harness/effort"
 )
 
 // The tests of this file need a session that goes on after a refusal or ends without a farewell,
 // which the terminal client never does.
 
 // patience bounds a test that talks to servers directly.
-const patience = 2 * time.Minute
+const patience = effort.Patience
 
 // begun starts a server for a test that runs beside others. The server ends with the test; its log
 // is shown when the test failed.

@@ -15,9 +15,6 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
-// awaitPatience bounds waiting for output.
-const awaitPatience = 20 * time.Second
-
 func subscribe(ts *testscript.TestScript, neg bool, args []string) error {
 	s := stageOf(ts)
 	address := ts.Getenv("NERVIX_ADDRESS")
@@ -80,7 +77,7 @@ func unsubscribe(ts *testscript.TestScript, neg bool, args []string) error {
 	delete(s.subscriptions, args[0])
 	// One that has ended already has its exit code.
 	_ = command.Process.Signal(os.Interrupt)
-	stuck := time.AfterFunc(endPatience, func() { _ = command.Process.Kill() })
+	stuck := time.AfterFunc(patience, func() { _ = command.Process.Kill() })
 	defer stuck.Stop()
 	if err := command.Wait(); err != nil {
 		return fmt.Errorf("%w: %s", err, ts.ReadFile(args[0]))
@@ -96,7 +93,7 @@ func (p *process) open(ctx context.Context) (int, error) {
 
 // subscribed starts something and waits until it has opened one more subscription.
 func (p *process) subscribed(begin func() error) error {
-	ctx, cancel := context.WithTimeout(context.Background(), stretched(awaitPatience))
+	ctx, cancel := context.WithTimeout(context.Background(), patience)
 	defer cancel()
 	before, err := p.open(ctx)
 	if err != nil {
@@ -111,7 +108,7 @@ func (p *process) subscribed(begin func() error) error {
 		case err == nil && now > before:
 			return nil
 		case ctx.Err() != nil:
-			return fmt.Errorf("no subscription was opened within %s", stretched(awaitPatience))
+			return fmt.Errorf("no subscription was opened within %s", patience)
 		}
 		<-time.After(glance)
 	}
@@ -135,7 +132,7 @@ func await(ts *testscript.TestScript, neg bool, args []string) error {
 	if err != nil {
 		return err
 	}
-	deadline := time.Now().Add(stretched(awaitPatience))
+	deadline := time.Now().Add(patience)
 	for {
 		text, got := stageOf(ts).asOne(ts.ReadFile(args[0])), 0
 		for line := range strings.Lines(text) {
@@ -147,7 +144,7 @@ func await(ts *testscript.TestScript, neg bool, args []string) error {
 		case got >= want:
 			return nil
 		case time.Now().After(deadline):
-			return fmt.Errorf("%d of %d lines match %q within %s:\n%s", got, want, args[1], stretched(awaitPatience), text)
+			return fmt.Errorf("%d of %d lines match %q within %s:\n%s", got, want, args[1], patience, text)
 		}
 		<-time.After(glance)
 	}

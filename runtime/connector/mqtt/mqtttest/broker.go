@@ -17,10 +17,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/runtime/connector/servertest"
+	"nervix/tools/harness/effort"
 )
 
 const (
-	patience = 30 * time.Second
+	patience = effort.Patience
 	// mark begins the message that tells a recorder that it has read everything.
 	mark = "mark "
 )

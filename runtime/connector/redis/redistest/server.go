@@ -3,15 +3,15 @@ package redistest
 import (
 	"slices"
 	"testing"
-	"time"
 
 	"github.com/gomodule/redigo/redis"
 	"github.com/stretchr/testify/require"
 
 	"nervix/runtime/connector/servertest"
+	"nervix/tools/harness/effort"
 )
 
-const patience = 30 * time.Second
+const patience = effort.Patience
 
 // Server is a Redis without files. The test's own connections use a user of their own.
 type Server struct {

@@ -14,12 +14,13 @@ import (
 	"strings"
 	"time"
 
+	"nervix/tools/harness/effort"
 	"nervix/tools/harness/launch"
 )
 
 const (
 	// patience bounds one call of the client, and every wait for a condition.
-	patience = time.Minute
+	patience = effort.Patience
 	// glance is the time between two looks at a condition.
 	glance = 50 * time.Millisecond
 )

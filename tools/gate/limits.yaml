@@ -1,0 +1,9 @@
+# `make gates` fails above these limits, which keep the build and the tests cheap. The sizes are those of `make build`
+# on linux/amd64. Raising a limit takes a reason in the commit.
+modules of nervix-server: 111
+modules of nervix-cli: 118
+kilobytes of nervix-server: 119500
+kilobytes of nervix-cli: 107500
+kilobytes of our object files: 380000
+test binaries: 201
+test binaries of make test: 140

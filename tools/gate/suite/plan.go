@@ -1,0 +1,74 @@
+package main
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strings"
+)
+
+// plan writes what a run of the tier "ci" or "full" does. Each line begins with its kind:
+//
+//	debian PACKAGE
+//	alone|waiting|computing TARGET [VARIABLE=VALUE]
+//	left TEXT
+func (t *tiers) plan(out io.Writer, tier string, changed []string) {
+	var debian []string
+	for _, p := range t.parts {
+		runs, sample := p.Tier == tier, ""
+		if tier == "ci" {
+			runs, sample = runs || p.Tier == "test" || p.calledFor(changed), p.Sample
+		}
+		if runs {
+			debian = append(debian, p.Debian...)
+			fmt.Fprintln(out, strings.TrimSpace(cmp.Or(p.Lane, "alone")+" "+p.Target+" "+sample))
+		}
+		switch {
+		case p.Tier == "own":
+			fmt.Fprintf(out, "left make %s, which runs only when asked for\n", p.Target)
+		case p.Tier == "full" && !runs:
+			fmt.Fprintf(out, "left make %s, since nothing has changed in %s\n", p.Target, strings.Join(p.When, ", "))
+		case runs && sample != "":
+			fmt.Fprintf(out, "left the rest of make %s, which ran with %s\n", p.Target, sample)
+		}
+	}
+	slices.Sort(debian)
+	for _, name := range slices.Compact(debian) {
+		fmt.Fprintln(out, "debian", name)
+	}
+}
+
+func (p part) calledFor(changed []string) bool {
+	return slices.ContainsFunc(p.When, func(folder string) bool {
+		return folder == "." || slices.ContainsFunc(changed, func(file string) bool { return below(file, folder) && !strings.HasSuffix(file, ".md") })
+	})
+}
+
+// seriesSeconds is how far back the commits of one series reach, where nothing tells at which commit a change began.
+const seriesSeconds = 4 * 60 * 60
+
+// changedFiles lists the files that differ from $CI_BASE, or else from the point where the branch left origin/main.
+// On origin/main itself the change is the latest series of commits. Without that history every file counts as changed.
+func changedFiles(root string) ([]string, error) {
+	git := func(arguments ...string) string {
+		text, _ := output(root, "git", arguments...) // An answer that git cannot give is empty.
+		return strings.TrimSpace(text)
+	}
+	base := os.Getenv("CI_BASE")
+	if base == "" && git("for-each-ref", "refs/remotes/origin/main") != "" {
+		base = git("merge-base", "HEAD", "origin/main")
+	}
+	if base == "" || base == git("rev-parse", "HEAD") {
+		var latest int64
+		_, _ = fmt.Sscan(git("log", "-1", "--format=%ct"), &latest) // Without a commit the next command finds none either.
+		base = git("rev-list", "-1", "--first-parent", fmt.Sprintf("--before=@%d", latest-seriesSeconds), "HEAD")
+	}
+	arguments := []string{"ls-files"}
+	if base != "" {
+		arguments = []string{"diff", "--name-only", "--no-renames", base, "--"}
+	}
+	text, err := output(root, "git", arguments...)
+	return strings.Split(text, "\n"), err
+}
