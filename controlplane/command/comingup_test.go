@@ -55,8 +55,16 @@ func withMortal(t *testing.T, test func(*testing.T, *mortal)) {
 	})
 }
 
+func openGuard(path string) *crashloop.Guard {
+	file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
+	if err != nil {
+		panic(err)
+	}
+	return crashloop.Open(file)
+}
+
 func (m *mortal) configure(c *Config) {
-	m.attempts, _ = crashloop.Open(m.file)
+	m.attempts = openGuard(m.file)
 	m.Runtime, m.ending = clusterOf(c).runtime, make(chan struct{})
 	clusterOf(c).runtime, c.ContentCheck, c.Crashes, c.ComingUpTimeout = m, m, m.attempts, 5*time.Second
 	clusterOf(c).silent = m.silent.Load
@@ -387,8 +395,7 @@ func TestOneCrashDuringARepairCountsOnce(t *testing.T) {
 func TestCrashCountsAfterTheEndOfACancelledAttempt(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		file := filepath.Join(t.TempDir(), "attempts")
-		guard, err := crashloop.Open(file)
-		require.NoError(t, err)
+		guard := openGuard(file)
 		defer guard.Close()
 		first, cancel := context.WithCancel(t.Context())
 		for _, ctx := range []context.Context{first, t.Context()} {
@@ -397,8 +404,7 @@ func TestCrashCountsAfterTheEndOfACancelledAttempt(t *testing.T) {
 		synctest.Wait()
 		cancel()
 		synctest.Wait()
-		next, err := crashloop.Open(file)
-		require.NoError(t, err)
+		next := openGuard(file)
 		defer next.Close()
 		require.Equal(t, []bool{true, false}, []bool{next.Crashed("load"), next.Exhausted("load")})
 	})

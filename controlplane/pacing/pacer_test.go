@@ -15,14 +15,14 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/forward"
 	"nervix/runtime/interconnect"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 const latency = time.Millisecond
 
 // world has the nodes a and b, each with a clock of the domain d.
 type world struct {
-	*simulation.Network
+	*simnet.Network
 	clocks map[string]*atomic.Pointer[clock.Paced]
 	// leader is who each node takes for the leader.
 	leader map[string]*atomic.Value
@@ -30,8 +30,8 @@ type world struct {
 
 func simulate(t *testing.T, test func(*testing.T, *world)) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{simulation.NewNetwork(1, simulation.Conditions{Latency: latency}), map[string]*atomic.Pointer[clock.Paced]{}, map[string]*atomic.Value{}}
-		ca := simulation.NewAuthority(t, w.Entropy("ca"))
+		w := &world{simnet.NewNetwork(1, simnet.Conditions{Latency: latency}), map[string]*atomic.Pointer[clock.Paced]{}, map[string]*atomic.Value{}}
+		ca := simnet.NewAuthority(t, w.Entropy("ca"))
 		mapping := &revision.Clock{Wall: time.Now().UnixNano(), Rate: 1000, Period: 1}
 		ctx, cancel := context.WithCancel(t.Context())
 		var running sync.WaitGroup

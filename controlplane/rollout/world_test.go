@@ -41,7 +41,7 @@ import (
 	"nervix/runtime/replica"
 	"nervix/runtime/report"
 	"nervix/runtime/store/nodestate"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 const (
@@ -55,8 +55,8 @@ var names = []string{"a", "b", "c"}
 // one state machine in place of consensus, and the world tells them what their probes would find.
 type world struct {
 	*testing.T
-	*simulation.Network
-	ca      *simulation.Authority
+	*simnet.Network
+	ca      *simnet.Authority
 	machine *state.Machine
 	log     chan struct{} // holds a value while an entry is applied
 	index   uint64
@@ -158,12 +158,12 @@ func simulateWith(t *testing.T, seed uint64, replicas uint32, test func(*world))
 func simulateFrom(t *testing.T, seed uint64, replicas uint32, upgrading bool, test func(*world)) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{
-			T: t, Network: simulation.NewNetwork(seed, simulation.Conditions{Latency: time.Millisecond, Jitter: 2 * time.Millisecond}),
+			T: t, Network: simnet.NewNetwork(seed, simnet.Conditions{Latency: time.Millisecond, Jitter: 2 * time.Millisecond}),
 			log: make(chan struct{}, 1), nodes: map[string]*node{}, silent: map[string]time.Time{}, resign: func() {},
 			disks: map[string]*vfs.MemFS{}, replicas: replicas, partitions: 1,
 		}
 		w.upgrading.Store(upgrading)
-		w.ca = simulation.NewAuthority(t, w.Entropy("ca"))
+		w.ca = simnet.NewAuthority(t, w.Entropy("ca"))
 		var err error
 		w.machine, err = state.Open(vfs.NewMem(), "state")
 		require.NoError(t, err)

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
+
 	"nervix/controlplane/cluster"
 	"nervix/controlplane/cluster/rafttransport"
 	"nervix/controlplane/command"
@@ -57,6 +59,7 @@ type addresses struct{ sessions, console, intake, secure, observability, interco
 
 // store tells where everything durable is.
 type store struct {
+	fs                                       vfs.FS
 	root, state, consensus, resources, nodes string
 	cache                                    int64 // bytes of the block cache that the databases share
 	limits                                   fileset.Limits
@@ -81,7 +84,7 @@ func configure(s *setting.Server) configuration {
 		origins:   s.ConsoleOrigin,
 		observers: observerConnections,
 		store: store{
-			root: s.DBPath, state: filepath.Join(s.DBPath, "state"), consensus: filepath.Join(s.DBPath, "consensus"),
+			fs: vfs.Default, root: s.DBPath, state: filepath.Join(s.DBPath, "state"), consensus: filepath.Join(s.DBPath, "consensus"),
 			resources: filepath.Join(s.DBPath, "resources"), nodes: filepath.Join(s.DBPath, "nodes"), cache: int64(s.StoreCacheSize),
 			limits:  fileset.Limits{Files: uint64(s.ResourceMaxFiles), Bytes: uint64(s.ResourceMaxSize)},
 			uploads: resource.Uploads{Places: s.ResourceMaxUploads, Idle: s.SessionIdleTimeout},

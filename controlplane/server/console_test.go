@@ -130,12 +130,12 @@ func TestOnlyTheDefaultConsolePortMayBeTaken(t *testing.T) {
 	if held, err := net.Listen("tcp", usual); err == nil {
 		defer held.Close()
 	}
-	l, err := listen(addresses{sessions: "127.0.0.1:0", console: usual}, logger)
+	l, err := listen(nil, addresses{sessions: "127.0.0.1:0", console: usual}, logger)
 	require.NoError(t, err)
 	defer l.close()
 	require.Nil(t, l.console)
 	require.Contains(t, log.String(), `level=INFO msg="the default of --console-listen is taken`)
-	_, err = listen(addresses{console: address(l.session)}, logger)
+	_, err = listen(nil, addresses{console: address(l.session)}, logger)
 	require.ErrorIs(t, err, failure.CodeListenFailed)
 }
 

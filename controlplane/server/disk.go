@@ -31,6 +31,22 @@ func (s *Server) makePrivate() {
 	}
 }
 
+// noteDirectories remembers which directories the store has. Only those of the machine can be moved or run full.
+func (s *Server) noteDirectories() error {
+	files := s.config.store
+	s.directories.Reserve = files.minFree
+	if s.program.FS != nil {
+		return nil
+	}
+	for _, dir := range files.directories() {
+		err := s.directories.Add(dir)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // watchDisk checks the directories of the store until the context ends.
 func (s *Server) watchDisk(ctx context.Context) {
 	for clock.Sleep(ctx, diskCheckInterval) {

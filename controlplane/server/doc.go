@@ -10,4 +10,7 @@
 //
 // A single server is a cluster of one, and runs the same commands, rollout and agent. Open chooses a topology:
 // single.go for a node without an interconnect, member*.go for one of several. No other code tells them apart.
+//
+// Config takes the network and the file system, so that tools/test/simulation opens this very server in fake time.
+// hooks.go has all that such a test can see and change beyond them.
 package server

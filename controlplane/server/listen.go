@@ -16,7 +16,10 @@ type listeners struct {
 	session, console, intake, secure, observability, interconnect net.Listener
 }
 
-func listen(at addresses, log *slog.Logger) (*listeners, error) {
+func listen(bind func(network, address string) (net.Listener, error), at addresses, log *slog.Logger) (*listeners, error) {
+	if bind == nil {
+		bind = net.Listen
+	}
 	l := &listeners{}
 	for _, each := range []struct {
 		flag, address string
@@ -32,7 +35,7 @@ func listen(at addresses, log *slog.Logger) (*listeners, error) {
 		if each.address == "" {
 			continue
 		}
-		bound, err := net.Listen("tcp", each.address)
+		bound, err := bind("tcp", each.address)
 		if err != nil && each.to == &l.console && each.address == setting.NewServer().ConsoleListen {
 			// What starts several servers on one machine for an earlier release gives this listener no port of its own.
 			log.Info("the default of --console-listen is taken; this server has no web console and no sessions over WebSocket", "error", err)

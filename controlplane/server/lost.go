@@ -1,7 +1,6 @@
 package server
 
 import (
-	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -33,7 +32,7 @@ func (s *Server) leaveLost(rows int) {
 		return
 	}
 	s.log.Warn("rows that no source delivers again were lost in the shutdown", "rows", rows)
-	if err := os.WriteFile(filepath.Join(s.config.store.root, lostName), []byte(strconv.Itoa(rows)+"\n"), 0o600); err != nil {
+	if err := s.config.store.write(filepath.Join(s.config.store.root, lostName), []byte(strconv.Itoa(rows)+"\n")); err != nil {
 		s.log.Warn("the next start will not count the lost rows", "error", err)
 	}
 }
@@ -41,8 +40,8 @@ func (s *Server) leaveLost(rows int) {
 // countLost counts, once, what the last shutdown has lost.
 func (s *Server) countLost() {
 	path := filepath.Join(s.config.store.root, lostName)
-	text, err := os.ReadFile(path)
-	if err != nil || os.Remove(path) != nil {
+	text, err := s.config.store.read(path)
+	if err != nil || s.config.store.fs.Remove(path) != nil {
 		return
 	}
 	if rows, err := strconv.Atoi(strings.TrimSpace(string(text))); err == nil && rows > 0 {

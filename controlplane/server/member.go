@@ -63,16 +63,19 @@ func advertised(given, configured string, bound net.Listener, interconnectEndpoi
 func (s *Server) openMember() error {
 	c, l := &s.config, s.listeners
 	endpoint := advertised(c.advertise.interconnect, c.listen.interconnect, l.interconnect, "")
-	credentials, err := readCredentials(c.identity, interconnect.Identity{Cluster: c.cluster, Node: c.consensus.Self.Node, Endpoint: endpoint})
+	read := func() (interconnect.Bundle, error) { return c.identity.Read(c.store.read) }
+	credentials, err := readCredentials(read, interconnect.Identity{Cluster: c.cluster, Node: c.consensus.Self.Node, Endpoint: endpoint})
 	if err != nil {
 		return err
 	}
 	raised := func() bool { return s.state.View().Raised() } // The store is open before the hub is used.
-	hub, err := interconnect.New(interconnect.Config{Credentials: credentials, Listener: l.interconnect, Raised: raised, Ended: s.timeRequest, Logger: s.log})
+	hub, err := interconnect.New(interconnect.Config{
+		Credentials: credentials, Listener: l.interconnect, Dial: s.program.Dial, Raised: raised, Ended: s.timeRequest, Logger: s.log,
+	})
 	if err != nil {
 		return err
 	}
-	hub.Watch(c.identity.Read)
+	hub.Watch(read)
 	m := &member{Server: s, hub: hub}
 	s.topology, c.consensus.Self.Address, c.sessions.Nodes, c.sessions.Pipe = m, endpoint, m.clientEndpoints, m.openPipe
 	m.thaw = newThaw(m, s.log)
@@ -95,7 +98,7 @@ func (m *member) openLog(ctx context.Context, config consensus.Config) (_ *conse
 	known, group := m.state.View().Membership, m.config.member
 	group.Hub, group.Consensus, group.Unavailability, group.Logger = m.hub, config, m.unavailability, m.log
 	group.AllVote = func() bool { return !m.state.View().Raised() }
-	if m.group, err = cluster.Start(ctx, group); err != nil {
+	if m.group, err = cluster.Start(ctx, adjusted(m.program.Hooks.Group, group)); err != nil {
 		return nil, err
 	}
 	m.hub.Start()

@@ -20,8 +20,8 @@ const (
 )
 
 // readCredentials returns those of the node. A failure names the setting to look at.
-func readCredentials(files interconnect.Files, identity interconnect.Identity) (credentials *interconnect.Credentials, _ error) {
-	bundle, err := files.Read()
+func readCredentials(read func() (interconnect.Bundle, error), identity interconnect.Identity) (credentials *interconnect.Credentials, _ error) {
+	bundle, err := read()
 	if err == nil {
 		credentials, err = interconnect.NewCredentials(identity, bundle, nil)
 	}

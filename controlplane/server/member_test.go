@@ -16,7 +16,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/setting"
 	"nervix/runtime/interconnect"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 func requireInvalid(t *testing.T, err error, flag string) {
@@ -90,7 +90,7 @@ func TestStoreOfAnotherNodeIsRefused(t *testing.T) {
 	t.Run("alone", func(t *testing.T) { start(t, settings) })
 	former := settings.NodeID
 	settings.NodeID, settings.InterconnectListen = "other", "127.0.0.1:0"
-	authority := simulation.NewAuthority(t, rand.Reader)
+	authority := simnet.NewAuthority(t, rand.Reader)
 	certificate, key := authority.Issue(interconnect.Identity{Cluster: settings.ClusterID, Node: settings.NodeID}.URI(), "127.0.0.1")
 	file := func(content []byte) string {
 		path := filepath.Join(t.TempDir(), "pem")

@@ -3,12 +3,10 @@ package server
 import (
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/state"
@@ -38,15 +36,15 @@ func checkRecovery(s *setting.Server) error {
 // DescribeStore prints what an operator needs to choose the survivor that recovers a cluster.
 func DescribeStore(settings *setting.Server, out io.Writer) error {
 	files := configure(settings).store
-	if !database.Exists(files.state) {
+	if !database.Exists(files.fs, files.state) {
 		return invalid("db-path", "names no store")
 	}
-	lock, err := lockStore(files.root)
+	lock, err := files.lock()
 	if err != nil {
 		return err
 	}
 	defer lock.Close()
-	applied, m, err := readState(files.state)
+	applied, m, err := files.readState(files.state)
 	if err != nil {
 		return err
 	}
@@ -60,15 +58,15 @@ func DescribeStore(settings *setting.Server, out io.Writer) error {
 	}
 	formers, err := files.formerStates()
 	for i := 0; i < len(formers) && err == nil; i++ {
-		if applied, m, err = readState(formers[i]); err == nil {
+		if applied, m, err = files.readState(formers[i]); err == nil {
 			_, err = fmt.Fprintf(out, "set aside in %s: birth %s, applied index %d\n", filepath.Base(formers[i]), birthText(m.Birth), applied.Index)
 		}
 	}
 	return err
 }
 
-func readState(dir string) (consensus.Position, consensus.Membership, error) {
-	machine, err := state.Open(nil, dir)
+func (s store) readState(dir string) (consensus.Position, consensus.Membership, error) {
+	machine, err := state.Open(s.fs, dir)
 	if err != nil {
 		return consensus.Position{}, consensus.Membership{}, err
 	}
@@ -78,13 +76,14 @@ func readState(dir string) (consensus.Position, consensus.Membership, error) {
 
 // formerStates lists the directories that --rejoin-cluster has set aside.
 func (s store) formerStates() (dirs []string, _ error) {
-	entries, err := os.ReadDir(s.root)
+	entries, err := s.fs.List(s.root)
 	if err != nil {
 		return nil, database.Unavailable(s.root, err)
 	}
+	slices.Sort(entries)
 	for _, entry := range entries {
-		if strings.HasPrefix(entry.Name(), filepath.Base(s.state)+".former-") {
-			dirs = append(dirs, filepath.Join(s.root, entry.Name()))
+		if strings.HasPrefix(entry, filepath.Base(s.state)+".former-") {
+			dirs = append(dirs, filepath.Join(s.root, entry))
 		}
 	}
 	return dirs, nil
@@ -116,13 +115,13 @@ func (s *Server) takeBack(env *database.Environment) error {
 	formers, err := files.formerStates()
 	for i := 0; i < len(formers) && err == nil; i++ {
 		var m consensus.Membership
-		if _, m, err = readState(formers[i]); err == nil && birthText(m.Birth) == s.settings.RecoverCluster {
+		if _, m, err = files.readState(formers[i]); err == nil && birthText(m.Birth) == s.settings.RecoverCluster {
 			return s.replaceState(env, func() error {
-				_, err := database.SetAside(vfs.Default, files.state, "empty")
+				_, err := database.SetAside(files.fs, files.state, "empty")
 				if err != nil {
 					return err
 				}
-				if err := os.Rename(formers[i], files.state); err != nil {
+				if err := files.fs.Rename(formers[i], files.state); err != nil {
 					return database.Unavailable(formers[i], err)
 				}
 				return nil
@@ -174,7 +173,7 @@ func (s *Server) forgetCluster(env *database.Environment) error {
 	return s.replaceState(env, func() (err error) {
 		for _, dir := range []string{s.config.store.consensus, s.config.store.state} {
 			if err == nil {
-				_, err = database.SetAside(vfs.Default, dir, "former")
+				_, err = database.SetAside(s.config.store.fs, dir, "former")
 			}
 		}
 		return err
@@ -188,7 +187,7 @@ func (s *Server) replaceState(env *database.Environment, move func() error) erro
 		err = move()
 	}
 	if err == nil {
-		s.state, err = state.OpenIn(nil, s.config.store.state, env)
+		s.state, err = state.OpenIn(s.config.store.fs, s.config.store.state, env)
 	}
 	return err
 }

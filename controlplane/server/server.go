@@ -7,10 +7,12 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
 
+	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/prometheus/client_golang/prometheus"
 
 	"nervix/controlplane/agent"
@@ -49,12 +51,21 @@ type Config struct {
 	Connectors func(*intake.Table, *application.Table) connector.Registry
 	// Checks judge the clients of new sources and sinks.
 	Checks connector.Checks
-	// Fatal ends the process when a database can no longer be written. It must not return.
+	// Fatal ends the process when a database can no longer be written. If it returns, every later call of that database fails.
 	Fatal func(error)
 	// Shutdown lets the program stop the server. Default: one that ends the process by Fatal at its deadline.
 	Shutdown *Shutdown
 	// Reached is backup.Config.Reached.
 	Reached func(context.Context, backup.Point)
+
+	// Listen binds every listener, and Dial reaches the other nodes. Default: the network of the system.
+	Listen func(network, address string) (net.Listener, error)
+	Dial   func(ctx context.Context, network, address string) (net.Conn, error)
+	// FS holds the databases, the small files beside them, and the credentials of the interconnect. Default: the file
+	// system of the machine. The content of resources and archives is always there, because libraries open it by its path.
+	FS vfs.FS
+	// Hooks let a test step between the parts.
+	Hooks Hooks
 }
 
 // Server is one assembled node. Parts are opened in the order in which they depend on each
@@ -91,6 +102,9 @@ type Server struct {
 	shutdown     *Shutdown
 	// recovered is reached when the first tenure has begun, usable when the node is ready for the first time.
 	recovered, usable *milestone
+	// patient ends when the server is abandoned, and with it every wait of a shutdown.
+	patient context.Context
+	abandon context.CancelFunc
 }
 
 // topology is all that differs between a single server and a node of several.
@@ -140,6 +154,8 @@ func Open(ctx context.Context, program Config) (_ *Server, err error) {
 	s := &Server{program: program, settings: settings, config: configure(settings), log: program.Logger, registry: prometheus.NewRegistry()}
 	s.shutdown = cmp.Or(program.Shutdown, NewShutdown(s.config.shutdown, s.log, program.Fatal))
 	s.recovered, s.usable = newMilestone(), newMilestone()
+	s.patient, s.abandon = context.WithCancel(context.Background())
+	s.config.store.fs = cmp.Or(program.FS, vfs.Default)
 	defer func() {
 		if err != nil {
 			s.close()
@@ -169,13 +185,13 @@ func Open(ctx context.Context, program Config) (_ *Server, err error) {
 	if err := s.secureSessions(); err != nil {
 		return nil, err
 	}
-	if s.lock, err = lockStore(s.config.store.root); err != nil {
+	if s.lock, err = s.config.store.lock(); err != nil {
 		return nil, err
 	}
 	if s.config.commands.Audit, err = s.openAudit(); err != nil {
 		return nil, err
 	}
-	if s.listeners, err = listen(s.config.listen, s.log); err != nil {
+	if s.listeners, err = listen(program.Listen, s.config.listen, s.log); err != nil {
 		return nil, err
 	}
 	if s.listeners.interconnect == nil {
@@ -230,7 +246,7 @@ func superuserPassword(settings *setting.Server) (string, error) {
 
 // assemble connects the parts, each after those that it needs. Nothing runs yet.
 func (s *Server) assemble(password string) (err error) {
-	c := s.config
+	c, hooks := s.config, s.program.Hooks
 	c.memory.Metrics, c.memory.Logger = s.metrics, s.log
 	s.budget = budget.New(c.memory)
 	content := &contentcheck.Content{View: s.state.View, Store: s.resources}
@@ -258,10 +274,11 @@ func (s *Server) assemble(password string) (err error) {
 	c.host.Guests = guest.NewEngine(guest.Config{
 		Cache: filepath.Join(s.settings.DBPath, "guests"), Memory: cmp.Or(c.guestMemory, s.budget.Limit()/4), Budget: s.budget,
 	})
-	s.domains = agent.NewDomains(s.state.View, execution.NewHost(c.host), s.metrics, s.log)
+	s.domains = agent.NewDomains(s.state.View, execution.NewHost(adjusted(hooks.Host, c.host)), s.metrics, s.log)
 	s.domains.Clients.Connectors = s.program.Checks
 	s.agent = agent.New(agent.Config{
-		State: s.state, Runtime: s.domains, Crashes: s.crashes, Admit: s.consensus.Admit, Ready: s.setReady, Stuck: c.host.Replicas.Stuck,
+		State: s.state, Runtime: wrapped[agent.Runtime](hooks.Runtime, s.domains), Crashes: s.crashes,
+		Admit: s.consensus.Admit, Ready: s.setReady, Stuck: c.host.Replicas.Stuck,
 	})
 
 	c.commands.Node, c.commands.Log, c.commands.State, c.commands.Cluster = s.settings.NodeID, s.consensus, s.state, s.topology.cluster()
@@ -271,7 +288,7 @@ func (s *Server) assemble(password string) (err error) {
 		return err
 	}
 	c.commands.Metrics, c.commands.Logger, c.commands.Archives = s.metrics, s.log, s.backups.Execute
-	s.commands = command.New(c.commands)
+	s.commands = command.New(adjusted(hooks.Commands, c.commands))
 
 	s.frontend = &frontend.Server{
 		Commands: s.commands, Agent: s.agent, Host: s.domains.Host, Notices: notices, Resources: s.resources, Cluster: s.status, Audit: c.commands.Audit,
@@ -279,7 +296,7 @@ func (s *Server) assemble(password string) (err error) {
 	}
 	c.sessions.Version, c.sessions.Metrics, c.sessions.Budget = s.program.Version, s.metrics, s.budget
 	c.sessions.Token, c.sessions.Attempted = s.frontend.Token, s.frontend.Attempted
-	s.sessions = session.New(c.sessions, s.frontend)
+	s.sessions = session.New(c.sessions, wrapped[session.Handler](hooks.Sessions, s.frontend))
 
 	s.health.led, s.health.isolated = s.led, s.topology.isolated
 	s.watch()

@@ -18,15 +18,22 @@ type running struct {
 	closeIntake, endLeading, endTasks func()
 }
 
+// Abandon makes Run return soon: the server stops, and no phase waits for anything. It is for a server that shares its
+// process, where a program would exit.
+func (s *Server) Abandon() {
+	s.abandon()
+	s.shutdown.Request()
+}
+
 // stop runs the phases of spec/machine/shutdown.yaml. One that is cut short loses nothing acknowledged.
 func (s *Server) stop(parts running) error {
 	began := time.Now()
-	ctx, cancel := context.WithDeadline(context.Background(), s.shutdown.Request())
+	ctx, cancel := context.WithDeadline(s.patient, s.shutdown.Request())
 	defer cancel()
 	s.shutdown.advance(machine.ShutdownEventBegin)
 	for _, phase := range []func(context.Context, running) (outcome string){s.closeAdmission, s.supportDrain, s.tearDown} {
 		outcome := phase(ctx, parts)
-		if ctx.Err() != nil {
+		if errors.Is(ctx.Err(), context.DeadlineExceeded) {
 			s.shutdown.Force(deadlineExpired)
 		}
 		if !s.shutdown.finish(outcome) {

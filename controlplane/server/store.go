@@ -3,11 +3,8 @@ package server
 import (
 	"context"
 	"errors"
-	"io"
 	"os"
 	"path/filepath"
-
-	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"nervix/controlplane/agent/crashloop"
 	"nervix/controlplane/consensus"
@@ -21,37 +18,12 @@ import (
 	"nervix/runtime/store/nodestate"
 )
 
-// lockName is the file that the process which uses a store holds locked.
-const lockName = "LOCK"
-
 // crashesName is the file that tells what was running when a process crashed.
 const crashesName = "ATTEMPTS"
 
-// lockStore makes the directory of the store and takes it for this process. It fails with
-// failure.StoreLocked while another one has it.
-func lockStore(path string) (io.Closer, error) {
-	if err := os.MkdirAll(path, database.Private); err != nil {
-		return nil, database.Unavailable(path, err)
-	}
-	name := filepath.Join(path, lockName)
-	file, err := os.OpenFile(name, os.O_CREATE|os.O_WRONLY, 0o600)
-	if err != nil {
-		return nil, database.Unavailable(path, err)
-	}
-	if err := file.Close(); err != nil {
-		return nil, database.Unavailable(path, err)
-	}
-	lock, err := vfs.Default.Lock(name)
-	if err != nil {
-		// The file can be written, so what is left is another holder; the error says no more.
-		return nil, &failure.StoreLocked{Path: path}
-	}
-	return lock, nil
-}
-
 // exists reports whether an earlier process left any of the databases.
 func (s store) exists() bool {
-	return database.Exists(s.state) || database.Exists(s.consensus) || database.Exists(s.nodes)
+	return database.Exists(s.fs, s.state) || database.Exists(s.fs, s.consensus) || database.Exists(s.fs, s.nodes)
 }
 
 func (s store) directories() []string {
@@ -67,9 +39,11 @@ func (s *Server) openStores(ctx context.Context) (err error) {
 	if s.resources, err = resource.Open(files.resources, files.limits, files.uploads); err != nil {
 		return err
 	}
-	if s.crashes, err = crashloop.Open(filepath.Join(files.root, crashesName)); err != nil {
+	attempts, err := files.open(filepath.Join(files.root, crashesName))
+	if err != nil {
 		return database.Unavailable(files.root, err)
 	}
+	s.crashes = crashloop.Open(attempts)
 	fatal := func(err error) {
 		s.crashes.Close() // A failing disk is not the fault of what runs.
 		s.program.Fatal(err)
@@ -77,28 +51,22 @@ func (s *Server) openStores(ctx context.Context) (err error) {
 	env := &database.Environment{Cache: database.NewCache(files.cache), Logger: s.log, Fatal: fatal, Directories: &s.directories}
 	// The databases hold the cache for as long as they are open.
 	defer env.Cache.Unref()
-	if s.state, err = state.OpenIn(nil, files.state, env); err != nil {
+	if s.state, err = state.OpenIn(files.fs, files.state, env); err != nil {
 		return err
 	}
-	if s.nodes, err = nodestate.Open(nil, files.nodes, env); err != nil {
+	if s.nodes, err = nodestate.Open(files.fs, files.nodes, env); err != nil {
 		return err
 	}
 	config := s.config.consensus
-	config.Environment, config.Events = env, s.consensusEvents()
+	config.FS, config.Environment, config.Events = files.fs, env, s.consensusEvents()
 	if err := s.recoverStores(config); err != nil {
 		return err
 	}
 	config.StateMachine = s.state
-	if s.consensus, err = s.openLog(ctx, config); err != nil {
+	if s.consensus, err = s.openLog(ctx, adjusted(s.program.Hooks.Consensus, config)); err != nil {
 		return err
 	}
-	s.directories.Reserve = files.minFree
-	for _, dir := range files.directories() {
-		if err := s.directories.Add(dir); err != nil {
-			return err
-		}
-	}
-	return nil
+	return s.noteDirectories()
 }
 
 // announceStore writes the first line of the log. It shows a wrong path or a volume that is not mounted.
@@ -114,13 +82,13 @@ func (s *Server) announceStore() {
 	}
 	s.log.Info("opening the existing store", "path", path)
 	// The log is created last, so that no interrupted first start leaves it without the others.
-	if !database.Exists(files.consensus) {
+	if !database.Exists(files.fs, files.consensus) {
 		return
 	}
-	if !database.Exists(files.state) {
+	if !database.Exists(files.fs, files.state) {
 		s.log.Warn("the state store is missing: it is built again if the consensus log holds all of it", "path", files.state)
 	}
-	if !database.Exists(files.nodes) {
+	if !database.Exists(files.fs, files.nodes) {
 		s.log.Warn("the node state is missing: recent keys, windows, materialized rows and offsets start empty", "path", files.nodes)
 	}
 }
@@ -155,8 +123,8 @@ func (s *Server) openLog(ctx context.Context, config consensus.Config) (*consens
 func (s *Server) requireWholeState(damage error) error {
 	note := filepath.Join(s.config.store.state, "INCOMPLETE")
 	if !s.state.Whole() {
-		damage = errors.Join(damage, os.WriteFile(note, nil, 0o600))
-	} else if _, err := os.Stat(note); err != nil {
+		damage = errors.Join(damage, s.config.store.write(note, nil))
+	} else if _, err := s.config.store.fs.Stat(note); err != nil {
 		return nil
 	}
 	return new(failure.LogNotRebuilt{

@@ -3,7 +3,6 @@ package server
 import (
 	"errors"
 	"io/fs"
-	"os"
 	"path/filepath"
 
 	"nervix/controlplane/session"
@@ -46,7 +45,7 @@ func (s *Server) permitPlaintext() error {
 	if refusal == nil {
 		return nil
 	}
-	if _, err := os.Stat(filepath.Join(s.config.store.root, strictName)); !s.config.store.exists() || !errors.Is(err, fs.ErrNotExist) {
+	if _, err := s.config.store.fs.Stat(filepath.Join(s.config.store.root, strictName)); !s.config.store.exists() || !errors.Is(err, fs.ErrNotExist) {
 		return refusal
 	}
 	s.log.Warn("sessions and their passwords cross the network in plain text; "+
@@ -59,7 +58,7 @@ func (s store) markStrict() error {
 	if s.exists() {
 		return nil
 	}
-	if err := os.WriteFile(filepath.Join(s.root, strictName), nil, 0o600); err != nil {
+	if err := s.write(filepath.Join(s.root, strictName), nil); err != nil {
 		return database.Unavailable(s.root, err)
 	}
 	return nil

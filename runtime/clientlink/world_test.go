@@ -33,7 +33,7 @@ import (
 	"nervix/runtime/connector/application"
 	"nervix/runtime/handle"
 	"nervix/runtime/interconnect"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -102,8 +102,8 @@ func (l *logBook) Write(line []byte) (int, error) {
 // of the steps in and out, and the world is the graph between them.
 type world struct {
 	*testing.T
-	*simulation.Network
-	ca             *simulation.Authority
+	*simnet.Network
+	ca             *simnet.Authority
 	serving, owner *Node
 	table          *application.Table
 	sink           connector.BatchSink
@@ -175,8 +175,8 @@ func is[W message.ClientWord](frame passage) bool {
 
 func simulate(t *testing.T, test func(w *world)) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{T: t, Network: simulation.NewNetwork(1, simulation.Conditions{Latency: time.Millisecond}), table: application.NewTable()}
-		w.ca = simulation.NewAuthority(t, w.Entropy("ca"))
+		w := &world{T: t, Network: simnet.NewNetwork(1, simnet.Conditions{Latency: time.Millisecond}), table: application.NewTable()}
+		w.ca = simnet.NewAuthority(t, w.Entropy("ca"))
 		w.serving, w.owner = w.start("serving"), w.start("owner")
 		dial := w.serving.dial
 		w.serving.dial = func(ctx context.Context, owner string, op *linkOperation) (dialled, error) {

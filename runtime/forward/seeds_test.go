@@ -22,7 +22,7 @@ import (
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
 	"nervix/runtime/clock"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 var (
@@ -52,7 +52,7 @@ type fate struct {
 func TestDeliveriesSurviveFaults(t *testing.T) {
 	for seed := *firstSeed; seed < *firstSeed+*seedCount; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			conditions := simulation.Conditions{Latency: time.Millisecond, Jitter: 5 * time.Millisecond}
+			conditions := simnet.Conditions{Latency: time.Millisecond, Jitter: 5 * time.Millisecond}
 			simulate(t, seed, conditions, func(w *world, a, b *process) { deliverSeed(w, seed, a, b) })
 		})
 	}

@@ -26,7 +26,7 @@ import (
 	"nervix/runtime/columnar"
 	"nervix/runtime/interconnect"
 	"nervix/runtime/relay"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -34,8 +34,8 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 // world is nodes on a simulated network, in a bubble.
 type world struct {
 	*testing.T
-	*simulation.Network
-	ca     *simulation.Authority
+	*simnet.Network
+	ca     *simnet.Authority
 	raised atomic.Bool
 
 	mu    sync.Mutex
@@ -57,10 +57,10 @@ type process struct {
 
 var first = message.Stamp{Source: []byte{1}, Revision: 1}
 
-func simulate(t *testing.T, seed uint64, conditions simulation.Conditions, test func(w *world, a, b *process)) {
+func simulate(t *testing.T, seed uint64, conditions simnet.Conditions, test func(w *world, a, b *process)) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{T: t, Network: simulation.NewNetwork(seed, conditions), nodes: map[string]*process{}, lost: map[string]bool{}}
-		w.ca = simulation.NewAuthority(t, w.Entropy("ca"))
+		w := &world{T: t, Network: simnet.NewNetwork(seed, conditions), nodes: map[string]*process{}, lost: map[string]bool{}}
+		w.ca = simnet.NewAuthority(t, w.Entropy("ca"))
 		defer func() {
 			w.stop("a")
 			w.stop("b")
@@ -71,7 +71,7 @@ func simulate(t *testing.T, seed uint64, conditions simulation.Conditions, test 
 }
 
 func calm(t *testing.T, test func(w *world, a, b *process)) {
-	simulate(t, 1, simulation.Conditions{Latency: time.Millisecond}, test)
+	simulate(t, 1, simnet.Conditions{Latency: time.Millisecond}, test)
 }
 
 func elapse(d time.Duration) {

@@ -20,11 +20,11 @@ import (
 	"nervix/generated/message"
 	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 func TestDeclaredOperationsCrossRealSockets(t *testing.T) {
-	ca := simulation.NewAuthority(t, rand.Reader)
+	ca := simnet.NewAuthority(t, rand.Reader)
 	start := func(name string) (*interconnect.Hub, string) {
 		listener, err := net.Listen("tcp", "127.0.0.1:0")
 		require.NoError(t, err)

@@ -11,7 +11,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/runtime/interconnect"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 func named(uris ...string) func(*x509.Certificate) {
@@ -28,7 +28,7 @@ func named(uris ...string) func(*x509.Certificate) {
 func (w *world) unfit() map[string][]interconnect.Bundle {
 	const uri = "nervix://cluster/test/node/x"
 	foreign := w.bundle("x")
-	foreign.Certificate, foreign.Key = simulation.NewAuthority(w, w.Entropy("foreign")).Issue(identity("x").URI(), "x")
+	foreign.Certificate, foreign.Key = simnet.NewAuthority(w, w.Entropy("foreign")).Issue(identity("x").URI(), "x")
 	return map[string][]interconnect.Bundle{
 		interconnect.FaultUntrusted: {foreign},
 		interconnect.FaultEndpoint:  {w.bundle("x", func(c *x509.Certificate) { c.DNSNames = []string{"y"} })},

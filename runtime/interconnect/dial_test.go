@@ -26,7 +26,7 @@ import (
 	"nervix/runtime/clock"
 	"nervix/runtime/connector/servertest"
 	"nervix/runtime/interconnect"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 // dialling lets a function see each connection of a node before the node does.
@@ -231,7 +231,7 @@ func TestNamesResolveAnewAndTheirAddressesAreTriedInOrder(t *testing.T) {
 	var answer atomic.Pointer[[]byte]
 	resolveTo(t, &answer)
 	address, port := servertest.Address(t)
-	ca, endpoint := simulation.NewAuthority(t, rand.Reader), "peer.test.:"+port
+	ca, endpoint := simnet.NewAuthority(t, rand.Reader), "peer.test.:"+port
 	start := func(t *testing.T, name, address string) *interconnect.Hub {
 		listener, err := net.Listen("tcp", address)
 		if err != nil {

@@ -17,7 +17,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 var file = &operation.Download[text]{Operation: streamed("file", operation.QuotaResource, 100), Request: decodeText}
@@ -44,7 +44,7 @@ func (w *world) fetch(length int64, body io.Reader) *interconnect.Download {
 }
 
 func TestDownloadLargerThanItsBudget(t *testing.T) {
-	simulateOn(t, 1, simulation.Conditions{Latency: 10 * latency}, func(w *world) {
+	simulateOn(t, 1, simnet.Conditions{Latency: 10 * latency}, func(w *world) {
 		const length = 33 << 20
 		sent, got := crc32.NewIEEE(), crc32.NewIEEE()
 		download := w.fetch(length, io.TeeReader(io.LimitReader(w.Entropy("file"), length), sent))

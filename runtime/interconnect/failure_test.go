@@ -19,7 +19,7 @@ import (
 	"nervix/generated/operation"
 	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 func TestEachKindOfFailureHasItsOwnCode(t *testing.T) {
@@ -53,7 +53,7 @@ func TestEachKindOfFailureHasItsOwnCode(t *testing.T) {
 func TestALocalFailureKeepsItsCauses(t *testing.T) {
 	simulate(t, func(w *world) {
 		a := w.start("a")
-		w.ca = simulation.NewAuthority(w, w.Entropy("foreign"))
+		w.ca = simnet.NewAuthority(w, w.Entropy("foreign"))
 		w.start("b")
 		a.join("b")
 		err := a.call("b", echo(shared), "")
@@ -111,7 +111,7 @@ func TestNoRequestIsRepeated(t *testing.T) {
 }
 
 func TestLostPacketsOnlyCostTime(t *testing.T) {
-	simulateOn(t, 1, simulation.Conditions{Latency: latency, Loss: 1, Stall: 200 * latency}, func(w *world) {
+	simulateOn(t, 1, simnet.Conditions{Latency: latency, Loss: 1, Stall: 200 * latency}, func(w *world) {
 		a, _ := w.pair()
 		require.NoError(w, a.call("b", echo(shared), "x"))
 		hasty := echo(shared)

@@ -16,7 +16,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 var standing = [...]int{1, 1, 1, 2, 0, 0}
@@ -210,7 +210,7 @@ func TestCloseRacesWithCalls(t *testing.T) {
 }
 
 func TestFaultsLeaveTypedFailuresAndNothingHeld(t *testing.T) {
-	lossy := simulation.Conditions{Latency: latency, Jitter: 20 * latency, Loss: 0.02, Stall: 300 * latency}
+	lossy := simnet.Conditions{Latency: latency, Jitter: 20 * latency, Loss: 0.02, Stall: 300 * latency}
 	for seed := range uint64(4) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			simulateOn(t, seed, lossy, func(w *world) {

@@ -3,7 +3,6 @@ package interconnect
 import (
 	"bytes"
 	"context"
-	"os"
 	"time"
 
 	"nervix/generated/operation"
@@ -70,14 +69,14 @@ func (b Bundle) equal(other Bundle) bool {
 type Files struct{ CA, Certificate, Key string }
 
 // Read returns what the files hold now, without byte order marks.
-func (f Files) Read() (bundle Bundle, err error) {
-	if bundle.CA, err = os.ReadFile(f.CA); err != nil {
+func (f Files) Read(readFile func(path string) ([]byte, error)) (bundle Bundle, err error) {
+	if bundle.CA, err = readFile(f.CA); err != nil {
 		return Bundle{}, invalid(PartCA, FaultUnreadable)
 	}
-	if bundle.Certificate, err = os.ReadFile(f.Certificate); err != nil {
+	if bundle.Certificate, err = readFile(f.Certificate); err != nil {
 		return Bundle{}, invalid(PartCertificate, FaultUnreadable)
 	}
-	if bundle.Key, err = os.ReadFile(f.Key); err != nil {
+	if bundle.Key, err = readFile(f.Key); err != nil {
 		return Bundle{}, invalid(PartKey, FaultUnreadable)
 	}
 	return Bundle{charset.Joined(bundle.CA), charset.Joined(bundle.Certificate), charset.Joined(bundle.Key)}, nil

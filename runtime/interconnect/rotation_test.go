@@ -21,7 +21,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 func (n *node) rotate() { require.NoError(n.w, n.Rotate(n.w.bundle(n.name))) }
@@ -31,7 +31,7 @@ func expiring(d time.Duration) func(*x509.Certificate) {
 }
 
 func TestRotationUnderLoadLosesNoRequest(t *testing.T) {
-	simulateOn(t, 1, simulation.Conditions{Latency: 10 * latency, Jitter: 10 * latency}, func(w *world) {
+	simulateOn(t, 1, simnet.Conditions{Latency: 10 * latency, Jitter: 10 * latency}, func(w *world) {
 		var dials, answered atomic.Int32
 		a, b := w.start("a", func(c *interconnect.Config) {
 			dial := c.Dial
@@ -92,7 +92,7 @@ func TestReplacedCredentialsEndEvenDuringSetup(t *testing.T) {
 			a, b := w.start("a"), w.start("b")
 			a.join("b")
 			elapse(step * latency)
-			w.ca = simulation.NewAuthority(w, w.Entropy("next CA"))
+			w.ca = simnet.NewAuthority(w, w.Entropy("next CA"))
 			a.rotate()
 			op := echo(shared)
 			op.Deadline = 100 * latency
@@ -133,7 +133,7 @@ func TestWatcherInstallsOnlyAStableValidBundle(t *testing.T) {
 		a := w.start("a", func(c *interconnect.Config) { c.Logger = slog.New(slog.NewTextHandler(&log, nil)) })
 		dir := w.TempDir()
 		files := interconnect.Files{CA: filepath.Join(dir, "ca"), Certificate: filepath.Join(dir, "crt"), Key: filepath.Join(dir, "key")}
-		a.Watch(files.Read)
+		a.Watch(func() (interconnect.Bundle, error) { return files.Read(os.ReadFile) })
 		elapse(5 * time.Second)
 		one, two := w.bundle("a"), w.bundle("a")
 		mixed := interconnect.Bundle{CA: one.CA, Certificate: one.Certificate, Key: two.Key}

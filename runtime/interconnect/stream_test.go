@@ -16,7 +16,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 type stream = interconnect.Stream[text, text]
@@ -59,7 +59,7 @@ func (w *world) requireNext(s *stream, want text) {
 func eitherWay(t *testing.T, latency time.Duration, test func(w *world, from, to *stream)) {
 	for i, name := range []string{"from the opener", "from the handler"} {
 		t.Run(name, func(t *testing.T) {
-			simulateOn(t, 1, simulation.Conditions{Latency: latency}, func(w *world) {
+			simulateOn(t, 1, simnet.Conditions{Latency: latency}, func(w *world) {
 				a, b := w.pair()
 				served := make(chan *stream, 1)
 				b.handleTalk(func(ctx context.Context, _ text, s *stream) error {

@@ -14,7 +14,7 @@ import (
 
 	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -67,8 +67,8 @@ const (
 
 type world struct {
 	*testing.T
-	*simulation.Network
-	ca      *simulation.Authority
+	*simnet.Network
+	ca      *simnet.Authority
 	nodes   []*node
 	streams []*stream
 }
@@ -80,14 +80,14 @@ type node struct {
 }
 
 func simulate(t *testing.T, test func(*world)) {
-	simulateOn(t, 1, simulation.Conditions{Latency: latency}, test)
+	simulateOn(t, 1, simnet.Conditions{Latency: latency}, test)
 }
 
 // simulateOn runs a test in a bubble. Afterwards every hub must close and hold nothing.
-func simulateOn(t *testing.T, seed uint64, conditions simulation.Conditions, test func(*world)) {
+func simulateOn(t *testing.T, seed uint64, conditions simnet.Conditions, test func(*world)) {
 	synctest.Test(t, func(t *testing.T) {
-		w := &world{T: t, Network: simulation.NewNetwork(seed, conditions)}
-		w.ca = simulation.NewAuthority(t, w.Entropy("ca"))
+		w := &world{T: t, Network: simnet.NewNetwork(seed, conditions)}
+		w.ca = simnet.NewAuthority(t, w.Entropy("ca"))
 		defer func() {
 			for _, s := range w.streams {
 				s.Close()

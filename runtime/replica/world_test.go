@@ -26,7 +26,7 @@ import (
 	"nervix/runtime/interconnect"
 	"nervix/runtime/store/database"
 	"nervix/runtime/store/nodestate"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -38,8 +38,8 @@ var place = nodestate.Place{Domain: "shop", Kind: "window processor", Name: "sum
 // world is nodes with hubs and stores on a simulated network, in a bubble. They have one place.
 type world struct {
 	*testing.T
-	*simulation.Network
-	ca      *simulation.Authority
+	*simnet.Network
+	ca      *simnet.Authority
 	metrics *metric.Families
 	names   []string
 	env     *database.Environment
@@ -78,11 +78,11 @@ type process struct {
 func simulate(t *testing.T, seed uint64, names []string, test func(w *world)) {
 	synctest.Test(t, func(t *testing.T) {
 		w := &world{
-			T: t, Network: simulation.NewNetwork(seed, simulation.Conditions{Latency: time.Millisecond, Jitter: 4 * time.Millisecond}),
+			T: t, Network: simnet.NewNetwork(seed, simnet.Conditions{Latency: time.Millisecond, Jitter: 4 * time.Millisecond}),
 			names: names, dice: rand.New(rand.NewPCG(seed, 0)), entries: []Copies{{Primary: names[0]}}, grown: make(chan struct{}),
 			nodes: map[string]*process{}, left: map[string]time.Time{},
 		}
-		w.ca = simulation.NewAuthority(t, w.Entropy("ca"))
+		w.ca = simnet.NewAuthority(t, w.Entropy("ca"))
 		w.metrics, _ = metric.New(nil)
 		defer func() {
 			for _, p := range w.processes() {

@@ -4,8 +4,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"maps"
-	"os"
 	"slices"
 	"sync"
 	"time"
@@ -48,7 +48,7 @@ func Installation(view *state.View, domain string) string {
 // The zero value keeps no file. It is safe for concurrent use.
 type Guard struct {
 	mu      sync.Mutex
-	file    *os.File
+	file    File
 	crashes map[string]int
 	// running has a work once for each of its attempts. One that was cancelled may last into the next.
 	running []string
@@ -56,17 +56,20 @@ type Guard struct {
 	retrying chan struct{}
 }
 
-// Open returns the counts of a file, which it creates if needed.
-func Open(path string) (*Guard, error) {
-	file, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o600)
-	if err != nil {
-		return nil, err
-	}
+// File keeps the counts.
+type File interface {
+	io.ReadCloser
+	io.WriterAt
+	Sync() error
+}
+
+// Open returns the counts of a file, which may be empty. The guard closes it.
+func Open(file File) *Guard {
 	g := &Guard{file: file, retrying: make(chan struct{}, 1)}
 	if json.NewDecoder(file).Decode(&g.crashes) != nil {
 		g.crashes = nil
 	}
-	return g, nil
+	return g
 }
 
 // Crashed reports whether the process crashed during the work.

@@ -18,7 +18,7 @@ import (
 	"nervix/generated/message"
 	"nervix/generated/operation"
 	"nervix/runtime/interconnect"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 const (
@@ -80,8 +80,8 @@ func elapse(d time.Duration) {
 func pair(t *testing.T, test func(t *testing.T, a, b *side)) {
 	synctest.Test(t, func(t *testing.T) {
 		defer elapse(time.Minute)
-		network := simulation.NewNetwork(1, simulation.Conditions{Latency: time.Millisecond})
-		ca := simulation.NewAuthority(t, network.Entropy("ca"))
+		network := simnet.NewNetwork(1, simnet.Conditions{Latency: time.Millisecond})
+		ca := simnet.NewAuthority(t, network.Entropy("ca"))
 		start := func(name string) *side {
 			identity, host := interconnect.Identity{Cluster: "test", Node: name, Endpoint: name + ":1"}, network.Host(name)
 			s := &side{disk: make(chan struct{}), stepped: make(chan uint64, 1000), losses: make(chan uint64, 1000)}

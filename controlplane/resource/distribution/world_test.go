@@ -22,13 +22,13 @@ import (
 	"nervix/generated/operation"
 	"nervix/generated/record"
 	"nervix/runtime/interconnect"
-	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
 // world is the nodes a, b and c on an in-memory network. The test plays their replicated state and availability.
 type world struct {
 	t       *testing.T
-	network *simulation.Network
+	network *simnet.Network
 	a, b, c *site
 
 	mu          sync.Mutex
@@ -78,8 +78,8 @@ func elapse(d time.Duration) {
 func inWorld(t *testing.T, test func(t *testing.T, w *world)) {
 	synctest.Test(t, func(t *testing.T) {
 		defer elapse(time.Minute)
-		w := &world{t: t, network: simulation.NewNetwork(1, simulation.Conditions{Latency: time.Millisecond}), unavailable: map[string]bool{}}
-		ca := simulation.NewAuthority(t, w.network.Entropy("ca"))
+		w := &world{t: t, network: simnet.NewNetwork(1, simnet.Conditions{Latency: time.Millisecond}), unavailable: map[string]bool{}}
+		ca := simnet.NewAuthority(t, w.network.Entropy("ca"))
 		w.a, w.b, w.c = w.newSite(ca, "a"), w.newSite(ca, "b"), w.newSite(ca, "c")
 		for _, s := range w.sites() {
 			defer s.hub.Close()
@@ -97,7 +97,7 @@ func inWorld(t *testing.T, test func(t *testing.T, w *world)) {
 
 func (w *world) sites() []*site { return []*site{w.a, w.b, w.c} }
 
-func (w *world) newSite(ca *simulation.Authority, name string) *site {
+func (w *world) newSite(ca *simnet.Authority, name string) *site {
 	identity, host := interconnect.Identity{Cluster: "test", Node: name, Endpoint: name + ":1"}, w.network.Host(name)
 	certificate, key := ca.Issue(identity.URI(), name)
 	credentials, err := interconnect.NewCredentials(identity, interconnect.Bundle{CA: ca.PEM, Certificate: certificate, Key: key}, nil)

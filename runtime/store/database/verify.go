@@ -45,8 +45,8 @@ func holdsRecords(name string) bool {
 }
 
 // Exists reports whether a directory holds a database.
-func Exists(dir string) bool {
-	names, _ := vfs.Default.List(dir) // Open reports a directory that cannot be read.
+func Exists(files vfs.FS, dir string) bool {
+	names, _ := files.List(dir) // Open reports a directory that cannot be read.
 	return slices.ContainsFunc(names, holdsRecords)
 }
 

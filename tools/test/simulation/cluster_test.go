@@ -46,7 +46,7 @@ func TestNextLeaderHasEveryCommand(t *testing.T) {
 		next := w.leader(b, c)
 		next.propose("y")
 		w.Log("the next command was taken after", time.Since(crashed))
-		require.Equal(w, []string{"x", "y"}, next.state.read().commands)
+		require.Equal(w, []string{"x", "y"}, next.state.commands())
 	})
 }
 
@@ -56,12 +56,12 @@ func TestWholeRestartNeedsNoSeeds(t *testing.T) {
 		before := a.status().Membership
 		for _, m := range w.machines {
 			m.crash()
-			m.seeds = []string{"nowhere:1"}
+			m.Settings.Seeds = "nowhere:1"
 		}
 		w.repair()
 		require.Equal(w, before, w.agree(a, b, c).status().Membership)
-		require.Equal(w, []string{"x"}, c.state.read().commands)
-		require.Regexp(w, `msg="seed did not answer" on=a endpoint=nowhere:1 .*no such host`, w.log.String())
+		require.Equal(w, []string{"x"}, c.state.commands())
+		require.Regexp(w, `(?m)^a: .* msg="seed did not answer" endpoint=nowhere:1 .*no such host`, w.Cluster.Output())
 	})
 }
 
@@ -69,13 +69,13 @@ func TestRecoveredEndpointsAreOnlyHints(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		for _, m := range w.machines {
 			m.crash()
-			m.seeds = nil
+			m.Settings.Seeds = ""
 		}
-		b.host, c.host = c.host, b.host
+		b.Host, c.Host = c.Host, b.Host
 		w.repair()
 		w.agree(a, b, c)
 		for _, m := range []*machine{b, c} {
-			require.Equal(w, interconnect.Target{Node: m.name, Endpoint: m.host + ":1", Incarnation: m.sees(m).Incarnation}, a.sees(m).Target)
+			require.Equal(w, interconnect.Target{Node: m.Name, Endpoint: m.Host + ":1", Incarnation: m.sees(m).Incarnation}, a.sees(m).Target)
 		}
 	})
 }
@@ -83,7 +83,7 @@ func TestRecoveredEndpointsAreOnlyHints(t *testing.T) {
 func TestARestartedVoterThatReachesNobodyKeepsItsTerm(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		term := a.status().Term
-		c.toAll(w.Cut)
+		c.ToAll(w.Cut)
 		a.propose("x")
 		c.crash()
 		c.start()
@@ -102,14 +102,14 @@ func TestEveryNodeServesEveryClassWhoeverLeads(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		serves := func(m *machine) {
 			for quota := range operation.Quotas {
-				require.NoError(w, interconnect.HandleCall(m.running.Load().hub, echo(quota),
+				require.NoError(w, interconnect.HandleCall(m.running.Load().Hub, echo(quota),
 					func(_ context.Context, _ interconnect.Peer, q *message.Chunk) (*message.Chunk, error) { return q, nil }))
 			}
 		}
 		answer := func(when string, ring ...*machine) {
 			for i, m := range ring {
 				for quota := range operation.Quotas {
-					_, err := interconnect.Call(w.Context(), m.running.Load().hub, ring[(i+1)%len(ring)].name, echo(quota), &message.Chunk{})
+					_, err := interconnect.Call(w.Context(), m.running.Load().Hub, ring[(i+1)%len(ring)].Name, echo(quota), &message.Chunk{})
 					require.NoError(w, err, when)
 				}
 			}
@@ -141,7 +141,7 @@ func TestARotationARestartAndAMoveChangeWhatIsTheirs(t *testing.T) {
 		look := func() (cluster.Peer, interconnect.Peer) {
 			w.agree(a, b, c)
 			time.Sleep(2 * time.Second)
-			bound, ready := a.running.Load().hub.Ready(c.name)
+			bound, ready := a.running.Load().Hub.Ready(c.Name)
 			require.True(w, ready)
 			return a.sees(c), bound
 		}
@@ -154,7 +154,7 @@ func TestARotationARestartAndAMoveChangeWhatIsTheirs(t *testing.T) {
 		}
 		require.Equal(w, []bool{false, false, false, false, false}, changed(c.rotate))
 		require.Equal(w, []bool{false, false, true, true, true}, changed(func() { c.crash(); c.start() }))
-		require.Equal(w, []bool{false, true, true, true, true}, changed(func() { c.crash(); c.host = "elsewhere"; c.start() }))
+		require.Equal(w, []bool{false, true, true, true, true}, changed(func() { c.crash(); c.Host = "elsewhere"; c.start() }))
 	})
 }
 
@@ -164,11 +164,11 @@ func TestAFollowerNamesOnlyTheAddressesThatTheLeaderHasTold(t *testing.T) {
 		b.addresses.Session = "b:2"
 		b.start()
 		w.agree(a, b)
-		leader, at := b.running.Load().Leader()
+		leader, at := b.running.Load().Group.Leader()
 		require.Equal(w, []any{"a", cluster.Addresses{}}, []any{leader, at})
 		w.until("b can ask for votes", func() bool { return b.sees(a).Health.Outcome == cluster.Healthy })
 		a.handOver()
-		leader, at = a.running.Load().Leader()
+		leader, at = a.running.Load().Group.Leader()
 		require.Equal(w, []any{"b", cluster.Addresses{Session: "b:2"}}, []any{leader, at})
 	})
 }
@@ -179,12 +179,12 @@ func TestWipedFounderReplacesItsFormerSelf(t *testing.T) {
 		a.propose(commands...)
 		before := a.status()
 		a.wipe()
-		a.found = true
+		a.Settings.FoundCluster = true
 		a.start()
 		w.agree(a, b, c)
 		require.NotEqual(w, before.Self, a.status().Self)
 		require.Equal(w, before.Membership.Birth, a.status().Membership.Birth)
-		require.True(w, slices.Equal(commands, a.state.read().commands))
+		require.True(w, slices.Equal(commands, a.state.commands()))
 		require.Positive(w, w.snapshots.Load())
 	})
 }
@@ -200,7 +200,7 @@ func TestWipedNodeMakesNoQuorum(t *testing.T) {
 		time.Sleep(30 * time.Second)
 		require.Zero(w, c.status().Leader)
 		a.start()
-		require.Equal(w, []string{"only on a and b"}, w.agree(a, b, c).state.read().commands)
+		require.Equal(w, []string{"only on a and b"}, w.agree(a, b, c).state.commands())
 	})
 }
 
@@ -208,31 +208,31 @@ func TestClustersOfDifferentBirthsStayApart(t *testing.T) {
 	simulate(t, func(w *world) {
 		a, b := w.form("a")[0], w.form("b")[0]
 		b.crash()
-		b.seeds = []string{"a:1"}
+		b.Settings.Seeds = "a:1"
 		b.start()
 		w.machine("c", "a:1", "b:1").start()
 		time.Sleep(20 * time.Second)
 		require.Zero(w, a.sees(b))
 		require.Zero(w, b.sees(a))
 		require.Equal(w, 3, len(a.status().Membership.Members)+len(b.status().Membership.Members), "c joins one of them")
-		require.Contains(w, w.log.String(), (&failure.ForeignCluster{Node: "a"}).Error())
+		require.Contains(w, w.Cluster.Output(), (&failure.ForeignCluster{Node: "a"}).Error())
 	})
 }
 
 func TestStoreOfOneNodeGrowsIntoACluster(t *testing.T) {
 	simulate(t, func(w *world) {
 		a, b := w.machine("a"), w.machine("b", "a:1")
-		self := consensus.Member{ID: consensus.MemberIDOf("a"), Node: "a"}
-		alone, err := consensus.Open(w.Context(), consensus.Config{Self: self, Dir: "/consensus", FS: a.disk, StateMachine: a.state, Bootstrap: true})
+		a.Host = ""
+		alone := a.Start()
+		<-alone.Ready()
+		_, err := alone.Consensus.Propose(w.Context(), []byte("x"))
 		require.NoError(w, err)
-		w.until("it leads", func() bool { return alone.Status().Established })
-		_, err = alone.Propose(w.Context(), []byte("x"))
-		require.NoError(w, err)
-		require.NoError(w, alone.Close())
+		require.NoError(w, alone.Stop())
+		a.Host = "a"
 		w.repair()
 		w.agree(a, b)
-		require.Equal(w, self.ID, a.status().Self)
-		require.Equal(w, []string{"x"}, b.state.read().commands)
+		require.Equal(w, consensus.MemberIDOf("a"), a.status().Self)
+		require.Equal(w, []string{"x"}, b.state.commands())
 	})
 }
 
@@ -240,7 +240,7 @@ func TestVoterMovesToAnotherEndpoint(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		before := a.status()
 		b.crash()
-		b.host = "elsewhere"
+		b.Host = "elsewhere"
 		b.start()
 		after := w.agree(a, b, c).status()
 		require.Equal(w, before.Membership.Voters, after.Membership.Voters)
@@ -250,13 +250,13 @@ func TestVoterMovesToAnotherEndpoint(t *testing.T) {
 
 func TestRemovedProcessStaysOutUntilItStartsAgain(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
-		remove := func(node string) error { return a.running.Load().Remove(w.Context(), node) }
-		require.ErrorIs(w, remove(a.name), failure.CodeLiveNode)
-		require.ErrorIs(w, remove(c.name), failure.CodeLiveNode)
+		remove := func(node string) error { return a.running.Load().Group.Remove(w.Context(), node) }
+		require.ErrorIs(w, remove(a.Name), failure.CodeLiveNode)
+		require.ErrorIs(w, remove(c.Name), failure.CodeLiveNode)
 		require.ErrorIs(w, remove("stranger"), failure.CodeMembershipRefused)
-		c.toAll(w.Cut)
+		c.ToAll(w.Cut)
 		w.until("unavailable", func() bool { return !a.sees(c).Available })
-		require.NoError(w, remove(c.name))
+		require.NoError(w, remove(c.Name))
 		a.crash()
 		b.crash()
 		w.repair()
@@ -272,13 +272,13 @@ func TestRemovedProcessStaysOutUntilItStartsAgain(t *testing.T) {
 func TestReplacedProcessEnds(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		older := c.running.Swap(nil)
-		defer w.stop(older)
-		c.wipe()
-		c.host = "twin"
+		c.Replace()
+		// The twin has the addresses of another machine.
+		c.Settings.GRPCListen, c.Settings.HTTPListen, c.Settings.ObservabilityListen = "127.0.0.2:1", "", ""
+		c.Host = "twin"
 		c.start()
-		w.until("it ends", func() bool { return older.Err() != nil })
-		<-older.Done()
-		require.ErrorIs(w, older.Err(), failure.CodeProcessReplaced)
+		w.until("it ends", older.Ended)
+		require.ErrorIs(w, older.Wait(), failure.CodeProcessReplaced)
 		w.agree(a, b, c)
 	})
 }
@@ -287,8 +287,8 @@ func TestPeerWhoseNameIsGoneIsLiveAndUnavailable(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		healthy := func() bool { return a.sees(c).Health.Outcome == cluster.Healthy && a.sees(c).Available }
 		w.until("healthy", healthy)
-		w.Resolvable(c.host, false)
-		c.toAll(w.Reset)
+		w.Resolvable(c.Host, false)
+		c.ToAll(w.Reset)
 		took := w.until("unavailable", func() bool { return !a.sees(c).Available })
 		require.InDelta(w, 12, took.Seconds(), 2.1)
 		require.True(w, a.sees(c).Live)
@@ -302,7 +302,7 @@ func TestPeerWhoseNameIsGoneIsLiveAndUnavailable(t *testing.T) {
 func TestSilentPeerStaysUnavailableWhenGossipLosesIt(t *testing.T) {
 	trio(t, func(w *world, a, _, c *machine) {
 		w.until("healthy", func() bool { return a.sees(c).Health.Outcome == cluster.Healthy })
-		c.toAll(w.Cut)
+		c.ToAll(w.Cut)
 		took := w.until("unavailable", func() bool { return !a.sees(c).Available })
 		require.InDelta(w, 13, took.Seconds(), 3.1)
 		require.True(w, a.sees(c).Live)
@@ -320,7 +320,7 @@ func TestOneProbeTellsACrashedPeerFromALateOne(t *testing.T) {
 		w.until("healthy", func() bool {
 			return a.sees(b).Health.Outcome == cluster.Healthy && a.sees(c).Health.Outcome == cluster.Healthy
 		})
-		w.Cut(a.host, b.host)
+		w.Cut(a.Host, b.Host)
 		c.crash()
 		w.until("failed", func() bool {
 			return a.sees(b).Health.Outcome == cluster.Failed && a.sees(c).Health.Outcome == cluster.Failed
@@ -332,7 +332,7 @@ func TestOneProbeTellsACrashedPeerFromALateOne(t *testing.T) {
 func TestLongPartitionHealsWithoutAnElection(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		term := a.status().Term
-		c.toAll(w.Cut)
+		c.ToAll(w.Cut)
 		a.propose("x")
 		time.Sleep(3 * time.Minute)
 		require.False(w, a.sees(c).Live)
@@ -351,7 +351,7 @@ func TestRotationUnderLoadFailsNoCommand(t *testing.T) {
 			a.propose("x")
 			time.Sleep(100 * time.Millisecond)
 		}
-		require.Len(w, w.agree(a, b, c).state.read().commands, 150)
+		require.Len(w, w.agree(a, b, c).state.commands(), 150)
 	})
 }
 
@@ -359,7 +359,7 @@ func TestLargestCommandIsReplicated(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		a.propose(strings.Repeat("x", rafttransport.MaxEntryBytes))
 		w.agree(a, b, c)
-		_, err := a.running.Load().Node().Propose(w.Context(), make([]byte, rafttransport.MaxEntryBytes+1))
+		_, err := a.running.Load().Consensus.Propose(w.Context(), make([]byte, rafttransport.MaxEntryBytes+1))
 		require.ErrorIs(w, err, failure.CodeProposalTooLarge)
 	})
 }
@@ -367,11 +367,11 @@ func TestLargestCommandIsReplicated(t *testing.T) {
 func TestNodeThatReachesNoOtherIsUnavailable(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		c.mute.Store(true)
-		c.toAll(w.Reset)
+		c.ToAll(w.Reset)
 		took := w.until("the leader to give c up", func() bool { return !a.sees(c).Available })
 		require.InDelta(w, 13*time.Second, took, float64(3*time.Second))
-		require.True(w, c.running.Load().Isolated())
-		require.False(w, a.running.Load().Isolated() || b.running.Load().Isolated())
+		require.True(w, c.running.Load().Group.Isolated())
+		require.False(w, a.running.Load().Group.Isolated() || b.running.Load().Group.Isolated())
 		c.mute.Store(false)
 		w.until("its return", func() bool { return a.sees(c).Available })
 	})
@@ -380,14 +380,14 @@ func TestNodeThatReachesNoOtherIsUnavailable(t *testing.T) {
 func TestNodeThatCannotCallTheLeaderIsUnavailable(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		c.barred.Store(b)
-		c.toAll(w.Reset)
+		c.ToAll(w.Reset)
 		time.Sleep(time.Minute)
 		require.True(w, a.sees(c).Available, "only the way to the leader counts")
 
 		c.barred.Store(a)
-		c.toAll(w.Reset)
+		c.ToAll(w.Reset)
 		w.until("the leader to give c up", func() bool { return !a.sees(c).Available })
-		require.True(w, c.running.Load().Isolated())
+		require.True(w, c.running.Load().Group.Isolated())
 		require.True(w, a.sees(b).Available)
 		c.barred.Store(nil)
 		w.until("its return", func() bool { return a.sees(c).Available })
@@ -396,12 +396,12 @@ func TestNodeThatCannotCallTheLeaderIsUnavailable(t *testing.T) {
 
 func TestNodesThatWereAllApartFindTogether(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
-		a.toAll(w.Cut)
-		b.toAll(w.Cut)
+		a.ToAll(w.Cut)
+		b.ToAll(w.Cut)
 		time.Sleep(time.Minute)
-		require.True(w, a.running.Load().Isolated() && b.running.Load().Isolated() && c.running.Load().Isolated())
-		a.toAll(w.Heal)
-		b.toAll(w.Heal)
+		require.True(w, a.running.Load().Group.Isolated() && b.running.Load().Group.Isolated() && c.running.Load().Group.Isolated())
+		a.ToAll(w.Heal)
+		b.ToAll(w.Heal)
 		w.until("their return", func() bool { return a.sees(b).Available && b.sees(c).Available && c.sees(a).Available })
 	})
 }
@@ -409,8 +409,8 @@ func TestNodesThatWereAllApartFindTogether(t *testing.T) {
 func TestGenerationCountsProcesses(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
 		for _, m := range w.machines {
-			for _, p := range m.running.Load().Peers() {
-				require.EqualValues(w, 1, p.Generation, "%s of %s", m.name, p.Node)
+			for _, p := range m.running.Load().Group.Peers() {
+				require.EqualValues(w, 1, p.Generation, "%s of %s", m.Name, p.Node)
 			}
 		}
 		c.crash()

@@ -18,7 +18,7 @@ import (
 )
 
 func (m *machine) gossip(with *machine, request *message.Gossip) (message.GossipVerdict, error) {
-	answer, err := interconnect.Call(m.w.Context(), m.running.Load().hub, with.name, operation.GossipExchange, request)
+	answer, err := interconnect.Call(m.w.Context(), m.running.Load().Hub, with.Name, operation.GossipExchange, request)
 	if err != nil {
 		return 0, err
 	}
@@ -38,21 +38,22 @@ func TestGossipIsRefusedWithItsReason(t *testing.T) {
 		answers(&message.Gossip{Birth: birth + 1}, message.GossipVerdictForeign)
 		_, err := a.gossip(b, &message.Gossip{Summaries: []message.GossipSummary{{Of: message.Process{Node: strings.Repeat("x", operation.GossipExchange.Limit)}}}})
 		require.ErrorIs(w, err, failure.CodeExchangeUnencodable)
-		require.NoError(w, b.running.Load().Close())
+		require.NoError(w, b.running.Load().Group.Close())
 		answers(&message.Gossip{Birth: birth}, message.GossipVerdictStopped)
 	})
 }
 
 func TestStopWaitsForNoExchangeWithASilentPeer(t *testing.T) {
 	trio(t, func(w *world, _, b, _ *machine) {
-		b.toAll(w.Cut)
+		b.ToAll(w.Cut)
 		p := b.running.Load()
 		w.until("gossip and a probe are on their way", func() bool {
-			admitted := p.hub.Stats().Outgoing.Admitted
+			admitted := p.Hub.Stats().Outgoing.Admitted
 			return admitted[operation.QuotaDiscovery] > 0 && admitted[operation.QuotaLiveness] > 0
 		})
 		began := time.Now()
-		b.crash()
+		require.NoError(w, p.Group.Close())
+		p.Hub.Close()
 		require.Zero(w, time.Since(began))
 	})
 }
@@ -67,7 +68,7 @@ func TestProbesKeepTheirPaceUnderMuchGossip(t *testing.T) {
 		defer cancel()
 		storm.Go(func() {
 			for unfit := true; clock.Sleep(ctx, 20*time.Millisecond); unfit = !unfit {
-				a.running.Load().SetUnfit(unfit)
+				a.running.Load().Group.SetUnfit(unfit)
 				if _, err := b.gossip(a, &message.Gossip{Birth: b.status().Membership.Birth}); err != nil {
 					w.Error(err)
 				}
@@ -81,7 +82,7 @@ func TestProbesKeepTheirPaceUnderMuchGossip(t *testing.T) {
 			return a.sees(c).Health.At.Sub(last.At)
 		}
 		require.InDelta(w, time.Second, pace(cluster.Healthy), float64(10*time.Millisecond))
-		c.toAll(w.Cut)
+		c.ToAll(w.Cut)
 		for range 2 {
 			require.Equal(w, 2*time.Second, pace(cluster.Failed))
 		}
@@ -96,12 +97,12 @@ func TestRemovalNamesTheNewestProcess(t *testing.T) {
 		time.Sleep(10 * time.Second) // a leader that has just started drops nobody
 		newest := a.sees(c).Incarnation
 		require.Equal(w, c.sees(c).Incarnation, newest)
-		c.toAll(w.Cut)
+		c.ToAll(w.Cut)
 		time.Sleep(5 * time.Second)
-		require.ErrorIs(w, a.running.Load().Remove(w.Context(), c.name), failure.CodeLiveNode, "it is silent, and still available")
+		require.ErrorIs(w, a.running.Load().Group.Remove(w.Context(), c.Name), failure.CodeLiveNode, "it is silent, and still available")
 		w.until("gossip counts it as dead", func() bool { return !a.sees(c).Live && !a.sees(c).Available })
-		require.NoError(w, a.running.Load().Remove(w.Context(), c.name))
+		require.NoError(w, a.running.Load().Group.Remove(w.Context(), c.Name))
 		membership := w.agree(a, b).status().Membership
-		require.Equal(w, []bool{true, false}, []bool{membership.Excludes(c.name, newest), membership.Excludes(c.name, newest+1)})
+		require.Equal(w, []bool{true, false}, []bool{membership.Excludes(c.Name, newest), membership.Excludes(c.Name, newest+1)})
 	})
 }

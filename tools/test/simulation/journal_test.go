@@ -1,82 +1,122 @@
 package simulation_test
 
 import (
+	"bufio"
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"io"
 	"slices"
 	"sync"
 
 	"nervix/controlplane/consensus"
+	"nervix/generated/record"
 )
 
-// journal is a state machine that lists its commands, and answers each with the new length.
-// It repeats a command that is applied twice.
+// journal stands before the state machine of a server. It lists the commands that are not the product's, and answers
+// each with the new length. It repeats a command that is applied twice.
 type journal struct {
+	consensus.StateMachine
 	mu sync.Mutex
-	page
+	// entries are written before the state machine is, so they never lack what its disk has.
+	entries []listed
 }
 
-// page is the state at one position.
-type page struct {
-	at         consensus.Position
-	membership []byte // encoded, as a store keeps it
-	commands   []string
+type listed struct {
+	Index   uint64
+	Command string
 }
 
-func (p page) Applied() (_ consensus.Position, m consensus.Membership) {
-	if p.membership != nil {
-		if err := m.UnmarshalBinary(p.membership); err != nil {
-			panic(err)
-		}
-	}
-	return p.at, m
+// reopen returns the journal of the next process, which has lost what its state machine has lost.
+func (j *journal) reopen(machine consensus.StateMachine) *journal {
+	at, _ := machine.Applied()
+	return &journal{StateMachine: machine, entries: j.upTo(at)}
 }
 
-func (j *journal) read() page {
+func (j *journal) upTo(at consensus.Position) []listed {
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	return page{j.at, j.membership, slices.Clip(j.commands)}
+	return slices.DeleteFunc(slices.Clone(j.entries), func(l listed) bool { return l.Index > at.Index })
 }
 
-func (j *journal) Applied() (consensus.Position, consensus.Membership) { return j.read().Applied() }
-
-func (j *journal) Apply(_ context.Context, entries []consensus.Entry) (results []any, err error) {
+func (j *journal) commands() (commands []string) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	for _, e := range entries {
-		switch j.at = e.Position; e.Kind {
-		case consensus.EntryCommand:
-			j.commands = append(j.commands, string(e.Command))
-		case consensus.EntryMembership:
-			j.membership, err = e.Membership.MarshalBinary()
-		case consensus.EntryNone:
-		}
-		results = append(results, len(j.commands))
+	for _, l := range j.entries {
+		commands = append(commands, l.Command)
 	}
-	return results, err
+	return commands
 }
+
+func (j *journal) Apply(ctx context.Context, entries []consensus.Entry) ([]any, error) {
+	entries, lengths := slices.Clone(entries), map[int]int{}
+	for i, e := range entries {
+		_, foreign := record.DecodeEnvelope(e.Command)
+		if e.Kind == consensus.EntryCommand && foreign != nil {
+			entries[i], lengths[i] = consensus.Entry{Position: e.Position, Kind: consensus.EntryNone}, j.add(e)
+		}
+	}
+	results, err := j.StateMachine.Apply(ctx, entries)
+	if err != nil {
+		return nil, err
+	}
+	for i, length := range lengths {
+		results[i] = length
+	}
+	return results, nil
+}
+
+func (j *journal) add(e consensus.Entry) (length int) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	j.entries = append(j.entries, listed{e.Position.Index, string(e.Command)})
+	return len(j.entries)
+}
+
+// prefixed is a snapshot that begins with the journal.
+type prefixed struct {
+	consensus.SnapshotSource
+	whole io.Reader
+}
+
+func (p prefixed) Read(into []byte) (int, error) { return p.whole.Read(into) }
 
 func (j *journal) Snapshot() (consensus.SnapshotSource, error) {
-	p := j.read()
-	encoded, err := json.Marshal(p.commands)
-	return struct {
-		page
-		io.ReadCloser
-	}{p, io.NopCloser(bytes.NewReader(encoded))}, err
+	source, err := j.StateMachine.Snapshot()
+	if err != nil {
+		return nil, err
+	}
+	at, _ := source.Applied()
+	encoded, err := json.Marshal(j.upTo(at))
+	if err != nil {
+		return nil, errors.Join(err, source.Close())
+	}
+	return prefixed{source, io.MultiReader(bytes.NewReader(append(encoded, '\n')), source)}, nil
 }
 
-func (j *journal) Restore(_ context.Context, r io.Reader, at consensus.Position, m consensus.Membership) error {
-	encoded, err := io.ReadAll(r)
+func (j *journal) Restore(ctx context.Context, r io.Reader, at consensus.Position, m consensus.Membership) error {
+	rest := bufio.NewReader(r)
+	encoded, err := rest.ReadBytes('\n')
 	if err != nil {
 		return err
 	}
-	j.mu.Lock()
-	defer j.mu.Unlock()
-	j.page = page{at: at}
-	if j.membership, err = m.MarshalBinary(); err != nil {
+	var entries []listed
+	err = json.Unmarshal(encoded, &entries)
+	if err != nil {
 		return err
 	}
-	return json.Unmarshal(encoded, &j.commands)
+	former := j.replace(entries)
+	err = j.StateMachine.Restore(ctx, rest, at, m)
+	if err != nil {
+		j.replace(former) // The log goes on behind the former state.
+	}
+	return err
+}
+
+func (j *journal) replace(entries []listed) (former []listed) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	former, j.entries = j.entries, entries
+	return former
 }

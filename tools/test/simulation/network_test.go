@@ -1,4 +1,4 @@
-package simulation
+package simulation_test
 
 import (
 	"context"
@@ -12,9 +12,11 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"nervix/tools/test/simulation/simnet"
 )
 
-func connected(t *testing.T, n *Network, from, to string) (near, far net.Conn) {
+func connected(t *testing.T, n *simnet.Network, from, to string) (near, far net.Conn) {
 	l, err := n.Host(to).Listen("1")
 	require.NoError(t, err)
 	defer l.Close()
@@ -30,12 +32,12 @@ func write(t *testing.T, c net.Conn, data ...byte) {
 	require.NoError(t, err)
 }
 
-var lossy = Conditions{Latency: time.Millisecond, Jitter: time.Millisecond, Loss: 0.2, Stall: time.Second}
+var lossy = simnet.Conditions{Latency: time.Millisecond, Jitter: time.Millisecond, Loss: 0.2, Stall: time.Second}
 
 func TestDelaysDependOnlyOnTheSeed(t *testing.T) {
 	trace := func(seed uint64, noise int) (delays []time.Duration) {
 		synctest.Test(t, func(t *testing.T) {
-			n := NewNetwork(seed, lossy)
+			n := simnet.NewNetwork(seed, lossy)
 			near, far := connected(t, n, "a", "b")
 			other, _ := connected(t, n, "a", "c")
 			for range 50 {
@@ -60,7 +62,7 @@ func TestDelaysDependOnlyOnTheSeed(t *testing.T) {
 
 func TestCutBytesArriveInOrderAfterHealing(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		n := NewNetwork(1, lossy)
+		n := simnet.NewNetwork(1, lossy)
 		near, far := connected(t, n, "a", "b")
 		n.Cut("b", "a")
 		const text = "one byte after the other"
@@ -84,7 +86,7 @@ func TestCutBytesArriveInOrderAfterHealing(t *testing.T) {
 
 func TestFailuresLookLikeThoseOfTCP(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		n := NewNetwork(1, lossy)
+		n := simnet.NewNetwork(1, lossy)
 		near, far := connected(t, n, "a", "b")
 		write(t, near, 1)
 		n.Reset("a", "b")

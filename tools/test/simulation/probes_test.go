@@ -21,13 +21,21 @@ import (
 	"nervix/generated/operation"
 	"nervix/runtime/clock"
 	"nervix/runtime/interconnect"
+	"nervix/tools/test/simulation"
 )
 
 // bare is a node with a hub and nothing behind it. It must be closed.
 func (w *world) bare(name string, to *machine) *interconnect.Hub {
-	hub := (&machine{w: w, name: name, host: name}).newHub()
+	host, identity := w.Host(name), interconnect.Identity{Cluster: to.Settings.ClusterID, Node: name, Endpoint: name + ":1"}
+	listener, err := host.Listen("1")
+	require.NoError(w, err)
+	certificate, key := w.Authority.Issue(identity.URI(), name)
+	credentials, err := interconnect.NewCredentials(identity, interconnect.Bundle{CA: w.Authority.PEM, Certificate: certificate, Key: key}, nil)
+	require.NoError(w, err)
+	hub, err := interconnect.New(interconnect.Config{Credentials: credentials, Listener: listener, Dial: host.Dial})
+	require.NoError(w, err)
 	hub.Start()
-	require.NoError(w, hub.Join(interconnect.Target{Node: to.name, Endpoint: to.identity().Endpoint}))
+	require.NoError(w, hub.Join(interconnect.Target{Node: to.Name, Endpoint: to.Identity().Endpoint}))
 	return hub
 }
 
@@ -42,7 +50,7 @@ type rumour struct {
 func (w *world) rumour(via *interconnect.Hub, name string, incarnation uint64) rumour {
 	g, err := gossip.New(message.Process{Node: name, Incarnation: incarnation}, rand.New(rand.NewPCG(1, 1)))
 	require.NoError(w, err)
-	return rumour{g, &machine{w: w, name: name}, via}
+	return rumour{g, &machine{w: w, Node: &simulation.Node{Name: name}}, via}
 }
 
 // tell publishes pairs of keys and values, and gossips until the node counts the process as live.
@@ -54,7 +62,7 @@ func (r rumour) tell(to *machine, pairs ...string) cluster.Peer {
 	for range 2 {
 		r.Round(time.Now())
 		for request := r.Open(time.Now()); request != nil; {
-			answer, err := interconnect.Call(r.w.Context(), r.via, to.name, operation.GossipExchange, request)
+			answer, err := interconnect.Call(r.w.Context(), r.via, to.Name, operation.GossipExchange, request)
 			require.NoError(r.w, err)
 			if request.Summaries == nil {
 				break
@@ -149,7 +157,7 @@ func TestOnlyTheExpectedProcessIsHealthy(t *testing.T) {
 					r := w.rumour(x, "x", 1)
 					r.tell(a, endpointKey, c.endpoint)
 					time.Sleep(4 * time.Second)
-					_, connected := a.running.Load().hub.Ready("x")
+					_, connected := a.running.Load().Hub.Ready("x")
 					require.Equal(w, []any{c.want, c.endpoint == "x:1"}, []any{a.sees(r.machine).Health.Outcome, connected})
 					require.WithinDuration(w, time.Now(), a.sees(r.machine).Health.At, 2*time.Second)
 				})
@@ -197,7 +205,7 @@ func TestProbesAndGossipInFlightAreBounded(t *testing.T) {
 				var mostProbes, mostGossip int
 				for range 50 {
 					time.Sleep(100 * time.Millisecond)
-					waiting := a.running.Load().hub.Stats().Waiting
+					waiting := a.running.Load().Hub.Stats().Waiting
 					mostProbes, mostGossip = max(mostProbes, waiting[operation.QuotaLiveness]), max(mostGossip, waiting[operation.QuotaDiscovery])
 				}
 				require.Equal(w, probes, mostProbes)
@@ -211,7 +219,7 @@ func TestProbesAndGossipInFlightAreBounded(t *testing.T) {
 
 func TestAnObservationWaitsForNoOtherProbeOfItsRound(t *testing.T) {
 	trio(t, func(w *world, a, b, c *machine) {
-		c.toAll(w.Cut)
+		c.ToAll(w.Cut)
 		for _, m := range []*machine{a, b} {
 			other := map[*machine]*machine{a: b, b: a}[m]
 			w.until("a failure", func() bool { return m.sees(c).Health.Outcome == cluster.Failed })
@@ -246,7 +254,7 @@ func TestAProbeWithoutCapacityIsNoFailure(t *testing.T) {
 					Operation: operation.Operation{Name: "slow_" + quota.Name, Quota: operation.Quota(q), Deadline: time.Minute, Limit: 100},
 					Request:   func(encoded []byte) (*message.Chunk, error) { <-decoded; return message.DecodeChunk(encoded) },
 				}
-				require.NoError(w, interconnect.HandleEvent(a.running.Load().hub, op, func(context.Context, interconnect.Peer, *message.Chunk) error { return nil }))
+				require.NoError(w, interconnect.HandleEvent(a.running.Load().Hub, op, func(context.Context, interconnect.Peer, *message.Chunk) error { return nil }))
 				for _, sender := range slices.Repeat(senders, quota.Streams) {
 					go func() { _ = interconnect.Notify(w.Context(), sender, "a", op, &message.Chunk{}) }()
 				}
@@ -262,7 +270,7 @@ func TestAProbeWithoutCapacityIsNoFailure(t *testing.T) {
 func TestGossipStillReachesAPeerThatHasLeftThePool(t *testing.T) {
 	simulate(t, func(w *world) {
 		alone(w, func(a *machine, x *interconnect.Hub) {
-			r, pooled := w.rumour(x, "x", 1), func() int { return a.running.Load().hub.Stats().Peers }
+			r, pooled := w.rumour(x, "x", 1), func() int { return a.running.Load().Hub.Stats().Peers }
 			r.tell(a, endpointKey, "x:1")
 			require.Equal(w, 1, pooled())
 			w.until("it has left the pool", func() bool { return pooled() == 0 })

@@ -20,12 +20,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/failure"
-	"nervix/tools/test/simulation"
+	"nervix/tools/harness/effort"
+	"nervix/tools/test/simulation/simnet"
 )
 
 var (
 	first = flag.Uint64("first", 1, "the first seed")
-	seeds = flag.Uint64("seeds", 2, "the number of seeded worlds; make simulation runs hundreds")
+	seeds = flag.Uint64("seeds", effort.Times[uint64](1, 2), "the number of seeded worlds; make simulation runs hundreds")
 )
 
 func TestCommandsSurviveFaults(t *testing.T) {
@@ -37,7 +38,7 @@ func TestCommandsSurviveFaults(t *testing.T) {
 				}
 			})
 			random := rand.New(rand.NewPCG(seed, 0))
-			conditions := simulation.Conditions{
+			conditions := simnet.Conditions{
 				Latency: time.Millisecond, Jitter: upTo(random, 10*time.Millisecond),
 				Loss: random.Float64() / 200, Stall: upTo(random, 1500*time.Millisecond),
 			}
@@ -71,9 +72,9 @@ func (w *world) endure(random *rand.Rand) {
 	w.until("commands are taken again", func() bool { return h.acknowledged.Load() > before+3 })
 	stop()
 	clients.Wait()
-	final := w.agree(all...).state.read().commands
+	final := w.agree(all...).state.commands()
 	for _, m := range all {
-		require.Equal(w, final, m.state.read().commands, m.name)
+		require.Equal(w, final, m.state.commands(), m.Name)
 	}
 	require.NoError(w, judge(h.calls, final))
 	w.Logf("%d acknowledged commands, %d snapshots", h.acknowledged.Load(), w.snapshots.Load())
@@ -90,10 +91,10 @@ func (w *world) disturb(random *rand.Rand) {
 		name  string
 		cause func()
 	}{
-		{"cut", func() { w.Cut(m.host, other.host) }},
-		{"isolate", func() { m.toAll(w.Cut) }},
-		{"reset", func() { m.toAll(w.Reset) }},
-		{"lose the name", func() { w.Resolvable(m.host, false) }},
+		{"cut", func() { w.Cut(m.Host, other.Host) }},
+		{"isolate", func() { m.ToAll(w.Cut) }},
+		{"reset", func() { m.ToAll(w.Reset) }},
+		{"lose the name", func() { w.Resolvable(m.Host, false) }},
 		{"crash", m.crash},
 		{"restart", func() { m.crash(); m.start() }},
 		{"rotate", m.rotate},
@@ -107,20 +108,20 @@ func (w *world) disturb(random *rand.Rand) {
 		{"repair", w.repair},
 	}
 	fault := faults[min(random.IntN(len(faults)+2), len(faults)-1)]
-	m.logger().Info(fault.name, "other", other.name)
+	m.Logger().Info(fault.name, "other", other.Name)
 	fault.cause()
 }
 
 func (m *machine) rotate() {
 	if p := m.running.Load(); p != nil {
-		require.NoError(m.w, p.hub.Rotate(m.bundle()))
+		require.NoError(m.w, p.Hub.Rotate(m.Certify()))
 	}
 }
 
 func (w *world) repair() {
 	for _, m := range w.machines {
-		m.toAll(w.Heal)
-		w.Resolvable(m.host, true)
+		m.ToAll(w.Heal)
+		w.Resolvable(m.Host, true)
 		if m.running.Load() == nil {
 			m.start()
 		}
@@ -158,11 +159,11 @@ func (h *history) call(ctx context.Context, p *process, read bool) call {
 	defer cancel()
 	c := call{begin: h.clock.Add(1)}
 	if read {
-		_, c.err = p.Node().ReadIndex(ctx)
-		c.length = len(p.state.read().commands)
+		_, c.err = p.Consensus.ReadIndex(ctx)
+		c.length = len(p.state.commands())
 	} else {
 		c.command = fmt.Sprint(c.begin)
-		result, err := p.Node().Propose(ctx, []byte(c.command))
+		result, err := p.Consensus.Propose(ctx, []byte(c.command))
 		if c.err = err; err == nil {
 			c.length = result.Value.(int)
 			h.acknowledged.Add(1)

@@ -34,13 +34,13 @@ func TestFiveOfManyNodesVote(t *testing.T) {
 
 		voter.crash()
 		time.Sleep(15 * time.Second)
-		require.NoError(w, leader.running.Load().Remove(w.Context(), voter.name))
+		require.NoError(w, leader.running.Load().Group.Remove(w.Context(), voter.Name))
 		require.Len(w, leader.status().Membership.Voters, 5, "the seat is never free")
 		all = slices.DeleteFunc(all, func(m *machine) bool { return m == voter })
 		w.agree(all...).propose("y")
 		w.agree(all...)
 		for _, m := range all {
-			require.Equal(w, []string{"x", "y"}, m.state.read().commands)
+			require.Equal(w, []string{"x", "y"}, m.state.commands())
 		}
 	})
 }

@@ -2,49 +2,43 @@ package simulation_test
 
 import (
 	"context"
-	"fmt"
-	"log/slog"
 	"net"
 	"slices"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"testing/cryptotest"
 	"testing/synctest"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/cluster"
+	"nervix/controlplane/cluster/rafttransport"
 	"nervix/controlplane/consensus"
-	"nervix/runtime/interconnect"
+	"nervix/controlplane/server"
+	"nervix/generated/setting"
 	"nervix/tools/test/simulation"
+	"nervix/tools/test/simulation/simnet"
 )
 
-// world is a bubble with machines that run the shipped transport, gossip and consensus.
+// world is a cluster whose transport, gossip and consensus a test looks into.
 type world struct {
 	*testing.T
-	*simulation.Network
-	ca        *simulation.Authority
+	*simulation.Cluster
 	machines  []*machine
-	log       transcript
 	snapshots atomic.Int64
 	allVote   atomic.Bool
 }
 
-// machine outlives its processes. Other goroutines than the test's read only running.
+// machine is a node of a world. Other goroutines than the test's read only running.
 type machine struct {
-	w          *world
-	name, host string
-	seeds      []string
-	found      bool
-	addresses  cluster.Addresses
-	disk       *vfs.MemFS
-	state      *journal
-	running    atomic.Pointer[process]
+	*simulation.Node
+	w         *world
+	addresses cluster.Addresses
+	state     *journal
+	running   atomic.Pointer[process]
 	// mute keeps it from opening connections.
 	mute atomic.Bool
 	// barred is the one machine to which it cannot open any.
@@ -52,55 +46,58 @@ type machine struct {
 }
 
 type process struct {
-	*cluster.Cluster
-	hub   *interconnect.Hub
+	*simulation.Process
 	state *journal
 }
 
-type transcript struct {
-	mu   sync.Mutex
-	text strings.Builder
-}
-
-func (t *transcript) Write(p []byte) (int, error) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.text.Write(p)
-}
-
-func (t *transcript) String() string {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.text.String()
-}
-
 func simulate(t *testing.T, test func(*world)) {
-	simulateOn(t, 1, simulation.Conditions{Latency: time.Millisecond}, test)
+	simulateOn(t, 1, simnet.Conditions{Latency: time.Millisecond}, test)
 }
 
-func simulateOn(t *testing.T, seed uint64, conditions simulation.Conditions, test func(*world)) {
+func simulateOn(t *testing.T, seed uint64, conditions simnet.Conditions, test func(*world)) {
 	cryptotest.SetGlobalRandom(t, seed)
-	synctest.Test(t, func(t *testing.T) {
-		w := &world{T: t, Network: simulation.NewNetwork(seed, conditions)}
-		w.ca = simulation.NewAuthority(t, w.Entropy("ca"))
+	w := new(world)
+	config := simulation.Config{Seed: seed, Conditions: conditions, Server: w.hook, Settings: func(s *setting.Server) {
+		s.NodeUnavailabilityInterval, s.ProposalSizeLimit = 10*time.Second, rafttransport.MaxEntryBytes
+	}}
+	simulation.Run(t, config, func(t *testing.T, c *simulation.Cluster) {
+		w.T, w.Cluster = t, c
 		defer func() {
 			for _, m := range w.machines {
-				if p := m.running.Load(); p != nil && t.Failed() {
-					t.Logf("%s: %+v\n%+v", m.name, p.Node().Status(), p.Peers())
+				p := m.running.Load()
+				if p != nil && t.Failed() {
+					t.Logf("%s: %+v\n%+v", m.Name, p.Consensus.Status(), p.Group.Peers())
 				}
 				m.crash()
-			}
-			if time.Sleep(time.Minute); t.Failed() {
-				t.Log(w.log.String())
 			}
 		}()
 		test(w)
 	})
 }
 
+// hook gives a process its journal, a log that is soon compacted, and the faults of its dials.
+func (w *world) hook(p *simulation.Process, config *server.Config) {
+	m := w.machines[slices.Index(w.Nodes, p.Node)]
+	config.Hooks.Consensus = func(c *consensus.Config) {
+		m.state = m.state.reopen(c.StateMachine)
+		c.StateMachine, c.Limits.CompactEntries, c.Limits.TailEntries = m.state, 32, 8
+		c.Events.SnapshotInstalled = func(consensus.Position) { w.snapshots.Add(1) }
+	}
+	config.Hooks.Group = func(c *cluster.Config) { c.Addresses, c.AllVote = m.addresses, w.allVote.Load }
+	dial := config.Dial
+	config.Dial = func(ctx context.Context, network, endpoint string) (net.Conn, error) {
+		barred := m.barred.Load()
+		if m.mute.Load() || barred != nil && strings.HasPrefix(endpoint, barred.Host+":") {
+			<-ctx.Done()
+			return nil, ctx.Err()
+		}
+		return dial(ctx, network, endpoint)
+	}
+}
+
 func (w *world) machine(name string, seeds ...string) *machine {
-	m := &machine{w: w, name: name, host: name, seeds: seeds}
-	m.wipe()
+	m := &machine{Node: w.Add(name), w: w, state: new(journal)}
+	m.Settings.Seeds = strings.Join(seeds, ",")
 	w.machines = append(w.machines, m)
 	return m
 }
@@ -119,102 +116,42 @@ func (w *world) start(names ...string) (all []*machine) {
 	}
 	for i, name := range names {
 		m := w.machine(name, seeds...)
-		m.found = i == 0
+		m.Settings.FoundCluster = i == 0
 		m.start()
-		m.found, all = false, append(all, m)
+		m.Settings.FoundCluster, all = false, append(all, m)
 	}
 	return all
 }
 
-func (m *machine) logger() *slog.Logger {
-	return slog.New(slog.NewTextHandler(&m.w.log, nil)).With("on", m.name)
-}
-
-func (m *machine) identity() interconnect.Identity {
-	return interconnect.Identity{Cluster: "test", Node: m.name, Endpoint: m.host + ":1"}
-}
-
-func (m *machine) bundle() interconnect.Bundle {
-	certificate, key := m.w.ca.Issue(m.identity().URI(), m.host)
-	return interconnect.Bundle{CA: m.w.ca.PEM, Certificate: certificate, Key: key}
-}
-
-func (m *machine) newHub() *interconnect.Hub {
-	host := m.w.Host(m.host)
-	listener, err := host.Listen("1")
-	require.NoError(m.w, err)
-	credentials, err := interconnect.NewCredentials(m.identity(), m.bundle(), nil)
-	require.NoError(m.w, err)
-	hub, err := interconnect.New(interconnect.Config{Credentials: credentials, Listener: listener, Dial: m.dialer(host)})
-	require.NoError(m.w, err)
-	return hub
-}
-
 func (m *machine) start() {
-	time.Sleep(1009 * time.Nanosecond) // no two processes tick together or share an incarnation
-	hub, log := m.newHub(), m.logger()
-	log.Info("start")
-	c, err := cluster.Start(m.w.Context(), cluster.Config{Hub: hub, Addresses: m.addresses, Seeds: m.seeds, Found: m.found, AllVote: m.w.allVote.Load, Logger: log, Consensus: consensus.Config{
-		Self: consensus.Member{Node: m.name, Address: m.identity().Endpoint}, Dir: "/consensus", FS: m.disk, StateMachine: m.state,
-		Limits: consensus.Limits{CompactEntries: 32, TailEntries: 8},
-		Events: consensus.Events{
-			LeadershipChanged: func(l consensus.Leadership) { log.Info("leadership", "is", l) },
-			MembershipChanged: func(is consensus.Membership) { log.Info("membership", "is", fmt.Sprint(is)) },
-			SnapshotInstalled: func(consensus.Position) { m.w.snapshots.Add(1) },
-		},
-	}})
-	require.NoError(m.w, err)
-	hub.Start()
-	m.running.Store(&process{c, hub, m.state})
+	p := m.Start()
+	m.running.Store(&process{p, m.state})
 }
 
-func (m *machine) dialer(host simulation.Host) func(context.Context, string, string) (net.Conn, error) {
-	return func(ctx context.Context, network, endpoint string) (net.Conn, error) {
-		if barred := m.barred.Load(); m.mute.Load() || barred != nil && strings.HasPrefix(endpoint, barred.host+":") {
-			<-ctx.Done()
-			return nil, ctx.Err()
-		}
-		return host.Dial(ctx, network, endpoint)
-	}
-}
-
-// crash ends the process. The disk keeps only what was synced before.
+// crash ends the process, which must not have ended by itself.
 func (m *machine) crash() {
 	p := m.running.Swap(nil)
 	if p == nil {
 		return
 	}
-	m.logger().Info("crash")
-	synctest.Wait() // nothing arrives or is sent before time moves on
-	m.disk, m.state = m.disk.CrashClone(vfs.CrashCloneCfg{}), &journal{page: m.state.read()}
-	assert.NoError(m.w, p.Err())
-	m.w.stop(p)
-}
-
-func (w *world) stop(p *process) {
-	assert.NoError(w, p.Close())
-	p.hub.Close()
+	m.Logger().Info("crash")
+	synctest.Wait() // Nothing arrives or is sent before time moves on.
+	assert.NoError(m.w, p.Group.Err())
+	p.Kill()
+	// The clients of a world reach into the process, and must get no answer that the disk lacks.
+	assert.NoError(m.w, p.Group.Close())
 }
 
 func (m *machine) wipe() {
 	m.crash()
-	m.disk, m.state = vfs.NewCrashableMem(), new(journal)
+	m.Wipe()
 }
 
-// toAll applies Cut, Heal or Reset between the machine and every other.
-func (m *machine) toAll(act func(a, b string)) {
-	for _, other := range m.w.machines {
-		if other != m {
-			act(m.host, other.host)
-		}
-	}
-}
-
-func (m *machine) status() consensus.Status { return m.running.Load().Node().Status() }
+func (m *machine) status() consensus.Status { return m.running.Load().Consensus.Status() }
 
 func (m *machine) sees(other *machine) cluster.Peer {
-	for _, p := range m.running.Load().Peers() {
-		if p.Node == other.name {
+	for _, p := range m.running.Load().Group.Peers() {
+		if p.Node == other.Name {
 			return p
 		}
 	}
@@ -226,7 +163,7 @@ func (m *machine) propose(commands ...string) {
 	ctx, cancel := context.WithTimeout(m.w.Context(), time.Minute)
 	defer cancel()
 	for _, command := range commands {
-		_, err := m.running.Load().Node().Propose(ctx, []byte(command))
+		_, err := m.running.Load().Consensus.Propose(ctx, []byte(command))
 		require.NoError(m.w, err)
 	}
 }
@@ -270,15 +207,18 @@ func (w *world) agree(all ...*machine) (leader *machine) {
 // voters reports whether every machine has stored that exactly these processes are members, and vote as far as there are seats.
 func voters(all []*machine) bool {
 	for _, m := range all {
+		if m.running.Load() == nil {
+			return false
+		}
 		_, stored := m.state.Applied()
-		if m.running.Load() == nil || len(stored.Members) != len(all) || len(stored.Voters) != min(len(all), cluster.MostVoters) || stored.Birth == 0 {
+		if len(stored.Members) != len(all) || len(stored.Voters) != min(len(all), cluster.MostVoters) || stored.Birth == 0 {
 			return false
 		}
 	}
 	for _, m := range all {
 		_, stored := m.state.Applied()
 		for _, other := range all {
-			if member, _ := stored.Member(other.status().Self); member.Address != other.identity().Endpoint {
+			if member, _ := stored.Member(other.status().Self); member.Address != other.Identity().Endpoint {
 				return false
 			}
 		}
@@ -289,6 +229,6 @@ func voters(all []*machine) bool {
 func (m *machine) handOver() {
 	ctx, cancel := context.WithTimeout(m.w.Context(), 10*time.Second)
 	defer cancel()
-	m.running.Load().HandOver(ctx)
+	m.running.Load().Group.HandOver(ctx)
 	require.NoError(m.w, ctx.Err())
 }

@@ -1,4 +1,4 @@
-package simulation
+package simnet
 
 import (
 	"crypto/ed25519"

@@ -1,4 +1,4 @@
-package simulation
+package simnet
 
 import (
 	"bytes"
@@ -12,6 +12,7 @@ import (
 type conn struct {
 	network *Network
 	route   *route
+	owner   *process
 	at      address
 	other   *conn
 
@@ -27,8 +28,8 @@ type segment struct {
 	due  time.Time
 }
 
-func newConn(n *Network, r *route, at address) *conn {
-	c := &conn{network: n, route: r, at: at, changed: make(chan struct{})}
+func newConn(n *Network, r *route, owner *process, at address) *conn {
+	c := &conn{network: n, route: r, owner: owner, at: at, changed: make(chan struct{})}
 	r.open[c] = struct{}{}
 	return c
 }
@@ -137,9 +138,12 @@ func (c *conn) SetWriteDeadline(t time.Time) error { return c.set(t, &c.writeBy)
 func (c *conn) set(t time.Time, deadlines ...*time.Time) error {
 	c.network.mu.Lock()
 	defer c.network.mu.Unlock()
+	readBy := c.readBy
 	for _, deadline := range deadlines {
 		*deadline = t
 	}
-	c.wake()
+	if !c.readBy.Equal(readBy) {
+		c.wake()
+	}
 	return nil
 }
