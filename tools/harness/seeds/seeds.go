@@ -11,6 +11,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"nervix/tools/harness/effort"
 )
 
 var (
@@ -21,8 +23,9 @@ var (
 )
 
 const (
-	// leastSeeds are always run. Further ones follow until every goal is reached, up to mostSeeds.
-	leastSeeds, mostSeeds = 10, 300
+	// A thorough search runs leastSeeds, and further ones until every goal is reached, up to mostSeeds. Any other runs
+	// usualSeeds, and has no goals.
+	usualSeeds, leastSeeds, mostSeeds = 3, 10, 300
 	// stuck is the real time after which a run counts as hung. A run takes less than a second.
 	stuck = 3 * time.Minute
 	// ReachedMark begins the lines in which a run names the goals that it reached.
@@ -31,8 +34,9 @@ const (
 	apart = "SEARCH_RUN"
 )
 
-// Search plays the seeds that the flags ask for, each in fake time. It fails when a run fails, or when no run has
-// printed one of the goals behind ReachedMark. Directory names the package in the command that repeats a seed.
+// Search plays the seeds that the flags ask for, each in fake time. It fails when a run fails, or when no run of a
+// thorough search has printed one of the goals behind ReachedMark.
+// Directory names the package in the command that repeats a seed.
 func Search(t *testing.T, directory string, goals []string, play func(t *testing.T, seed uint64)) {
 	switch {
 	case os.Getenv(apart) != "":
@@ -49,10 +53,14 @@ func Search(t *testing.T, directory string, goals []string, play func(t *testing
 
 func search(t *testing.T, directory string, goals []string) {
 	reached, runs, failed := map[string]int{}, 0, 0
+	least := effort.Times(usualSeeds, leastSeeds)
+	if least == usualSeeds && *duration == 0 {
+		goals = nil
+	}
 	missed := func() []string {
 		return slices.DeleteFunc(slices.Clone(goals), func(goal string) bool { return reached[goal] > 0 })
 	}
-	for began := time.Now(); runs < leastSeeds || time.Since(began) < *duration || runs < mostSeeds && len(missed()) > 0; runs++ {
+	for began := time.Now(); runs < least || time.Since(began) < *duration || runs < mostSeeds && len(missed()) > 0; runs++ {
 		seed := max(*first, 1) + uint64(runs)
 		script, err := runApart(t, seed)
 		if err != nil {

@@ -1,7 +1,7 @@
 // Package commandsearch looks for faults of the control plane by itself. It has tests only.
 //
-// A run connects several real clients to one real node: sessions, commands, state, consensus and an execution host,
-// in fake time, with connections and a disk in memory. The users send random commands, transactions, takeovers and
+// A run connects several real clients to the shipped server, which package simulation opens in fake time,
+// with connections and a disk in memory. The users send random commands, transactions, takeovers and
 // repeated or conflicting references to two domains that carry records. Meanwhile connections break, proposals are
 // refused or end unknown, writes and syncs fail, pauses time out, and the node loses its power.
 //

@@ -52,7 +52,9 @@ func (n *node) diskFault(op errorfs.Op) error {
 		return nil
 	}
 	n.step()
-	if n.strikes(n.dice, n.odds.disk, path.Dir(op.Path)+" store failed") {
+	// The server outlives the failure only of the two stores that end consensus.
+	store := path.Base(path.Dir(op.Path))
+	if store != "nodes" && n.strikes(n.dice, n.odds.disk, store+" store failed") {
 		return errorfs.ErrInjected
 	}
 	return nil
@@ -137,10 +139,10 @@ type faultyConn struct {
 	broken atomic.Bool
 }
 
-func (u *user) dial(ctx context.Context, _ string) (net.Conn, error) {
+func (u *user) dial(ctx context.Context, address string) (net.Conn, error) {
 	u.steady.Store(nil)
 	n := u.node.Load()
-	conn, err := n.listener.DialContext(ctx)
+	conn, err := u.cluster.Connect(ctx, address)
 	if err != nil {
 		return nil, err
 	}

@@ -41,7 +41,7 @@ func (n *node) judgeLocks(d *state.Domain) {
 	if d.Record.Fence != "" {
 		n.fail("rest: %s is fenced by %s", d.Record.Name, d.Record.Fence)
 	}
-	lock, err := n.commands.Locks().Try(d.Record.Name)
+	lock, err := n.process.Commands.Locks().Try(d.Record.Name)
 	if err != nil {
 		n.fail("rest: %v", err)
 		return
@@ -52,7 +52,7 @@ func (n *node) judgeLocks(d *state.Domain) {
 // judgeRuntime sends a record, which also shows that no gate is left closed.
 func (n *node) judgeRuntime(d *state.Domain, counts map[counter]int) {
 	name := d.Record.Name
-	planned, installed := must(planner.Plan(d.Schedule, 0, nil)), n.host.Domain(name).Snapshot().Revision
+	planned, installed := must(planner.Plan(d.Schedule, 0, nil)), n.process.Domains.Domain(name).Snapshot().Revision
 	if !bytes.Equal(planned.SourceDigest, installed.SourceDigest) || planned.Mode != installed.Mode {
 		n.fail("running: %s has another revision than the stored one", name)
 	}

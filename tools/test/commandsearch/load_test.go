@@ -7,8 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"nervix/generated/revision"
-	"nervix/runtime/connector/intake"
 	"nervix/runtime/execution/subscriptions"
 )
 
@@ -30,7 +28,7 @@ func (n *node) post(domain string) bool {
 	request := httptest.NewRequestWithContext(ctx, http.MethodPost, "http://"+domain+".test/items", strings.NewReader(`{"stamp":""}`))
 	request.Header.Set("Content-Type", "application/json")
 	answer := httptest.NewRecorder()
-	n.intake.ServeHTTP(answer, request)
+	n.process.Intake.ServeHTTP(answer, request)
 	return answer.Code == http.StatusAccepted
 }
 
@@ -52,7 +50,7 @@ func (n *node) probe(domain string) map[string]int {
 
 // watch sends records and subscribes to their results for a while, if the domain runs.
 func (n *node) watch(domain string, records int, deliver subscriber) {
-	subscription, err := n.host.Subscribe(subscriptions.Request{Domain: domain, Relay: "results", OneRun: true}, deliver)
+	subscription, err := n.process.Domains.Subscribe(subscriptions.Request{Domain: domain, Relay: "results", OneRun: true}, deliver)
 	if err != nil {
 		return
 	}
@@ -72,18 +70,3 @@ func (s subscriber) Deliver(ctx context.Context, rows subscriptions.Rows) error 
 }
 
 func (subscriber) Ended(error) {}
-
-// endpoints publishes the one route of a running domain.
-type endpoints struct{ table *intake.Table }
-
-func (endpoints) Prepare(*revision.ExecutionRevision) (func(), error) { return func() {}, nil }
-
-func (e endpoints) Replace(domain string, running *revision.ExecutionRevision) {
-	var routes []intake.Route
-	if running != nil {
-		for _, declared := range running.Endpoints {
-			routes = append(routes, intake.Route{Hosts: declared.Hosts, Path: declared.Path, Ingestors: []string{"reader"}})
-		}
-	}
-	e.table.Replace(domain, routes)
-}

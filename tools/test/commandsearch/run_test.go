@@ -8,10 +8,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/stretchr/testify/require"
 
 	"nervix/tools/harness/seeds"
+	"nervix/tools/test/simulation"
 )
 
 const (
@@ -32,7 +32,11 @@ type run struct {
 	odds  odds
 	// stormy is set while faults are injected.
 	stormy  atomic.Bool
+	cluster *simulation.Cluster
+	machine *simulation.Node
+	// node is the latest that is up, and booting the latest that was started.
 	node    atomic.Pointer[node]
+	booting *node
 	ledger  *ledger
 	reached sync.Map
 }
@@ -40,12 +44,13 @@ type run struct {
 func newRun(t *testing.T, seed uint64) *run {
 	r := &run{t: t, dice: newDice(seed), began: time.Now()}
 	r.odds, r.ledger = drawOdds(r.dice), newLedger(r)
+	r.machine = r.newMachine()
 	return r
 }
 
 func (r *run) play() {
 	r.say("faults, one in: %+v", r.odds)
-	r.boot(vfs.NewCrashableMem())
+	r.boot()
 	defer func() { r.node.Load().close() }()
 	r.declare()
 	r.storm()
@@ -96,7 +101,7 @@ func (r *run) storm() {
 	beside.Wait()
 }
 
-// supervise restarts the node whenever it has ended. A node whose store failed serves a little longer.
+// supervise restarts the node whenever it has ended. A node whose store failed has a moment to stop by itself.
 func (r *run) supervise(ctx context.Context) {
 	for {
 		n := r.node.Load()
@@ -112,7 +117,10 @@ func (r *run) supervise(ctx context.Context) {
 	}
 }
 
-func (r *run) restart() { r.boot(r.node.Load().close()) }
+func (r *run) restart() {
+	r.node.Load().close()
+	r.boot()
+}
 
 // say prints a line of the script.
 func (r *run) say(format string, args ...any) {

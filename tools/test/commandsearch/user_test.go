@@ -31,7 +31,7 @@ type user struct {
 func (r *run) newUser(number int, domain string) *user {
 	u := &user{run: r, number: number, domain: domain, dice: r.dice.fork(), network: r.dice.fork()}
 	u.client = must(client.Dial(r.t.Context(), client.Config{
-		Address: "memory:1", Dial: u.dial, User: superuser, Domain: domain,
+		Address: r.machine.Settings.GRPCListen, Dial: u.dial, User: superuser, Domain: domain,
 		Retry: client.Retry{Attempts: pick(u.dice, 2, 8), Initial: pick(u.dice, time.Millisecond, 20*time.Millisecond)},
 	}))
 	return u

@@ -1,8 +1,8 @@
 // Package search looks for faults of the data plane by itself. It has tests only.
 //
-// A run draws a graph in NSPL and plans it with the registry, the classifier and the planner. An execution.Host runs
-// it in fake time, with a store in memory and the real HTTP, NATS and Kafka sources. Sinks are doubles. Consensus and
-// sessions take no part. In each round the run feeds records, changes the graph, breaks sinks and offset saves, and
+// A run draws a graph in NSPL and gives it to the shipped server, which package simulation opens in fake time, with a
+// disk in memory and the real HTTP, NATS and Kafka sources. Sinks are doubles, and sessions
+// take no part. In each round the run feeds records, changes the graph, breaks sinks and offset saves, and
 // sets the clock. Then it repairs everything and balances its ledger.
 //
 // A failure names its invariant:

@@ -112,7 +112,8 @@ func (r *run) post(ctx context.Context, f *feed, group []record) {
 	request := httptest.NewRequestWithContext(ctx, http.MethodPost, "http://localhost/"+f.name, strings.NewReader(body.String()))
 	request.Header.Set("Content-Type", "application/x-ndjson")
 	answer := httptest.NewRecorder()
-	if r.server.intake.ServeHTTP(answer, request); answer.Code == http.StatusAccepted {
+	r.server.machine.Process().Intake.ServeHTTP(answer, request)
+	if answer.Code == http.StatusAccepted {
 		r.ledger.accept(f, group)
 	}
 }

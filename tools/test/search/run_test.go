@@ -108,7 +108,7 @@ func (r *run) settle() {
 		}
 		time.Sleep(250 * time.Millisecond)
 		open := r.ledger.unsettled(began, r.server.losses.anywhere)
-		if open == "" && len(r.graph.all(generator)) == 0 && r.server.host.Domain(domain).Outstanding() > 0 {
+		if open == "" && len(r.graph.all(generator)) == 0 && r.server.running().Outstanding() > 0 {
 			open = "flow: groups of sources stay open"
 		}
 		if open == "" {

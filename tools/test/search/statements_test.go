@@ -74,7 +74,7 @@ func (g *graph) create(n *node) string {
 func (g *graph) head(n *node) string {
 	switch n.kind {
 	case ingestor:
-		return g.source(n) + " DECODE USING item_json"
+		return g.source(n) + " DECODE USING item_json" + when(g.paced, " TIMESTAMP NOW")
 	case generator:
 		return fmt.Sprintf("USING MATERIALIZED STATE latest EACH %dms BRANCHED BY by_tenant", pick(g.dice, 50, 120))
 	case correlator:
