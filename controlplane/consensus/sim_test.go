@@ -16,6 +16,8 @@ import (
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
+
+	"nervix/tools/harness/effort"
 )
 
 // world is a cluster without goroutines or clocks: one seed decides every tick, delivery, loss,
@@ -360,7 +362,8 @@ func simulate(t *testing.T, seed uint64, steps int) (*world, uint64) {
 // the same sequence, keep every acknowledged command and answer no read from the past.
 func TestSimulatedCluster(t *testing.T) {
 	var total world
-	for seed := range uint64(30) {
+	seeds := effort.Times(3, 30)
+	for seed := range uint64(seeds) {
 		t.Run(fmt.Sprintf("seed %d", seed), func(t *testing.T) {
 			w, _ := simulate(t, seed, 8000)
 			require.NotEmpty(t, w.acked)
@@ -372,10 +375,10 @@ func TestSimulatedCluster(t *testing.T) {
 	}
 	// The seeds must reach what they are for.
 	t.Logf("%+v", total.counts)
-	require.Greater(t, total.counts.cuts, 500)
-	require.Greater(t, total.counts.snapshots, 50)
-	require.Greater(t, total.counts.reads, 500)
-	require.Greater(t, total.counts.elections, 200)
+	require.Greater(t, total.counts.cuts, 500*seeds/30)
+	require.Greater(t, total.counts.snapshots, 50*seeds/30)
+	require.Greater(t, total.counts.reads, 500*seeds/30)
+	require.Greater(t, total.counts.elections, 200*seeds/30)
 }
 
 // A seed reproduces its run exactly.

@@ -35,11 +35,11 @@ func TestRelayOwnerFailsTheRowsOfASilentConsumer(t *testing.T) {
 func TestRowsAtAStalledSinkOutlastAnAckTimeoutOfOneSecond(t *testing.T) {
 	dividing := `CREATE JUNCTION divide FROM r1 BRANCHED BY by_k TO r3 SET k = input.k, v = 1 / input.v FLUSH IMMEDIATE
 		ON MESSAGE ERROR SEND TO r2 SET k = input.k, v = input.v;`
-	for name, c := range map[string]struct{ junction, sinkOn string }{
+	for name, c := range sweepNamed(map[string]struct{ junction, sinkOn string }{
 		"here":            {junction("pass", "r1", "r2", immediate), "a"},
 		"on another node": {junction("pass", "r1", "r2", immediate), "b"},
 		"an error record": {dividing, "a"},
-	} {
+	}) {
 		t.Run(name, func(t *testing.T) {
 			simulate(t, 1, func(w *world) {
 				w.on("a", declarations+relays("r1", "r2", "r3")+ingestor("in", "ACK PARALLEL MAX 100 ACK TIMEOUT 1s", "json", "r1", immediate)+c.junction)
@@ -58,7 +58,7 @@ func TestRowsAtAStalledSinkOutlastAnAckTimeoutOfOneSecond(t *testing.T) {
 
 // Only the leader loses node c. That node has admitted rows of b for a sink that it gives up when it hears of its failover.
 func TestNoRowIsConfirmedByANodeThatItsConsumerHasLeft(t *testing.T) {
-	for name, stalls := range map[string]time.Duration{"briefly": time.Second, "beyond the drain": 3 * drainTimeout} {
+	for name, stalls := range sweepNamed(map[string]time.Duration{"briefly": time.Second, "beyond the drain": 3 * drainTimeout}) {
 		t.Run(name, func(t *testing.T) {
 			simulate(t, 1, func(w *world) {
 				w.must(declarations + relays("r1") + ingestor("in", acknowledged, "json", "r1", immediate))

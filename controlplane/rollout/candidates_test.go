@@ -16,10 +16,10 @@ import (
 )
 
 func TestDestinationIsJudgedAgainAfterTheDrain(t *testing.T) {
-	for reason, change := range map[string]func(*world){
+	for reason, change := range sweepNamed(map[string]func(*world){
 		"terminating": func(w *world) { w.mark("c", terminating) },
 		"cordoned":    func(w *world) { w.must("CORDON NODE c;") },
-	} {
+	}) {
 		simulate(t, 1, func(w *world) {
 			resume := startStuck(w)
 			wait := w.meanwhile(relocate("JUNCTION one", "c"))

@@ -84,7 +84,7 @@ func TestChangesLoseAndRepeatNothing(t *testing.T) {
 			_, admitted := w.offer(node, "in", record)
 			return admitted
 		})
-		for round := range 14 {
+		for round := range times(7, 14) {
 			elapse(time.Duration(random.IntN(400)) * time.Millisecond)
 			a, b := names[random.IntN(3)], names[random.IntN(3)]
 			time.AfterFunc(time.Duration(random.IntN(60))*time.Millisecond, func() { w.Reset(a, b) })
@@ -105,7 +105,7 @@ func TestFailoversLoseNothingThatWasConfirmed(t *testing.T) {
 	eachSeed(t, func(w *world, random *rand.Rand) {
 		startChain(w, acknowledged)
 		end := w.load(func(node, record string) bool { return w.confirmed(node, "in", record) })
-		for round := range 3 {
+		for round := range times(1, 3) {
 			elapse(time.Duration(random.IntN(1000)) * time.Millisecond)
 			victim := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == w.leader.name })[random.IntN(2)]
 			back := func() { w.start(victim) }
@@ -210,7 +210,7 @@ func TestDomainsRunWithoutALeader(t *testing.T) {
 }
 
 func TestLostNodeCatchesUpWithWhatItMissed(t *testing.T) {
-	for missed, runs := range map[string]bool{"STOP; START;": true, "STOP;": false, "STOP; DROP DOMAIN d;": false, "STOP; DROP DOMAIN d; CREATE DOMAIN d;": false} {
+	for missed, runs := range sweepNamed(map[string]bool{"STOP; START;": true, "STOP;": false, "STOP; DROP DOMAIN d;": false, "STOP; DROP DOMAIN d; CREATE DOMAIN d;": false}) {
 		simulate(t, 1, func(w *world) {
 			startChain(w, acknowledged)
 			heal := w.isolate("c")

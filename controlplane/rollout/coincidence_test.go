@@ -46,7 +46,7 @@ func requireInOrder(w *world, sent []string) {
 }
 
 func TestRowsForASilentNodeOutliveAChange(t *testing.T) {
-	for name, change := range coinciding {
+	for name, change := range sweepNamed(coinciding) {
 		t.Run(name, func(t *testing.T) {
 			simulate(t, 1, func(w *world) {
 				startChain(w, unacknowledged)
@@ -61,7 +61,7 @@ func TestRowsForASilentNodeOutliveAChange(t *testing.T) {
 
 // The leader reaches b when the change begins. The rows of c for it hold the drain up, or wait beside it.
 func TestRowsForANodeThatIsLostInADrainGoOn(t *testing.T) {
-	for name, change := range coinciding {
+	for name, change := range sweepNamed(coinciding) {
 		if name == "stop" {
 			continue // It drains once it is recorded, and a stopped domain has no new owner to take the rows.
 		}

@@ -46,7 +46,7 @@ func TestConsolidationIsPartOfItsChange(t *testing.T) {
 }
 
 func TestNodeThatRestartsDuringAHoldGetsTheNewOwners(t *testing.T) {
-	for _, restarting := range []string{"b", "c"} {
+	for _, restarting := range sweep([]string{"b", "c"}) {
 		simulate(t, 1, func(w *world) {
 			resume := startStuck(w)
 			wait := w.meanwhile(relocate("JUNCTION one", "c"))

@@ -30,11 +30,11 @@ func (w *world) markJournal(name string) (damage func()) {
 
 // The window has seen the offsets that the deduplicator would give to its next results.
 func TestAStateThatWentBackBeginsANewLogWheneverItRuns(t *testing.T) {
-	for name, meanwhile := range map[string]func(*world){
+	for name, meanwhile := range sweepNamed(map[string]func(*world){
 		"at once":         func(*world) {},
 		"after a restart": func(w *world) { w.kill("b"); w.start("b") },
 		"on another node": func(w *world) { w.must(relocate("DEDUPLICATOR once", "c")) },
-	} {
+	}) {
 		t.Run(name, func(t *testing.T) {
 			simulateWith(t, 1, 0, func(w *world) {
 				w.on("a", partitioned(1)+relays("r1", "r2", "r3")+ingestor("in", acknowledged, "json", "r1", immediate)+

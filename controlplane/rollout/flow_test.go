@@ -37,7 +37,7 @@ func TestEndpointHasComeAsFarAsItsLatestPostOnAnyNode(t *testing.T) {
 
 // A barrier reads the nodes one after the other. Whenever the two posts come, the first must not be late.
 func TestRowIsNotLateBecauseOfALaterPostToAnotherNode(t *testing.T) {
-	for _, pair := range [][2]string{{"a", "b"}, {"b", "a"}, {"c", "a"}, {"a", "c"}} {
+	for _, pair := range sweep([][2]string{{"a", "b"}, {"b", "a"}, {"c", "a"}, {"a", "c"}}) {
 		simulate(t, 1, func(w *world) {
 			w.must(declarations + relays("r1", "r2") + ingestor("in", unacknowledged, byField, "r1", slowly))
 			w.on("c", sums("r1", minutes, "r2")+emitter("r2"))

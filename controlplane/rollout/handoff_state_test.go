@@ -54,13 +54,13 @@ func (w *world) postWithRepeats() (end func() []string) {
 
 func TestStateMovesWithItsStep(t *testing.T) {
 	for seed := *firstSeed; seed < *firstSeed+*seedCount; seed++ {
-		for replicas := range uint32(2) {
+		for _, replicas := range sweep([]uint32{1, 0}) {
 			t.Run(fmt.Sprint(seed, " with ", replicas), func(t *testing.T) {
 				simulateWith(t, seed, replicas, func(w *world) {
 					random := rand.New(rand.NewPCG(seed, 0))
 					startKeysAndSums(w, []string{acknowledged, unacknowledged}[(seed+uint64(replicas))%2])
 					end := w.postWithRepeats()
-					for round := range 12 {
+					for round := range times(6, 12) {
 						elapse(time.Duration(random.IntN(400)) * time.Millisecond)
 						node, before := names[random.IntN(3)], w.tasks()
 						w.must([]string{
@@ -154,8 +154,8 @@ func TestStoppingNodeIsReplacedAsAReplica(t *testing.T) {
 
 // After the record every fault is a failover: the former owner is a holder until its successor has replaced it.
 func TestNodeThatDiesDuringAMoveTakesNoStateWithIt(t *testing.T) {
-	for _, victim := range []string{"b", "c"} {
-		for after := time.Duration(0); after < 150*time.Millisecond; after += 13 * time.Millisecond {
+	for _, victim := range sweep([]string{"b", "c"}) {
+		for _, after := range moments(13*time.Millisecond, 150*time.Millisecond) {
 			simulate(t, 1, func(w *world) {
 				startKeysAndSums(w, acknowledged)
 				w.must(relocate("DEDUPLICATOR once, WINDOW PROCESSOR sums", "a") + relocate("DEDUPLICATOR once, WINDOW PROCESSOR sums", "b"))

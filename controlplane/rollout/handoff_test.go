@@ -80,7 +80,7 @@ func TestMovesLoseRefuseAndRepeatNothing(t *testing.T) {
 	eachSeed(t, func(w *world, random *rand.Rand) {
 		startChain(w, unacknowledged)
 		end, pick := w.postPatiently(), func() string { return names[random.IntN(3)] }
-		for round := range 20 {
+		for round := range times(5, 20) {
 			elapse(time.Duration(random.IntN(400)) * time.Millisecond)
 			a, b, node := pick(), pick(), pick()
 			time.AfterFunc(time.Duration(random.IntN(60))*time.Millisecond, func() { w.Reset(a, b) })
@@ -292,7 +292,7 @@ func TestChangeWaitsForOneMoveOfADrain(t *testing.T) {
 }
 
 func TestNextLeaderFinishesADrain(t *testing.T) {
-	for after := time.Duration(0); after < 400*time.Millisecond; after += 23 * time.Millisecond {
+	for _, after := range moments(23*time.Millisecond, 400*time.Millisecond) {
 		simulate(t, 1, func(w *world) {
 			startChain(w, unacknowledged)
 			end := w.postPatiently()
@@ -403,10 +403,10 @@ func TestMovedIngestorHearsOfItsRecordsFirst(t *testing.T) {
 }
 
 func TestNewOwnerBuildsNothingBeforeTheFormerHasEnded(t *testing.T) {
-	for name, change := range map[string]string{
+	for name, change := range sweepNamed(map[string]string{
 		"swap":    relocate("EMITTER sink", "c"),
 		"rebuild": "BEGIN; CREATE PLACEMENT near FROM two TO sink REQUIRE COLOCATION;" + changes(0)[5] + "COMMIT;",
-	} {
+	}) {
 		t.Run(name, func(t *testing.T) {
 			simulate(t, 1, func(w *world) {
 				startChain(w, acknowledged)

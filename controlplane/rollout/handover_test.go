@@ -29,8 +29,8 @@ func ofBranch(records []string, k string) []string {
 
 // With a capacity of 1, the ingestor itself waits with a batch.
 func TestRowsForALostRelayGoToItsNewOwner(t *testing.T) {
-	for _, heir := range []string{"a", "c"} {
-		for _, capacity := range []int{1, 64} {
+	for _, heir := range sweep([]string{"a", "c"}) {
+		for _, capacity := range sweep([]int{1, 64}) {
 			simulate(t, 1, func(w *world) {
 				w.must(declarations + relays("r1") + ingestor("in", unacknowledged, "json", "r1", immediate))
 				w.on("b", emitter("r1"))
@@ -49,11 +49,11 @@ func marking(name string) string {
 
 // The relay stays on a, with another consumer that has had the rows already.
 func TestRowsForALostConsumerGoToItAlone(t *testing.T) {
-	for name, c := range map[string]struct{ more, cordon, heir string }{
+	for name, c := range sweepNamed(map[string]struct{ more, cordon, heir string }{
 		"here":                        {"", "CORDON NODE c;", "a"},
 		"elsewhere":                   {"", "CORDON NODE a;", "c"},
 		"not beside a third consumer": {marking("third"), "", "a"},
-	} {
+	}) {
 		t.Run(name, func(t *testing.T) {
 			simulate(t, 1, func(w *world) {
 				w.must(declarations + relays("r1", "r2") + ingestor("in", unacknowledged, "json", "r1", immediate))
@@ -90,7 +90,7 @@ func TestRowsThatCannotFollowTheirConsumerAreCounted(t *testing.T) {
 
 // The window is on the node that gets the relay, and a barrier must not reach it before the rows that have waited.
 func TestRowsForALostRelayAreNotLate(t *testing.T) {
-	for _, heir := range []string{"a", "c"} {
+	for _, heir := range sweep([]string{"a", "c"}) {
 		simulate(t, 1, func(w *world) {
 			w.must(declarations + relays("r1", "r2", "side") + ingestor("in", unacknowledged, byField, "r1", immediate))
 			w.on("b", junction("one", "r1", "side", immediate)+junction("two", "r1", "side", immediate))

@@ -1,3 +1,6 @@
+// The post-quantum key exchange decides nothing in a world, and takes a twentieth of its time.
+//go:debug tlsmlkem=0
+
 package rollout_test
 
 import (

@@ -97,7 +97,7 @@ func TestRowsThatWaitForStateOutlastASplitOnTheirNode(t *testing.T) {
 	const waits = " USING MATERIALIZED STATE latest REQUIRED WAIT TO NATS"
 	whole, divided := strings.Replace(emitter("r1"), " TO NATS", waits, 1), strings.Replace(perPartition(emitter("r1")), " TO NATS", waits, 1)
 	const split = "ALTER BRANCH by_k SET PARTITIONS 4;"
-	for name, c := range map[string]struct {
+	for name, c := range sweepNamed(map[string]struct {
 		step, change string
 		spreads      bool
 	}{
@@ -106,7 +106,7 @@ func TestRowsThatWaitForStateOutlastASplitOnTheirNode(t *testing.T) {
 		"other nodes":      {divided, "UNCORDON NODE b;" + split, true},
 		"emitter divided":  {whole, replaced(divided), false},
 		"emitter rejoined": {divided, replaced(whole), false},
-	} {
+	}) {
 		t.Run(name, func(t *testing.T) {
 			simulateWith(t, 1, 0, func(w *world) {
 				w.must("CORDON NODE b; CORDON NODE c;" + partitioned(2) + latest + relays("r1") + c.step +

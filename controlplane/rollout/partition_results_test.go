@@ -18,7 +18,7 @@ func TestResultsAfterASplitAndAnotherBranch(t *testing.T) {
 	const move, run, restart, drop = "move", "run", "restart", "DROP WINDOW PROCESSOR sums;"
 	widen := replaced(sums("r1", "WIDTH 2 MESSAGES STEP 2 MESSAGES", "r2"))
 	recompute := replaced(strings.Replace(sums("r1", "WIDTH 1 MESSAGES STEP 1 MESSAGES", "r2"), "SUM(", "MAX(", 1))
-	for _, c := range []struct {
+	for _, c := range sweep([]struct {
 		name        string
 		from, other int
 		changes     []string
@@ -44,7 +44,7 @@ func TestResultsAfterASplitAndAnotherBranch(t *testing.T) {
 		{"split whole, run, move, restart", 1, 4, []string{split("by_k", 4), run, move, restart}},
 		{"split whole, move, restart", 1, 4, []string{split("by_k", 4), move, restart}},
 		{"split, run, drop", 2, 2, []string{split("by_k", 4), run, drop}},
-	} {
+	}) {
 		t.Run(c.name, func(t *testing.T) {
 			simulate(t, 1, func(w *world) {
 				steps := strings.NewReplacer("by_k", "other", "CREATE ", "CREATE OR REPLACE ").Replace(w.stopWithResults(c.from))

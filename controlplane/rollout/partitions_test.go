@@ -92,7 +92,7 @@ func TestAPartitionMovesWithAllItsStepsAndTheirState(t *testing.T) {
 }
 
 func TestASplitKeepsTheStateOfEveryKey(t *testing.T) {
-	for replicas := range uint32(2) {
+	for _, replicas := range sweep([]uint32{1, 0}) {
 		simulateWith(t, 1, replicas, func(w *world) {
 			w.startTriples(1)
 			w.post("a", "in", manyKeys(1)...)
@@ -144,7 +144,7 @@ func TestPartitionsSurviveFaults(t *testing.T) {
 	eachSeed(t, func(w *world, dice *rand.Rand) {
 		w.partitions = *partitionCount
 		defer startJudged(w, time.Second)()
-		for _, fault := range dice.Perm(4) {
+		for _, fault := range sweep(dice.Perm(4)) {
 			w.recover()
 			w.strike([]string{"kill", "wipe", "cut", "terminate"}[fault], names[dice.IntN(len(names))], outage(dice))
 		}
@@ -156,7 +156,7 @@ func TestPartitionsSurviveFaults(t *testing.T) {
 // A seed splits twice. Any twelve seeds in a row bring each fault to each point.
 func TestSplitsSurviveFaults(t *testing.T) {
 	eachSeedJudged(t, func(w *world, seed int, dice *rand.Rand) {
-		for i, count := range []int{2, 4} {
+		for i, count := range sweep([]int{2, 4}) {
 			time.Sleep(5 * time.Second)
 			parent, split := w.scheduled(w.stateful()[0]), fmt.Sprintf("ALTER BRANCH by_k SET PARTITIONS %d;", count)
 			var answer func() ([]string, error)

@@ -67,7 +67,7 @@ func TestCommitWaitsForEveryPhaseOfAStep(t *testing.T) {
 		committed        = machine.TransactionStateCommitted
 	)
 	swap := replaced(strings.Replace(emitter("r3"), "SUBJECT out", "SUBJECT other", 1))
-	for _, c := range []struct {
+	for _, c := range sweep([]struct {
 		phase, before, step string
 		hold                hold
 		// stored is how many steps have their effect in the log meanwhile.
@@ -84,7 +84,7 @@ func TestCommitWaitsForEveryPhaseOfAStep(t *testing.T) {
 		{"end of a source", "", "STOP;", holdEndOfASource, 1, committing},
 		{"start of the domain", "STOP;", "START;", holdSources, 1, committing},
 		{"visibility", "", relays("r4"), holdVisibility, 2, committed},
-	} {
+	}) {
 		t.Run(c.phase, func(t *testing.T) {
 			simulate(t, 1, func(w *world) {
 				startChain(w, unacknowledged)
@@ -117,7 +117,7 @@ func TestCommitWaitsForEveryPhaseOfAStep(t *testing.T) {
 }
 
 func TestDrainWaitsForRowsBetweenNodesAndForTheirOutcomes(t *testing.T) {
-	for _, mode := range []string{unacknowledged, acknowledged} {
+	for _, mode := range sweep([]string{unacknowledged, acknowledged}) {
 		simulate(t, 1, func(w *world) {
 			startChain(w, mode)
 			before := w.machine.View().Revision

@@ -124,7 +124,7 @@ func (b trappedBarrier) Wait(ctx context.Context, phase machine.DrainState, busy
 // A seed strikes once at every point. Any twelve seeds in a row bring each fault to each role there.
 func TestHandoffsSurviveFaults(t *testing.T) {
 	eachSeedJudged(t, func(w *world, seed int, dice *rand.Rand) {
-		for i, at := range movePoints {
+		for i, at := range sweep(movePoints) {
 			step := w.scheduled("sums")
 			to := []string{next(step.Primary), next(next(step.Primary))}[dice.IntN(2)]
 			victim := []string{step.Primary, step.Replicas[0], to, w.leader.name}[(seed+i)%4]
@@ -212,7 +212,7 @@ func (w *world) leadTo(at point, from, to string) (release, wait func()) {
 
 // The sink has the result when the owner of its window dies. The judge requires that the repetition is equal.
 func TestResultThatIsNotNotedAsTakenComesAgain(t *testing.T) {
-	for _, fault := range []string{"kill", "wipe"} {
+	for _, fault := range sweep([]string{"kill", "wipe"}) {
 		simulate(t, *firstSeed, func(w *world) {
 			judge := startJudged(w, time.Second)
 			result, release := w.catch(published, ofSums, func() {})
@@ -227,7 +227,7 @@ func TestResultThatIsNotNotedAsTakenComesAgain(t *testing.T) {
 // A second signal, or the deadline, is a kill in the phase that the node has reached.
 func TestShutdownsSurviveFaults(t *testing.T) {
 	eachSeedJudged(t, func(w *world, seed int, dice *rand.Rand) {
-		for i, at := range shutdownPoints {
+		for i, at := range sweep(shutdownPoints) {
 			stopping, other := next(w.leader.name), next(next(w.leader.name))
 			w.must(relocate("WINDOW PROCESSOR sums", stopping) + relocate("DEDUPLICATOR once", other))
 			w.Log(at)

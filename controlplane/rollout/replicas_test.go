@@ -67,7 +67,7 @@ func (w *world) wipe(name string) {
 const failover = unavailability + 2*time.Second
 
 func TestStateGoesOnWithoutItsOwner(t *testing.T) {
-	for name, fault := range map[string]func(*world){
+	for name, fault := range sweepNamed(map[string]func(*world){
 		"killed":  func(w *world) { w.kill("b"); elapse(failover) },
 		"wiped":   func(w *world) { w.wipe("b"); elapse(time.Second) },
 		"cut off": func(w *world) { heal := w.isolate("b"); elapse(failover); heal(); elapse(failover) },
@@ -87,7 +87,7 @@ func TestStateGoesOnWithoutItsOwner(t *testing.T) {
 			w.kill("c")
 			elapse(failover)
 		},
-	} {
+	}) {
 		t.Run(name, func(t *testing.T) {
 			simulate(t, 1, func(w *world) {
 				startCounting(w)
@@ -102,7 +102,7 @@ func TestStateGoesOnWithoutItsOwner(t *testing.T) {
 }
 
 func TestAnIdleStateIsCopiedAgainUnasked(t *testing.T) {
-	for _, statements := range []string{"", "STOP;"} {
+	for _, statements := range sweep([]string{"", "STOP;"}) {
 		simulate(t, 1, func(w *world) {
 			startCounting(w)
 			w.must(statements)
@@ -186,7 +186,7 @@ func TestAStepWaitsForTheLastHolderOfItsState(t *testing.T) {
 }
 
 func TestAStepThatWaitsForItsStateCanBeChanged(t *testing.T) {
-	for _, change := range []string{"DROP WINDOW PROCESSOR sums;", "STOP;", "STOP; START;", replaced("CREATE BRANCH by_k SCHEMA key TTL 1h;")} {
+	for _, change := range sweep([]string{"DROP WINDOW PROCESSOR sums;", "STOP;", "STOP; START;", replaced("CREATE BRANCH by_k SCHEMA key TTL 1h;")}) {
 		simulate(t, 1, func(w *world) {
 			withoutHolders(w)
 			attempt, _ := w.offer("a", "in", row("x", 4))
@@ -223,7 +223,7 @@ func TestAwaitedRowsAreNotShownAsNone(t *testing.T) {
 }
 
 func TestMaterializedRowsGoOnWithoutTheirOwner(t *testing.T) {
-	for _, readerOn := range names {
+	for _, readerOn := range sweep(names) {
 		simulate(t, 1, func(w *world) {
 			startState(w)
 			w.on(readerOn, reader)

@@ -53,7 +53,7 @@ func startDetour(w *world) {
 
 // The sink is slower than the posts, so that a batch waits at every inlet when the signal comes.
 func TestNodeThatStopsInOrderLosesNothing(t *testing.T) {
-	for _, victim := range []string{"b", "c"} {
+	for _, victim := range sweep([]string{"b", "c"}) {
 		t.Run(victim, func(t *testing.T) {
 			simulate(t, *firstSeed, func(w *world) {
 				startDetour(w)
@@ -89,7 +89,7 @@ func backUp(w *world) (sent []string, resume func()) {
 }
 
 func TestSignalDuringADrainLosesNothing(t *testing.T) {
-	for _, change := range []string{"STOP;", replaced("CREATE BRANCH by_k SCHEMA key TTL 1h;")} {
+	for _, change := range sweep([]string{"STOP;", replaced("CREATE BRANCH by_k SCHEMA key TTL 1h;")}) {
 		t.Run(change, func(t *testing.T) {
 			simulate(t, 1, func(w *world) {
 				sent, resume := backUp(w)
@@ -108,7 +108,7 @@ func TestSignalDuringADrainLosesNothing(t *testing.T) {
 }
 
 func TestChangeDuringARestartLosesNothing(t *testing.T) {
-	for name, change := range map[string]string{"stop": "STOP;", "swap": changes(0)[1], "rebuild": changes(0)[5]} {
+	for name, change := range sweepNamed(map[string]string{"stop": "STOP;", "swap": changes(0)[1], "rebuild": changes(0)[5]}) {
 		t.Run(name, func(t *testing.T) {
 			simulate(t, 1, func(w *world) {
 				startChain(w, unacknowledged)

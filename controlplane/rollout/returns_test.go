@@ -49,14 +49,14 @@ func TestAbandonedRowCountsInNoStateOfAnotherNode(t *testing.T) {
 
 // The row that b has saved was replaced while b was away.
 func TestFormerOwnerBringsNoOldRowsBack(t *testing.T) {
-	for name, lose := range map[string]func(*world) (back func()){
+	for name, lose := range sweepNamed(map[string]func(*world) (back func()){
 		"killed": func(w *world) func() {
 			w.kill("b")
 			return func() { w.start("b") }
 		},
 		"cut off": func(w *world) func() { return w.isolate("b") },
-	} {
-		for how, between := range map[string]time.Duration{"later": 30 * time.Second, "at once": 0} {
+	}) {
+		for how, between := range sweepNamed(map[string]time.Duration{"later": 30 * time.Second, "at once": 0}) {
 			t.Run(name+" "+how, func(t *testing.T) {
 				simulateWith(t, 1, 0, func(w *world) {
 					startState(w)

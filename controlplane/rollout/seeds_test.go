@@ -43,7 +43,7 @@ func TestStateSurvivesFaults(t *testing.T) {
 			simulateWith(t, seed, 1+uint32(seed%5/4), func(w *world) {
 				judge := startJudged(w, 300*time.Millisecond)
 				dice := rand.New(rand.NewPCG(seed, 0))
-				for range 4 {
+				for range times(1, 4) {
 					time.Sleep(time.Duration(dice.Int64N(int64(time.Second))))
 					w.disturb(dice)
 				}

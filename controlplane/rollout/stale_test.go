@@ -19,7 +19,7 @@ func startPatientEmitter(w *world, holds string) {
 
 // The source has delivered the row again, to the new owner. A table would go back to the copy that b still holds.
 func TestFormerOwnerEmitsNoRowThatItsSenderHasGivenUp(t *testing.T) {
-	for _, holds := range []string{"5s", "18s"} {
+	for _, holds := range sweep([]string{"5s", "18s"}) {
 		t.Run(holds, func(t *testing.T) {
 			simulate(t, 1, func(w *world) {
 				startPatientEmitter(w, holds)

@@ -123,7 +123,7 @@ func TestSourceGetsTheSameContractWhereverItStarts(t *testing.T) {
 }
 
 func TestEveryKindOfStepFailsOver(t *testing.T) {
-	for replicas := range uint32(2) {
+	for _, replicas := range sweep([]uint32{1, 0}) {
 		t.Run(fmt.Sprint(replicas), func(t *testing.T) {
 			simulateWith(t, 1, replicas, func(w *world) {
 				w.must("CREATE RESOURCE files;")

@@ -30,7 +30,7 @@ func (w *world) troubles(name string) (texts []string) {
 
 func TestSupersededRowDoesNotReturnWithItsOwner(t *testing.T) {
 	// A node that comes back late is the owner again in the first revision that it installs.
-	for _, late := range []bool{false, true} {
+	for _, late := range sweep([]bool{false, true}) {
 		simulateWith(t, 1, 0, func(w *world) {
 			startState(w)
 			w.on("b", reader)
@@ -191,9 +191,9 @@ func strand(w *world) {
 }
 
 func TestStrandedRowsCountWhenTheyAreDiscarded(t *testing.T) {
-	for _, change := range []string{
+	for _, change := range sweep([]string{
 		"DROP WINDOW PROCESSOR sums;", "STOP; DROP WINDOW PROCESSOR sums;", "STOP; DROP DOMAIN d;", replaced(sums("r1", "WIDTH 1m DURATION STEP 1m DURATION", "r2")),
-	} {
+	}) {
 		simulateWith(t, 1, 0, func(w *world) {
 			strand(w)
 			var all execution.Inspection

@@ -23,7 +23,7 @@ func (*viewer) Ended(error) {}
 
 // Every node has a subscription from the start, and gets a new one to another relay after the event.
 func TestSubscriptionsOnEveryNodeGetTheRows(t *testing.T) {
-	for name, event := range map[string]func(*world){
+	for name, event := range sweepNamed(map[string]func(*world){
 		"election": func(w *world) { w.elect("b") },
 		"rebuild":  func(w *world) { w.must(replaced("CREATE BRANCH by_k SCHEMA key TTL 1h;")) },
 		"move":     func(w *world) { w.must("ALTER DOMAIN SET PLACEMENT REQUIRE COLOCATION;") },
@@ -33,7 +33,7 @@ func TestSubscriptionsOnEveryNodeGetTheRows(t *testing.T) {
 			elapse(2 * unavailability)
 			heal()
 		},
-	} {
+	}) {
 		t.Run(name, func(t *testing.T) {
 			simulate(t, 1, func(w *world) {
 				startChain(w, acknowledged)
