@@ -32,7 +32,7 @@ var (
 
 // simulators are the functions that run the shipped part of several nodes in one process, by package.
 var simulators = map[string][]string{
-	"tools/test/simulation":              {"simulate", "simulateOn", "trio"},
+	"tools/test/simulation":              {"simulate", "simulateOn", "trio", "scenario"},
 	"runtime/interconnect":               {"simulate", "simulateOn", "eitherWay"},
 	"controlplane/cluster/rafttransport": {"pair"},
 	"controlplane/cluster/gossip":        {"newWorld"},

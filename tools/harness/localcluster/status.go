@@ -42,7 +42,8 @@ var (
 	ownerLine  = regexp.MustCompile(`^- domain=(\S+) kind=(\S+) name=((\S+)(?: unit=\S+)?) owner=(\S+)`)
 )
 
-func parseStatus(lines []string) Status {
+// ParseStatus reads the lines of that answer.
+func ParseStatus(lines []string) Status {
 	s := Status{Endpoints: map[string]string{}, Peers: map[string]string{}, Sections: map[string][]string{}}
 	values, section := map[string]string{}, ""
 	for _, line := range lines {
@@ -83,6 +84,18 @@ func (s Status) Owners(domain string) map[string]string {
 	return owners
 }
 
+// Relays returns the sorted relays of a domain in the node's own copy of the state.
+func (s Status) Relays(domain string) (names []string) {
+	for _, line := range s.Sections["schedule"] {
+		rest, found := strings.CutPrefix(line, "- domain="+domain+" kind=relay name=")
+		if found {
+			names = append(names, strings.Fields(rest)[0])
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
 // Status asks the node in a session of its own.
 func (n *Node) Status(ctx context.Context) (Status, error) {
 	ctx, cancel := context.WithTimeout(ctx, answerPatience)
@@ -99,7 +112,7 @@ func (n *Node) Status(ctx context.Context) (Status, error) {
 	if err != nil {
 		return Status{}, fmt.Errorf("%s: %w", n.Name, err)
 	}
-	status := parseStatus(result.Lines)
+	status := ParseStatus(result.Lines)
 	if status.Self != n.Name {
 		return Status{}, fmt.Errorf("%q answered for %s", status.Self, n.Name)
 	}

@@ -25,7 +25,7 @@ func TestClientsThatKnowOnlyAFollower(t *testing.T) {
 	completed(t, c.ctx, fresh(), "BEGIN;", createRelay("reverted"), "REVERT;")
 	completed(t, c.ctx, fresh(), "BEGIN;", createRelay("committed"), "COMMIT;")
 	c.holds(c.Nodes, "committed")
-	require.NotContains(t, relaysOf(c.status(leader), "served"), "reverted")
+	require.NotContains(t, c.status(leader).Relays("served"), "reverted")
 
 	c.run("CREATE RESOURCE files;")
 	files := t.TempDir()

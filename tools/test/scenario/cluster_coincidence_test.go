@@ -5,7 +5,6 @@ import (
 	"maps"
 	"net/http"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -60,20 +59,4 @@ func TestThawedNodeAcceptsNoRowThatItLoses(t *testing.T) {
 	l.run("STOP;")
 	require.Len(t, l.arrived(), 1+len(posts))
 	l.arrivesOnce(1 + len(posts))
-}
-
-// The sink returns after the move has failed, and in time for the rest of the drain.
-func TestShutdownWhoseMoveRunsOutOfTimeIsAbandoned(t *testing.T) {
-	config := localcluster.Config{Settings: maps.Clone(lasting.Settings)}
-	config.Settings["drain-timeout"] = "6s"
-	c := startCluster(t, config)
-	leader := c.settle()
-	stopping := c.Running(leader)[0]
-	l := c.in(t, "through").startLine(unacked, leader, leader, stopping)
-	resume := l.stall(leader)
-	stopped := c.meanwhile(func(context.Context) error { return stopping.Stop() })
-	l.until("the move has failed", func() bool { return strings.Contains(stopping.Output(), "finish their work here") })
-	resume()
-	stopped()
-	require.Contains(t, stopping.Output(), `drain-support phase finished" outcome=Abandoned`)
 }

@@ -3,7 +3,6 @@ package scenario
 import (
 	"fmt"
 	"maps"
-	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -12,7 +11,6 @@ import (
 	"github.com/twmb/franz-go/pkg/kgo"
 
 	"nervix/runtime/connector/mqtt/mqtttest"
-	"nervix/tools/harness/localcluster"
 )
 
 const (
@@ -71,63 +69,4 @@ func TestDrainedIngestorsGoOnWhereTheyWere(t *testing.T) {
 	l.arrivesOnce(sent)
 	l.run("STOP;")
 	l.arrivesOnce(sent)
-}
-
-// totalRows is the width of the windows of addTotals.
-const totalRows = 50
-
-// addTotals passes the rows of a line through a deduplicator and a window too. The function posts the first row again,
-// fills the last window after the rows up to an id, and requires that each has counted once.
-func (l line) addTotals(keys, windows *localcluster.Node) (countsOnce func(last int)) {
-	l.t.Helper()
-	totals := line{l.running, newOutlet(l.t)}
-	l.on(keys, strings.Replace(totals.out.client(), "sink", "totals", 1), createRelay("firsts"), createRelay("totals"),
-		clauses.Replace("CREATE DEDUPLICATOR once FROM middle DEDUPLICATE ON id MAX TIME 1h UNBRANCHED TO firsts INHERIT ALL $FLUSH;"))
-	l.on(windows, fmt.Sprintf("CREATE WINDOW PROCESSOR total FROM firsts WIDTH %d MESSAGES STEP %[1]d MESSAGES UNBRANCHED TO totals SET id = sum(input.id) ON MESSAGE ERROR LOG;", totalRows),
-		strings.Replace(clauses.Replace("CREATE EMITTER totals FROM totals $POST $FLUSH ON GENERAL ERROR LOG;"), "sink", "totals", 1))
-	return func(last int) { l.fillsTotals(totals, last) }
-}
-
-func (l line) fillsTotals(totals line, last int) {
-	l.t.Helper()
-	l.run("START;")
-	rest := oneRow(1)
-	for last%totalRows != 0 {
-		last++
-		rest = append(rest, oneRow(last)...)
-	}
-	answer, err := l.Running()[0].Post(l.ctx, l.path(), rest)
-	l.must(err)
-	require.Contains(l.t, []int{http.StatusOK, http.StatusAccepted}, answer.Status, answer.Body)
-	l.run("STOP;")
-	sum := 0
-	for total, times := range totals.arrived() {
-		sum += total * times
-	}
-	require.Equal(l.t, last*(last+1)/2, sum)
-}
-
-func TestDescribeFollowsADrainedDeduplicator(t *testing.T) {
-	c := startCluster(t, lasting)
-	leader := c.settle()
-	former := c.Running(leader)[0]
-	c.on(former, createRelay("firsts"), clauses.Replace("CREATE DEDUPLICATOR once FROM rows DEDUPLICATE ON id MAX TIME 1h UNBRANCHED TO firsts INHERIT ALL $FLUSH;"))
-	describes := func(owner string, received, sent int, counting ...string) {
-		t.Helper()
-		text := strings.Join(c.run("DESCRIBE DEDUPLICATOR once;"), "\n")
-		require.Contains(t, text, "\nowner: "+owner+"\n")
-		nodes := strings.Join(slices.Sorted(slices.Values(counting)), ",")
-		for _, kind := range []string{"messages", "batches"} {
-			require.Regexp(t, fmt.Sprintf(`%s_total received relay=rows physical_node=%s total=%d `, kind, nodes, received), text)
-			require.Regexp(t, fmt.Sprintf(`%s_total sent relay=firsts physical_node=%s total=%d `, kind, former.Name, sent), text)
-		}
-	}
-	c.post(1)
-	describes(former.Name, 1, 1, former.Name)
-	lines := strings.Join(c.run("DRAIN NODE "+former.Name+";"), "\n")
-	owner := c.owners()["deduplicator once"]
-	require.Contains(t, lines, "name=once from="+former.Name+" to="+owner+" replicas="+former.Name+" promoted_replica=yes")
-	// The key has moved, and the totals go on.
-	c.post(1)
-	describes(owner, 2, 1, former.Name, owner)
 }

@@ -243,7 +243,7 @@ func (l *commandLoad) end() {
 	for _, s := range states {
 		require.Equal(c.t, threeNodes, s.Voters, s.Self)
 		for _, w := range l.writers {
-			require.ElementsMatch(c.t, w.relays, relaysOf(s, w.session.Domain()), "%s on %s", w.session.Domain(), s.Self)
+			require.ElementsMatch(c.t, w.relays, s.Relays(w.session.Domain()), "%s on %s", w.session.Domain(), s.Self)
 		}
 	}
 }

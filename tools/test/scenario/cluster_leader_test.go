@@ -7,7 +7,6 @@ import (
 	"path/filepath"
 	"sync"
 	"testing"
-	"time"
 
 	natsserver "github.com/nats-io/nats-server/v2/server"
 	"github.com/stretchr/testify/require"
@@ -17,24 +16,20 @@ import (
 	"nervix/tools/harness/localcluster"
 )
 
-// watched is a subscription to rows that goes on after the loss of its server.
-type watched struct {
-	ids     chan string
-	resumed chan struct{}
-}
+// watched is a subscription to rows.
+type watched struct{ ids chan string }
 
 func (c *running) watch(at *localcluster.Node) watched {
 	s := c.session(client.Config{Address: at.Session})
 	result, err := s.Execute(c.ctx, "CREATE SUBSCRIPTION rows TO rows;")
 	c.must(err)
 	c.must(result.Err())
-	w := watched{ids: make(chan string, 64), resumed: make(chan struct{})}
+	w := watched{ids: make(chan string, 64)}
 	ctx, cancel := context.WithCancel(c.ctx)
 	var reading sync.WaitGroup
 	c.t.Cleanup(func() { cancel(); reading.Wait() })
-	resume := sync.OnceFunc(func() { close(w.resumed) })
 	reading.Go(func() {
-		for rows, err := range s.Watch(ctx, result.Subscriptions[0], func(wire.Notice) { resume() }) {
+		for rows, err := range s.Watch(ctx, result.Subscriptions[0], func(wire.Notice) {}) {
 			if err != nil {
 				w.ids <- err.Error()
 				return
@@ -57,41 +52,6 @@ func (c *running) passes(w watched, id int, to *localcluster.Node) {
 		next = <-w.ids
 	}
 	require.Equal(c.t, fmt.Sprint(id), next)
-}
-
-func (c *running) resumes(w watched) {
-	c.t.Helper()
-	select {
-	case <-w.resumed:
-	case instead := <-w.ids:
-		c.t.Fatalf("the subscription did not resume: %s", instead)
-	}
-}
-
-// TestKilledLeaderIsReplaced kills the leader under an open transaction and a subscription.
-func TestKilledLeaderIsReplaced(t *testing.T) {
-	c := startCluster(t, electing)
-	former := c.settle()
-	w := c.watch(former)
-	c.passes(w, 1, former)
-	open := c.session(client.Config{Address: former.Session})
-	completed(t, c.ctx, open, "BEGIN;", createRelay("before"))
-	transaction := open.Transaction()
-	require.NotEmpty(t, transaction)
-
-	c.must(former.Kill())
-	completed(t, c.ctx, open, createRelay("after"))
-	require.Equal(t, transaction, open.Transaction())
-	leader := c.settle()
-	c.resumes(w)
-	c.passes(w, 2, leader)
-	c.passes(w, 3, c.Running(leader)[0])
-	c.holds(c.Running())
-	completed(t, c.ctx, open, "COMMIT;")
-
-	require.Same(t, leader, c.startAll())
-	c.holds(c.Nodes, "before", "after")
-	c.passes(w, 4, former)
 }
 
 // TestThawedLeaderStopsExecuting freezes the leader until another node has its ingestor. A broker tells who
@@ -137,33 +97,6 @@ func TestThawedLeaderStopsExecuting(t *testing.T) {
 	require.Same(t, leader, c.settle())
 	c.passes(c.watch(former), 1, former)
 	c.holds(c.Nodes, "meanwhile", "thawed")
-}
-
-// TestStoppedLeaderHandsOver requires a successor sooner than the followers could miss the leader.
-func TestStoppedLeaderHandsOver(t *testing.T) {
-	// Ten ticks after the last heartbeat, which is at most one tick old.
-	const earliestElection = 9 * time.Second
-	c := startCluster(t, steady)
-	former := c.settle()
-	w, s := c.watch(former), c.session(client.Config{Address: former.Session})
-	asked := time.Now()
-	c.must(former.Stop())
-	c.shows(c.Running()[0], "another leader", func(s localcluster.Status) bool { return s.Leader != "" && s.Leader != former.Name })
-	require.Less(t, time.Since(asked), earliestElection)
-	require.Equal(t, []string{"node-1", "node-2", "node-3"}, c.status(c.Running()[0]).Voters)
-
-	c.must(former.Start())
-	completed(t, c.ctx, s, createRelay("after"))
-	leader := c.settle()
-	c.resumes(w)
-	c.passes(w, 1, leader)
-	c.holds(c.Running(), "after")
-	require.NotSame(t, former, leader)
-	require.Equal(t, threeNodes, c.status(former).Voters)
-	for _, peer := range c.Running(former) {
-		c.sees(former, peer, "connected")
-		c.sees(peer, former, "connected")
-	}
 }
 
 // TestClusterDemoLosesNoFlight runs what make cluster-demo runs.

@@ -59,9 +59,6 @@ type outlet struct {
 	mu    sync.Mutex
 	lines map[string]int
 	open  chan struct{} // closed unless it stalls
-	// last is when it has last confirmed a request, and gap the longest time between two.
-	last time.Time
-	gap  time.Duration
 }
 
 func newOutlet(t *testing.T) *outlet {
@@ -95,16 +92,6 @@ func (o *outlet) ServeHTTP(_ http.ResponseWriter, r *http.Request) {
 	for line := range strings.Lines(string(body)) {
 		o.lines[strings.TrimSpace(line)]++
 	}
-	if !o.last.IsZero() {
-		o.gap = max(o.gap, time.Since(o.last))
-	}
-	o.last = time.Now()
-}
-
-func (o *outlet) longestGap() time.Duration {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	return o.gap
 }
 
 // stall holds all further requests until resume is called.

@@ -26,13 +26,6 @@ func (c *running) restart(n *localcluster.Node) {
 	}
 }
 
-// moves waits until the leader has given a node of the domain served to an owner, and has installed that.
-func (c *running) moves(node string, to *localcluster.Node) {
-	c.t.Helper()
-	c.shows(to, node+" as its own", func(s localcluster.Status) bool { return s.Owners("served")[node] == to.Name })
-	c.run(createRelay("passing"), "DROP RELAY passing;")
-}
-
 func (c *running) posts(to *localcluster.Node, path, body string, status int) {
 	c.t.Helper()
 	answer, err := to.Post(c.ctx, path, []byte(body))
@@ -58,25 +51,6 @@ func TestRestartedOwnerKeepsItsStateButNotThatOfWhatWasDropped(t *testing.T) {
 		require.Contains(t, strings.Join(completed(t, c.ctx, s, "SHOW RELAY kept MATERIALIZED STATE;"), "\n"), `{"id":7}`)
 		require.Contains(t, strings.Join(completed(t, c.ctx, s, "SHOW RELAY dropped MATERIALIZED STATE;"), "\n"), "is empty")
 	}
-}
-
-// TestNamesakeOfADomainInheritsNothingOnAFormerOwner replaces a domain while its owner is lost, and then fails over to it.
-func TestNamesakeOfADomainInheritsNothingOnAFormerOwner(t *testing.T) {
-	c := startCluster(t, electing)
-	first, second := c.Nodes[1], c.Nodes[2]
-	const counted = "BEGIN; CREATE RELAY fresh SCHEMA row UNBRANCHED WITH MATERIALIZED STATE LAST BY TIMESTAMP; CREATE DEDUPLICATOR once " +
-		"FROM rows DEDUPLICATE ON id MAX TIME 1h UNBRANCHED TO fresh INHERIT ALL FLUSH IMMEDIATE ON MESSAGE ERROR LOG; COMMIT;"
-	c.on(first, counted)
-	c.post(7)
-	c.must(first.Stop())
-	c.on(second, "STOP;", "DROP DOMAIN served;", "CREATE DOMAIN served;", servedGraph, counted, "START;")
-	c.startAll()
-	c.run(c.Only(first)...)
-	c.must(second.Stop())
-	c.moves("deduplicator once", first)
-	require.Contains(t, strings.Join(c.run("SHOW RELAY fresh MATERIALIZED STATE;"), "\n"), "is empty")
-	c.post(7, first)
-	require.Contains(t, strings.Join(c.run("STOP;", "SHOW RELAY fresh MATERIALIZED STATE;"), "\n"), `{"id":7}`)
 }
 
 func TestMemberRestoredFromACopySaysWhatToDo(t *testing.T) {

@@ -6,7 +6,6 @@ import (
 	"crypto/tls"
 	"encoding/pem"
 	"fmt"
-	"maps"
 	"net"
 	"os"
 	"path/filepath"
@@ -143,23 +142,12 @@ func (c *running) sees(n, peer *localcluster.Node, status string) {
 	c.shows(n, peer.Name+" as "+status, func(s localcluster.Status) bool { return strings.Contains(s.Peers[peer.Name], " status="+status) })
 }
 
-// relaysOf returns the sorted relays of a domain in one node's own copy of the state.
-func relaysOf(s localcluster.Status, domain string) (names []string) {
-	for _, line := range s.Sections["schedule"] {
-		if rest, found := strings.CutPrefix(line, "- domain="+domain+" kind=relay name="); found {
-			names = append(names, strings.Fields(rest)[0])
-		}
-	}
-	slices.Sort(names)
-	return names
-}
-
 // holds waits until each of some nodes has exactly these relays beside rows in the domain served.
 func (c *running) holds(nodes []*localcluster.Node, relays ...string) {
 	c.t.Helper()
 	want := slices.Sorted(slices.Values(append(relays, "rows")))
 	for _, n := range nodes {
-		c.shows(n, fmt.Sprint("the relays ", want), func(s localcluster.Status) bool { return slices.Equal(relaysOf(s, "served"), want) })
+		c.shows(n, fmt.Sprint("the relays ", want), func(s localcluster.Status) bool { return slices.Equal(s.Relays("served"), want) })
 	}
 }
 
@@ -239,41 +227,6 @@ func TestClusterOfRealHostsAsksForTLSAndThePassword(t *testing.T) {
 	c.must(err)
 	_, err = client.Dial(c.ctx, client.Config{Address: follower.Session, User: "admin", TLS: trusting})
 	require.ErrorIs(t, err, failure.ClassAuthentication)
-}
-
-// TestFourthNodeJoins adds a node after the log was compacted, and needs its vote afterwards.
-func TestFourthNodeJoins(t *testing.T) {
-	config := localcluster.Config{Settings: maps.Clone(electing.Settings)}
-	config.Settings["snapshot-log-entries"] = "100"
-	c := startCluster(t, config)
-	for leader := c.settle(); c.status(leader).Applied < 150; {
-		c.run(slices.Repeat([]string{createRelay("passing"), "DROP RELAY passing;"}, 5)...)
-	}
-	c.run(createRelay("early"))
-	fourth, err := c.Add(c.ctx)
-	c.must(err)
-	leader := c.startAll()
-	require.Equal(t, append(slices.Clone(threeNodes), "node-4"), c.status(fourth).Voters)
-	c.holds(c.Nodes, "early")
-
-	c.must(c.Running(leader, fourth)[0].Kill())
-	completed(t, c.ctx, c.session(client.Config{Address: fourth.Session}), createRelay("late"))
-	c.holds(c.Running(), "early", "late")
-}
-
-// TestWipedNodesJoinAgain replaces every disk in turn. The founder must join what exists.
-func TestWipedNodesJoinAgain(t *testing.T) {
-	c := startCluster(t, electing)
-	var relays []string
-	for i, n := range slices.Backward(c.Nodes) {
-		relays = append(relays, fmt.Sprint("r", i))
-		c.run(createRelay(relays[len(relays)-1]))
-		c.must(n.Wipe())
-		c.startAll()
-		require.Equal(t, threeNodes, c.status(n).Voters)
-		c.holds(c.Nodes, relays...)
-	}
-	c.post(1)
 }
 
 // TestWholeClusterRestarts ends all nodes cleanly, and then without warning.
@@ -372,50 +325,4 @@ func TestNodeWhoseNameDoesNotResolve(t *testing.T) {
 	c.sees(leader, lost, "connected")
 	c.holds(c.Nodes, "meanwhile")
 	c.shows(lost, "its former endpoint", func(s localcluster.Status) bool { return s.Endpoints[lost.Name] == lost.Endpoint })
-}
-
-// TestRemovedNodeStaysOutUntilItStartsAnew drops a frozen node, whose process then comes back.
-func TestRemovedNodeStaysOutUntilItStartsAnew(t *testing.T) {
-	c := startCluster(t, electing)
-	leader := c.settle()
-	removed := c.Running(leader)[1]
-	drop := "DROP NODE " + removed.Name + ";"
-	others := c.Running(removed)
-	c.sees(leader, removed, "connected")
-	live, err := c.session(client.Config{}).Execute(c.ctx, drop)
-	c.must(err)
-	require.ErrorIs(t, live.Err(), failure.CodeLiveNode)
-	require.ErrorContains(t, live.Err(), "cannot drop live node '"+removed.Name+"'")
-	require.Equal(t, threeNodes, c.status(leader).Voters)
-	c.must(removed.Freeze())
-	c.sees(leader, removed, "unavailable")
-	require.Contains(t, c.status(leader).Sections["warnings"], "- member '"+removed.Name+"' is unavailable")
-	c.run(drop, createRelay("without"))
-	require.Equal(t, []string{others[0].Name, others[1].Name}, c.status(leader).Voters)
-	for _, n := range others {
-		c.must(n.Kill())
-	}
-	c.must(removed.Thaw())
-	for _, n := range others {
-		c.must(n.Start())
-	}
-
-	leader = c.settle(others...)
-	// The removed process is heard again once it knows the others' new runs. A node that starts after that
-	// becomes a voter, so the leader has had every chance to admit the removed one too.
-	for _, n := range others {
-		c.sees(removed, n, "connected")
-	}
-	fourth, err := c.Add(c.ctx)
-	c.must(err)
-	c.must(fourth.Start())
-	c.settle(append(others, fourth)...)
-	status := c.status(leader)
-	require.Equal(t, []string{others[0].Name, others[1].Name, "node-4"}, status.Voters)
-	require.Empty(t, status.Learners)
-	c.holds([]*localcluster.Node{removed})
-
-	c.must(removed.Stop())
-	c.startAll()
-	c.holds(c.Nodes, "without")
 }

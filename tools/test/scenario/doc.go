@@ -4,7 +4,8 @@
 // testdata/disk what happens when the store is in trouble, testdata/jobs whole jobs in the short form.
 //
 // The files cluster*_test.go run several nodes through startCluster and package localcluster. -cluster-kills lengthens
-// their crash test. -timed-commands and -timed-failovers turn their measurements on, and -stop-bound 2s holds stops to their bar.
+// their crash test. -timed-commands and -timed-failovers turn their measurements on. Elections, timeouts and handoffs
+// that need no signal, real disk or broker are shown in tools/test/simulation.
 //
 // guest_test.go runs WASM processors on three nodes. -guest-kills lengthens its crash test.
 //

@@ -328,7 +328,7 @@ func TestSpinningGuestDisturbsNoNode(t *testing.T) {
 	began := time.Now()
 	completed(t, c.ctx, s, "STOP;")
 	t.Log("STOP took", time.Since(began))
-	require.Less(t, time.Since(began), *stopBound)
+	require.Less(t, time.Since(began), 10*time.Second)
 }
 
 // awaitValues returns the different values of a topic once there are so many.
