@@ -37,4 +37,13 @@
 // An emitter therefore holds a row back after one second without an answer. See ack.Standing.
 //
 // Main types: Port, Channel, Sender, Receiver, Shape.
+//
+// # Rows without a source that a failover loses
+//
+// NO_ACK rows that waited for a lost node go to the new owners, with three exceptions, which count as lost:
+//
+//   - a batch that the lost node may have got;
+//   - rows for a step whose new owner has got the same rows for another step. A failover avoids such an owner, unless a
+//     cordon or a placement asks for it;
+//   - rows for a node that was lost while a STOP drained, or while another change was being installed.
 package forward

@@ -6,4 +6,8 @@
 // The same programs, version and time give the same bytes.
 //
 // It is a module of its own, so that its libraries stay out of the product's.
+//
+// The Makefile takes these variables. VERSION is 1.2.3 at the tag v1.2.3; otherwise it is the last tag or 0.0.0, then +TIME.gHASH,
+// and .dirty with uncommitted changes. SOURCE_DATE_EPOCH is the time of every file, by default that of the commit. MAINTAINER
+// goes into the packages, PLATFORMS selects them, and DESTDIR stands before every path of `make install`.
 package main

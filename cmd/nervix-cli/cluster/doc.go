@@ -9,4 +9,14 @@
 // These files are all that the package knows of a cluster. It never talks to a server and never touches a store.
 //
 // Main types: Plan, Node, Settings, Group.
+//
+// # Files and output
+//
+// server.env has NAME=value lines. Comments, quotes, export, CRLF and byte order marks are understood, and no variables are
+// expanded. An empty value means the default. A further node takes the cluster's name, TLS and the password file from the first
+// folder. The authority lasts 20 years.
+//
+// With --output json, init and certify write documents of the type node, with node, folder, endpoint, sessions, http, expires
+// and renewed. run writes the types started, log and ended, with node and text, and with pid and exit_code where they apply. It
+// exits with 1 when a server does not stop cleanly, or when all have ended and one has failed.
 package cluster

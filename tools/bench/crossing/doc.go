@@ -20,4 +20,11 @@
 //
 // With -profiles each row runs once more on servers that are built with profiler.go.txt. The command then prints where
 // three nodes spend more time than one. This needs Go, and a working directory in the repository.
+//
+// A crossing is cheapest when batches queue, because they then travel as one. Few batches queue after a source that waits
+// for acknowledgements, or in a relay of small CAPACITY.
+//
+// The manual's times of commands and failovers come from another program:
+//
+//	go test ./tools/test/scenario -v -parallel 1 -run 'Cluster.*Times' -timed-commands 500 -timed-failovers 6
 package main

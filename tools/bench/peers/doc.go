@@ -79,4 +79,31 @@
 // Nervix runs as nervix-server, set up with nervix-cli, where the way in and out are its own (NATS,
 // Kafka). Between files, and from HTTP to a file, it runs in the program engine, because it has no
 // file connector: the graph, the host and the HTTP intake are the server's.
+//
+// # The other systems
+//
+//   - HTTP: both sides send one request at a time over a kept connection without TLS. A post is answered when its
+//     results are delivered.
+//   - PostgreSQL 15 has its default settings and its files in memory. Both sides write batches of about 1,000 rows over
+//     one connection without TLS, and wait at most 10 ms for a batch. The output for Benthos copies in binary form. The
+//     database itself spent 2.16 s for a million records from Nervix, and 1.64 s for those from Benthos.
+//   - Kafka and NATS: Benthos uses franz-go and nats.go, with batches of at most 1,000 and 500. Other sizes were not
+//     tried. The topic of Kafka has 4 partitions, and nothing is compressed.
+//   - MQTT: Mosquitto 2.0.11, MQTT 3.1.1, QoS 0, one connection each way and groups of at most 5 ms. Benthos uses
+//     Eclipse Paho 1.5.2. Sender and broker limit the rate to 26,000 records a second.
+//   - RabbitMQ 4.2: durable queues, persistent messages and confirmations, with at most 64 messages in flight. Nervix has
+//     64 consumers of one message each, because its only mode is ACK SEQUENTIAL, and Benthos has one consumer. They pass
+//     7,600 and 10,200 records a second, and single runs differ by a quarter.
+//
+// The rows for MQTT and PostgreSQL run only where mosquitto, initdb and postgres are installed, and the row for RabbitMQ
+// only with micromamba. The manual's figures are from SCALE=2.
+//
+// # Reading the figures
+//
+//   - The guest searches and converts eight bytes at a time, into one buffer. Byte by byte it takes about 3 times the
+//     time of NSPL, and bytes.ToUpper is slower still.
+//   - For totals from Parquet, run unpacks and hashes the string of every record, and does not group on the dictionary.
+//   - An Arrow batch takes five frames and carries its schema, which outweighs the parsing of a hundred records.
+//   - Nexmark's query 10 writes partitioned files, which run does not, and query 12 goes by the wall clock, so its result
+//     cannot be checked. Of several rows that tie, queries 5 and 7 give one.
 package main
