@@ -81,7 +81,7 @@ func newCommand(out, log io.Writer) *cobra.Command {
 	command := &cobra.Command{
 		Use:           "nervix-server",
 		Short:         "Run a Nervix node",
-		Long:          "nervix-server runs one node of a Nervix cluster. Without flags it is a cluster of one node on\nloopback addresses with its store in ./nervix-data. Every flag has a NERVIX_* twin.",
+		Long:          "nervix-server runs one node of a Nervix cluster. Without flags it is a cluster of one node on\nloopback addresses with its store in ./nervix-data. Every flag can also be set\nwith a NERVIX_* environment variable.",
 		Args:          func(command *cobra.Command, args []string) error { return usage(command, cobra.NoArgs(command, args)) },
 		Version:       version,
 		SilenceUsage:  true,

@@ -3,101 +3,101 @@ type: Server
 doc: Without any setting the server starts as a cluster of one node on loopback addresses, with its store in the directory nervix-data below the working directory.
 groups:
   - {name: Node}
-  - {name: Listeners, doc: "An empty address turns a listener off where that is said."}
+  - {name: Listeners, doc: "An empty address turns off any listener except --grpc-listen."}
   - {name: Cluster, doc: "`nervix-cli cluster init` writes these settings and their files. Without --interconnect-listen the node is a cluster of one."}
   - {name: Access}
   - {name: Sessions}
   - {name: HTTP intake}
   - {name: Consensus and storage}
   - {name: Resources}
-  - {name: Memory, doc: "The node counts the records it holds and looks at its live heap. From the high watermark on every ingestor treats its source by its ON QUIESCE mode; from the low one on they resume one by one."}
+  - {name: Memory, doc: "The node measures the records that it holds and its live heap. At the high watermark, every ingestor pauses as its ON QUIESCE clause says. At the low watermark, the ingestors resume one by one."}
   - {name: Branches}
   - {name: Language}
-  - {name: Transactions, doc: "The limits live in one replicated record that the leader proposes when its flags differ from it. A lowered limit never invalidates what was admitted."}
-  - {name: Commands, doc: "Table T2."}
-  - {name: Deadlines, doc: "Table T3."}
+  - {name: Transactions, doc: "The leader's values apply to the whole cluster. Lowering a limit does not invalidate what was already accepted."}
+  - {name: Commands, doc: "A client that loses its connection can retry a command, and the command is still applied only once."}
+  - {name: Deadlines, doc: "These settings limit how long a shutdown or a change waits for the rows in flight."}
   - {name: Logging}
 settings:
-  - {flag: db-path, type: path, group: Node, default: nervix-data, required: true, doc: "Directory of everything durable; consensus keeps its part in the directory consensus below it. Relative to the working directory, so that servers started in different directories never share a store.", basis: [CP-026]}
+  - {flag: db-path, type: path, group: Node, default: nervix-data, required: true, doc: "Directory of the store, which holds everything that survives a restart. A relative path starts at the working directory.", basis: [CP-026]}
   - {flag: node-id, type: string, group: Node, default: node-1, required: true, doc: "Name of the node in its cluster; it must not change during the life of a store."}
-  - {flag: cluster-id, type: string, group: Node, default: nervix, required: true, doc: "Name of the cluster, which the certificates of its nodes carry."}
+  - {flag: cluster-id, type: string, group: Node, default: nervix, required: true, doc: "Name of the cluster, which must match the certificates of its nodes. This is not the generated id that --recover-cluster takes."}
   - {flag: grpc-listen, type: address, group: Listeners, default: "127.0.0.1:47391", required: true, doc: "Address of the session listener for clients."}
-  - {flag: grpc-tls-cert-file, type: path, group: Listeners, doc: "PEM certificate chain of the session listener; with its key it turns TLS on. Changed files count from the next connection on."}
+  - {flag: grpc-tls-cert-file, type: path, group: Listeners, doc: "PEM certificate chain of the session listener. Together with its key it turns TLS on. New connections use changed files without a restart."}
   - {flag: grpc-tls-key-file, type: path, group: Listeners, doc: "PEM private key of the session listener."}
-  - {flag: grpc-tls-client-ca-file, type: path, group: Listeners, doc: "PEM authorities; every session client must then present a certificate that one of them signed, besides its password or token."}
+  - {flag: grpc-tls-client-ca-file, type: path, group: Listeners, doc: "PEM certificate authorities for clients. If set, every client must present a certificate that one of them signed, in addition to its password or token."}
   - {flag: grpc-allow-plaintext, type: bool, group: Listeners, default: "false", doc: "Serves sessions without TLS on an address that is not loopback; passwords then cross the network in plain text."}
-  - {flag: console-listen, type: address, group: Listeners, default: "127.0.0.1:47420", doc: "Address of sessions over WebSocket, with the TLS settings of --grpc-listen; empty turns it off. If the default is taken, the server runs without it."}
-  - {flag: console-origin, type: list, group: Listeners, doc: "Origin of web pages that may open sessions beside the server's own, such as https://app.example.com; may be repeated, or separated by commas."}
+  - {flag: console-listen, type: address, group: Listeners, default: "127.0.0.1:47420", doc: "Address of the web console and of sessions over WebSocket, with the TLS settings of --grpc-listen; empty turns it off. If the default address is in use, the server runs without this listener."}
+  - {flag: console-origin, type: list, group: Listeners, doc: "Origin of other web pages that may open sessions, such as https://app.example.com; may be repeated, or separated by commas."}
   - {flag: http-listen, type: address, group: Listeners, default: "127.0.0.1:8080", doc: "Address of the HTTP endpoint listener; empty turns it off."}
   - {flag: https-listen, type: address, group: Listeners, default: "127.0.0.1:8443", doc: "Address of the endpoint listener for virtual hosts with TLS; empty turns it off."}
   - {flag: observability-listen, type: address, group: Listeners, default: "127.0.0.1:47392", doc: "Address of /livez, /readyz and /metrics; empty turns it off."}
   - {flag: interconnect-listen, type: address, group: Cluster, doc: "Address of the listener for other nodes; empty turns it off."}
-  - {flag: interconnect-endpoint, type: address, group: Cluster, doc: "Address that other nodes dial; the node certificate must name its host. Empty takes --interconnect-listen."}
-  - {flag: interconnect-certificate, type: path, group: Cluster, doc: "PEM certificate chain of the node, with the URI nervix://cluster/CLUSTER-ID/node/NODE-ID. Changed certificate, key and CA files count within three seconds."}
+  - {flag: interconnect-endpoint, type: address, group: Cluster, doc: "Address at which other nodes reach this node. The node's certificate must name its host. Defaults to --interconnect-listen."}
+  - {flag: interconnect-certificate, type: path, group: Cluster, doc: "PEM certificate chain of the node, with the URI nervix://cluster/CLUSTER-ID/node/NODE-ID. Changed certificate, key and CA files are loaded within three seconds."}
   - {flag: interconnect-key, type: path, group: Cluster, doc: "PEM private key of the node."}
-  - {flag: interconnect-ca, type: path, group: Cluster, doc: "PEM authorities that issue the certificates of nodes."}
-  - {flag: seeds, type: addresses, group: Cluster, doc: "Interconnect endpoints at which other nodes are expected, separated by commas. The own one may be among them."}
-  - {flag: found-cluster, type: bool, group: Cluster, default: "false", doc: "Founds the cluster if the store is empty and no seed knows of one. Set it on one node only."}
-  - {flag: node-unavailability-interval, type: duration, group: Cluster, default: 0s, doc: "Time without an answer after which a node is lost: its work goes to others, and it can be dropped. At least 3s. 0s takes 3s where state has replicas, and otherwise 10s. Elections do not wait for it."}
-  - {flag: replica-count, type: int, group: Cluster, default: "1", minimum: "0", maximum: "8", doc: "Nodes beside the owner that keep a copy of each state, as far as there are others. With 0 a failover leaves the state behind. That of the leader counts."}
-  - {flag: grpc-endpoint, type: address, group: Cluster, doc: "Session address that clients are sent to. Empty takes --grpc-listen; where that names all interfaces, with the host of --interconnect-endpoint."}
-  - {flag: console-endpoint, type: address, group: Cluster, doc: "Address that clients over WebSocket are sent to. Its host is the only name beside localhost that --console-listen answers to, also on a single server. Empty derives it from --console-listen in the same way."}
-  - {flag: http-endpoint, type: address, group: Cluster, doc: "Address that senders of HTTP are sent to. Empty derives it from --http-listen in the same way."}
-  - {flag: https-endpoint, type: address, group: Cluster, doc: "Address that senders of HTTPS are sent to. Empty derives it from --https-listen in the same way."}
-  - {flag: superuser-name, type: string, group: Access, default: admin, required: true, doc: "Name of the user that exists from the first start."}
-  - {flag: superuser-password, type: string, group: Access, secret: true, doc: "Password of the superuser; only its hash is kept. Prefer the file, flags are visible in process lists. Empty keeps the stored password. A superuser that never had one gets in without, which is accepted on a loopback listener only."}
+  - {flag: interconnect-ca, type: path, group: Cluster, doc: "PEM certificate authorities that issue the certificates of nodes."}
+  - {flag: seeds, type: addresses, group: Cluster, doc: "Interconnect addresses of the other nodes, separated by commas. The list may include this node."}
+  - {flag: found-cluster, type: bool, group: Cluster, default: "false", doc: "Founds a cluster if the store is empty and no seed knows of a cluster. Set it on one node only, and remove it once the cluster runs."}
+  - {flag: node-unavailability-interval, type: duration, group: Cluster, default: 0s, doc: "Time without an answer after which a node counts as lost and its steps fail over. The minimum is 3s. 0s means 3s with replicas and 10s without. Leader elections do not wait for this interval."}
+  - {flag: replica-count, type: int, group: Cluster, default: "1", minimum: "0", maximum: "8", doc: "Number of nodes besides the owner that keep a copy of each step's state, if the cluster has that many. With 0, a step starts with empty state after a failover. The leader's value applies."}
+  - {flag: grpc-endpoint, type: address, group: Cluster, doc: "Session address to which clients are redirected. Defaults to --grpc-listen, with the host of --interconnect-endpoint if that listens on all interfaces."}
+  - {flag: console-endpoint, type: address, group: Cluster, doc: "Address to which WebSocket clients are redirected. Even on a single server, --console-listen accepts only this host name and localhost. Derived from --console-listen by default."}
+  - {flag: http-endpoint, type: address, group: Cluster, doc: "Address that is advertised to HTTP senders. Derived from --http-listen by default."}
+  - {flag: https-endpoint, type: address, group: Cluster, doc: "Address that is advertised to HTTPS senders. Derived from --https-listen by default."}
+  - {flag: superuser-name, type: string, group: Access, default: admin, required: true, doc: "Name of the administrator that exists from the first start. A different name adds a user, and leaves the earlier superuser unchanged."}
+  - {flag: superuser-password, type: string, group: Access, secret: true, doc: "Password of the superuser; only its hash is stored. Prefer --superuser-password-file, because flags are visible in process lists. Empty keeps the stored password. A superuser without a password is allowed only with loopback listeners."}
   - {flag: superuser-password-file, type: path, group: Access, doc: "File whose first line is the password of the superuser."}
-  - {flag: new-users-are-admins, type: bool, group: Access, default: "false", doc: "CREATE USER grants ADMIN on the cluster, for scripts that know no GRANT. Otherwise a new user has no right."}
+  - {flag: new-users-are-admins, type: bool, group: Access, default: "false", doc: "Makes CREATE USER grant ADMIN on the cluster, for scripts that do not use GRANT. Otherwise a new user has no rights."}
   - {flag: secrets-dir, type: path, group: Access, doc: "Directory of the secrets that clients and expressions name, each in a file DOMAIN/NAME."}
-  - {flag: sink-folders, type: list, group: Access, doc: "Folder within which clients of TYPE FOLDER may write; may be repeated, or separated by commas. Without one they may write nowhere."}
-  - {flag: audit-log, type: path, group: Access, doc: "File to which logins and changes are appended as JSON lines; it may be rotated by renaming. Empty writes them to standard error, whatever the log level."}
-  - {flag: session-limit, type: int, group: Sessions, default: "1024", minimum: "1", maximum: "65536", doc: "Sessions one node holds at a time."}
-  - {flag: session-login-limit, type: int, group: Sessions, default: "1024", minimum: "1", maximum: "65536", doc: "Connections without a session, and streams that have not authenticated, that one node holds of each. A further one displaces the idlest of the address that holds the most."}
-  - {flag: session-request-queue, type: int, group: Sessions, default: "64", minimum: "1", maximum: "4096", doc: "Unanswered commands of one session, the running one included; a client that sends more breaks the protocol."}
+  - {flag: sink-folders, type: list, group: Access, doc: "Folder in which clients of TYPE FOLDER may write; may be repeated, or separated by commas. Without this setting they cannot write anywhere."}
+  - {flag: audit-log, type: path, group: Access, doc: "File to which logins and changes are appended as JSON lines; it may be rotated by renaming. If it is not set or cannot be written, the lines go to standard error, whatever the log level."}
+  - {flag: session-limit, type: int, group: Sessions, default: "1024", minimum: "1", maximum: "65536", doc: "Maximum number of sessions on one node."}
+  - {flag: session-login-limit, type: int, group: Sessions, default: "1024", minimum: "1", maximum: "65536", doc: "Maximum number of connections without a session, and also of streams that have not logged in. At the limit, a new one replaces the longest idle one from the address that has the most."}
+  - {flag: session-request-queue, type: int, group: Sessions, default: "64", minimum: "1", maximum: "4096", doc: "Maximum number of unanswered commands in one session, including the running command. Sending more is a protocol error."}
   - {flag: session-notice-queue, type: int, group: Sessions, default: "1024", minimum: "16", maximum: "65536", doc: "Notices that may wait for a slow client; further ones are discarded and counted."}
-  - {flag: session-row-window, type: int, group: Sessions, default: "16", minimum: "1", maximum: "1024", doc: "Row frames of one subscription that may wait for a slow client; a BLOCKING subscription then waits up to 10 s, a DROPPING one discards."}
-  - {flag: session-frame-limit, type: bytes, group: Sessions, default: 8MiB, minimum: 64KiB, maximum: 64MiB, doc: "Size of one frame of a session."}
-  - {flag: session-idle-timeout, type: duration, group: Sessions, default: 2m, minimum: 5s, doc: "The server ends a session that has been silent for this long. An answer to a keep-alive breaks the silence."}
-  - {flag: http-max-body-size, type: bytes, group: HTTP intake, default: 8MiB, minimum: 1KiB, maximum: 1GiB, doc: "Size of one record: a request body, or one line, document or array element of it; a larger one is refused."}
-  - {flag: http-max-stream-size, type: bytes, group: HTTP intake, default: 4GiB, minimum: 1MiB, doc: "Size of a whole body of several records; records beyond it are refused, earlier ones stay taken."}
-  - {flag: http-max-connections, type: int, group: HTTP intake, default: "4096", minimum: "1", maximum: "1000000", doc: "Connections each endpoint listener holds. A further one displaces the idlest, or waits while all are busy."}
-  - {flag: http-read-timeout, type: duration, group: HTTP intake, default: 30s, minimum: 100ms, doc: "Time a client has for a TLS handshake and to send a request header, and the longest time without progress in its body or answer. The least rate of a body is taken over this time."}
-  - {flag: http-idle-timeout, type: duration, group: HTTP intake, default: 2m, minimum: 1s, doc: "Time a kept connection may stay without a request."}
+  - {flag: session-row-window, type: int, group: Sessions, default: "16", minimum: "1", maximum: "1024", doc: "Frames of rows that may wait for a slow subscriber. When they are used up, a BLOCKING subscription waits up to 10 s, and a DROPPING subscription discards rows."}
+  - {flag: session-frame-limit, type: bytes, group: Sessions, default: 8MiB, minimum: 64KiB, maximum: 64MiB, doc: "Maximum size of one frame of a session."}
+  - {flag: session-idle-timeout, type: duration, group: Sessions, default: 2m, minimum: 5s, doc: "Time after which the server ends a silent session. An answer to a keep-alive counts as activity."}
+  - {flag: http-max-body-size, type: bytes, group: HTTP intake, default: 8MiB, minimum: 1KiB, maximum: 1GiB, doc: "Maximum size of one record, which is a request body, or one line, document or array element of a body."}
+  - {flag: http-max-stream-size, type: bytes, group: HTTP intake, default: 4GiB, minimum: 1MiB, doc: "Maximum size of a body with several records. Records after the limit are refused, and earlier records stay accepted."}
+  - {flag: http-max-connections, type: int, group: HTTP intake, default: "4096", minimum: "1", maximum: "1000000", doc: "Maximum number of connections to each endpoint listener. At the limit, a new connection replaces the longest idle connection, or waits if all are busy."}
+  - {flag: http-read-timeout, type: duration, group: HTTP intake, default: 30s, minimum: 100ms, doc: "Time a client has for the TLS handshake and the request header, and the longest time without progress in a body or answer. The minimum transfer rate of a body is measured over this time."}
+  - {flag: http-idle-timeout, type: duration, group: HTTP intake, default: 2m, minimum: 1s, doc: "Time a keep-alive connection may stay open without a request."}
   - {flag: proposal-queue, type: int, group: Consensus and storage, default: "256", minimum: "1", maximum: "65536", doc: "Changes that may wait for consensus on one node; further ones are refused as busy."}
-  - {flag: proposal-size-limit, type: bytes, group: Consensus and storage, default: 4MiB, minimum: 64KiB, maximum: 64MiB, doc: "Size of one change in the log; at most 7MiB with --interconnect-listen."}
+  - {flag: proposal-size-limit, type: bytes, group: Consensus and storage, default: 4MiB, minimum: 64KiB, maximum: 64MiB, doc: "Maximum size of one change in the consensus log; at most 7MiB with --interconnect-listen."}
   - {flag: raft-tick, type: duration, group: Consensus and storage, default: 100ms, minimum: 10ms, maximum: 1s, doc: "Heartbeat interval; an election starts after ten silent ticks."}
-  - {flag: snapshot-log-entries, type: int, group: Consensus and storage, default: "10000", minimum: "100", doc: "Applied log entries after which the log is compacted; a quarter of them stays for members that lag."}
-  - {flag: rebuild-consensus-log, type: bool, group: Consensus and storage, default: "false", doc: "Sets a damaged consensus log aside and starts a new one from the stored state. A sound log stays. Refused for a cluster of several nodes."}
-  - {flag: describe-store, type: bool, group: Consensus and storage, default: "false", doc: "Prints the birth of the cluster that the store belongs to, its applied index and its members, and ends."}
-  - {flag: recover-cluster, type: string, group: Consensus and storage, doc: "Birth of a cluster that has lost its majority for good. If the store belongs to it, this node founds a new cluster with what it has. Answered commands may be missing there."}
-  - {flag: rejoin-cluster, type: string, group: Consensus and storage, doc: "Birth of a cluster that was recovered on another node. If the store belongs to it, this node sets its log and definitions aside, keeps the state of steps, and joins anew."}
-  - {flag: store-min-free, type: bytes, group: Consensus and storage, default: 0B, doc: "Free room on the disk of the store below which changes are refused and /readyz answers 503. 0 is 64MiB, or a tenth of the disk if that is less."}
-  - {flag: store-cache-size, type: bytes, group: Consensus and storage, default: 64MiB, minimum: 1MiB, doc: "Block cache that the state, the log and the node state share."}
-  - {flag: state-snapshot-interval, type: duration, group: Consensus and storage, default: 1s, minimum: 10ms, maximum: 10m, doc: "Longest time between a change of node state (branches, materialized rows, windows, recent keys, what DESCRIBE sums up) and its write to the store, which is what a crash may lose of it. Keys that a source waits for are written at once."}
-  - {flag: resource-max-files, type: int, group: Resources, default: "10000", minimum: "1", maximum: "65536", doc: "Files and folders of one uploaded version."}
-  - {flag: resource-max-size, type: bytes, group: Resources, default: 1GiB, minimum: 1KiB, doc: "Bytes of one uploaded version."}
-  - {flag: resource-max-uploads, type: int, group: Resources, default: "4", minimum: "1", maximum: "256", doc: "Uploads the node takes at a time; further ones are refused as busy."}
-  - {flag: client-files, type: list, group: Resources, doc: "Folder whose files the CONFIG of clients may name, beside mounted resources; may be repeated."}
-  - {flag: memory-limit, type: bytes, group: Memory, default: 0B, doc: "Memory that the process may use; the garbage collector works harder near it, unless GOMEMLIMIT is set. 0B takes three quarters of what the control group or the system offers."}
-  - {flag: memory-high-watermark, type: bytes, group: Memory, default: 0B, doc: "Every ingestor and generator pauses when the memory in use reaches this. 0B takes four fifths of the limit."}
-  - {flag: memory-low-watermark, type: bytes, group: Memory, default: 0B, doc: "Paused ingestors resume when the memory in use has fallen to this. 0B takes seven eighths of the high watermark."}
-  - {flag: guest-memory, type: bytes, group: Memory, default: 0B, doc: "Memory of all instances of WASM guests, above which idle ones are closed. 0B takes a quarter of --memory-limit."}
+  - {flag: snapshot-log-entries, type: int, group: Consensus and storage, default: "10000", minimum: "100", doc: "Number of applied entries after which the consensus log is compacted. A quarter of them is kept for nodes that lag."}
+  - {flag: rebuild-consensus-log, type: bool, group: Consensus and storage, default: "false", doc: "Moves a damaged consensus log to consensus.damaged-N, and starts a new log from the stored state. An intact log is left alone. Refused in a cluster of several nodes, and while the file state/INCOMPLETE marks the state as damaged too."}
+  - {flag: describe-store, type: bool, group: Consensus and storage, default: "false", doc: "Prints the generated id of the store's cluster (as birth), its applied index and its voters, and exits."}
+  - {flag: recover-cluster, type: string, group: Consensus and storage, doc: "Generated id of a cluster that has lost its majority for good, as --describe-store prints it. If the store belongs to that cluster, this node founds a new cluster from the store. Recent changes may be missing."}
+  - {flag: rejoin-cluster, type: string, group: Consensus and storage, doc: "Generated id of a cluster that was recovered on another node. If the store belongs to that cluster, this node sets its log and definitions aside, keeps the state of steps, and joins the recovered cluster."}
+  - {flag: store-min-free, type: bytes, group: Consensus and storage, default: 0B, doc: "Free disk space below which changes are refused and /readyz answers 503. 0 means 64MiB, or a tenth of the disk if that is less."}
+  - {flag: store-cache-size, type: bytes, group: Consensus and storage, default: 64MiB, minimum: 1MiB, doc: "Size of the block cache that the databases of the store share."}
+  - {flag: state-snapshot-interval, type: duration, group: Consensus and storage, default: 1s, minimum: 10ms, maximum: 10m, doc: "Longest time between snapshots of the state of steps, such as branches, materialized rows, windows, keys and counters. A crash can lose the changes of this interval. State that a source waits for is checkpointed at once."}
+  - {flag: resource-max-files, type: int, group: Resources, default: "10000", minimum: "1", maximum: "65536", doc: "Maximum number of files and folders in one upload."}
+  - {flag: resource-max-size, type: bytes, group: Resources, default: 1GiB, minimum: 1KiB, doc: "Maximum size of one upload."}
+  - {flag: resource-max-uploads, type: int, group: Resources, default: "4", minimum: "1", maximum: "256", doc: "Maximum number of simultaneous uploads to one node; further uploads are refused as busy."}
+  - {flag: client-files, type: list, group: Resources, doc: "Folder whose files the CONFIG of a client may name, in addition to mounted resources; may be repeated."}
+  - {flag: memory-limit, type: bytes, group: Memory, default: 0B, doc: "Memory that the process may use. The garbage collector works harder near the limit, unless GOMEMLIMIT is set. 0B means three quarters of the memory of the control group or machine."}
+  - {flag: memory-high-watermark, type: bytes, group: Memory, default: 0B, doc: "Memory use at which all ingestors and generators pause. 0B means four fifths of --memory-limit."}
+  - {flag: memory-low-watermark, type: bytes, group: Memory, default: 0B, doc: "Memory use at which paused ingestors resume. 0B means seven eighths of the high watermark."}
+  - {flag: guest-memory, type: bytes, group: Memory, default: 0B, doc: "Total memory of WASM guest instances above which idle instances are closed. 0B means a quarter of --memory-limit."}
   - {flag: branch-scan-interval, type: duration, group: Branches, default: 30s, minimum: 10ms, maximum: 1h, doc: "Longest time between two scans for expired branches."}
   - {flag: derive-quiesce, type: bool, group: Language, default: "false", doc: "Accepts ingestors without ON QUIESCE and supplies SUSPEND where the source offers it, else BUFFER MAX SIZE 16MiB ON OVERFLOW DROP OLDEST, and REJECT RETRY AFTER 1s for endpoints."}
   - {flag: transaction-idle-timeout, type: duration, group: Transactions, default: 30m, minimum: 1m, doc: "Inactivity after which an OPEN transaction becomes EXPIRED.", basis: [CP-183]}
-  - {flag: transaction-max-statements, type: int, group: Transactions, default: "1024", minimum: "1", maximum: "65536", doc: "Statements of one transaction.", basis: [CP-184]}
-  - {flag: transaction-max-source-bytes, type: bytes, group: Transactions, default: 1MiB, minimum: 1KiB, maximum: 64MiB, doc: "UTF-8 bytes of the statements of one transaction.", basis: [CP-185]}
-  - {flag: transaction-max-open, type: int, group: Transactions, default: "128", minimum: "1", maximum: "65536", doc: "OPEN and COMMITTING transactions in the cluster.", basis: [CP-186]}
-  - {flag: transaction-max-open-per-owner, type: int, group: Transactions, default: "16", minimum: "1", maximum: "65536", doc: "OPEN and COMMITTING transactions of one user.", basis: [CP-186]}
+  - {flag: transaction-max-statements, type: int, group: Transactions, default: "1024", minimum: "1", maximum: "65536", doc: "Maximum number of statements in one transaction.", basis: [CP-184]}
+  - {flag: transaction-max-source-bytes, type: bytes, group: Transactions, default: 1MiB, minimum: 1KiB, maximum: 64MiB, doc: "Maximum size of the statements of one transaction, in UTF-8.", basis: [CP-185]}
+  - {flag: transaction-max-open, type: int, group: Transactions, default: "128", minimum: "1", maximum: "65536", doc: "Maximum number of OPEN and COMMITTING transactions in the cluster.", basis: [CP-186]}
+  - {flag: transaction-max-open-per-owner, type: int, group: Transactions, default: "16", minimum: "1", maximum: "65536", doc: "Maximum number of OPEN and COMMITTING transactions of one user.", basis: [CP-186]}
   - {flag: transaction-tombstone-retention, type: duration, group: Transactions, default: 24h, minimum: 1m, doc: "Time a finished transaction can be inspected.", basis: [CP-187]}
-  - {flag: command-retry-validity, type: duration, group: Commands, default: 15m, minimum: 1m, maximum: 24h, doc: "Time a command may be repeated under its reference, and its result be read after it finished.", basis: [CC-005, CC-151]}
-  - {flag: command-history-capacity, type: int, group: Commands, default: "65536", minimum: "16", maximum: "16777216", doc: "Applying, finished and expired executions the cluster keeps.", basis: [CC-026, CC-152]}
-  - {flag: shutdown-timeout, type: duration, group: Deadlines, default: 50s, minimum: 1s, doc: "Single deadline of graceful shutdown, from the first stop request.", basis: [CP-361]}
-  - {flag: drain-timeout, type: duration, group: Deadlines, default: 30s, minimum: 100ms, doc: "Time shutdown gives moving ownership and completing work in place together.", basis: [CP-372, CP-414]}
-  - {flag: entity-gate-timeout, type: duration, group: Deadlines, default: 60s, minimum: 100ms, doc: "Time an entity pause has to drain behind its gates; afterwards the change is not applied and the old graph resumes.", basis: [CP-412, CP-414]}
-  - {flag: alteration-drain-timeout, type: duration, group: Deadlines, default: 60s, minimum: 100ms, doc: "Time a domain pause has to drain; afterwards the change is not applied and the old graph resumes. STOP and rebuilds wait as long and then acknowledge negatively what is left.", basis: [CP-414]}
-  - {flag: log-level, type: choice, group: Logging, default: info, choices: [debug, info, warn, error], doc: "Least severe log lines written."}
-  - {flag: log-format, type: choice, group: Logging, default: text, choices: [text, json], doc: "Form of the log lines on standard error."}
+  - {flag: command-retry-validity, type: duration, group: Commands, default: 15m, minimum: 1m, maximum: 24h, doc: "Time for which a client can retry a command under its reference, and can read the result of a finished command.", basis: [CC-005, CC-151]}
+  - {flag: command-history-capacity, type: int, group: Commands, default: "65536", minimum: "16", maximum: "16777216", doc: "Maximum number of running, finished and expired commands that the cluster remembers.", basis: [CC-026, CC-152]}
+  - {flag: shutdown-timeout, type: duration, group: Deadlines, default: 50s, minimum: 1s, doc: "Time after the first stop signal at which the server exits, even if its shutdown is not finished.", basis: [CP-361]}
+  - {flag: drain-timeout, type: duration, group: Deadlines, default: 30s, minimum: 100ms, doc: "Time that a shutdown has to move steps to other nodes and to finish the rows in flight.", basis: [CP-372, CP-414]}
+  - {flag: entity-gate-timeout, type: duration, group: Deadlines, default: 60s, minimum: 100ms, doc: "Time that paused steps have to drain during a change or a move. After that time the change is refused, and the old graph continues.", basis: [CP-412, CP-414]}
+  - {flag: alteration-drain-timeout, type: duration, group: Deadlines, default: 60s, minimum: 100ms, doc: "Time that a paused domain has to drain. After that time the change is refused, and the old graph continues. STOP and rebuilds wait equally long, and then fail the remaining rows.", basis: [CP-414]}
+  - {flag: log-level, type: choice, group: Logging, default: info, choices: [debug, info, warn, error], doc: "Lowest severity that is logged."}
+  - {flag: log-format, type: choice, group: Logging, default: text, choices: [text, json], doc: "Format of the log lines on standard error."}
 rules:
   - {less: drain-timeout, than: shutdown-timeout, doc: "must be shorter than --shutdown-timeout", basis: [CP-372]}
   - {less: command-retry-validity, than: transaction-tombstone-retention, or_equal: true, doc: "must not be longer than --transaction-tombstone-retention", basis: [CP-187]}

@@ -36,18 +36,18 @@ test('a mistake is marked while typing, completion mends it, and the draft graph
   await says(draft(page), /no changes/);
 });
 
-test('the parts drawn as waiting are those that the commit paused', async (t) => {
+test('the steps drawn as waiting are those that the commit paused', async (t) => {
   const [page] = await editing(t, 'paused');
   feed(t, '/paused', 500, order);
   await rewrite(page, filtered);
   await button(page, 'Review').click();
-  await says(summary(page), /^\d+ parts wait, about [\d.]+ rows\/s\. \d+ parts go on\.$/);
+  await says(summary(page), /^\d+ steps wait, about [\d.]+ rows\/s\. \d+ steps go on\.$/);
   await says(page.getByRole('complementary'), /orders_in REJECT Senders are told to try again[^]*\+.*FILTER WHERE/);
   await part(page, 'ingestor orders_in, ~ changed, waits').waitFor();
   const drawn = await page.getByRole('button', { name: /, waits/ }).evaluateAll((parts) => parts.map((each) => each.dataset.part));
   const [id] = /^\S+(?=.*domain=paused state=OPEN)/m.exec(await run('SHOW TRANSACTIONS;'));
   await button(page, 'Commit').click();
-  await says(summary(page), new RegExp(`^Committed. ${drawn.length} parts waited for at most \\d+ m?s.$`));
+  await says(summary(page), new RegExp(`^Committed. ${drawn.length} steps waited for at most \\d+ m?s.$`));
 
   const { report } = JSON.parse(await run(`DESCRIBE TRANSACTION '${id}' FORMAT JSON;`));
   const paused = report.steps.flatMap(({ engagements }) => engagements).flatMap((engagement) => engagement.paused).map(({ kind, name }) => `${kind}.${name}`);
@@ -92,7 +92,7 @@ test('what another has changed is not overwritten', async (t) => {
   await says(page.getByRole('textbox', { name: 'The domain now' }), /CREATE RELAY theirs/);
   await says(page.getByRole('textbox', { name: 'Your draft' }), /250\.0/);
   await button(page, 'Take this into the draft').first().press('Enter');
-  await button(page, 'Go on with the draft').click();
+  await button(page, 'Continue with the draft').click();
   await says(draft(page), /^1 change$/);
   await button(page, 'Review').click();
   await button(page, 'Commit').click();
@@ -112,7 +112,7 @@ test('a commit takes neither later typing nor a typed transaction with it', asyn
   await says(summary(page), /^Committed/);
   await enter(page, 'BEGIN;');
   await screen(page, 'Edit');
-  await button(page, 'Go on with the draft').click();
+  await button(page, 'Continue with the draft').click();
   await says(draft(page), /^1 change$/);
   await until(async () => assert.match(await button(page, 'Review').getAttribute('title'), /open transaction/));
 });

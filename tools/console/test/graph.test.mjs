@@ -79,13 +79,13 @@ test('a link, the table and a change all show the same graph', async (t) => {
   assert.equal(await part(page, 'junction large').getAttribute('aria-pressed'), 'true');
   await run('CREATE RELAY late SCHEMA big UNBRANCHED;', 'linked');
   await part(page, 'relay late').waitFor();
-  await says(page.getByRole('main'), /Parts\s+13/);
+  await says(page.getByRole('main'), /Steps\s+13/);
   await button(page, 'Table').click();
-  const names = () => page.getByRole('table', { name: 'Parts' }).getByRole('rowheader').allInnerTexts();
+  const names = () => page.getByRole('table', { name: 'Steps' }).getByRole('rowheader').allInnerTexts();
   assert.equal((await names()).length, 13);
   assert.equal((await names())[0], 'big');
-  await button(page, 'Part').click();
+  await button(page, 'Step').click();
   assert.equal((await names())[0], 'to_db');
-  await page.getByLabel('Find a part', { exact: true }).fill('relay fa');
+  await page.getByLabel('Find a step', { exact: true }).fill('relay fa');
   assert.deepEqual(await names(), ['failed']);
 });

@@ -99,8 +99,8 @@ test('100 parts are drawn whole, and of more than 300 the neighbours', async (t)
   await judge(page, 'hundred');
   await apply(regions('vast', 'http://127.0.0.1:1', 25).replace('START;', ''));
   await page.getByLabel('Domain', { exact: true }).selectOption('vast');
-  await page.getByLabel('Find a part', { exact: true }).fill('ship_region_20');
-  await says(page.getByRole('main'), /of 304 parts that are nearest/);
+  await page.getByLabel('Find a step', { exact: true }).fill('ship_region_20');
+  await says(page.getByRole('main'), /of 304 steps that are nearest/);
   await page.keyboard.press('Enter');
   await part(page, 'relay region_20_sums').waitFor();
   assert.deepEqual(await page.evaluate(flaws), []);

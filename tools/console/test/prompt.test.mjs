@@ -53,7 +53,7 @@ test('domains are listed live, switched, started and stopped', async (t) => {
 
   await run('CREATE DOMAIN later;');
   await domains.selectOption('later');
-  await page.getByText('later has no parts yet').waitFor();
+  await page.getByText('later has no steps yet').waitFor();
   await run('DROP DOMAIN later;');
   await page.getByText('There is no domain later').waitFor();
   await enter(page, 'USE shop;');

@@ -68,7 +68,7 @@ test('the demo graph', async (t) => {
   await page.getByRole('list', { name: 'Problems' }).waitFor();
   await look(page, 'demo-mistake');
   await run('CREATE RELAY theirs SCHEMA flight UNBRANCHED;', 'flights');
-  await button(page, 'Go on with the draft').waitFor();
+  await button(page, 'Continue with the draft').waitFor();
   await look(page, 'demo-conflict');
 
   mkdirSync(join(scratch, 'airports'));

@@ -33,14 +33,14 @@ function grant(user: string): Question {
   const scopes = [...(domains.value ?? []).map(({ name }) => name), ''].filter((scope) => !lacks('ADMIN', scope));
   return {
     title: `Grant a right to ${user}`, verb: 'Grant', needs: ['ADMIN', scopes[0]],
-    explanation: 'READ allows looking. CHANGE allows definitions, START and STOP. ADMIN allows grants. A higher right holds the lower ones.',
+    explanation: 'READ allows viewing. CHANGE allows changing models, START and STOP. ADMIN allows granting rights. A higher right includes the lower rights.',
     fields: [{ name: 'right', label: 'Right', options: [...rights] }, { name: 'scope', label: 'On', options: scopes.map((scope) => [scope, scope ? `domain ${scope}` : 'the cluster']) }],
     statement: ({ right, scope }) => `GRANT ${scoped(right as Right, scope)} TO ${user};`,
   };
 }
 
 const revoke = ({ right, domain, user }: Grant): Question => ({
-  title: `Revoke a right of ${user}`, verb: 'Revoke', danger: true, needs: ['ADMIN', domain], explanation: 'It holds for open sessions at once.',
+  title: `Revoke a right of ${user}`, verb: 'Revoke', danger: true, needs: ['ADMIN', domain], explanation: 'The change applies to open sessions at once.',
   statement: () => `REVOKE ${scoped(right, domain)} FROM ${user};`,
 });
 
@@ -51,17 +51,17 @@ const newToken = (user: string): Question => ({
 });
 
 const newPassword = (user: string): Question => ({
-  title: `New password for ${user}`, verb: 'Set', needs: ownOrAdmin(user), explanation: 'Sessions that logged in with the old one end. Tokens stay.',
+  title: `New password for ${user}`, verb: 'Set', needs: ownOrAdmin(user), explanation: 'Sessions that logged in with the old password end. Tokens stay valid.',
   fields: [{ name: 'password', label: 'Password', type: 'password' }],
   statement: ({ password }) => `ALTER USER ${user} SET PASSWORD ${quoted(password)};`,
 });
 
 const dropUser = (user: string): Question => ({
-  title: `Drop the user ${user}`, verb: 'Drop', danger: true, needs: ['ADMIN'], explanation: 'Its sessions, tokens and open transactions end.', statement: () => `DROP USER ${user};`,
+  title: `Drop the user ${user}`, verb: 'Drop', danger: true, needs: ['ADMIN'], explanation: 'The sessions, tokens and open transactions of this user end.', statement: () => `DROP USER ${user};`,
 });
 
 const dropToken = (token: string, user: string): Question => ({
-  title: `Drop the token ${token}`, verb: 'Drop', danger: true, needs: ownOrAdmin(user), explanation: 'Its sessions end.', statement: () => `DROP TOKEN ${token} FOR ${user};`,
+  title: `Drop the token ${token}`, verb: 'Drop', danger: true, needs: ownOrAdmin(user), explanation: 'Sessions that use this token end.', statement: () => `DROP TOKEN ${token} FOR ${user};`,
 });
 
 export function Access() {
@@ -78,7 +78,7 @@ export function Access() {
             <tbody>
               {value.users.map(({ name, open }) => (
                 <tr key={name}>
-                  <th scope="row"><span class="mono">{name}</span> {open && <span class="badge warn" title="It gets in from the server's machine only">no password</span>}</th>
+                  <th scope="row"><span class="mono">{name}</span> {open && <span class="badge warn" title="This user can log in only from the server's machine">no password</span>}</th>
                   <td class="chips">
                     {value.grants.filter(({ user }) => user === name).map((held) => (
                       <span class="badge chip">

@@ -29,7 +29,7 @@ export function Cluster() {
     'Nodes that answer': `${members.filter(({ health }) => health === 'ok').length} of ${members.length}`,
     Leader: status.leader ?? 'none',
     'Running domains': `${domains.filter((domain) => domain.status === 'Running').length} of ${domains.length}`,
-    'Owned parts': whole(members.reduce((sum, { parts }) => sum + parts, 0)),
+    'Owned steps': whole(members.reduce((sum, { parts }) => sum + parts, 0)),
   };
   return (
     <div class="sheet">
@@ -39,7 +39,7 @@ export function Cluster() {
       <dl class="tiles">{Object.entries(tiles).map(([name, value]) => <div class="card"><dt>{name}</dt><dd>{value}</dd></div>)}</dl>
       <table class="card nodes" aria-label="Nodes">
         <thead>
-          <tr><th>Node</th><th>Role</th><th>Health</th><th class="number">Lag</th><th>Memory</th><th class="number">Parts</th><th>Version</th><th><span class="unseen">Actions</span></th></tr>
+          <tr><th>Node</th><th>Role</th><th>Health</th><th class="number">Lag</th><th>Memory</th><th class="number">Steps</th><th>Version</th><th><span class="unseen">Actions</span></th></tr>
         </thead>
         <tbody>{members.map((member) => <Node key={member.name} member={member} alone={members.length === 1} />)}</tbody>
       </table>
@@ -78,9 +78,9 @@ function Node({ member, alone }: { member: Member; alone: boolean }) {
       <td class="mono" title={member.version ?? undefined}>{cut(member.version ?? '–', 16)}</td>
       <td class="actions">
         {member.cordoned
-          ? <AskButton question={ofNode('Uncordon', name, 'It may get new parts again.')}>Uncordon…</AskButton>
-          : !alone && <AskButton question={ofNode('Cordon', name, 'It keeps its parts, and gets no new ones.')}>Cordon…</AskButton>}
-        {!alone && <AskButton question={ofNode('Drain', name, 'Its parts move to other nodes with their state, and pause for that. The node stays cordoned until you uncordon it.')}>Drain…</AskButton>}
+          ? <AskButton question={ofNode('Uncordon', name, 'The node may get new steps again.')}>Uncordon…</AskButton>
+          : !alone && <AskButton question={ofNode('Cordon', name, 'The node keeps its steps, but gets no new ones.')}>Cordon…</AskButton>}
+        {!alone && <AskButton question={ofNode('Drain', name, 'The steps of this node pause, and move to other nodes with their state. The node stays cordoned until you uncordon it.')}>Drain…</AskButton>}
       </td>
     </tr>
   );

@@ -33,7 +33,7 @@ function DeadLetters() {
           <td><a class="mono" href={href({ screen: 'graph', part: idOf(from) })}>{from.name}</a></td>
           <td class="quiet">–</td>
           <td class="text">
-            <span class="badge warn">dead letters</span> Its error policy sends what fails to a relay. <button class="link" onClick={() => openRows(domain.value, to.name)}>Rows of {to.name}</button>
+            <span class="badge warn">dead letters</span> The error policy of this step sends failed rows to a relay. <button class="link" onClick={() => openRows(domain.value, to.name)}>Rows of {to.name}</button>
           </td>
         </tr>
       ))}
@@ -45,11 +45,11 @@ export function Errors() {
   const { errors: entries = [], silent = [] } = errors.value ?? {};
   return (
     <>
-      {silent.length > 0 && <p class="note warn banner">No answer from {silent.join(', ')}. Errors there are missing here.</p>}
-      {errorKinds.value === 0 ? <Empty title="No errors"><p>Each node keeps the last 100 kinds since it started.</p></Empty> : (
+      {silent.length > 0 && <p class="note warn banner">No answer from {silent.join(', ')}. The errors of such a node are not listed.</p>}
+      {errorKinds.value === 0 ? <Empty title="No errors"><p>Each node keeps the last 100 distinct errors since it started.</p></Empty> : (
         <div class="scroller" role="group" aria-label="Errors" tabIndex={0}>
           <table class="errors">
-            <thead><tr><th>Last</th><th class="number">Count</th><th>Part</th><th>Node</th><th>What happened</th></tr></thead>
+            <thead><tr><th>Last</th><th class="number">Count</th><th>Step</th><th>Node</th><th>What happened</th></tr></thead>
             <tbody>
               {entries.map((entry) => (
                 <tr>

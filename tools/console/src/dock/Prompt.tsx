@@ -42,7 +42,7 @@ function select(name: string): void {
 async function run({ text, words }: Statement, selected: string): Promise<string[]> {
   const { reader } = link.peek()!;
   if (words === 'LIST DOMAINS') return (await reader.domains()).map(({ name, status, pace }) => `${name} status=${status} pace=${pace}`);
-  if (words.startsWith('UPLOAD RESOURCE')) throw new Error('A page cannot read a folder by its path. Upload it on the screen Resources.');
+  if (words.startsWith('UPLOAD RESOURCE')) throw new Error('A page cannot read a folder by its path. Upload the folder on the Resources screen.');
   if (/^USE \w+$/.test(words)) {
     await reader.use(words.slice(4).toLowerCase());
     select(reader.domain);

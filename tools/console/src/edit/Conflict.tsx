@@ -36,9 +36,9 @@ export function Conflict({ domain, theirs, mine, onText, onKeep, onDiscard }: Pr
     <>
       <div class="note warn banner" role="alert">
         <Icon name="warning" />
-        <h1 class="spring plainly">{domain} has changed since your draft began. Take over what should stay: a commit makes the domain what the draft says.</h1>
+        <h1 class="spring plainly">{domain} has changed since your draft began. Copy the changes that you want to keep into the draft, because a commit replaces the domain with the draft.</h1>
         <Button onClick={onDiscard}>Discard my draft</Button>
-        <Button class="primary" onClick={onKeep}>Go on with the draft</Button>
+        <Button class="primary" onClick={onKeep}>Continue with the draft</Button>
       </div>
       <div class="versions"><h2>The domain now</h2><h2>Your draft</h2></div>
       <div class="merging" ref={host} />

@@ -121,13 +121,13 @@ function Editor({ domain, draft: { base, text }, onText, onDiscard }: { domain: 
   const current = planned?.text === text ? planned.plan : undefined;
   const changes = current?.difference.changes.length;
   const failed = check.text === text && !current;
-  const unready = barred || (typedOpen() && 'Commit or revert the open transaction first') || (failed ? 'Mend the problems first' : !current ? 'It is being checked' : changes ? '' : 'Nothing has changed');
+  const unready = barred || (typedOpen() && 'Commit or revert the open transaction first') || (failed ? 'Fix the problems first' : !current ? 'The draft is being checked' : changes ? '' : 'Nothing has changed');
   return (
     <>
       <div class="toolbar">
         <h1 class="mono">{domain}.nspl</h1>
         <span role="status" aria-label="Draft" class={`badge ${failed ? 'bad' : changes ? 'accent' : ''}`}>{barred ? 'read-only' : failed ? 'has errors' : !current ? 'checking…' : changes ? counted(changes, 'change') : 'no changes'}</span>
-        {changes ? <span class="quiet">{effect!.waiting.size > 0 ? counted(effect!.waiting.size, 'part') : 'Nothing'} would pause.</span> : null}
+        {changes ? <span class="quiet">{effect!.waiting.size > 0 ? counted(effect!.waiting.size, 'step') : 'Nothing'} would pause.</span> : null}
         {barred && <span class="quiet">{barred}</span>}
         <span class="spring" />
         {onDiscard && <Button onClick={onDiscard}>Discard draft</Button>}
@@ -143,7 +143,7 @@ function Editor({ domain, draft: { base, text }, onText, onDiscard }: { domain: 
           {findings.length > 0 && <Findings text={check.text!} findings={findings} onPick={({ from }) => reveal(view.current!, from)} />}
         </div>
         <div class="pane draft">
-          {effect?.shape.parts.length ? <ChangeDrawing label="Graph of the draft" effect={effect} narrow onSelect={show} /> : <Empty title="The draft has no graph yet"><p>It is drawn as soon as the text has a part and no error.</p></Empty>}
+          {effect?.shape.parts.length ? <ChangeDrawing label="Graph of the draft" effect={effect} narrow onSelect={show} /> : <Empty title="The draft has no graph yet"><p>It is drawn as soon as the text has a step and no error.</p></Empty>}
         </div>
       </div>
     </>

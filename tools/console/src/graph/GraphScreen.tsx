@@ -50,7 +50,7 @@ function Live({ present, figures }: { present: Graph; figures: Reading }) {
     <>
       <div class={`toolbar ${staleness.value ? 'stale' : ''}`}>
         <h1 class="unseen">Graph of {present.domain}</h1>
-        <form onSubmit={find}><input type="search" aria-label="Find a part" placeholder="Find a part" spellcheck={false} onInput={(event) => setQuery(event.currentTarget.value)} /></form>
+        <form onSubmit={find}><input type="search" aria-label="Find a step" placeholder="Find a step" spellcheck={false} onInput={(event) => setQuery(event.currentTarget.value)} /></form>
         <Totals figures={figures} />
         {staleness.value > 0 && <span class="badge warn">figures are {span(staleness.value)} old</span>}
         <span class="spring" />
@@ -64,7 +64,7 @@ function Live({ present, figures }: { present: Graph; figures: Reading }) {
           <FeedHint />
           {form.value === 'Table' ? <PartTable parts={matching} figures={figures} selected={chosen} onSelect={select} /> : (
             <>
-              {shape.parts.length < parts.size && <p class="note banner">These are the {shape.parts.length} of {whole(parts.size)} parts that are nearest to the selection. The table has all.</p>}
+              {shape.parts.length < parts.size && <p class="note banner">These are the {shape.parts.length} of {whole(parts.size)} steps that are nearest to the selection. The table lists all steps.</p>}
               <Drawing
                 label={`Graph of ${present.domain}`} shape={shape} form="live" selected={chosen && route.value.part} onSelect={select} frame={frame} edge={(edge) => edgeLook(edge, figures)}
                 part={({ id }) => {
@@ -89,7 +89,7 @@ function Totals({ figures }: { figures: Reading }) {
     perSecond(parts.some((part) => part[measure] !== undefined) ? parts.reduce((total, part) => total + (part[measure] ?? 0), 0) : undefined);
   return (
     <dl class="totals">
-      <div><dt>Parts</dt><dd>{whole(all.length)}</dd></div>
+      <div><dt>Steps</dt><dd>{whole(all.length)}</dd></div>
       <div><dt>In</dt><dd>{sum(all.filter(({ kind }) => kind === 'ingestor'), 'rowsIn')}</dd></div>
       {emitters.length > 0 && <div><dt>Out</dt><dd>{sum(emitters, 'rowsOut')}</dd></div>}
       <div><dt>Errors</dt><dd>{sum(all, 'errors')}</dd></div>

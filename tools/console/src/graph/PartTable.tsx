@@ -14,7 +14,7 @@ interface Column {
 }
 
 const columns: Column[] = [
-  { title: 'Part', value: (part) => part.name },
+  { title: 'Step', value: (part) => part.name },
   { title: 'Kind', value: headingOf },
   { title: 'Branch', value: (part) => part.branch ?? '' },
   { title: 'Owner', value: ownerText },
@@ -37,7 +37,7 @@ export function PartTable({ parts, figures, selected, onSelect }: { parts: Part[
     (typeof a === 'string' ? a.localeCompare(String(b), 'en', { numeric: true }) : a - Number(b)) * (descending ? -1 : 1));
   return (
     <div class="scroller parts">
-      <table aria-label="Parts">
+      <table aria-label="Steps">
         <thead>
           <tr>
             {columns.map(({ title, format }, at) => (

@@ -31,7 +31,7 @@ function Copy({ text }: { text: string }) {
 /** With a domain, that one is empty. */
 export function Welcome({ domain }: { domain?: string }) {
   if (domain) {
-    return <Empty title={`${domain} has no parts yet`}><p>A graph is a text: ingestors, relays, steps and emitters.</p><a class="button primary" href={href({ screen: 'edit' })}>Open the editor</a></Empty>;
+    return <Empty title={`${domain} has no steps yet`}><p>A graph is a script that defines ingestors, relays, processors and emitters.</p><a class="button primary" href={href({ screen: 'edit' })}>Open the editor</a></Empty>;
   }
   function open() {
     keepDraft('shop', { base: '', text: example });

@@ -112,7 +112,7 @@ function solve(graph: ElkNode): Promise<ElkNode> {
   return new Promise((resolve, reject) => waiting.set(id, ({ data }) => {
     waiting.delete(id);
     if (data) resolve(data);
-    else reject(new Error('The graph could not be laid out. The table shows its parts.'));
+    else reject(new Error('The graph could not be laid out. The table shows its steps.'));
   }));
 }
 

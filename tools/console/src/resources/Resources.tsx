@@ -41,7 +41,7 @@ export function Resources({ domain }: { domain: string }) {
     ...change, title: 'New resource', verb: 'Create', fields: [{ name: 'resource', label: 'Name' }], statement: ({ resource }) => `CREATE RESOURCE ${resource || '…'};`,
   };
   const uploading = ({ name }: Resource): Question => ({
-    ...change, title: `Upload a version of ${name}`, verb: 'Upload', explanation: 'What uses the resource keeps its version until you rebind it.',
+    ...change, title: `Upload a version of ${name}`, verb: 'Upload', explanation: 'Models that use the resource keep their version until you rebind them.',
     fields: [{ name: 'folder', label: 'Folder', type: 'folder' }],
     statement: ({ folder }) => `UPLOAD RESOURCE ${name} VERSION ${quoted(folder || '…')};`, send: (files) => upload(domain, name, files),
   });
@@ -57,7 +57,7 @@ export function Resources({ domain }: { domain: string }) {
     <div class="sheet">
       <div class="heading"><h1>Resources of {domain}</h1><AskButton question={create} kind="primary">New resource…</AskButton></div>
       {error !== undefined && <Problem error={error} />}
-      {value?.length === 0 && <div class="card"><Empty title="No resources"><p>A resource is a folder with versions: a model, a WASM module, a lookup table or certificates.</p></Empty></div>}
+      {value?.length === 0 && <div class="card"><Empty title="No resources"><p>A resource is a folder with versions. It can hold an ONNX model, a WASM module, a lookup table or certificates.</p></Empty></div>}
       {value?.map((resource) => (
         <section key={resource.name} class="card" aria-label={resource.name}>
           <div class="heading">
@@ -65,7 +65,7 @@ export function Resources({ domain }: { domain: string }) {
             <AskButton question={uploading(resource)}>Upload folder…</AskButton>
             {resource.users.length > 0 ? <AskButton question={rebind(resource)}>Rebind…</AskButton> : <AskButton question={drop(resource)}>Drop…</AskButton>}
           </div>
-          {resource.versions.length === 0 ? <p class="quiet inset">It has no version yet.</p> : (
+          {resource.versions.length === 0 ? <p class="quiet inset">This resource has no version yet.</p> : (
             <table class="even">
               <thead><tr><th>Version</th><th class="number">Files</th><th class="number">Size</th><th>Uploaded</th><th>Checksum</th><th class="double">Used by</th></tr></thead>
               <tbody>

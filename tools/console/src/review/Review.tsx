@@ -18,8 +18,8 @@ import { type Effect, evicting, plannedEffect, reportedEffect } from './effect';
 const senders: Record<QuiesceMode, string> = {
   SUSPEND: 'The source is not read, and keeps the records.',
   REJECT: 'Senders are told to try again.',
-  BUFFER: 'Records wait in memory. A full buffer drops some.',
-  DROP: 'Records that come meanwhile are lost.',
+  BUFFER: 'Records wait in memory. If the buffer fills up, records are dropped.',
+  DROP: 'Records that arrive during the pause are lost.',
 };
 
 export function Review() {
@@ -48,10 +48,10 @@ function summary(shown: Change, effect: Effect, figures?: Reading): string {
 
 function pauseOf({ stage, millis = 0, before }: Change, effect: Effect, figures?: Reading): string {
   const { size } = effect.waiting;
-  if (stage === 'committed') return size > 0 ? `Committed. ${counted(size, 'part')} waited for at most ${span(millis)}.` : `Committed in ${span(millis)}. Nothing paused.`;
+  if (stage === 'committed') return size > 0 ? `Committed. ${counted(size, 'step')} waited for at most ${span(millis)}.` : `Committed in ${span(millis)}. Nothing paused.`;
   if (size === 0) return 'Nothing pauses.';
   const [rate, others] = [inflow(effect, figures), (before?.parts.length ?? size) - size];
-  return `${counted(size, 'part')} ${size === 1 ? 'waits' : 'wait'}${rate > 0 ? `, about ${short(rate)} rows/s` : ''}.${others > 0 ? ` ${counted(others, 'part')} ${others === 1 ? 'goes' : 'go'} on.` : ''}`;
+  return `${counted(size, 'step')} ${size === 1 ? 'waits' : 'wait'}${rate > 0 ? `, about ${short(rate)} rows/s` : ''}.${others > 0 ? ` ${counted(others, 'step')} ${others === 1 ? 'goes' : 'go'} on.` : ''}`;
 }
 
 /** The state grows while the review is open, so the traffic counts before the report. It alone has the keys of a deduplicator. */
@@ -72,10 +72,10 @@ function Reviewed({ shown }: { shown: Change }) {
   const ending = effect && figures && stage !== 'committed' ? evicting(effect, figures.traffic.branches, plan) : [];
   const losses = [
     ...(effect?.losses ?? []).map((loss) => ({ id: idOf(loss), text: <>Discard the state of {loss.kind} <code>{loss.name}</code>{extent(loss, stage === 'committed' ? undefined : figures)}</> })),
-    ...ending.map(({ name, live }) => ({ id: `branch.${name}`, text: <>Branch <code>{name}</code> has {counted(live, 'live instance')}. Discard the state of those beyond its new limits</> })),
+    ...ending.map(({ name, live }) => ({ id: `branch.${name}`, text: <>Branch <code>{name}</code> has {counted(live, 'live instance')}. Discard the state of the instances that exceed its new limits</> })),
   ];
   const reason = described?.report.complete === false ? described.report.reason : '';
-  const unready = lacks('CHANGE', domain) || (stage !== 'ready' ? 'It is not ready' : reason || (losses.some(({ id }) => !ticked.includes(id)) ? 'Tick the state that is lost first' : ''));
+  const unready = lacks('CHANGE', domain) || (stage !== 'ready' ? 'The change is not ready' : reason || (losses.some(({ id }) => !ticked.includes(id)) ? 'Tick the state that is lost first' : ''));
   const failure = uncertain(shown.error) ? 'Outcome unknown. SHOW TRANSACTIONS tells whether it was committed.' : 'The change has failed.';
   const waits = { preparing: 'Asking the server what the change would do…', committing: 'Committing…', unknown: 'Outcome unknown. Asking again…', failed: failure }[stage as string];
 
@@ -103,7 +103,7 @@ function Reviewed({ shown }: { shown: Change }) {
           {shown.stale && <p class="note warn banner" role="alert"><Icon name="warning" />The cluster has changed since the preview, so nothing was committed. This is what the change would do now.</p>}
           {reason && <p class="note bad banner" role="alert"><Icon name="warning" />{reason}</p>}
           {effect && stage !== 'committed' && <Stuck effect={effect} figures={figures} />}
-          {effect && (effect.shape.parts.length > 0 ? <ChangeDrawing label="Graph of the change" effect={effect} past={stage === 'committed'} selected={selected} onSelect={setSelected} /> : <Empty title="The domain has no parts" />)}
+          {effect && (effect.shape.parts.length > 0 ? <ChangeDrawing label="Graph of the change" effect={effect} past={stage === 'committed'} selected={selected} onSelect={setSelected} /> : <Empty title="The domain has no steps" />)}
           {effect && <Legend />}
         </div>
         {effect && (
@@ -118,7 +118,7 @@ function Reviewed({ shown }: { shown: Change }) {
                     <span>{text}</span>
                   </label>
                 ))}
-                {effect.incomplete.map(({ kind, name }) => <p class="note warn"><span>The rows of {kind} <code>{name}</code> stay, with null in the place of a saved value.</span></p>)}
+                {effect.incomplete.map(({ kind, name }) => <p class="note warn"><span>The rows of {kind} <code>{name}</code> stay, with null in place of a saved value.</span></p>)}
               </section>
               <Held effect={effect} before={before} />
               <Statements shown={shown} selected={selected} />
@@ -146,14 +146,14 @@ function Legend() {
 function Stuck({ effect, figures }: { effect: Effect; figures?: Reading }) {
   const slow = figures?.traffic.causes.filter(({ part, slows, reason }) => reason !== 'pause' && [part, ...slows].some((key) => effect.waiting.has(idOf(key)))).map(({ part }) => idOf(part));
   const stuck = [...(figures?.parts ?? [])].filter(([id, rates]) => slow?.includes(id) || (effect.waiting.has(id) && rates.kind === 'emitter' && rates.connection?.ready === false));
-  return <>{stuck.map(([, { name }]) => <p class="note warn banner"><Icon name="warning" />{name} holds rows up now, so the drain may time out. Then the change is refused, and the old graph goes on.</p>)}</>;
+  return <>{stuck.map(([, { name }]) => <p class="note warn banner"><Icon name="warning" />{name} holds rows up now, so the drain may time out. Then the change is refused, and the old graph continues.</p>)}</>;
 }
 
 function Held({ effect, before }: { effect: Effect; before?: Graph }) {
   const held = before?.parts.filter((part) => part.on_quiesce && (effect.closed.has(idOf(part)) || effect.waiting.has(idOf(part)))) ?? [];
   return held.length === 0 ? null : (
     <section>
-      <h2>What senders meet</h2>
+      <h2>Effect on senders</h2>
       {held.map(({ name, on_quiesce: quiesce }) => (
         <p class={quiesce!.may_drop ? 'note warn' : ''}>
           {quiesce!.may_drop && <Icon name="warning" />}

@@ -33,7 +33,7 @@ export function Header() {
         ))}
       </nav>
       <span class="spring" />
-      <button class="find" aria-label="Find a part or action, Ctrl K" aria-keyshortcuts="Control+K" onClick={() => (finding.value = true)}><Icon name="search" /><kbd>Ctrl K</kbd></button>
+      <button class="find" aria-label="Find a step or action, Ctrl K" aria-keyshortcuts="Control+K" onClick={() => (finding.value = true)}><Icon name="search" /><kbd>Ctrl K</kbd></button>
       <Connection />
       <span class="user">{link.value!.user}</span>
       <IconButton name="theme" label="Switch between light and dark" onClick={switchTheme} />

@@ -67,7 +67,7 @@ export function Palette() {
   return (
     <Dialog label="Find" kind="palette" onClose={() => (finding.value = false)}>
       <input
-        role="combobox" aria-label="Find a part or action" placeholder="Find a part or action" aria-expanded={found.length > 0} aria-controls="found"
+        role="combobox" aria-label="Find a step or action" placeholder="Find a step or action" aria-expanded={found.length > 0} aria-controls="found"
         aria-activedescendant={found[chosen] && `found-${chosen}`} spellcheck={false} onKeyDown={onKeyDown} onInput={(event) => [setQuery(event.currentTarget.value), setChosen(0)]}
       />
       <ul class="offers" id="found" role="listbox" aria-label="Found" hidden={found.length === 0}>

@@ -9,6 +9,6 @@ export const stop = (domain: string): Question => ({
 });
 
 export const newDomain: Question = {
-  title: 'New domain', verb: 'Create', needs: ['ADMIN'], explanation: 'A domain holds one graph, which starts, stops and changes by itself.',
+  title: 'New domain', verb: 'Create', needs: ['ADMIN'], explanation: 'A domain holds one graph, which you start, stop and change independently of other domains.',
   fields: [{ name: 'name', label: 'Name' }], statement: ({ name }) => `CREATE DOMAIN ${name || '…'};`, done: ({ name }) => go({ domain: name.toLowerCase(), screen: 'edit' }),
 };
