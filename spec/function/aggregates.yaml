@@ -1,5 +1,5 @@
 group: aggregates
-doc: Functions over all rows of a window, and its bounds; they stand in SET of a window processor only. Each [leaves out](../manual/window.md#nulls) the rows in which its own argument is null. Without any value a count is 0, and any other is null.
+doc: Functions over all rows of a window, and its bounds; they stand in SET of a window processor only. Each [leaves out](../manual/aggregates.md#nulls) the rows in which its own argument is null. Without any value a count is 0, and any other is null.
 functions:
   - {name: count, signatures: ["(any) -> I64", "() -> I64"], null_rule: never, volatility: stable, aggregate: true, contexts: [WindowSet], supported: true, doc: "Number of values; count(*) is the number of rows."}
   - {name: sum, signatures: ["(N) -> N"], null_rule: never, volatility: stable, may_error: true, aggregate: true, contexts: [WindowSet], supported: true, doc: "Sum over the rows; a result beyond the type fails the window, an intermediate sum does not."}
