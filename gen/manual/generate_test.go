@@ -1,8 +1,10 @@
 package manual
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -10,29 +12,96 @@ import (
 	"nervix/gen/emit"
 )
 
+const (
+	userPage      = "# Joins\n\nPair rows. And more.\n"
+	developerPage = "# Design\n\nHow it is built.\n"
+)
+
+// tree is a repository whose manual has the page join for users, and the page design for developers.
+type tree struct {
+	t    *testing.T
+	root string
+}
+
+func newTree(t *testing.T) tree {
+	r := tree{t, t.TempDir()}
+	r.limit(1000, 3)
+	r.write("spec/manual/join.md", userPage)
+	r.write("spec/manual/design.md", developerPage)
+	return r
+}
+
+func (r tree) limit(words, cellWords int) {
+	const lists = "groups: [{title: Recipes, pages: [join]}]\ndevelopers: [design]\n"
+	r.write("spec/manual/contents.yaml", fmt.Sprintf("limits: {words: %d, cell_words: %d}\n%s", words, cellWords, lists))
+}
+
+func (r tree) write(name, text string) {
+	path := filepath.Join(r.root, name)
+	require.NoError(r.t, os.MkdirAll(filepath.Dir(path), 0o755))
+	require.NoError(r.t, os.WriteFile(path, []byte(text), 0o644))
+}
+
+func (r tree) published(name string) string {
+	text, err := os.ReadFile(filepath.Join(r.root, "generated", "manual", name))
+	require.NoError(r.t, err)
+	return string(text)
+}
+
 func TestEveryPageIsListedAndPublished(t *testing.T) {
-	root := t.TempDir()
-	write := func(name, text string) {
-		path := filepath.Join(root, name)
-		require.NoError(t, os.MkdirAll(filepath.Dir(path), 0o755))
-		require.NoError(t, os.WriteFile(path, []byte(text), 0o644))
-	}
-	read := func(name string) string {
-		text, err := os.ReadFile(filepath.Join(root, "generated", "manual", name))
-		require.NoError(t, err)
-		return string(text)
-	}
-	const page = "# Joins\n\nPair rows. And more.\n"
-	write("spec/manual/contents.yaml", "groups: [{title: Recipes, pages: [join]}]\n")
-	require.ErrorContains(t, Generate(root), "join.md")
+	r := newTree(t)
+	r.write("generated/manual/removed.md", userPage)
+	require.NoError(t, Generate(r.root))
+	require.Equal(t, emit.PageHeader+userPage, r.published("join.md"))
+	require.Contains(t, r.published("index.md"), "## Recipes\n\n- [Joins](join.md): Pair rows.\n")
+	require.NoFileExists(t, filepath.Join(r.root, "generated", "manual", "removed.md"))
 
-	write("spec/manual/join.md", page)
-	write("generated/manual/removed.md", page)
-	require.NoError(t, Generate(root))
-	require.Equal(t, emit.PageHeader+page, read("join.md"))
-	require.Contains(t, read("index.md"), "| [Joins](join.md) | Pair rows. |\n")
-	require.NoFileExists(t, filepath.Join(root, "generated", "manual", "removed.md"))
+	r.write("spec/manual/extra.md", userPage)
+	require.ErrorContains(t, Generate(r.root), "extra.md: contents.yaml does not list the page")
 
-	write("spec/manual/extra.md", page)
-	require.ErrorContains(t, Generate(root), "extra.md: contents.yaml does not list the page")
+	r.write("spec/manual/contents.yaml", "groups: [{title: Recipes, pages: [join, join]}]\n")
+	require.ErrorContains(t, Generate(r.root), "join.md: contents.yaml lists the page twice")
+
+	r.write("spec/manual/contents.yaml", "groups: [{title: Recipes, pages: [missing]}]\n")
+	require.ErrorContains(t, Generate(r.root), "missing.md")
+}
+
+func TestDevelopersHaveTheirOwnIndex(t *testing.T) {
+	r := newTree(t)
+	require.NoError(t, Generate(r.root))
+	require.Equal(t, emit.PageHeader+developerPage, r.published("design.md"))
+	require.Contains(t, r.published("developers.md"), "- [Design](design.md): How it is built.\n")
+	require.Contains(t, r.published("index.md"), "](developers.md)")
+	require.NotContains(t, r.published("index.md"), "design.md")
+}
+
+func TestTooManyWordsForUsersAreRefused(t *testing.T) {
+	r := newTree(t)
+	r.write("spec/manual/design.md", developerPage+strings.Repeat("uncounted ", 2000))
+	require.NoError(t, Generate(r.root))
+	words := len(strings.Fields(r.published("index.md") + r.published("join.md")))
+	r.limit(words, 3)
+	require.NoError(t, Generate(r.root))
+
+	r.write("spec/manual/join.md", userPage+"Surplus.\n")
+	require.ErrorContains(t, Generate(r.root), fmt.Sprintf("have %d words, and contents.yaml allows %d", words+1, words))
+	require.Contains(t, r.published("join.md"), "Surplus.")
+}
+
+func TestLongCellsAreRefused(t *testing.T) {
+	for _, name := range []string{"join.md", "design.md"} {
+		t.Run(name, func(t *testing.T) {
+			r := newTree(t)
+			generate := func(text string) error {
+				r.write("spec/manual/"+name, "# Title\n\nIntroduction.\n\n"+text)
+				return Generate(r.root)
+			}
+			const head = "| A | B |\n| --- | --- |\n"
+			require.NoError(t, generate(head+"| one two three | one two three |\n"))
+			require.NoError(t, generate("```text\n| a sketch is no table |\n```\n"))
+			require.EqualError(t, generate(head+"| one | one two three four |\n"), name+":7: a table cell has 4 words, and contents.yaml allows 3")
+			require.ErrorContains(t, generate(head+`| one two \| four | one |`), "has 4 words")
+			require.ErrorContains(t, generate("```text\n```\n"+head+"| one two three four | one |\n"), "has 4 words")
+		})
+	}
 }

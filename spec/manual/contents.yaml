@@ -1,20 +1,26 @@
-# The pages of the manual, in the order in which they are read.
+# The generator fails beyond these limits. Meet them by leaving out corner cases and repetitions, not by compressing sentences.
+limits:
+  words: 55000 # of the pages for users with their index, as wc -w counts them in generated/manual
+  cell_words: 40 # of one table cell, on any page
+
+# The pages for users, in the order in which they are read.
 groups:
   - title: Begin here
-    pages: [installing, ideas, server, console, short, files, testing, changing, troubleshooting]
+    pages: [installing, ideas, server, sql, console, short, files, testing, changing, troubleshooting]
   - title: The steps of a graph
-    pages: [ingestor, relay, junction, deduplicator, reorderer, reingestor, window, correlator, generator, wasm, inferencer, emitter]
+    pages: [ingestor, relay, junction, deduplicator, reorderer, reingestor, window, correlator, joins, generator, wasm, inferencer, emitter]
   - title: What steps use
-    pages: [expressions, functions, udfs, branches, partitions, codecs, hash-maps]
+    pages: [types, expressions, functions, aggregates, udfs, branches, partitions, codecs, hash-maps]
   - title: What a graph promises
     pages: [delivery, event-time, limits]
   - title: Sources and sinks
     pages: [programs, endpoints, http, websockets, kafka, nats, jetstream, mqtt, rabbitmq, pulsar, sqs, redis, redis-streams, zeromq, syslog, postgres, mysql, mongodb, clickhouse, objects, iceberg, prometheus, sentry]
   - title: Recipes
-    pages: [errors-per-minute, kafka-totals, webhook, alert-once, enrich, join, dead-letters, fan-out, heartbeat, ranking, visits, late-data]
+    pages: [errors-per-minute, kafka-totals, webhook, opentelemetry, alert-once, enrich, join, dead-letters, fan-out, heartbeat, ranking, visits, late-data]
   - title: The terminal client
     pages: [client, scripts]
   - title: Operating
     pages: [operating, traffic, store, connections, access, cluster, machines, backup, kubernetes, upgrading, benchmarks]
-  - title: For developers
-    pages: [guest-interface, architecture, development]
+
+# The pages for developers have an index of their own.
+developers: [architecture, development, guest-interface]
