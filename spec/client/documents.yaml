@@ -313,7 +313,7 @@ objects:
       - {name: kind, type: string, doc: "That of a definition, or domain."}
       - {name: name, type: string, doc: Its name.}
       - {name: note, type: string, omit: true, doc: More for people.}
-      - {name: diff, type: "[]string", omit: true, doc: "The lines of the definition, each behind '+ ', '- ' or two blanks. CONFIG values are masked."}
+      - {name: diff, type: "[]string", omit: true, doc: "The lines of the definition, each prefixed with '+ ', '- ' or two spaces. CONFIG values are masked."}
   - name: Discard
     doc: A part whose state ends.
     with: Key

@@ -21,20 +21,23 @@ import (
 )
 
 const aboutApply = `Apply brings a domain to what a file describes. It creates and replaces models, and drops
-those that the file does not have. It shows the difference with what it pauses and which
-state it discards, asks, and commits one transaction. It refuses if the domain has changed
-in between. Applying a file twice changes nothing. At the end it prints the warnings of the
-domain, such as a broker that refuses connections.
+the models that the file does not have. It shows the difference, the steps that it pauses and
+the state that it discards, asks for confirmation, and commits one transaction. It refuses if
+the domain has changed in between. Applying a file twice changes nothing. At the end it prints
+the warnings of the domain, such as a broker that refuses connections.
 
-The domain is the one that the file creates or uses, or else that of --domain. The file -
-is standard input. Without a terminal nothing is changed unless --yes is given.
+If the file starts a stopped domain, START empties the materialized state. The preview does
+not show this, and --keep-state does not prevent it.
+
+The domain is the one that the file creates or uses, or else the domain of --domain. The
+file - is standard input. Without a terminal nothing is changed unless --yes is given.
 
 Several files describe one domain together. A parameter such as ${broker}, ${limit:number},
 ${domain:name}, ${width:duration} or ${batch:size} stands for one value, which --param gives.
 
 The exit code is 0 when the domain is as the file describes it, and after --dry-run. With
---exit-code, a dry run that finds a difference ends with 7. Otherwise it is that of the
-failure; see nervix-cli --help.`
+--exit-code, a dry run that finds a difference ends with 7. For the exit codes of
+failures, see nervix-cli --help.`
 
 // exitDiffers ends a dry run that has found a difference, with --exit-code. No failure has it.
 const exitDiffers = ended(7)
@@ -52,7 +55,7 @@ func (a *application) applyCommand() *cobra.Command {
 		Example: "  nervix-cli apply graph.nspl\n  nervix-cli apply --dry-run --exit-code sources.nspl totals.nspl --param broker=kafka:9092\n  nervix-cli --output json apply --yes graph.nspl",
 		RunE:    func(c *cobra.Command, files []string) error { return r.run(c.Context(), files) },
 	}
-	command.Flags().BoolVarP(&r.yes, "yes", "y", false, "Applies without a question.")
+	command.Flags().BoolVarP(&r.yes, "yes", "y", false, "Applies without asking for confirmation.")
 	command.Flags().BoolVar(&r.dryRun, "dry-run", false, "Shows the difference and changes nothing.")
 	command.Flags().BoolVar(&r.keepState, "keep-state", false, "Refuses a change that discards state of a step or relay.")
 	command.Flags().BoolVar(&r.exitCode, "exit-code", false, "Ends --dry-run with 7 if there is a difference.")

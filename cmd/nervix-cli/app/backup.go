@@ -18,12 +18,12 @@ import (
 )
 
 const aboutBackup = `Backup writes the cluster, or one domain, into one file on this machine. A running domain pauses
-until its rows have drained and its state is saved once. The file is whole or untouched.
+until its rows have drained and a snapshot of its state is taken. If the backup fails, the file is unchanged.
 
 An archive holds password hashes, CONFIG values and SENSITIVE fields in the clear.
-Here --output is the file, and --format chooses the report. With --output - that goes to standard error.`
+Here --output is the file, and --format chooses the report. With --output - the report goes to standard error.`
 
-const aboutRestore = `Restore makes new domains from an archive, and with cluster its users too. Nothing changes until the
+const aboutRestore = `Restore creates domains from an archive, and restore cluster also creates its users. Nothing changes until the
 whole archive is verified and planned. The domains are stopped unless --resume is given.`
 
 // scopeOf reads "cluster", or "domain" with a name that may be left out.
@@ -80,7 +80,7 @@ func (a *application) backupCommand() *cobra.Command {
 	flags.StringVar(&format, "format", format, "form of the report: text or json")
 	flags.BoolVar(&s.WithoutResources, "without-resources", false, "leave the files of resources out")
 	flags.BoolVar(&withoutState, "without-state", false, "take only definitions and resources")
-	flags.BoolVar(&withoutPause, "without-pause", false, "take the state while rows flow; some may count twice after a restore")
+	flags.BoolVar(&withoutPause, "without-pause", false, "take the snapshot while rows flow; some rows may count twice after a restore")
 	flags.DurationVar(&timeout, "timeout", 0, "the longest pause of a domain; 0s takes --alteration-drain-timeout of the server")
 	command.MarkFlagsMutuallyExclusive("without-state", "without-pause", "timeout")
 	duration.Widen(flags)
@@ -122,9 +122,9 @@ func (a *application) restoreCommand() *cobra.Command {
 	flags.StringVar(&s.Path, "input", "", "the file of the archive")
 	flags.StringVar(&format, "format", format, "form of the report: text or json")
 	flags.StringVar(&s.As, "as", "", "the new name of the domain")
-	flags.BoolVar(&s.Resume, "resume", false, "let the domains that ran go on, with their materialized rows and clocks")
+	flags.BoolVar(&s.Resume, "resume", false, "resume the domains that were running, with their materialized state and clocks")
 	flags.BoolVar(&s.DryRun, "dry-run", false, "verify and plan, and change nothing")
-	flags.StringVar(&existing, "on-existing-user", existing, "what becomes of a user that exists: fail, skip or replace")
+	flags.StringVar(&existing, "on-existing-user", existing, "what to do if a user already exists: fail, skip or replace")
 	flags.BoolVar(&withoutState, "without-state", false, "leave the state of all steps out")
 	flags.BoolVar(&withoutOffsets, "without-source-offsets", false, "leave the offsets of OFFSET BY DOMAIN out")
 	command.MarkFlagsMutuallyExclusive("without-state", "without-source-offsets")

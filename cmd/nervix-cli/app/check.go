@@ -16,27 +16,28 @@ import (
 	"nervix/runtime/store/content"
 )
 
-const aboutCheck = `Check judges scripts as a server would, without one: every mistake in the text, and every
-name, type and rule of the models. Each file is a script of its own, or with --together a
-part of one; the file - is standard input. Mistakes go to standard output: with their place
-in the text, as lines of FILE:LINE:COLUMN with --output plain, as JSON documents with
---output json.
+const aboutCheck = `Check verifies the syntax, names and types of scripts, without a server. A server can still
+refuse a script that passes: for example, WIDTH ALL works only on files.
 
-A script is judged against nothing, or against the scripts of --catalogue, such as the
-saved output of SHOW CREATE. A script that selects no domain is judged in an implied one.
+Each file is a script of its own, unless --together joins the files; the file - is standard
+input. Mistakes go to standard output: with an excerpt of the script, as lines of
+FILE:LINE:COLUMN with --output plain, or as JSON documents with --output json.
+
+Check assumes an empty server, or the models that the scripts of --catalogue create, such as
+the saved output of SHOW CREATE. A script that selects no domain gets an implied domain.
 After a mistake, check goes on as if the statement had worked, so that nothing is
 reported twice. Resources have as many versions as the script uploads.
 
-In a script without mistakes, a part that this release does not run is a mistake if the
-script has a START, and else a warning on standard error. So is content of a resource that
-does not load. With --run both are mistakes, and the whole script is built as run would.
-A script that ends inside a transaction gets a warning, and so does a setting of a client
-that has no effect. A setting that can never work is a mistake of the step that uses it.
+A step that is not implemented is a mistake if the script has a START, and otherwise a warning
+on standard error. A file of a resource that does not load is a warning. With --run both are
+mistakes, and the whole script is built as run would build it. Check also warns about a script
+that ends inside a transaction, and about a client setting that has no effect. A setting that
+can never work is a mistake of the step that uses it.
 
 Exit codes: 0 all files are valid, 1 there are mistakes, 2 a file cannot be read or the
 command line is wrong.`
 
-const aboutDerive = "Judges as a server with --derive-quiesce: ingestors need no ON QUIESCE."
+const aboutDerive = "Accepts ingestors without ON QUIESCE, as a server with --derive-quiesce does."
 
 const aboutSecrets = "Directory of the secrets that expressions name, each in a file DOMAIN/NAME."
 
@@ -71,13 +72,13 @@ func (a *application) checkCommand() *cobra.Command {
 		RunE:    func(command *cobra.Command, files []string) error { return c.run(command.Context(), files) },
 	}
 	flags := command.Flags()
-	flags.StringArrayVar(&c.catalogue, "catalogue", nil, "Script that says what exists already; may be repeated, each in order.")
-	flags.BoolVar(&c.syntax, "syntax", false, "Checks the text only, without names, types and rules of models.")
+	flags.StringArrayVar(&c.catalogue, "catalogue", nil, "Script with the models that already exist. May be repeated; the scripts are read in order.")
+	flags.BoolVar(&c.syntax, "syntax", false, "Checks only the syntax, without names, types and rules of models.")
 	flags.BoolVar(&c.derive, "derive-quiesce", false, aboutDerive)
 	flags.StringVar(&a.secrets, "secrets-dir", "", aboutSecrets)
 	a.declareParameters(flags)
 	flags.BoolVar(&c.runs, "run", false, "Counts what run and START would refuse as mistakes, not as warnings.")
-	flags.BoolVar(&c.together, "together", false, "Judges the files as one script, as apply and run read them.")
+	flags.BoolVar(&c.together, "together", false, "Checks the files as one script, as apply and run read them.")
 	return command
 }
 

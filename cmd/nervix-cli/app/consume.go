@@ -16,7 +16,7 @@ import (
 
 const aboutConsume = `Consume prints the rows of an emitter TO CLIENT, one per line, and acknowledges each batch after
 it is written. Unlike subscribe it takes the rows: other consumers do not get them.
-It goes on through changes, moves and STOP. A batch whose acknowledgement is lost comes again.
+It continues through changes, moves and STOP. If an acknowledgement is lost, its batch is delivered again.
 
 Exit codes: 0 after --count rows, or interrupted without --count; 124 after --timeout;
 130 interrupted before --count rows.`
@@ -38,7 +38,7 @@ func (a *application) consumeCommand() *cobra.Command {
 	}
 	flags := command.Flags()
 	flags.SortFlags = false
-	flags.IntVar(&wanted.count, "count", 0, "end after the batch that brings so many rows; 0 never ends")
+	flags.IntVar(&wanted.count, "count", 0, "end after the batch that reaches this number of rows; 0 never ends")
 	flags.DurationVar(&wanted.timeout, "timeout", 0, "give up after this time; 0s never does")
 	duration.Widen(flags)
 	return command

@@ -16,7 +16,7 @@ const mostSuggested = 8
 func (a *application) explainCommand() *cobra.Command {
 	return &cobra.Command{
 		Use: "explain [CODE]", Short: "Explain the code of a failure, or list all codes", Args: cobra.MaximumNArgs(1),
-		Long:    "Explain tells what the code in error[CODE] means, with its class and exit code. Without a\ncode it lists all of them. It needs no server.",
+		Long:    "Explain shows what the code in error[CODE] means, with its class and exit code. Without a\ncode it lists all of them. It needs no server.",
 		Example: "  nervix-cli explain type_mismatch\n  nervix-cli explain | grep -i transaction",
 		ValidArgsFunction: func(_ *cobra.Command, given []string, begun string) (codes []string, _ cobra.ShellCompDirective) {
 			for _, d := range failure.All() {

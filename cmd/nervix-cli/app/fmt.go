@@ -14,9 +14,11 @@ import (
 	"nervix/grammar/format"
 )
 
-const aboutFmt = `Fmt lays NSPL files out in their canonical form: words of the language in upper case, names
-in lower case, a short statement on one line, a line per clause of a longer one. Comments
-stay, and the meaning does. The result goes to standard output, unless --write or --diff
+const aboutFmt = `Fmt lays NSPL files out in their canonical form: keywords in upper case, names in lower
+case, a short statement on one line, and each clause of a long statement on its own line.
+Comments are kept, and the meaning never changes.
+
+The result goes to standard output, unless --write or --diff
 is given; the file - is standard input. A file that does not parse is left as it is.
 
 Exit codes: 0 done, 1 a file does not parse or, with --diff, is not in canonical form, 2 a

@@ -14,7 +14,7 @@ import (
 
 const aboutLSP = `Lsp is a language server for editors. It talks over standard input and output and offers
 diagnostics, hover, completion, definition, symbols and formatting. Each document is
-judged as check judges it, after the scripts of --catalogue.`
+verified as by check, against the models of --catalogue.`
 
 func (a *application) lspCommand() *cobra.Command {
 	var catalogue []string
@@ -24,8 +24,8 @@ func (a *application) lspCommand() *cobra.Command {
 		RunE: func(*cobra.Command, []string) error { return a.serveEditor(catalogue, derive) },
 	}
 	flags := command.Flags()
-	flags.StringArrayVar(&catalogue, "catalogue", nil, "Script that says what exists already; may be repeated, each in order.")
-	flags.BoolVar(&derive, "derive-quiesce", false, "Judges as a server with --derive-quiesce: ingestors need no ON QUIESCE.")
+	flags.StringArrayVar(&catalogue, "catalogue", nil, "Script with the models that already exist. May be repeated; the scripts are read in order.")
+	flags.BoolVar(&derive, "derive-quiesce", false, "Accepts ingestors without ON QUIESCE, as a server with --derive-quiesce does.")
 	flags.Bool("stdio", true, "Accepted, because editors pass it; there is no other way to talk.")
 	return command
 }

@@ -14,7 +14,7 @@ The project builds with Go 1.24 or later, and fetches nothing.`
 
 func (a *application) newCommand() *cobra.Command {
 	command := &cobra.Command{
-		Use: "new", Short: "Begin code of your own", Args: cobra.NoArgs, Example: "  nervix-cli new guest totals\n  nervix-cli new inferencer model/late.onnx",
+		Use: "new", Short: "Create a WASM guest or an inferencer", Args: cobra.NoArgs, Example: "  nervix-cli new guest totals\n  nervix-cli new inferencer model/late.onnx",
 		RunE: func(c *cobra.Command, _ []string) error { return c.Help() },
 	}
 	command.AddCommand(a.newGuestCommand(), a.newInferencerCommand())
@@ -44,7 +44,8 @@ func (a *application) newGuestCommand() *cobra.Command {
 
 const aboutNewInferencer = `Inferencer prints the statements that run an ONNX model: an inferencer with its tensors, and a relay on each side.
 
-They expect the folder of the file as the resource model. A model that cannot run is refused, with all that it lacks.`
+The statements expect the folder of the file to be uploaded as the resource "model". If the ONNX model
+cannot run, the error lists everything that is not supported.`
 
 func (a *application) newInferencerCommand() *cobra.Command {
 	return &cobra.Command{

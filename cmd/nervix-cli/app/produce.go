@@ -21,9 +21,10 @@ const aboutProduce = `Produce sends files to an ingestor FROM CLIENT, in order, 
 acknowledged every row. It reads what run reads; without a file, standard input.
 It waits through pauses, moves and STOP. Without --log it never sends a row twice.
 
-With --log it numbers the rows from 0, and sends again what has failed or is not known.
-Windows and other state count such a row once, also when the whole command is repeated.
-So a name must always go with the same input. It ends at a record that cannot be sent.
+--log NAME sets a producer id, and gives the rows sequence numbers from 0. Produce then
+resends rows that failed or whose outcome is unknown. Windows and other state count each row
+once, even if you repeat the whole command, so always use the same NAME for the same input
+and never for another. With --log, produce stops at the first record that cannot be sent.
 
 Exit codes: 0 all rows are completed; 1 some records failed, and without --log the others are completed, or
 the producer was refused; 5 the outcome of some rows is not known; 130 interrupted.`
@@ -83,8 +84,8 @@ func (a *application) produceCommand() *cobra.Command {
 	flags.StringVar(&p.reading.format, "in-format", "", "Format of the inputs: "+formats(datafile.Read)+".")
 	p.reading.declare(flags)
 	flags.Lookup("type").Hidden = true
-	flags.StringVar(&p.log, "log", "", "Name of this input, under which state counts a repeated row once.")
-	flags.IntVar(&p.shown, "failures", 20, "Failed records that are named; all are counted.")
+	flags.StringVar(&p.log, "log", "", "Producer id of this input. With it, state counts a repeated row only once.")
+	flags.IntVar(&p.shown, "failures", 20, "Number of failed records to print. All failed records are counted.")
 	return command
 }
 

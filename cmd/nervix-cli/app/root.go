@@ -15,14 +15,14 @@ import (
 
 const about = `Terminal client of Nervix.
 
-Without a command it runs statements: those of --command, then those of --file, and
-without either those typed at a prompt or read from standard input. The text of every
---command is one request, which may hold several statements only as BEGIN; … COMMIT;.
-A file and standard input are sent a statement at a time, in order, up to the first
-failure; a file with a mistake in its text is refused before anything is sent.
+Without a subcommand, the client runs statements: first each --command, then each --file.
+Without either flag, it opens a prompt or reads standard input. Each --command is one
+request, which may hold several statements only as BEGIN; … COMMIT;. Files and standard
+input are sent one statement at a time, up to the first failure. A file with a syntax
+error is refused before anything is sent.
 
 Results go to standard output, failures and notices to standard error. With --output json
-both are JSON documents, one per line, told apart by their field "type".
+both are JSON documents, one per line, and the field "type" gives the kind of each.
 `
 
 const examples = `  nervix-cli

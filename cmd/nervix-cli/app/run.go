@@ -26,9 +26,10 @@ import (
 
 const aboutReplay = `Run runs a graph on files, in this process. It connects to no server and no broker.
 
-Records arrive at their own times, and the clock jumps from one to the next: an hour of data
-gives what that hour would have given live, without the wait. At the end of the input every
-window with a duration closes.
+Records are replayed by their timestamps, and the clock jumps from one record to the next,
+so an hour of data does not take an hour. At the end of the input, all time windows close.
+Several inputs are merged in timestamp order. A server does not merge its sources, so a join
+can give other results there.
 
 Without a graph, --where and --set describe one junction. --window makes it a window
 processor, and --by or an aggregate alone gives the totals of the whole input. The schema is
@@ -38,11 +39,12 @@ Files are JSON lines, CSV, TSV, Arrow or Parquet, by their names or their conten
 of web servers and plain lines can be read. Files may be compressed: .gz, .zst, .xz and .lz4,
 and .bz2 for reading. Without a file, standard input is read and standard output written.
 
-The header, the separator, the encoding, the types and the time of a file are guessed. A guess
-that could be wrong is told on standard error, with the flag that corrects it.
+The header, the separator, the encoding, the types and the time of a file are guessed. When a guess
+could be wrong, a notice on standard error names the flag that corrects it.
 
 Exit codes: 0 done; 1 some records failed, and the others are written; 2 the command line, the
-graph or a file is unusable; 6 the graph needs what this release does not run; 130 interrupted.`
+graph or a file is unusable; 6 the graph needs a feature that is not implemented;
+130 interrupted.`
 
 const replayExamples = `  nervix-cli run --where 'amount > 100' --set 'item = upper(item)' < orders.jsonl
   nervix-cli run access.log.gz --where 'status >= 500' --window 1m --by host
@@ -96,25 +98,25 @@ func (a *application) replayCommand() *cobra.Command {
 	flags.StringArrayVar(&r.out, "out", nil, "NAME=FILE writes a relay or an emitter to a file; either may be left out. May be repeated.")
 	flags.StringVar(&r.reading.format, "in-format", "", "Format of the inputs: "+formats(datafile.Read)+".")
 	flags.StringVar(&r.outFormat, "out-format", "", "Format of the outputs: "+formats(datafile.Written)+".")
-	flags.StringVar(&r.job.Time, "time", "", "Field that tells when a record arrives; without a graph also DATE,TIME or one of --set. Default: that of TIMESTAMP AT.")
+	flags.StringVar(&r.job.Time, "time", "", "Field with the timestamp of a record. Without a graph, it may also be DATE,TIME or a field of --set. Default: the field of TIMESTAMP AT.")
 	r.reading.declare(flags)
-	flags.StringVar(&r.start, "start", "", "Instant at which records without a time arrive. Default: now.")
+	flags.StringVar(&r.start, "start", "", "Time at which records without a timestamp arrive. Default: now.")
 	flags.Var(&conjunction{joined: &r.short.Where}, "where", "Keeps the records for which this expression is true. May be repeated; all must be true.")
 	flags.StringArrayVar(&r.short.Set, "set", nil, "Assignments, such as 'total = price * 2', or of aggregates, such as 'n = count(*)'. May be repeated.")
 	flags.StringSliceVar(&r.short.Fields, "fields", nil, "Writes only these fields, in this order.")
 	flags.StringVar(&r.window, "window", "", "Width of windows at full units of time, such as 1m. Without --set they count records.")
 	flags.StringVar(&r.step, "step", "", "Time from the start of one window to that of the next. Default: the width.")
-	flags.StringVar(&r.lateness, "lateness", "1m", "How far a record may lie behind the latest one and still count in its window. Unless it is given, none is late in regular files.")
-	flags.StringSliceVar(&r.short.By, "by", nil, "Fields whose values each get a row: in every window, or without --window for the whole input.")
-	flags.StringVar(&r.short.Order, "order", "", "Sorts the rows of each window, or the totals, by what they have, such as 'count DESC, host'.")
-	flags.Uint64Var(&r.short.Limit, "limit", 0, "Keeps only so many rows of each --order.")
+	flags.StringVar(&r.lateness, "lateness", "1m", "How long a window stays open after its end for records that are out of order. Without this flag, no record of a regular file is late.")
+	flags.StringSliceVar(&r.short.By, "by", nil, "Fields to group by, in every window or, without --window, over the whole input.")
+	flags.StringVar(&r.short.Order, "order", "", "Sorts the rows of each window, or the totals, by output fields, such as 'count DESC, host'.")
+	flags.Uint64Var(&r.short.Limit, "limit", 0, "Number of rows to keep of each window, or of the totals. Needs --order.")
 	flags.IntVar(&r.job.Sample, "sample", replay.DefaultSample, "Records of each file from which the schema is inferred.")
 	flags.BoolVar(&r.printSchema, "print-schema", false, "Prints the inferred schema as NSPL instead of running.")
 	flags.BoolVar(&r.printGraph, "print-graph", false, "Prints the graph that the flags stand for instead of running.")
-	flags.IntVar(&r.shown, "failures", 20, "Failed records that are named; all are counted.")
+	flags.IntVar(&r.shown, "failures", 20, "Number of failed records to print. All failed records are counted.")
 	flags.IntVar(&r.job.Threads, "threads", 0, "Threads that work on regular files; the output is the same with any number. Default: the cores, at most 8, for inputs from 16 MiB on.")
 	flags.BoolVar(&r.job.LeakSensitive, "leak-sensitive", false, "Writes the sensitive fields of relays unmasked.")
-	flags.BoolVar(&r.job.Formulas, "csv-formulas", false, "Writes texts such as =1+1 to CSV without the apostrophe that keeps spreadsheets from running them.")
+	flags.BoolVar(&r.job.Formulas, "csv-formulas", false, "Writes strings such as =1+1 to CSV without the apostrophe that keeps spreadsheets from running them.")
 	flags.BoolVar(&r.derive, "derive-quiesce", false, aboutDerive)
 	flags.StringVar(&a.secrets, "secrets-dir", "", aboutSecrets)
 	a.declareParameters(flags)

@@ -22,18 +22,18 @@ type reading struct {
 }
 
 func (r *reading) declare(flags *pflag.FlagSet) {
-	flags.StringVar(&r.timeFormat, "time-format", "", "Spelling of times, such as '%d/%m/%Y %H:%M', or the unit of numbers since 1970: s, ms, us or ns.")
-	flags.StringVar(&r.zone, "zone", "", "Time zone of the times without an offset, and of functions in flags, such as Europe/Berlin. Default: UTC.")
-	flags.IntVar(&r.year, "year", 0, "Year of dates that have none; in a log, that of the first line. Default: the latest that is not ahead.")
-	flags.BoolVar(&r.header, "header", false, "Takes the first row of a table for the names of its columns.")
-	flags.BoolVar(&r.noHeader, "no-header", false, "Takes the first row of a table for a record. The columns are column_1 and so on, or the fields of a graph.")
-	flags.IntVar(&r.skip, "skip", 0, "Lines before the header or the first record. Default: titles and comments are found.")
+	flags.StringVar(&r.timeFormat, "time-format", "", "Format of timestamps, such as '%d/%m/%Y %H:%M', or the unit of numbers since 1970: s, ms, us or ns.")
+	flags.StringVar(&r.zone, "zone", "", "Time zone of timestamps without an offset, and of functions in flags, such as Europe/Berlin. Default: UTC.")
+	flags.IntVar(&r.year, "year", 0, "Year of dates that have none; in a log, the year of the first line. Default: the latest year that does not put the date in the future.")
+	flags.BoolVar(&r.header, "header", false, "Reads the first row of a table as the names of its columns.")
+	flags.BoolVar(&r.noHeader, "no-header", false, "Reads the first row of a table as a record. The columns are column_1 and so on, or the fields of a graph.")
+	flags.IntVar(&r.skip, "skip", 0, "Lines to skip before the header or the first record. Default: titles and comments are skipped.")
 	flags.StringVar(&r.each, "each", "", "List in each JSON value whose elements are the records, such as data or result.items.")
 	flags.StringVar(&r.separator, "separator", "", "Character between the cells of a table, or tab. Default: the one that fits.")
-	flags.BoolVar(&r.noQuotes, "no-quotes", false, "Reads the double quotes in a table as text, so that each line is a row.")
-	flags.StringArrayVar(&r.nulls, "null", nil, "Text that stands for null. May be repeated. Default: NA, NULL and the like, except in columns of text.")
+	flags.BoolVar(&r.noQuotes, "no-quotes", false, "Reads the double quotes in a table as ordinary characters, so that each line is a row.")
+	flags.StringArrayVar(&r.nulls, "null", nil, "String that stands for null. May be repeated. Default: NA, NULL and the like, except in string columns.")
 	flags.StringArrayVar(&r.decimals, "decimal", nil, "Decimal mark, . or , for all columns or as COLUMN=MARK; the other one may group thousands. May be repeated.")
-	flags.StringVar(&r.encoding, "encoding", "", "Encoding of texts without a byte order mark, such as windows-1252 or shift_jis. Default: UTF-8, else Windows-1252.")
+	flags.StringVar(&r.encoding, "encoding", "", "Encoding of files without a byte order mark, such as windows-1252 or shift_jis. Default: UTF-8, else Windows-1252.")
 	flags.StringSliceVar(&r.types, "type", nil, "COLUMN=TYPE gives a column a type, such as zip=STRING or amount=F64.")
 }
 

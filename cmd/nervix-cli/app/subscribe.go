@@ -49,7 +49,7 @@ func (a *application) subscribeCommand() *cobra.Command {
 	flags.BoolVar(&wanted.dropping, "dropping", false, "discard rows that cannot be shown in time instead of slowing the relay down")
 	flags.BoolVar(&a.oneRun, "one-run", false, "need a started domain, and end at STOP, at a rebuild or with the connection")
 	flags.Float64Var(&wanted.sampleRate, "sample-rate", 1, "share of batches to show, from 0 to 1")
-	flags.IntVar(&wanted.count, "count", 0, "end after so many rows; 0 never ends")
+	flags.IntVar(&wanted.count, "count", 0, "end after this number of rows; 0 never ends")
 	flags.DurationVar(&wanted.timeout, "timeout", 0, "give up after this time; 0s never does")
 	duration.Widen(flags)
 	return command
