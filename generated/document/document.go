@@ -552,8 +552,8 @@ type Change struct {
 	Name string `json:"name"`
 	// Note: more for people.
 	Note string `json:"note,omitempty"`
-	// Diff: the lines of the definition, each behind '+ ', '- ' or two blanks. CONFIG values are
-	// masked.
+	// Diff: the lines of the definition, each prefixed with '+ ', '- ' or two spaces. CONFIG values
+	// are masked.
 	Diff List[string] `json:"diff,omitempty"`
 }
 

@@ -41,7 +41,8 @@ const (
 	UUIDV7
 	// LeakSensitive: the argument itself, no longer sensitive.
 	LeakSensitive
-	// ReadHeader: first value of a header of the source record; null when absent.
+	// ReadHeader: first value of a header of the source record; null when absent or not UTF-8. Names
+	// are case-sensitive, except in HTTP.
 	ReadHeader
 	// ReadHeaders: all values of a header of the source record in order; empty when absent.
 	ReadHeaders

@@ -27,7 +27,8 @@ type Engine[C any] interface {
 	UUIDV7(arguments []C) (C, error)
 	// LeakSensitive: the argument itself, no longer sensitive.
 	LeakSensitive(arguments []C) (C, error)
-	// ReadHeader: first value of a header of the source record; null when absent.
+	// ReadHeader: first value of a header of the source record; null when absent or not UTF-8. Names
+	// are case-sensitive, except in HTTP.
 	ReadHeader(arguments []C) (C, error)
 	// ReadHeaders: all values of a header of the source record in order; empty when absent.
 	ReadHeaders(arguments []C) (C, error)

@@ -11,14 +11,14 @@ import (
 // CLI holds the settings of nervix-cli: settings of the terminal client; every subcommand that
 // talks to a server takes them.
 type CLI struct {
-	// Address: session address of a server of the cluster; of several, separated by commas, the first
-	// that answers is taken. Flag --address, environment NERVIX_ADDRESS, default 127.0.0.1:47391, not
-	// empty.
+	// Address: session address of a node. If several are given, separated by commas, the client uses
+	// the first that answers. Flag --address, environment NERVIX_ADDRESS, default 127.0.0.1:47391,
+	// not empty.
 	Address string
 	// User: user to authenticate as. Flag --user, environment NERVIX_USER, default admin, not empty.
 	User string
-	// Password: password of the user. Prefer the environment variable or the file, flags are visible
-	// in process lists. Flag --password, environment NERVIX_PASSWORD, empty by default.
+	// Password: password of the user. Prefer the environment variable or the file, because flags are
+	// visible in process lists. Flag --password, environment NERVIX_PASSWORD, empty by default.
 	Password string
 	// PasswordFile: file whose first line is the password. Flag --password-file, environment
 	// NERVIX_PASSWORD_FILE, empty by default.
@@ -32,10 +32,11 @@ type CLI struct {
 	// TLS: connects with TLS; every other TLS setting implies it. Flag --tls, environment NERVIX_TLS,
 	// default false.
 	TLS bool
-	// TLSCaFile: PEM authorities that the server's certificate is checked against; empty takes those
-	// of the system. Flag --tls-ca-file, environment NERVIX_TLS_CA_FILE, empty by default.
+	// TLSCaFile: PEM authorities that the server's certificate is checked against; by default, the
+	// authorities of the system. Flag --tls-ca-file, environment NERVIX_TLS_CA_FILE, empty by
+	// default.
 	TLSCaFile string
-	// TLSServerName: name that the server's certificate must have; empty takes the host of the
+	// TLSServerName: name that the server's certificate must have; by default, the host of the
 	// address. Flag --tls-server-name, environment NERVIX_TLS_SERVER_NAME, empty by default.
 	TLSServerName string
 	// TLSCertFile: PEM certificate for a server that asks for one. Flag --tls-cert-file, environment
@@ -53,13 +54,13 @@ type CLI struct {
 	// Domain: domain to select first, as USE does. Flag --domain, environment NERVIX_DOMAIN, empty by
 	// default.
 	Domain string
-	// Command: statements to run instead of reading standard input; may be repeated, each in order.
-	// Flag --command, environment NERVIX_COMMAND, empty by default.
+	// Command: statements to run instead of reading standard input. May be repeated; they run in
+	// order. Flag --command, environment NERVIX_COMMAND, empty by default.
 	Command []string
-	// File: file of statements to run; may be repeated, - is standard input. Flag --file, environment
+	// File: file of statements to run; - is standard input. May be repeated. Flag --file, environment
 	// NERVIX_FILE, empty by default.
 	File []string
-	// History: file of the input history; empty keeps it in the user's state directory. Flag
+	// History: file of the input history; by default, it is in the user's state directory. Flag
 	// --history, environment NERVIX_HISTORY, empty by default.
 	History string
 	// Output: form of results: tables for people, JSON lines for programs, or the plain text of the
@@ -96,23 +97,23 @@ func NewCLI() *CLI {
 // Register adds the flags to a set; their defaults are the current values.
 func (s *CLI) Register(flags *pflag.FlagSet) {
 	s.flags = flags
-	flags.StringVarP(&s.Address, "address", "a", s.Address, "Session address of a server of the cluster; of several, separated by commas, the first that answers is taken. Environment: NERVIX_ADDRESS")
+	flags.StringVarP(&s.Address, "address", "a", s.Address, "Session address of a node. If several are given, separated by commas, the client uses the first that answers. Environment: NERVIX_ADDRESS")
 	flags.StringVarP(&s.User, "user", "u", s.User, "User to authenticate as. Environment: NERVIX_USER")
-	flags.StringVarP(&s.Password, "password", "", s.Password, "Password of the user. Prefer the environment variable or the file, flags are visible in process lists. Environment: NERVIX_PASSWORD")
+	flags.StringVarP(&s.Password, "password", "", s.Password, "Password of the user. Prefer the environment variable or the file, because flags are visible in process lists. Environment: NERVIX_PASSWORD")
 	flags.StringVarP(&s.PasswordFile, "password-file", "", s.PasswordFile, "File whose first line is the password. Environment: NERVIX_PASSWORD_FILE")
 	flags.StringVarP(&s.Token, "token", "", s.Token, "Token to authenticate with; it names its user, and wins over a password. Prefer the environment variable or the file. Environment: NERVIX_TOKEN")
 	flags.StringVarP(&s.TokenFile, "token-file", "", s.TokenFile, "File whose first line is the token. Environment: NERVIX_TOKEN_FILE")
 	flags.BoolVarP(&s.TLS, "tls", "", s.TLS, "Connects with TLS; every other TLS setting implies it. Environment: NERVIX_TLS")
-	flags.StringVarP(&s.TLSCaFile, "tls-ca-file", "", s.TLSCaFile, "PEM authorities that the server's certificate is checked against; empty takes those of the system. Environment: NERVIX_TLS_CA_FILE")
-	flags.StringVarP(&s.TLSServerName, "tls-server-name", "", s.TLSServerName, "Name that the server's certificate must have; empty takes the host of the address. Environment: NERVIX_TLS_SERVER_NAME")
+	flags.StringVarP(&s.TLSCaFile, "tls-ca-file", "", s.TLSCaFile, "PEM authorities that the server's certificate is checked against; by default, the authorities of the system. Environment: NERVIX_TLS_CA_FILE")
+	flags.StringVarP(&s.TLSServerName, "tls-server-name", "", s.TLSServerName, "Name that the server's certificate must have; by default, the host of the address. Environment: NERVIX_TLS_SERVER_NAME")
 	flags.StringVarP(&s.TLSCertFile, "tls-cert-file", "", s.TLSCertFile, "PEM certificate for a server that asks for one. Environment: NERVIX_TLS_CERT_FILE")
 	flags.StringVarP(&s.TLSKeyFile, "tls-key-file", "", s.TLSKeyFile, "PEM private key of that certificate. Environment: NERVIX_TLS_KEY_FILE")
 	flags.DurationVarP(&s.ConnectTimeout, "connect-timeout", "", s.ConnectTimeout, "Time to reach and authenticate with a server. Environment: NERVIX_CONNECT_TIMEOUT")
 	flags.DurationVarP(&s.WaitTimeout, "wait-timeout", "", s.WaitTimeout, "Time to wait for the result of one request; 0s waits as long as the server works on it. Environment: NERVIX_WAIT_TIMEOUT")
 	flags.StringVarP(&s.Domain, "domain", "d", s.Domain, "Domain to select first, as USE does. Environment: NERVIX_DOMAIN")
-	flags.StringArrayVarP(&s.Command, "command", "c", s.Command, "Statements to run instead of reading standard input; may be repeated, each in order. Environment: NERVIX_COMMAND")
-	flags.StringArrayVarP(&s.File, "file", "f", s.File, "File of statements to run; may be repeated, - is standard input. Environment: NERVIX_FILE")
-	flags.StringVarP(&s.History, "history", "", s.History, "File of the input history; empty keeps it in the user's state directory. Environment: NERVIX_HISTORY")
+	flags.StringArrayVarP(&s.Command, "command", "c", s.Command, "Statements to run instead of reading standard input. May be repeated; they run in order. Environment: NERVIX_COMMAND")
+	flags.StringArrayVarP(&s.File, "file", "f", s.File, "File of statements to run; - is standard input. May be repeated. Environment: NERVIX_FILE")
+	flags.StringVarP(&s.History, "history", "", s.History, "File of the input history; by default, it is in the user's state directory. Environment: NERVIX_HISTORY")
 	flags.StringVarP(&s.Output, "output", "o", s.Output, "Form of results: tables for people, JSON lines for programs, or the plain text of the server. Environment: NERVIX_OUTPUT")
 	flags.StringVarP(&s.Color, "color", "", s.Color, "Colours and styles; auto follows the terminal and NO_COLOR. Environment: NERVIX_COLOR")
 	flags.BoolVarP(&s.Details, "details", "", s.Details, "Shows every property and metric in the tables of DESCRIBE on a terminal. Environment: NERVIX_DETAILS")

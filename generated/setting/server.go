@@ -12,40 +12,41 @@ import (
 // of one node on loopback addresses, with its store in the directory nervix-data below the
 // working directory.
 type Server struct {
-	// DBPath: directory of everything durable; consensus keeps its part in the directory consensus
-	// below it. Relative to the working directory, so that servers started in different directories
-	// never share a store. Flag --db-path, environment NERVIX_DB_PATH, default nervix-data, not
-	// empty. Basis: CP-026.
+	// DBPath: directory of the store, which holds everything that survives a restart. A relative path
+	// starts at the working directory. Flag --db-path, environment NERVIX_DB_PATH, default
+	// nervix-data, not empty. Basis: CP-026.
 	DBPath string
 	// NodeID: name of the node in its cluster; it must not change during the life of a store. Flag
 	// --node-id, environment NERVIX_NODE_ID, default node-1, not empty.
 	NodeID string
-	// ClusterID: name of the cluster, which the certificates of its nodes carry. Flag --cluster-id,
-	// environment NERVIX_CLUSTER_ID, default nervix, not empty.
+	// ClusterID: name of the cluster, which must match the certificates of its nodes. This is not the
+	// generated id that --recover-cluster takes. Flag --cluster-id, environment NERVIX_CLUSTER_ID,
+	// default nervix, not empty.
 	ClusterID string
 	// GRPCListen: address of the session listener for clients. Flag --grpc-listen, environment
 	// NERVIX_GRPC_LISTEN, default 127.0.0.1:47391, not empty.
 	GRPCListen string
-	// GRPCTLSCertFile: PEM certificate chain of the session listener; with its key it turns TLS on.
-	// Changed files count from the next connection on. Flag --grpc-tls-cert-file, environment
-	// NERVIX_GRPC_TLS_CERT_FILE, empty by default.
+	// GRPCTLSCertFile: PEM certificate chain of the session listener. Together with its key it turns
+	// TLS on. New connections use changed files without a restart. Flag --grpc-tls-cert-file,
+	// environment NERVIX_GRPC_TLS_CERT_FILE, empty by default.
 	GRPCTLSCertFile string
 	// GRPCTLSKeyFile: PEM private key of the session listener. Flag --grpc-tls-key-file, environment
 	// NERVIX_GRPC_TLS_KEY_FILE, empty by default.
 	GRPCTLSKeyFile string
-	// GRPCTLSClientCaFile: PEM authorities; every session client must then present a certificate that
-	// one of them signed, besides its password or token. Flag --grpc-tls-client-ca-file, environment
-	// NERVIX_GRPC_TLS_CLIENT_CA_FILE, empty by default.
+	// GRPCTLSClientCaFile: PEM certificate authorities for clients. If set, every client must present
+	// a certificate that one of them signed, in addition to its password or token. Flag
+	// --grpc-tls-client-ca-file, environment NERVIX_GRPC_TLS_CLIENT_CA_FILE, empty by default.
 	GRPCTLSClientCaFile string
 	// GRPCAllowPlaintext: serves sessions without TLS on an address that is not loopback; passwords
 	// then cross the network in plain text. Flag --grpc-allow-plaintext, environment
 	// NERVIX_GRPC_ALLOW_PLAINTEXT, default false.
 	GRPCAllowPlaintext bool
-	// ConsoleListen: address of sessions over WebSocket, with the TLS settings of --grpc-listen;
-	// empty turns it off. If the default is taken, the server runs without it. Flag --console-listen,
-	// environment NERVIX_CONSOLE_LISTEN, default 127.0.0.1:47420.
+	// ConsoleListen: address of the web console and of sessions over WebSocket, with the TLS settings
+	// of --grpc-listen; empty turns it off. If the default address is in use, the server runs without
+	// this listener. Flag --console-listen, environment NERVIX_CONSOLE_LISTEN, default
+	// 127.0.0.1:47420.
 	ConsoleListen string
-	// ConsoleOrigin: origin of web pages that may open sessions beside the server's own, such as
+	// ConsoleOrigin: origin of other web pages that may open sessions, such as
 	// https://app.example.com; may be repeated, or separated by commas. Flag --console-origin,
 	// environment NERVIX_CONSOLE_ORIGIN, empty by default.
 	ConsoleOrigin []string
@@ -61,194 +62,202 @@ type Server struct {
 	// InterconnectListen: address of the listener for other nodes; empty turns it off. Flag
 	// --interconnect-listen, environment NERVIX_INTERCONNECT_LISTEN, empty by default.
 	InterconnectListen string
-	// InterconnectEndpoint: address that other nodes dial; the node certificate must name its host.
-	// Empty takes --interconnect-listen. Flag --interconnect-endpoint, environment
+	// InterconnectEndpoint: address at which other nodes reach this node. The node's certificate must
+	// name its host. Defaults to --interconnect-listen. Flag --interconnect-endpoint, environment
 	// NERVIX_INTERCONNECT_ENDPOINT, empty by default.
 	InterconnectEndpoint string
 	// InterconnectCertificate: PEM certificate chain of the node, with the URI
-	// nervix://cluster/CLUSTER-ID/node/NODE-ID. Changed certificate, key and CA files count within
-	// three seconds. Flag --interconnect-certificate, environment NERVIX_INTERCONNECT_CERTIFICATE,
-	// empty by default.
+	// nervix://cluster/CLUSTER-ID/node/NODE-ID. Changed certificate, key and CA files are loaded
+	// within three seconds. Flag --interconnect-certificate, environment
+	// NERVIX_INTERCONNECT_CERTIFICATE, empty by default.
 	InterconnectCertificate string
 	// InterconnectKey: PEM private key of the node. Flag --interconnect-key, environment
 	// NERVIX_INTERCONNECT_KEY, empty by default.
 	InterconnectKey string
-	// InterconnectCa: PEM authorities that issue the certificates of nodes. Flag --interconnect-ca,
-	// environment NERVIX_INTERCONNECT_CA, empty by default.
+	// InterconnectCa: PEM certificate authorities that issue the certificates of nodes. Flag
+	// --interconnect-ca, environment NERVIX_INTERCONNECT_CA, empty by default.
 	InterconnectCa string
-	// Seeds: interconnect endpoints at which other nodes are expected, separated by commas. The own
-	// one may be among them. Flag --seeds, environment NERVIX_SEEDS, empty by default.
+	// Seeds: interconnect addresses of the other nodes, separated by commas. The list may include
+	// this node. Flag --seeds, environment NERVIX_SEEDS, empty by default.
 	Seeds string
-	// FoundCluster: founds the cluster if the store is empty and no seed knows of one. Set it on one
-	// node only. Flag --found-cluster, environment NERVIX_FOUND_CLUSTER, default false.
+	// FoundCluster: founds a cluster if the store is empty and no seed knows of a cluster. Set it on
+	// one node only, and remove it once the cluster runs. Flag --found-cluster, environment
+	// NERVIX_FOUND_CLUSTER, default false.
 	FoundCluster bool
-	// NodeUnavailabilityInterval: time without an answer after which a node is lost: its work goes to
-	// others, and it can be dropped. At least 3s. 0s takes 3s where state has replicas, and otherwise
-	// 10s. Elections do not wait for it. Flag --node-unavailability-interval, environment
+	// NodeUnavailabilityInterval: time without an answer after which a node counts as lost and its
+	// steps fail over. The minimum is 3s. 0s means 3s with replicas and 10s without. Leader elections
+	// do not wait for this interval. Flag --node-unavailability-interval, environment
 	// NERVIX_NODE_UNAVAILABILITY_INTERVAL, default 0s.
 	NodeUnavailabilityInterval time.Duration
-	// ReplicaCount: nodes beside the owner that keep a copy of each state, as far as there are
-	// others. With 0 a failover leaves the state behind. That of the leader counts. Flag
-	// --replica-count, environment NERVIX_REPLICA_COUNT, default 1, at least 0, at most 8.
+	// ReplicaCount: number of nodes besides the owner that keep a copy of each step's state, if the
+	// cluster has that many. With 0, a step starts with empty state after a failover. The leader's
+	// value applies. Flag --replica-count, environment NERVIX_REPLICA_COUNT, default 1, at least 0,
+	// at most 8.
 	ReplicaCount int
-	// GRPCEndpoint: session address that clients are sent to. Empty takes --grpc-listen; where that
-	// names all interfaces, with the host of --interconnect-endpoint. Flag --grpc-endpoint,
+	// GRPCEndpoint: session address to which clients are redirected. Defaults to --grpc-listen, with
+	// the host of --interconnect-endpoint if that listens on all interfaces. Flag --grpc-endpoint,
 	// environment NERVIX_GRPC_ENDPOINT, empty by default.
 	GRPCEndpoint string
-	// ConsoleEndpoint: address that clients over WebSocket are sent to. Its host is the only name
-	// beside localhost that --console-listen answers to, also on a single server. Empty derives it
-	// from --console-listen in the same way. Flag --console-endpoint, environment
-	// NERVIX_CONSOLE_ENDPOINT, empty by default.
+	// ConsoleEndpoint: address to which WebSocket clients are redirected. Even on a single server,
+	// --console-listen accepts only this host name and localhost. Derived from --console-listen by
+	// default. Flag --console-endpoint, environment NERVIX_CONSOLE_ENDPOINT, empty by default.
 	ConsoleEndpoint string
-	// HTTPEndpoint: address that senders of HTTP are sent to. Empty derives it from --http-listen in
-	// the same way. Flag --http-endpoint, environment NERVIX_HTTP_ENDPOINT, empty by default.
+	// HTTPEndpoint: address that is advertised to HTTP senders. Derived from --http-listen by
+	// default. Flag --http-endpoint, environment NERVIX_HTTP_ENDPOINT, empty by default.
 	HTTPEndpoint string
-	// HTTPSEndpoint: address that senders of HTTPS are sent to. Empty derives it from --https-listen
-	// in the same way. Flag --https-endpoint, environment NERVIX_HTTPS_ENDPOINT, empty by default.
+	// HTTPSEndpoint: address that is advertised to HTTPS senders. Derived from --https-listen by
+	// default. Flag --https-endpoint, environment NERVIX_HTTPS_ENDPOINT, empty by default.
 	HTTPSEndpoint string
-	// SuperuserName: name of the user that exists from the first start. Flag --superuser-name,
-	// environment NERVIX_SUPERUSER_NAME, default admin, not empty.
+	// SuperuserName: name of the administrator that exists from the first start. A different name
+	// adds a user, and leaves the earlier superuser unchanged. Flag --superuser-name, environment
+	// NERVIX_SUPERUSER_NAME, default admin, not empty.
 	SuperuserName string
-	// SuperuserPassword: password of the superuser; only its hash is kept. Prefer the file, flags are
-	// visible in process lists. Empty keeps the stored password. A superuser that never had one gets
-	// in without, which is accepted on a loopback listener only. Flag --superuser-password,
-	// environment NERVIX_SUPERUSER_PASSWORD, empty by default.
+	// SuperuserPassword: password of the superuser; only its hash is stored. Prefer
+	// --superuser-password-file, because flags are visible in process lists. Empty keeps the stored
+	// password. A superuser without a password is allowed only with loopback listeners. Flag
+	// --superuser-password, environment NERVIX_SUPERUSER_PASSWORD, empty by default.
 	SuperuserPassword string
 	// SuperuserPasswordFile: file whose first line is the password of the superuser. Flag
 	// --superuser-password-file, environment NERVIX_SUPERUSER_PASSWORD_FILE, empty by default.
 	SuperuserPasswordFile string
-	// NewUsersAreAdmins: CREATE USER grants ADMIN on the cluster, for scripts that know no GRANT.
-	// Otherwise a new user has no right. Flag --new-users-are-admins, environment
+	// NewUsersAreAdmins: makes CREATE USER grant ADMIN on the cluster, for scripts that do not use
+	// GRANT. Otherwise a new user has no rights. Flag --new-users-are-admins, environment
 	// NERVIX_NEW_USERS_ARE_ADMINS, default false.
 	NewUsersAreAdmins bool
 	// SecretsDir: directory of the secrets that clients and expressions name, each in a file
 	// DOMAIN/NAME. Flag --secrets-dir, environment NERVIX_SECRETS_DIR, empty by default.
 	SecretsDir string
-	// SinkFolders: folder within which clients of TYPE FOLDER may write; may be repeated, or
-	// separated by commas. Without one they may write nowhere. Flag --sink-folders, environment
+	// SinkFolders: folder in which clients of TYPE FOLDER may write; may be repeated, or separated by
+	// commas. Without this setting they cannot write anywhere. Flag --sink-folders, environment
 	// NERVIX_SINK_FOLDERS, empty by default.
 	SinkFolders []string
 	// AuditLog: file to which logins and changes are appended as JSON lines; it may be rotated by
-	// renaming. Empty writes them to standard error, whatever the log level. Flag --audit-log,
-	// environment NERVIX_AUDIT_LOG, empty by default.
+	// renaming. If it is not set or cannot be written, the lines go to standard error, whatever the
+	// log level. Flag --audit-log, environment NERVIX_AUDIT_LOG, empty by default.
 	AuditLog string
-	// SessionLimit: sessions one node holds at a time. Flag --session-limit, environment
+	// SessionLimit: maximum number of sessions on one node. Flag --session-limit, environment
 	// NERVIX_SESSION_LIMIT, default 1024, at least 1, at most 65536.
 	SessionLimit int
-	// SessionLoginLimit: connections without a session, and streams that have not authenticated, that
-	// one node holds of each. A further one displaces the idlest of the address that holds the most.
-	// Flag --session-login-limit, environment NERVIX_SESSION_LOGIN_LIMIT, default 1024, at least 1,
-	// at most 65536.
+	// SessionLoginLimit: maximum number of connections without a session, and also of streams that
+	// have not logged in. At the limit, a new one replaces the longest idle one from the address that
+	// has the most. Flag --session-login-limit, environment NERVIX_SESSION_LOGIN_LIMIT, default 1024,
+	// at least 1, at most 65536.
 	SessionLoginLimit int
-	// SessionRequestQueue: unanswered commands of one session, the running one included; a client
-	// that sends more breaks the protocol. Flag --session-request-queue, environment
+	// SessionRequestQueue: maximum number of unanswered commands in one session, including the
+	// running command. Sending more is a protocol error. Flag --session-request-queue, environment
 	// NERVIX_SESSION_REQUEST_QUEUE, default 64, at least 1, at most 4096.
 	SessionRequestQueue int
 	// SessionNoticeQueue: notices that may wait for a slow client; further ones are discarded and
 	// counted. Flag --session-notice-queue, environment NERVIX_SESSION_NOTICE_QUEUE, default 1024, at
 	// least 16, at most 65536.
 	SessionNoticeQueue int
-	// SessionRowWindow: row frames of one subscription that may wait for a slow client; a BLOCKING
-	// subscription then waits up to 10 s, a DROPPING one discards. Flag --session-row-window,
-	// environment NERVIX_SESSION_ROW_WINDOW, default 16, at least 1, at most 1024.
+	// SessionRowWindow: frames of rows that may wait for a slow subscriber. When they are used up, a
+	// BLOCKING subscription waits up to 10 s, and a DROPPING subscription discards rows. Flag
+	// --session-row-window, environment NERVIX_SESSION_ROW_WINDOW, default 16, at least 1, at most
+	// 1024.
 	SessionRowWindow int
-	// SessionFrameLimit: size of one frame of a session. Flag --session-frame-limit, environment
-	// NERVIX_SESSION_FRAME_LIMIT, default 8MiB, at least 64KiB, at most 64MiB.
+	// SessionFrameLimit: maximum size of one frame of a session. Flag --session-frame-limit,
+	// environment NERVIX_SESSION_FRAME_LIMIT, default 8MiB, at least 64KiB, at most 64MiB.
 	SessionFrameLimit Bytes
-	// SessionIdleTimeout: the server ends a session that has been silent for this long. An answer to
-	// a keep-alive breaks the silence. Flag --session-idle-timeout, environment
+	// SessionIdleTimeout: time after which the server ends a silent session. An answer to a
+	// keep-alive counts as activity. Flag --session-idle-timeout, environment
 	// NERVIX_SESSION_IDLE_TIMEOUT, default 2m, at least 5s.
 	SessionIdleTimeout time.Duration
-	// HTTPMaxBodySize: size of one record: a request body, or one line, document or array element of
-	// it; a larger one is refused. Flag --http-max-body-size, environment NERVIX_HTTP_MAX_BODY_SIZE,
+	// HTTPMaxBodySize: maximum size of one record, which is a request body, or one line, document or
+	// array element of a body. Flag --http-max-body-size, environment NERVIX_HTTP_MAX_BODY_SIZE,
 	// default 8MiB, at least 1KiB, at most 1GiB.
 	HTTPMaxBodySize Bytes
-	// HTTPMaxStreamSize: size of a whole body of several records; records beyond it are refused,
-	// earlier ones stay taken. Flag --http-max-stream-size, environment NERVIX_HTTP_MAX_STREAM_SIZE,
-	// default 4GiB, at least 1MiB.
+	// HTTPMaxStreamSize: maximum size of a body with several records. Records after the limit are
+	// refused, and earlier records stay accepted. Flag --http-max-stream-size, environment
+	// NERVIX_HTTP_MAX_STREAM_SIZE, default 4GiB, at least 1MiB.
 	HTTPMaxStreamSize Bytes
-	// HTTPMaxConnections: connections each endpoint listener holds. A further one displaces the
-	// idlest, or waits while all are busy. Flag --http-max-connections, environment
-	// NERVIX_HTTP_MAX_CONNECTIONS, default 4096, at least 1, at most 1000000.
+	// HTTPMaxConnections: maximum number of connections to each endpoint listener. At the limit, a
+	// new connection replaces the longest idle connection, or waits if all are busy. Flag
+	// --http-max-connections, environment NERVIX_HTTP_MAX_CONNECTIONS, default 4096, at least 1, at
+	// most 1000000.
 	HTTPMaxConnections int
-	// HTTPReadTimeout: time a client has for a TLS handshake and to send a request header, and the
-	// longest time without progress in its body or answer. The least rate of a body is taken over
-	// this time. Flag --http-read-timeout, environment NERVIX_HTTP_READ_TIMEOUT, default 30s, at
-	// least 100ms.
+	// HTTPReadTimeout: time a client has for the TLS handshake and the request header, and the
+	// longest time without progress in a body or answer. The minimum transfer rate of a body is
+	// measured over this time. Flag --http-read-timeout, environment NERVIX_HTTP_READ_TIMEOUT,
+	// default 30s, at least 100ms.
 	HTTPReadTimeout time.Duration
-	// HTTPIdleTimeout: time a kept connection may stay without a request. Flag --http-idle-timeout,
-	// environment NERVIX_HTTP_IDLE_TIMEOUT, default 2m, at least 1s.
+	// HTTPIdleTimeout: time a keep-alive connection may stay open without a request. Flag
+	// --http-idle-timeout, environment NERVIX_HTTP_IDLE_TIMEOUT, default 2m, at least 1s.
 	HTTPIdleTimeout time.Duration
 	// ProposalQueue: changes that may wait for consensus on one node; further ones are refused as
 	// busy. Flag --proposal-queue, environment NERVIX_PROPOSAL_QUEUE, default 256, at least 1, at
 	// most 65536.
 	ProposalQueue int
-	// ProposalSizeLimit: size of one change in the log; at most 7MiB with --interconnect-listen. Flag
-	// --proposal-size-limit, environment NERVIX_PROPOSAL_SIZE_LIMIT, default 4MiB, at least 64KiB, at
-	// most 64MiB.
+	// ProposalSizeLimit: maximum size of one change in the consensus log; at most 7MiB with
+	// --interconnect-listen. Flag --proposal-size-limit, environment NERVIX_PROPOSAL_SIZE_LIMIT,
+	// default 4MiB, at least 64KiB, at most 64MiB.
 	ProposalSizeLimit Bytes
 	// RaftTick: heartbeat interval; an election starts after ten silent ticks. Flag --raft-tick,
 	// environment NERVIX_RAFT_TICK, default 100ms, at least 10ms, at most 1s.
 	RaftTick time.Duration
-	// SnapshotLogEntries: applied log entries after which the log is compacted; a quarter of them
-	// stays for members that lag. Flag --snapshot-log-entries, environment
+	// SnapshotLogEntries: number of applied entries after which the consensus log is compacted. A
+	// quarter of them is kept for nodes that lag. Flag --snapshot-log-entries, environment
 	// NERVIX_SNAPSHOT_LOG_ENTRIES, default 10000, at least 100.
 	SnapshotLogEntries int
-	// RebuildConsensusLog: sets a damaged consensus log aside and starts a new one from the stored
-	// state. A sound log stays. Refused for a cluster of several nodes. Flag --rebuild-consensus-log,
+	// RebuildConsensusLog: moves a damaged consensus log to consensus.damaged-N, and starts a new log
+	// from the stored state. An intact log is left alone. Refused in a cluster of several nodes, and
+	// while the file state/INCOMPLETE marks the state as damaged too. Flag --rebuild-consensus-log,
 	// environment NERVIX_REBUILD_CONSENSUS_LOG, default false.
 	RebuildConsensusLog bool
-	// DescribeStore: prints the birth of the cluster that the store belongs to, its applied index and
-	// its members, and ends. Flag --describe-store, environment NERVIX_DESCRIBE_STORE, default false.
+	// DescribeStore: prints the generated id of the store's cluster (as birth), its applied index and
+	// its voters, and exits. Flag --describe-store, environment NERVIX_DESCRIBE_STORE, default false.
 	DescribeStore bool
-	// RecoverCluster: birth of a cluster that has lost its majority for good. If the store belongs to
-	// it, this node founds a new cluster with what it has. Answered commands may be missing there.
-	// Flag --recover-cluster, environment NERVIX_RECOVER_CLUSTER, empty by default.
+	// RecoverCluster: generated id of a cluster that has lost its majority for good, as
+	// --describe-store prints it. If the store belongs to that cluster, this node founds a new
+	// cluster from the store. Recent changes may be missing. Flag --recover-cluster, environment
+	// NERVIX_RECOVER_CLUSTER, empty by default.
 	RecoverCluster string
-	// RejoinCluster: birth of a cluster that was recovered on another node. If the store belongs to
-	// it, this node sets its log and definitions aside, keeps the state of steps, and joins anew.
-	// Flag --rejoin-cluster, environment NERVIX_REJOIN_CLUSTER, empty by default.
+	// RejoinCluster: generated id of a cluster that was recovered on another node. If the store
+	// belongs to that cluster, this node sets its log and definitions aside, keeps the state of
+	// steps, and joins the recovered cluster. Flag --rejoin-cluster, environment
+	// NERVIX_REJOIN_CLUSTER, empty by default.
 	RejoinCluster string
-	// StoreMinFree: free room on the disk of the store below which changes are refused and /readyz
-	// answers 503. 0 is 64MiB, or a tenth of the disk if that is less. Flag --store-min-free,
-	// environment NERVIX_STORE_MIN_FREE, default 0B.
+	// StoreMinFree: free disk space below which changes are refused and /readyz answers 503. 0 means
+	// 64MiB, or a tenth of the disk if that is less. Flag --store-min-free, environment
+	// NERVIX_STORE_MIN_FREE, default 0B.
 	StoreMinFree Bytes
-	// StoreCacheSize: block cache that the state, the log and the node state share. Flag
+	// StoreCacheSize: size of the block cache that the databases of the store share. Flag
 	// --store-cache-size, environment NERVIX_STORE_CACHE_SIZE, default 64MiB, at least 1MiB.
 	StoreCacheSize Bytes
-	// StateSnapshotInterval: longest time between a change of node state (branches, materialized
-	// rows, windows, recent keys, what DESCRIBE sums up) and its write to the store, which is what a
-	// crash may lose of it. Keys that a source waits for are written at once. Flag
-	// --state-snapshot-interval, environment NERVIX_STATE_SNAPSHOT_INTERVAL, default 1s, at least
-	// 10ms, at most 10m.
+	// StateSnapshotInterval: longest time between snapshots of the state of steps, such as branches,
+	// materialized rows, windows, keys and counters. A crash can lose the changes of this interval.
+	// State that a source waits for is checkpointed at once. Flag --state-snapshot-interval,
+	// environment NERVIX_STATE_SNAPSHOT_INTERVAL, default 1s, at least 10ms, at most 10m.
 	StateSnapshotInterval time.Duration
-	// ResourceMaxFiles: files and folders of one uploaded version. Flag --resource-max-files,
+	// ResourceMaxFiles: maximum number of files and folders in one upload. Flag --resource-max-files,
 	// environment NERVIX_RESOURCE_MAX_FILES, default 10000, at least 1, at most 65536.
 	ResourceMaxFiles int
-	// ResourceMaxSize: bytes of one uploaded version. Flag --resource-max-size, environment
+	// ResourceMaxSize: maximum size of one upload. Flag --resource-max-size, environment
 	// NERVIX_RESOURCE_MAX_SIZE, default 1GiB, at least 1KiB.
 	ResourceMaxSize Bytes
-	// ResourceMaxUploads: uploads the node takes at a time; further ones are refused as busy. Flag
-	// --resource-max-uploads, environment NERVIX_RESOURCE_MAX_UPLOADS, default 4, at least 1, at most
-	// 256.
+	// ResourceMaxUploads: maximum number of simultaneous uploads to one node; further uploads are
+	// refused as busy. Flag --resource-max-uploads, environment NERVIX_RESOURCE_MAX_UPLOADS, default
+	// 4, at least 1, at most 256.
 	ResourceMaxUploads int
-	// ClientFiles: folder whose files the CONFIG of clients may name, beside mounted resources; may
-	// be repeated. Flag --client-files, environment NERVIX_CLIENT_FILES, empty by default.
+	// ClientFiles: folder whose files the CONFIG of a client may name, in addition to mounted
+	// resources; may be repeated. Flag --client-files, environment NERVIX_CLIENT_FILES, empty by
+	// default.
 	ClientFiles []string
-	// MemoryLimit: memory that the process may use; the garbage collector works harder near it,
-	// unless GOMEMLIMIT is set. 0B takes three quarters of what the control group or the system
-	// offers. Flag --memory-limit, environment NERVIX_MEMORY_LIMIT, default 0B.
+	// MemoryLimit: memory that the process may use. The garbage collector works harder near the
+	// limit, unless GOMEMLIMIT is set. 0B means three quarters of the memory of the control group or
+	// machine. Flag --memory-limit, environment NERVIX_MEMORY_LIMIT, default 0B.
 	MemoryLimit Bytes
-	// MemoryHighWatermark: every ingestor and generator pauses when the memory in use reaches this.
-	// 0B takes four fifths of the limit. Flag --memory-high-watermark, environment
+	// MemoryHighWatermark: memory use at which all ingestors and generators pause. 0B means four
+	// fifths of --memory-limit. Flag --memory-high-watermark, environment
 	// NERVIX_MEMORY_HIGH_WATERMARK, default 0B.
 	MemoryHighWatermark Bytes
-	// MemoryLowWatermark: paused ingestors resume when the memory in use has fallen to this. 0B takes
-	// seven eighths of the high watermark. Flag --memory-low-watermark, environment
-	// NERVIX_MEMORY_LOW_WATERMARK, default 0B.
+	// MemoryLowWatermark: memory use at which paused ingestors resume. 0B means seven eighths of the
+	// high watermark. Flag --memory-low-watermark, environment NERVIX_MEMORY_LOW_WATERMARK, default
+	// 0B.
 	MemoryLowWatermark Bytes
-	// GuestMemory: memory of all instances of WASM guests, above which idle ones are closed. 0B takes
-	// a quarter of --memory-limit. Flag --guest-memory, environment NERVIX_GUEST_MEMORY, default 0B.
+	// GuestMemory: total memory of WASM guest instances above which idle instances are closed. 0B
+	// means a quarter of --memory-limit. Flag --guest-memory, environment NERVIX_GUEST_MEMORY,
+	// default 0B.
 	GuestMemory Bytes
 	// BranchScanInterval: longest time between two scans for expired branches. Flag
 	// --branch-scan-interval, environment NERVIX_BRANCH_SCAN_INTERVAL, default 30s, at least 10ms, at
@@ -262,55 +271,56 @@ type Server struct {
 	// --transaction-idle-timeout, environment NERVIX_TRANSACTION_IDLE_TIMEOUT, default 30m, at least
 	// 1m. Basis: CP-183.
 	TransactionIdleTimeout time.Duration
-	// TransactionMaxStatements: statements of one transaction. Flag --transaction-max-statements,
-	// environment NERVIX_TRANSACTION_MAX_STATEMENTS, default 1024, at least 1, at most 65536. Basis:
-	// CP-184.
+	// TransactionMaxStatements: maximum number of statements in one transaction. Flag
+	// --transaction-max-statements, environment NERVIX_TRANSACTION_MAX_STATEMENTS, default 1024, at
+	// least 1, at most 65536. Basis: CP-184.
 	TransactionMaxStatements int
-	// TransactionMaxSourceBytes: UTF-8 bytes of the statements of one transaction. Flag
+	// TransactionMaxSourceBytes: maximum size of the statements of one transaction, in UTF-8. Flag
 	// --transaction-max-source-bytes, environment NERVIX_TRANSACTION_MAX_SOURCE_BYTES, default 1MiB,
 	// at least 1KiB, at most 64MiB. Basis: CP-185.
 	TransactionMaxSourceBytes Bytes
-	// TransactionMaxOpen: OPEN and COMMITTING transactions in the cluster. Flag
+	// TransactionMaxOpen: maximum number of OPEN and COMMITTING transactions in the cluster. Flag
 	// --transaction-max-open, environment NERVIX_TRANSACTION_MAX_OPEN, default 128, at least 1, at
 	// most 65536. Basis: CP-186.
 	TransactionMaxOpen int
-	// TransactionMaxOpenPerOwner: OPEN and COMMITTING transactions of one user. Flag
-	// --transaction-max-open-per-owner, environment NERVIX_TRANSACTION_MAX_OPEN_PER_OWNER, default
-	// 16, at least 1, at most 65536. Basis: CP-186.
+	// TransactionMaxOpenPerOwner: maximum number of OPEN and COMMITTING transactions of one user.
+	// Flag --transaction-max-open-per-owner, environment NERVIX_TRANSACTION_MAX_OPEN_PER_OWNER,
+	// default 16, at least 1, at most 65536. Basis: CP-186.
 	TransactionMaxOpenPerOwner int
 	// TransactionTombstoneRetention: time a finished transaction can be inspected. Flag
 	// --transaction-tombstone-retention, environment NERVIX_TRANSACTION_TOMBSTONE_RETENTION, default
 	// 24h, at least 1m. Basis: CP-187.
 	TransactionTombstoneRetention time.Duration
-	// CommandRetryValidity: time a command may be repeated under its reference, and its result be
-	// read after it finished. Flag --command-retry-validity, environment
+	// CommandRetryValidity: time for which a client can retry a command under its reference, and can
+	// read the result of a finished command. Flag --command-retry-validity, environment
 	// NERVIX_COMMAND_RETRY_VALIDITY, default 15m, at least 1m, at most 24h. Basis: CC-005, CC-151.
 	CommandRetryValidity time.Duration
-	// CommandHistoryCapacity: applying, finished and expired executions the cluster keeps. Flag
-	// --command-history-capacity, environment NERVIX_COMMAND_HISTORY_CAPACITY, default 65536, at
-	// least 16, at most 16777216. Basis: CC-026, CC-152.
+	// CommandHistoryCapacity: maximum number of running, finished and expired commands that the
+	// cluster remembers. Flag --command-history-capacity, environment
+	// NERVIX_COMMAND_HISTORY_CAPACITY, default 65536, at least 16, at most 16777216. Basis: CC-026,
+	// CC-152.
 	CommandHistoryCapacity int
-	// ShutdownTimeout: single deadline of graceful shutdown, from the first stop request. Flag
-	// --shutdown-timeout, environment NERVIX_SHUTDOWN_TIMEOUT, default 50s, at least 1s. Basis:
-	// CP-361.
+	// ShutdownTimeout: time after the first stop signal at which the server exits, even if its
+	// shutdown is not finished. Flag --shutdown-timeout, environment NERVIX_SHUTDOWN_TIMEOUT, default
+	// 50s, at least 1s. Basis: CP-361.
 	ShutdownTimeout time.Duration
-	// DrainTimeout: time shutdown gives moving ownership and completing work in place together. Flag
-	// --drain-timeout, environment NERVIX_DRAIN_TIMEOUT, default 30s, at least 100ms. Basis: CP-372,
-	// CP-414.
+	// DrainTimeout: time that a shutdown has to move steps to other nodes and to finish the rows in
+	// flight. Flag --drain-timeout, environment NERVIX_DRAIN_TIMEOUT, default 30s, at least 100ms.
+	// Basis: CP-372, CP-414.
 	DrainTimeout time.Duration
-	// EntityGateTimeout: time an entity pause has to drain behind its gates; afterwards the change is
-	// not applied and the old graph resumes. Flag --entity-gate-timeout, environment
-	// NERVIX_ENTITY_GATE_TIMEOUT, default 60s, at least 100ms. Basis: CP-412, CP-414.
+	// EntityGateTimeout: time that paused steps have to drain during a change or a move. After that
+	// time the change is refused, and the old graph continues. Flag --entity-gate-timeout,
+	// environment NERVIX_ENTITY_GATE_TIMEOUT, default 60s, at least 100ms. Basis: CP-412, CP-414.
 	EntityGateTimeout time.Duration
-	// AlterationDrainTimeout: time a domain pause has to drain; afterwards the change is not applied
-	// and the old graph resumes. STOP and rebuilds wait as long and then acknowledge negatively what
-	// is left. Flag --alteration-drain-timeout, environment NERVIX_ALTERATION_DRAIN_TIMEOUT, default
-	// 60s, at least 100ms. Basis: CP-414.
+	// AlterationDrainTimeout: time that a paused domain has to drain. After that time the change is
+	// refused, and the old graph continues. STOP and rebuilds wait equally long, and then fail the
+	// remaining rows. Flag --alteration-drain-timeout, environment NERVIX_ALTERATION_DRAIN_TIMEOUT,
+	// default 60s, at least 100ms. Basis: CP-414.
 	AlterationDrainTimeout time.Duration
-	// LogLevel: least severe log lines written. Flag --log-level, environment NERVIX_LOG_LEVEL,
+	// LogLevel: lowest severity that is logged. Flag --log-level, environment NERVIX_LOG_LEVEL,
 	// default info, one of debug, info, warn, error.
 	LogLevel string
-	// LogFormat: form of the log lines on standard error. Flag --log-format, environment
+	// LogFormat: format of the log lines on standard error. Flag --log-format, environment
 	// NERVIX_LOG_FORMAT, default text, one of text, json.
 	LogFormat string
 
@@ -384,86 +394,86 @@ func NewServer() *Server {
 // Register adds the flags to a set; their defaults are the current values.
 func (s *Server) Register(flags *pflag.FlagSet) {
 	s.flags = flags
-	flags.StringVarP(&s.DBPath, "db-path", "", s.DBPath, "Directory of everything durable; consensus keeps its part in the directory consensus below it. Relative to the working directory, so that servers started in different directories never share a store. Environment: NERVIX_DB_PATH")
+	flags.StringVarP(&s.DBPath, "db-path", "", s.DBPath, "Directory of the store, which holds everything that survives a restart. A relative path starts at the working directory. Environment: NERVIX_DB_PATH")
 	flags.StringVarP(&s.NodeID, "node-id", "", s.NodeID, "Name of the node in its cluster; it must not change during the life of a store. Environment: NERVIX_NODE_ID")
-	flags.StringVarP(&s.ClusterID, "cluster-id", "", s.ClusterID, "Name of the cluster, which the certificates of its nodes carry. Environment: NERVIX_CLUSTER_ID")
+	flags.StringVarP(&s.ClusterID, "cluster-id", "", s.ClusterID, "Name of the cluster, which must match the certificates of its nodes. This is not the generated id that --recover-cluster takes. Environment: NERVIX_CLUSTER_ID")
 	flags.StringVarP(&s.GRPCListen, "grpc-listen", "", s.GRPCListen, "Address of the session listener for clients. Environment: NERVIX_GRPC_LISTEN")
-	flags.StringVarP(&s.GRPCTLSCertFile, "grpc-tls-cert-file", "", s.GRPCTLSCertFile, "PEM certificate chain of the session listener; with its key it turns TLS on. Changed files count from the next connection on. Environment: NERVIX_GRPC_TLS_CERT_FILE")
+	flags.StringVarP(&s.GRPCTLSCertFile, "grpc-tls-cert-file", "", s.GRPCTLSCertFile, "PEM certificate chain of the session listener. Together with its key it turns TLS on. New connections use changed files without a restart. Environment: NERVIX_GRPC_TLS_CERT_FILE")
 	flags.StringVarP(&s.GRPCTLSKeyFile, "grpc-tls-key-file", "", s.GRPCTLSKeyFile, "PEM private key of the session listener. Environment: NERVIX_GRPC_TLS_KEY_FILE")
-	flags.StringVarP(&s.GRPCTLSClientCaFile, "grpc-tls-client-ca-file", "", s.GRPCTLSClientCaFile, "PEM authorities; every session client must then present a certificate that one of them signed, besides its password or token. Environment: NERVIX_GRPC_TLS_CLIENT_CA_FILE")
+	flags.StringVarP(&s.GRPCTLSClientCaFile, "grpc-tls-client-ca-file", "", s.GRPCTLSClientCaFile, "PEM certificate authorities for clients. If set, every client must present a certificate that one of them signed, in addition to its password or token. Environment: NERVIX_GRPC_TLS_CLIENT_CA_FILE")
 	flags.BoolVarP(&s.GRPCAllowPlaintext, "grpc-allow-plaintext", "", s.GRPCAllowPlaintext, "Serves sessions without TLS on an address that is not loopback; passwords then cross the network in plain text. Environment: NERVIX_GRPC_ALLOW_PLAINTEXT")
-	flags.StringVarP(&s.ConsoleListen, "console-listen", "", s.ConsoleListen, "Address of sessions over WebSocket, with the TLS settings of --grpc-listen; empty turns it off. If the default is taken, the server runs without it. Environment: NERVIX_CONSOLE_LISTEN")
-	flags.StringArrayVarP(&s.ConsoleOrigin, "console-origin", "", s.ConsoleOrigin, "Origin of web pages that may open sessions beside the server's own, such as https://app.example.com; may be repeated, or separated by commas. Environment: NERVIX_CONSOLE_ORIGIN")
+	flags.StringVarP(&s.ConsoleListen, "console-listen", "", s.ConsoleListen, "Address of the web console and of sessions over WebSocket, with the TLS settings of --grpc-listen; empty turns it off. If the default address is in use, the server runs without this listener. Environment: NERVIX_CONSOLE_LISTEN")
+	flags.StringArrayVarP(&s.ConsoleOrigin, "console-origin", "", s.ConsoleOrigin, "Origin of other web pages that may open sessions, such as https://app.example.com; may be repeated, or separated by commas. Environment: NERVIX_CONSOLE_ORIGIN")
 	flags.StringVarP(&s.HTTPListen, "http-listen", "", s.HTTPListen, "Address of the HTTP endpoint listener; empty turns it off. Environment: NERVIX_HTTP_LISTEN")
 	flags.StringVarP(&s.HTTPSListen, "https-listen", "", s.HTTPSListen, "Address of the endpoint listener for virtual hosts with TLS; empty turns it off. Environment: NERVIX_HTTPS_LISTEN")
 	flags.StringVarP(&s.ObservabilityListen, "observability-listen", "", s.ObservabilityListen, "Address of /livez, /readyz and /metrics; empty turns it off. Environment: NERVIX_OBSERVABILITY_LISTEN")
 	flags.StringVarP(&s.InterconnectListen, "interconnect-listen", "", s.InterconnectListen, "Address of the listener for other nodes; empty turns it off. Environment: NERVIX_INTERCONNECT_LISTEN")
-	flags.StringVarP(&s.InterconnectEndpoint, "interconnect-endpoint", "", s.InterconnectEndpoint, "Address that other nodes dial; the node certificate must name its host. Empty takes --interconnect-listen. Environment: NERVIX_INTERCONNECT_ENDPOINT")
-	flags.StringVarP(&s.InterconnectCertificate, "interconnect-certificate", "", s.InterconnectCertificate, "PEM certificate chain of the node, with the URI nervix://cluster/CLUSTER-ID/node/NODE-ID. Changed certificate, key and CA files count within three seconds. Environment: NERVIX_INTERCONNECT_CERTIFICATE")
+	flags.StringVarP(&s.InterconnectEndpoint, "interconnect-endpoint", "", s.InterconnectEndpoint, "Address at which other nodes reach this node. The node's certificate must name its host. Defaults to --interconnect-listen. Environment: NERVIX_INTERCONNECT_ENDPOINT")
+	flags.StringVarP(&s.InterconnectCertificate, "interconnect-certificate", "", s.InterconnectCertificate, "PEM certificate chain of the node, with the URI nervix://cluster/CLUSTER-ID/node/NODE-ID. Changed certificate, key and CA files are loaded within three seconds. Environment: NERVIX_INTERCONNECT_CERTIFICATE")
 	flags.StringVarP(&s.InterconnectKey, "interconnect-key", "", s.InterconnectKey, "PEM private key of the node. Environment: NERVIX_INTERCONNECT_KEY")
-	flags.StringVarP(&s.InterconnectCa, "interconnect-ca", "", s.InterconnectCa, "PEM authorities that issue the certificates of nodes. Environment: NERVIX_INTERCONNECT_CA")
-	flags.StringVarP(&s.Seeds, "seeds", "", s.Seeds, "Interconnect endpoints at which other nodes are expected, separated by commas. The own one may be among them. Environment: NERVIX_SEEDS")
-	flags.BoolVarP(&s.FoundCluster, "found-cluster", "", s.FoundCluster, "Founds the cluster if the store is empty and no seed knows of one. Set it on one node only. Environment: NERVIX_FOUND_CLUSTER")
-	flags.DurationVarP(&s.NodeUnavailabilityInterval, "node-unavailability-interval", "", s.NodeUnavailabilityInterval, "Time without an answer after which a node is lost: its work goes to others, and it can be dropped. At least 3s. 0s takes 3s where state has replicas, and otherwise 10s. Elections do not wait for it. Environment: NERVIX_NODE_UNAVAILABILITY_INTERVAL")
-	flags.IntVarP(&s.ReplicaCount, "replica-count", "", s.ReplicaCount, "Nodes beside the owner that keep a copy of each state, as far as there are others. With 0 a failover leaves the state behind. That of the leader counts. Environment: NERVIX_REPLICA_COUNT")
-	flags.StringVarP(&s.GRPCEndpoint, "grpc-endpoint", "", s.GRPCEndpoint, "Session address that clients are sent to. Empty takes --grpc-listen; where that names all interfaces, with the host of --interconnect-endpoint. Environment: NERVIX_GRPC_ENDPOINT")
-	flags.StringVarP(&s.ConsoleEndpoint, "console-endpoint", "", s.ConsoleEndpoint, "Address that clients over WebSocket are sent to. Its host is the only name beside localhost that --console-listen answers to, also on a single server. Empty derives it from --console-listen in the same way. Environment: NERVIX_CONSOLE_ENDPOINT")
-	flags.StringVarP(&s.HTTPEndpoint, "http-endpoint", "", s.HTTPEndpoint, "Address that senders of HTTP are sent to. Empty derives it from --http-listen in the same way. Environment: NERVIX_HTTP_ENDPOINT")
-	flags.StringVarP(&s.HTTPSEndpoint, "https-endpoint", "", s.HTTPSEndpoint, "Address that senders of HTTPS are sent to. Empty derives it from --https-listen in the same way. Environment: NERVIX_HTTPS_ENDPOINT")
-	flags.StringVarP(&s.SuperuserName, "superuser-name", "", s.SuperuserName, "Name of the user that exists from the first start. Environment: NERVIX_SUPERUSER_NAME")
-	flags.StringVarP(&s.SuperuserPassword, "superuser-password", "", s.SuperuserPassword, "Password of the superuser; only its hash is kept. Prefer the file, flags are visible in process lists. Empty keeps the stored password. A superuser that never had one gets in without, which is accepted on a loopback listener only. Environment: NERVIX_SUPERUSER_PASSWORD")
+	flags.StringVarP(&s.InterconnectCa, "interconnect-ca", "", s.InterconnectCa, "PEM certificate authorities that issue the certificates of nodes. Environment: NERVIX_INTERCONNECT_CA")
+	flags.StringVarP(&s.Seeds, "seeds", "", s.Seeds, "Interconnect addresses of the other nodes, separated by commas. The list may include this node. Environment: NERVIX_SEEDS")
+	flags.BoolVarP(&s.FoundCluster, "found-cluster", "", s.FoundCluster, "Founds a cluster if the store is empty and no seed knows of a cluster. Set it on one node only, and remove it once the cluster runs. Environment: NERVIX_FOUND_CLUSTER")
+	flags.DurationVarP(&s.NodeUnavailabilityInterval, "node-unavailability-interval", "", s.NodeUnavailabilityInterval, "Time without an answer after which a node counts as lost and its steps fail over. The minimum is 3s. 0s means 3s with replicas and 10s without. Leader elections do not wait for this interval. Environment: NERVIX_NODE_UNAVAILABILITY_INTERVAL")
+	flags.IntVarP(&s.ReplicaCount, "replica-count", "", s.ReplicaCount, "Number of nodes besides the owner that keep a copy of each step's state, if the cluster has that many. With 0, a step starts with empty state after a failover. The leader's value applies. Environment: NERVIX_REPLICA_COUNT")
+	flags.StringVarP(&s.GRPCEndpoint, "grpc-endpoint", "", s.GRPCEndpoint, "Session address to which clients are redirected. Defaults to --grpc-listen, with the host of --interconnect-endpoint if that listens on all interfaces. Environment: NERVIX_GRPC_ENDPOINT")
+	flags.StringVarP(&s.ConsoleEndpoint, "console-endpoint", "", s.ConsoleEndpoint, "Address to which WebSocket clients are redirected. Even on a single server, --console-listen accepts only this host name and localhost. Derived from --console-listen by default. Environment: NERVIX_CONSOLE_ENDPOINT")
+	flags.StringVarP(&s.HTTPEndpoint, "http-endpoint", "", s.HTTPEndpoint, "Address that is advertised to HTTP senders. Derived from --http-listen by default. Environment: NERVIX_HTTP_ENDPOINT")
+	flags.StringVarP(&s.HTTPSEndpoint, "https-endpoint", "", s.HTTPSEndpoint, "Address that is advertised to HTTPS senders. Derived from --https-listen by default. Environment: NERVIX_HTTPS_ENDPOINT")
+	flags.StringVarP(&s.SuperuserName, "superuser-name", "", s.SuperuserName, "Name of the administrator that exists from the first start. A different name adds a user, and leaves the earlier superuser unchanged. Environment: NERVIX_SUPERUSER_NAME")
+	flags.StringVarP(&s.SuperuserPassword, "superuser-password", "", s.SuperuserPassword, "Password of the superuser; only its hash is stored. Prefer --superuser-password-file, because flags are visible in process lists. Empty keeps the stored password. A superuser without a password is allowed only with loopback listeners. Environment: NERVIX_SUPERUSER_PASSWORD")
 	flags.StringVarP(&s.SuperuserPasswordFile, "superuser-password-file", "", s.SuperuserPasswordFile, "File whose first line is the password of the superuser. Environment: NERVIX_SUPERUSER_PASSWORD_FILE")
-	flags.BoolVarP(&s.NewUsersAreAdmins, "new-users-are-admins", "", s.NewUsersAreAdmins, "CREATE USER grants ADMIN on the cluster, for scripts that know no GRANT. Otherwise a new user has no right. Environment: NERVIX_NEW_USERS_ARE_ADMINS")
+	flags.BoolVarP(&s.NewUsersAreAdmins, "new-users-are-admins", "", s.NewUsersAreAdmins, "Makes CREATE USER grant ADMIN on the cluster, for scripts that do not use GRANT. Otherwise a new user has no rights. Environment: NERVIX_NEW_USERS_ARE_ADMINS")
 	flags.StringVarP(&s.SecretsDir, "secrets-dir", "", s.SecretsDir, "Directory of the secrets that clients and expressions name, each in a file DOMAIN/NAME. Environment: NERVIX_SECRETS_DIR")
-	flags.StringArrayVarP(&s.SinkFolders, "sink-folders", "", s.SinkFolders, "Folder within which clients of TYPE FOLDER may write; may be repeated, or separated by commas. Without one they may write nowhere. Environment: NERVIX_SINK_FOLDERS")
-	flags.StringVarP(&s.AuditLog, "audit-log", "", s.AuditLog, "File to which logins and changes are appended as JSON lines; it may be rotated by renaming. Empty writes them to standard error, whatever the log level. Environment: NERVIX_AUDIT_LOG")
-	flags.IntVarP(&s.SessionLimit, "session-limit", "", s.SessionLimit, "Sessions one node holds at a time. Environment: NERVIX_SESSION_LIMIT")
-	flags.IntVarP(&s.SessionLoginLimit, "session-login-limit", "", s.SessionLoginLimit, "Connections without a session, and streams that have not authenticated, that one node holds of each. A further one displaces the idlest of the address that holds the most. Environment: NERVIX_SESSION_LOGIN_LIMIT")
-	flags.IntVarP(&s.SessionRequestQueue, "session-request-queue", "", s.SessionRequestQueue, "Unanswered commands of one session, the running one included; a client that sends more breaks the protocol. Environment: NERVIX_SESSION_REQUEST_QUEUE")
+	flags.StringArrayVarP(&s.SinkFolders, "sink-folders", "", s.SinkFolders, "Folder in which clients of TYPE FOLDER may write; may be repeated, or separated by commas. Without this setting they cannot write anywhere. Environment: NERVIX_SINK_FOLDERS")
+	flags.StringVarP(&s.AuditLog, "audit-log", "", s.AuditLog, "File to which logins and changes are appended as JSON lines; it may be rotated by renaming. If it is not set or cannot be written, the lines go to standard error, whatever the log level. Environment: NERVIX_AUDIT_LOG")
+	flags.IntVarP(&s.SessionLimit, "session-limit", "", s.SessionLimit, "Maximum number of sessions on one node. Environment: NERVIX_SESSION_LIMIT")
+	flags.IntVarP(&s.SessionLoginLimit, "session-login-limit", "", s.SessionLoginLimit, "Maximum number of connections without a session, and also of streams that have not logged in. At the limit, a new one replaces the longest idle one from the address that has the most. Environment: NERVIX_SESSION_LOGIN_LIMIT")
+	flags.IntVarP(&s.SessionRequestQueue, "session-request-queue", "", s.SessionRequestQueue, "Maximum number of unanswered commands in one session, including the running command. Sending more is a protocol error. Environment: NERVIX_SESSION_REQUEST_QUEUE")
 	flags.IntVarP(&s.SessionNoticeQueue, "session-notice-queue", "", s.SessionNoticeQueue, "Notices that may wait for a slow client; further ones are discarded and counted. Environment: NERVIX_SESSION_NOTICE_QUEUE")
-	flags.IntVarP(&s.SessionRowWindow, "session-row-window", "", s.SessionRowWindow, "Row frames of one subscription that may wait for a slow client; a BLOCKING subscription then waits up to 10 s, a DROPPING one discards. Environment: NERVIX_SESSION_ROW_WINDOW")
-	flags.VarP(&s.SessionFrameLimit, "session-frame-limit", "", "Size of one frame of a session. Environment: NERVIX_SESSION_FRAME_LIMIT")
-	flags.DurationVarP(&s.SessionIdleTimeout, "session-idle-timeout", "", s.SessionIdleTimeout, "The server ends a session that has been silent for this long. An answer to a keep-alive breaks the silence. Environment: NERVIX_SESSION_IDLE_TIMEOUT")
-	flags.VarP(&s.HTTPMaxBodySize, "http-max-body-size", "", "Size of one record: a request body, or one line, document or array element of it; a larger one is refused. Environment: NERVIX_HTTP_MAX_BODY_SIZE")
-	flags.VarP(&s.HTTPMaxStreamSize, "http-max-stream-size", "", "Size of a whole body of several records; records beyond it are refused, earlier ones stay taken. Environment: NERVIX_HTTP_MAX_STREAM_SIZE")
-	flags.IntVarP(&s.HTTPMaxConnections, "http-max-connections", "", s.HTTPMaxConnections, "Connections each endpoint listener holds. A further one displaces the idlest, or waits while all are busy. Environment: NERVIX_HTTP_MAX_CONNECTIONS")
-	flags.DurationVarP(&s.HTTPReadTimeout, "http-read-timeout", "", s.HTTPReadTimeout, "Time a client has for a TLS handshake and to send a request header, and the longest time without progress in its body or answer. The least rate of a body is taken over this time. Environment: NERVIX_HTTP_READ_TIMEOUT")
-	flags.DurationVarP(&s.HTTPIdleTimeout, "http-idle-timeout", "", s.HTTPIdleTimeout, "Time a kept connection may stay without a request. Environment: NERVIX_HTTP_IDLE_TIMEOUT")
+	flags.IntVarP(&s.SessionRowWindow, "session-row-window", "", s.SessionRowWindow, "Frames of rows that may wait for a slow subscriber. When they are used up, a BLOCKING subscription waits up to 10 s, and a DROPPING subscription discards rows. Environment: NERVIX_SESSION_ROW_WINDOW")
+	flags.VarP(&s.SessionFrameLimit, "session-frame-limit", "", "Maximum size of one frame of a session. Environment: NERVIX_SESSION_FRAME_LIMIT")
+	flags.DurationVarP(&s.SessionIdleTimeout, "session-idle-timeout", "", s.SessionIdleTimeout, "Time after which the server ends a silent session. An answer to a keep-alive counts as activity. Environment: NERVIX_SESSION_IDLE_TIMEOUT")
+	flags.VarP(&s.HTTPMaxBodySize, "http-max-body-size", "", "Maximum size of one record, which is a request body, or one line, document or array element of a body. Environment: NERVIX_HTTP_MAX_BODY_SIZE")
+	flags.VarP(&s.HTTPMaxStreamSize, "http-max-stream-size", "", "Maximum size of a body with several records. Records after the limit are refused, and earlier records stay accepted. Environment: NERVIX_HTTP_MAX_STREAM_SIZE")
+	flags.IntVarP(&s.HTTPMaxConnections, "http-max-connections", "", s.HTTPMaxConnections, "Maximum number of connections to each endpoint listener. At the limit, a new connection replaces the longest idle connection, or waits if all are busy. Environment: NERVIX_HTTP_MAX_CONNECTIONS")
+	flags.DurationVarP(&s.HTTPReadTimeout, "http-read-timeout", "", s.HTTPReadTimeout, "Time a client has for the TLS handshake and the request header, and the longest time without progress in a body or answer. The minimum transfer rate of a body is measured over this time. Environment: NERVIX_HTTP_READ_TIMEOUT")
+	flags.DurationVarP(&s.HTTPIdleTimeout, "http-idle-timeout", "", s.HTTPIdleTimeout, "Time a keep-alive connection may stay open without a request. Environment: NERVIX_HTTP_IDLE_TIMEOUT")
 	flags.IntVarP(&s.ProposalQueue, "proposal-queue", "", s.ProposalQueue, "Changes that may wait for consensus on one node; further ones are refused as busy. Environment: NERVIX_PROPOSAL_QUEUE")
-	flags.VarP(&s.ProposalSizeLimit, "proposal-size-limit", "", "Size of one change in the log; at most 7MiB with --interconnect-listen. Environment: NERVIX_PROPOSAL_SIZE_LIMIT")
+	flags.VarP(&s.ProposalSizeLimit, "proposal-size-limit", "", "Maximum size of one change in the consensus log; at most 7MiB with --interconnect-listen. Environment: NERVIX_PROPOSAL_SIZE_LIMIT")
 	flags.DurationVarP(&s.RaftTick, "raft-tick", "", s.RaftTick, "Heartbeat interval; an election starts after ten silent ticks. Environment: NERVIX_RAFT_TICK")
-	flags.IntVarP(&s.SnapshotLogEntries, "snapshot-log-entries", "", s.SnapshotLogEntries, "Applied log entries after which the log is compacted; a quarter of them stays for members that lag. Environment: NERVIX_SNAPSHOT_LOG_ENTRIES")
-	flags.BoolVarP(&s.RebuildConsensusLog, "rebuild-consensus-log", "", s.RebuildConsensusLog, "Sets a damaged consensus log aside and starts a new one from the stored state. A sound log stays. Refused for a cluster of several nodes. Environment: NERVIX_REBUILD_CONSENSUS_LOG")
-	flags.BoolVarP(&s.DescribeStore, "describe-store", "", s.DescribeStore, "Prints the birth of the cluster that the store belongs to, its applied index and its members, and ends. Environment: NERVIX_DESCRIBE_STORE")
-	flags.StringVarP(&s.RecoverCluster, "recover-cluster", "", s.RecoverCluster, "Birth of a cluster that has lost its majority for good. If the store belongs to it, this node founds a new cluster with what it has. Answered commands may be missing there. Environment: NERVIX_RECOVER_CLUSTER")
-	flags.StringVarP(&s.RejoinCluster, "rejoin-cluster", "", s.RejoinCluster, "Birth of a cluster that was recovered on another node. If the store belongs to it, this node sets its log and definitions aside, keeps the state of steps, and joins anew. Environment: NERVIX_REJOIN_CLUSTER")
-	flags.VarP(&s.StoreMinFree, "store-min-free", "", "Free room on the disk of the store below which changes are refused and /readyz answers 503. 0 is 64MiB, or a tenth of the disk if that is less. Environment: NERVIX_STORE_MIN_FREE")
-	flags.VarP(&s.StoreCacheSize, "store-cache-size", "", "Block cache that the state, the log and the node state share. Environment: NERVIX_STORE_CACHE_SIZE")
-	flags.DurationVarP(&s.StateSnapshotInterval, "state-snapshot-interval", "", s.StateSnapshotInterval, "Longest time between a change of node state (branches, materialized rows, windows, recent keys, what DESCRIBE sums up) and its write to the store, which is what a crash may lose of it. Keys that a source waits for are written at once. Environment: NERVIX_STATE_SNAPSHOT_INTERVAL")
-	flags.IntVarP(&s.ResourceMaxFiles, "resource-max-files", "", s.ResourceMaxFiles, "Files and folders of one uploaded version. Environment: NERVIX_RESOURCE_MAX_FILES")
-	flags.VarP(&s.ResourceMaxSize, "resource-max-size", "", "Bytes of one uploaded version. Environment: NERVIX_RESOURCE_MAX_SIZE")
-	flags.IntVarP(&s.ResourceMaxUploads, "resource-max-uploads", "", s.ResourceMaxUploads, "Uploads the node takes at a time; further ones are refused as busy. Environment: NERVIX_RESOURCE_MAX_UPLOADS")
-	flags.StringArrayVarP(&s.ClientFiles, "client-files", "", s.ClientFiles, "Folder whose files the CONFIG of clients may name, beside mounted resources; may be repeated. Environment: NERVIX_CLIENT_FILES")
-	flags.VarP(&s.MemoryLimit, "memory-limit", "", "Memory that the process may use; the garbage collector works harder near it, unless GOMEMLIMIT is set. 0B takes three quarters of what the control group or the system offers. Environment: NERVIX_MEMORY_LIMIT")
-	flags.VarP(&s.MemoryHighWatermark, "memory-high-watermark", "", "Every ingestor and generator pauses when the memory in use reaches this. 0B takes four fifths of the limit. Environment: NERVIX_MEMORY_HIGH_WATERMARK")
-	flags.VarP(&s.MemoryLowWatermark, "memory-low-watermark", "", "Paused ingestors resume when the memory in use has fallen to this. 0B takes seven eighths of the high watermark. Environment: NERVIX_MEMORY_LOW_WATERMARK")
-	flags.VarP(&s.GuestMemory, "guest-memory", "", "Memory of all instances of WASM guests, above which idle ones are closed. 0B takes a quarter of --memory-limit. Environment: NERVIX_GUEST_MEMORY")
+	flags.IntVarP(&s.SnapshotLogEntries, "snapshot-log-entries", "", s.SnapshotLogEntries, "Number of applied entries after which the consensus log is compacted. A quarter of them is kept for nodes that lag. Environment: NERVIX_SNAPSHOT_LOG_ENTRIES")
+	flags.BoolVarP(&s.RebuildConsensusLog, "rebuild-consensus-log", "", s.RebuildConsensusLog, "Moves a damaged consensus log to consensus.damaged-N, and starts a new log from the stored state. An intact log is left alone. Refused in a cluster of several nodes, and while the file state/INCOMPLETE marks the state as damaged too. Environment: NERVIX_REBUILD_CONSENSUS_LOG")
+	flags.BoolVarP(&s.DescribeStore, "describe-store", "", s.DescribeStore, "Prints the generated id of the store's cluster (as birth), its applied index and its voters, and exits. Environment: NERVIX_DESCRIBE_STORE")
+	flags.StringVarP(&s.RecoverCluster, "recover-cluster", "", s.RecoverCluster, "Generated id of a cluster that has lost its majority for good, as --describe-store prints it. If the store belongs to that cluster, this node founds a new cluster from the store. Recent changes may be missing. Environment: NERVIX_RECOVER_CLUSTER")
+	flags.StringVarP(&s.RejoinCluster, "rejoin-cluster", "", s.RejoinCluster, "Generated id of a cluster that was recovered on another node. If the store belongs to that cluster, this node sets its log and definitions aside, keeps the state of steps, and joins the recovered cluster. Environment: NERVIX_REJOIN_CLUSTER")
+	flags.VarP(&s.StoreMinFree, "store-min-free", "", "Free disk space below which changes are refused and /readyz answers 503. 0 means 64MiB, or a tenth of the disk if that is less. Environment: NERVIX_STORE_MIN_FREE")
+	flags.VarP(&s.StoreCacheSize, "store-cache-size", "", "Size of the block cache that the databases of the store share. Environment: NERVIX_STORE_CACHE_SIZE")
+	flags.DurationVarP(&s.StateSnapshotInterval, "state-snapshot-interval", "", s.StateSnapshotInterval, "Longest time between snapshots of the state of steps, such as branches, materialized rows, windows, keys and counters. A crash can lose the changes of this interval. State that a source waits for is checkpointed at once. Environment: NERVIX_STATE_SNAPSHOT_INTERVAL")
+	flags.IntVarP(&s.ResourceMaxFiles, "resource-max-files", "", s.ResourceMaxFiles, "Maximum number of files and folders in one upload. Environment: NERVIX_RESOURCE_MAX_FILES")
+	flags.VarP(&s.ResourceMaxSize, "resource-max-size", "", "Maximum size of one upload. Environment: NERVIX_RESOURCE_MAX_SIZE")
+	flags.IntVarP(&s.ResourceMaxUploads, "resource-max-uploads", "", s.ResourceMaxUploads, "Maximum number of simultaneous uploads to one node; further uploads are refused as busy. Environment: NERVIX_RESOURCE_MAX_UPLOADS")
+	flags.StringArrayVarP(&s.ClientFiles, "client-files", "", s.ClientFiles, "Folder whose files the CONFIG of a client may name, in addition to mounted resources; may be repeated. Environment: NERVIX_CLIENT_FILES")
+	flags.VarP(&s.MemoryLimit, "memory-limit", "", "Memory that the process may use. The garbage collector works harder near the limit, unless GOMEMLIMIT is set. 0B means three quarters of the memory of the control group or machine. Environment: NERVIX_MEMORY_LIMIT")
+	flags.VarP(&s.MemoryHighWatermark, "memory-high-watermark", "", "Memory use at which all ingestors and generators pause. 0B means four fifths of --memory-limit. Environment: NERVIX_MEMORY_HIGH_WATERMARK")
+	flags.VarP(&s.MemoryLowWatermark, "memory-low-watermark", "", "Memory use at which paused ingestors resume. 0B means seven eighths of the high watermark. Environment: NERVIX_MEMORY_LOW_WATERMARK")
+	flags.VarP(&s.GuestMemory, "guest-memory", "", "Total memory of WASM guest instances above which idle instances are closed. 0B means a quarter of --memory-limit. Environment: NERVIX_GUEST_MEMORY")
 	flags.DurationVarP(&s.BranchScanInterval, "branch-scan-interval", "", s.BranchScanInterval, "Longest time between two scans for expired branches. Environment: NERVIX_BRANCH_SCAN_INTERVAL")
 	flags.BoolVarP(&s.DeriveQuiesce, "derive-quiesce", "", s.DeriveQuiesce, "Accepts ingestors without ON QUIESCE and supplies SUSPEND where the source offers it, else BUFFER MAX SIZE 16MiB ON OVERFLOW DROP OLDEST, and REJECT RETRY AFTER 1s for endpoints. Environment: NERVIX_DERIVE_QUIESCE")
 	flags.DurationVarP(&s.TransactionIdleTimeout, "transaction-idle-timeout", "", s.TransactionIdleTimeout, "Inactivity after which an OPEN transaction becomes EXPIRED. Environment: NERVIX_TRANSACTION_IDLE_TIMEOUT")
-	flags.IntVarP(&s.TransactionMaxStatements, "transaction-max-statements", "", s.TransactionMaxStatements, "Statements of one transaction. Environment: NERVIX_TRANSACTION_MAX_STATEMENTS")
-	flags.VarP(&s.TransactionMaxSourceBytes, "transaction-max-source-bytes", "", "UTF-8 bytes of the statements of one transaction. Environment: NERVIX_TRANSACTION_MAX_SOURCE_BYTES")
-	flags.IntVarP(&s.TransactionMaxOpen, "transaction-max-open", "", s.TransactionMaxOpen, "OPEN and COMMITTING transactions in the cluster. Environment: NERVIX_TRANSACTION_MAX_OPEN")
-	flags.IntVarP(&s.TransactionMaxOpenPerOwner, "transaction-max-open-per-owner", "", s.TransactionMaxOpenPerOwner, "OPEN and COMMITTING transactions of one user. Environment: NERVIX_TRANSACTION_MAX_OPEN_PER_OWNER")
+	flags.IntVarP(&s.TransactionMaxStatements, "transaction-max-statements", "", s.TransactionMaxStatements, "Maximum number of statements in one transaction. Environment: NERVIX_TRANSACTION_MAX_STATEMENTS")
+	flags.VarP(&s.TransactionMaxSourceBytes, "transaction-max-source-bytes", "", "Maximum size of the statements of one transaction, in UTF-8. Environment: NERVIX_TRANSACTION_MAX_SOURCE_BYTES")
+	flags.IntVarP(&s.TransactionMaxOpen, "transaction-max-open", "", s.TransactionMaxOpen, "Maximum number of OPEN and COMMITTING transactions in the cluster. Environment: NERVIX_TRANSACTION_MAX_OPEN")
+	flags.IntVarP(&s.TransactionMaxOpenPerOwner, "transaction-max-open-per-owner", "", s.TransactionMaxOpenPerOwner, "Maximum number of OPEN and COMMITTING transactions of one user. Environment: NERVIX_TRANSACTION_MAX_OPEN_PER_OWNER")
 	flags.DurationVarP(&s.TransactionTombstoneRetention, "transaction-tombstone-retention", "", s.TransactionTombstoneRetention, "Time a finished transaction can be inspected. Environment: NERVIX_TRANSACTION_TOMBSTONE_RETENTION")
-	flags.DurationVarP(&s.CommandRetryValidity, "command-retry-validity", "", s.CommandRetryValidity, "Time a command may be repeated under its reference, and its result be read after it finished. Environment: NERVIX_COMMAND_RETRY_VALIDITY")
-	flags.IntVarP(&s.CommandHistoryCapacity, "command-history-capacity", "", s.CommandHistoryCapacity, "Applying, finished and expired executions the cluster keeps. Environment: NERVIX_COMMAND_HISTORY_CAPACITY")
-	flags.DurationVarP(&s.ShutdownTimeout, "shutdown-timeout", "", s.ShutdownTimeout, "Single deadline of graceful shutdown, from the first stop request. Environment: NERVIX_SHUTDOWN_TIMEOUT")
-	flags.DurationVarP(&s.DrainTimeout, "drain-timeout", "", s.DrainTimeout, "Time shutdown gives moving ownership and completing work in place together. Environment: NERVIX_DRAIN_TIMEOUT")
-	flags.DurationVarP(&s.EntityGateTimeout, "entity-gate-timeout", "", s.EntityGateTimeout, "Time an entity pause has to drain behind its gates; afterwards the change is not applied and the old graph resumes. Environment: NERVIX_ENTITY_GATE_TIMEOUT")
-	flags.DurationVarP(&s.AlterationDrainTimeout, "alteration-drain-timeout", "", s.AlterationDrainTimeout, "Time a domain pause has to drain; afterwards the change is not applied and the old graph resumes. STOP and rebuilds wait as long and then acknowledge negatively what is left. Environment: NERVIX_ALTERATION_DRAIN_TIMEOUT")
-	flags.StringVarP(&s.LogLevel, "log-level", "", s.LogLevel, "Least severe log lines written. Environment: NERVIX_LOG_LEVEL")
-	flags.StringVarP(&s.LogFormat, "log-format", "", s.LogFormat, "Form of the log lines on standard error. Environment: NERVIX_LOG_FORMAT")
+	flags.DurationVarP(&s.CommandRetryValidity, "command-retry-validity", "", s.CommandRetryValidity, "Time for which a client can retry a command under its reference, and can read the result of a finished command. Environment: NERVIX_COMMAND_RETRY_VALIDITY")
+	flags.IntVarP(&s.CommandHistoryCapacity, "command-history-capacity", "", s.CommandHistoryCapacity, "Maximum number of running, finished and expired commands that the cluster remembers. Environment: NERVIX_COMMAND_HISTORY_CAPACITY")
+	flags.DurationVarP(&s.ShutdownTimeout, "shutdown-timeout", "", s.ShutdownTimeout, "Time after the first stop signal at which the server exits, even if its shutdown is not finished. Environment: NERVIX_SHUTDOWN_TIMEOUT")
+	flags.DurationVarP(&s.DrainTimeout, "drain-timeout", "", s.DrainTimeout, "Time that a shutdown has to move steps to other nodes and to finish the rows in flight. Environment: NERVIX_DRAIN_TIMEOUT")
+	flags.DurationVarP(&s.EntityGateTimeout, "entity-gate-timeout", "", s.EntityGateTimeout, "Time that paused steps have to drain during a change or a move. After that time the change is refused, and the old graph continues. Environment: NERVIX_ENTITY_GATE_TIMEOUT")
+	flags.DurationVarP(&s.AlterationDrainTimeout, "alteration-drain-timeout", "", s.AlterationDrainTimeout, "Time that a paused domain has to drain. After that time the change is refused, and the old graph continues. STOP and rebuilds wait equally long, and then fail the remaining rows. Environment: NERVIX_ALTERATION_DRAIN_TIMEOUT")
+	flags.StringVarP(&s.LogLevel, "log-level", "", s.LogLevel, "Lowest severity that is logged. Environment: NERVIX_LOG_LEVEL")
+	flags.StringVarP(&s.LogFormat, "log-format", "", s.LogFormat, "Format of the log lines on standard error. Environment: NERVIX_LOG_FORMAT")
 }
 
 // Load takes the environment twin of every flag that was not given; an empty variable counts as

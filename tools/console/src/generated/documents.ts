@@ -505,7 +505,7 @@ export interface Change {
   name: string;
   /** More for people. */
   note?: string;
-  /** The lines of the definition, each behind '+ ', '- ' or two blanks. CONFIG values are masked. */
+  /** The lines of the definition, each prefixed with '+ ', '- ' or two spaces. CONFIG values are masked. */
   diff?: string[];
 }
 
