@@ -60,7 +60,7 @@ PART = $(SUITE) part $@ $(TESTFLAGS)
 JOBS ?= $(shell expr $$(getconf _NPROCESSORS_ONLN) + 1)
 
 test: build ## Test every package of the product that needs no other system, or PACKAGES; THOROUGH=1 runs all cases of each test
-	$(if $(PACKAGES),$(TEST) $(PACKAGES),$(PART)) -p=$(JOBS) $(if $(THOROUGH),-count=1)
+	RAPID_CHECKS=$(if $(THOROUGH),100,15) $(if $(PACKAGES),$(TEST) $(PACKAGES),$(PART)) -p=$(JOBS) $(if $(THOROUGH),-count=1)
 
 full: ## Install and run what .ci/run leaves out, except for soaks and long series of kills
 	./.ci/run full
@@ -156,7 +156,7 @@ scenarios-on-three: build ## Run the scenarios of one node on three; SCENARIOFLA
 CONCURRENT = $(sort $(dir $(shell git grep -lE '^[[:space:]]*go |\.Go\b' -- 'cmd/*.go' 'controlplane/*.go' 'runtime/*.go' ':!*_test.go')))
 # The detector needs each path only once, and makes it ten times slower, so it runs no sweeps.
 race: ## Run the packages that start goroutines under the race detector; CORE=1 runs only the core of the data plane
-	THOROUGH= CGO_ENABLED=1 $(TEST) -race $(if $(CORE),$(addprefix ./runtime/,ack relay node execution forward replica),$(addprefix ./,$(CONCURRENT)))
+	THOROUGH= RAPID_CHECKS=15 CGO_ENABLED=1 $(TEST) -race $(if $(CORE),$(addprefix ./runtime/,ack relay node execution forward replica),$(addprefix ./,$(CONCURRENT)))
 
 stores: build ## Open the stores that the releases wrote
 	go run ./tools/test/compat -bin $(BIN) -built 0

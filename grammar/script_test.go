@@ -9,6 +9,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/grammar"
+	"nervix/tools/harness/effort"
 )
 
 // script repeats the statements of the corpus until it holds the given number of them.
@@ -33,7 +34,7 @@ func script(tb testing.TB, statements int) string {
 func TestHostileTexts(t *testing.T) {
 	const much = 1 << 20
 	where := func(text string) string { return "CREATE SUBSCRIPTION s TO r WHERE " + text }
-	for name, test := range map[string]struct {
+	for name, test := range effort.SampleMap(7, map[string]struct {
 		text string
 		code failure.Code
 	}{
@@ -66,7 +67,7 @@ func TestHostileTexts(t *testing.T) {
 		"semicolons": {strings.Repeat(";", much) + "@", failure.CodeLexicalError},
 		"comments":   {strings.Repeat("// ;'\n", much/8) + "@", failure.CodeLexicalError},
 		"statements": {strings.Repeat("STOP;", much/4), failure.CodeTooManyStatements},
-	} {
+	}) {
 		t.Run(name, func(t *testing.T) {
 			var before, after runtime.MemStats
 			runtime.ReadMemStats(&before)

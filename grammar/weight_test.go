@@ -9,15 +9,16 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/grammar"
+	"nervix/tools/harness/effort"
 )
 
 // Each of these texts of 8 MiB would keep more than a gigabyte.
 func TestRequestsAreBounded(t *testing.T) {
-	for name, filter := range map[string]string{
+	for name, filter := range effort.SampleMap(3, map[string]string{
 		"wide": "f(" + strings.Repeat("1,", 30_000) + "1)",
 		"deep": strings.Repeat("a+", 450) + "1",
 		"both": strings.Repeat("f(", 450) + strings.Repeat("1,", 120_000) + "1" + strings.Repeat(")", 450),
-	} {
+	}) {
 		text := "CREATE SUBSCRIPTION s TO r WHERE " + filter + ";"
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)

@@ -15,6 +15,7 @@ import (
 	"github.com/zeebo/blake3"
 
 	"nervix/generated/failure"
+	"nervix/tools/harness/effort"
 )
 
 var (
@@ -90,7 +91,7 @@ func TestAnyChangedByteOrCutIsRefused(t *testing.T) {
 			t.Fatalf("at byte %d: %v", at, err)
 		}
 	}
-	for at := range data {
+	for at := 0; at < len(data); at += effort.Times(11, 1) {
 		changed := slices.Clone(data)
 		changed[at] ^= 1 << (at % 8)
 		refused(changed, at)

@@ -19,6 +19,7 @@ import (
 	"nervix/controlplane/session/sessiontest"
 	"nervix/generated/failure"
 	wire "nervix/generated/session"
+	"nervix/tools/harness/effort"
 )
 
 // exchange is a request that a scripted server expects, and its answer.
@@ -181,8 +182,16 @@ func TestDeadlinesHoldWhileTheStreamIsFull(t *testing.T) {
 		c := dial(t, config)
 		muted.Store(true)
 		began := time.Now()
-		require.ErrorIs(t, outcome(t, c, strings.Repeat("x", 1<<19)), context.DeadlineExceeded)
-		require.Equal(t, patience, time.Since(began))
+		// The deadline comes before the client gives the silent connection up.
+		const deadline = 10 * time.Second
+		ctx, cancel := context.WithTimeout(t.Context(), deadline)
+		defer cancel()
+		result, err := c.Execute(ctx, strings.Repeat("x", 1<<19))
+		if err == nil {
+			err = result.Err()
+		}
+		require.ErrorIs(t, err, context.DeadlineExceeded)
+		require.Equal(t, deadline, time.Since(began))
 		keepsDeadlines(t, c)
 	})
 }
@@ -290,7 +299,7 @@ func (b *brittle) Write(p []byte) (int, error) { b.use(); return b.Conn.Write(p)
 
 // gRPC moves a stream to another connection when the first breaks during the login. The session then works or fails.
 func TestALoginOverBreakingConnectionsNeverHangs(t *testing.T) {
-	for i := 0; i < 100 && !t.Failed(); i++ {
+	for i := 0; i < effort.Times(10, 100) && !t.Failed(); i++ {
 		loginsThatBreak(t)
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/generated/failure"
+	"nervix/tools/harness/effort"
 )
 
 // cutter clones a crashable file system at random operations, as a power cut at that operation
@@ -87,7 +88,8 @@ func newCutter(seed uint64, odds, limit int) *cutter {
 // Whatever the write operation a power cut falls on, every acknowledged command survives it exactly
 // once and in its acknowledged order, and the member goes on (CP-021, CP-023, CP-024).
 func TestPowerCutsLoseNoAcknowledgedCommand(t *testing.T) {
-	const seeds, cutsPerSeed = 4, 75
+	const cutsPerSeed = 75
+	seeds := effort.Times(1, 4)
 	for seed := range uint64(seeds) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			c := newCutter(seed, 6, cutsPerSeed)

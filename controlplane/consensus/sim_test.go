@@ -362,7 +362,7 @@ func simulate(t *testing.T, seed uint64, steps int) (*world, uint64) {
 // the same sequence, keep every acknowledged command and answer no read from the past.
 func TestSimulatedCluster(t *testing.T) {
 	var total world
-	seeds := effort.Times(3, 30)
+	seeds := effort.Times(1, 30)
 	for seed := range uint64(seeds) {
 		t.Run(fmt.Sprintf("seed %d", seed), func(t *testing.T) {
 			w, _ := simulate(t, seed, 8000)

@@ -22,6 +22,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/record"
 	"nervix/grammar"
+	"nervix/tools/harness/effort"
 )
 
 func login(t *testing.T, server *sessiontest.Server, user, password string) *client.Client {
@@ -74,12 +75,12 @@ func TestEveryStatementWithEveryRight(t *testing.T) {
 	require.Len(t, needs, len(routes))
 	files := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(files, "a"), nil, 0o600))
-	for grant, reaches := range map[string]int{
+	for grant, reaches := range effort.SampleMap(4, map[string]int{
 		"":                       0,
 		"READ ON DOMAIN foreign": 0, "CHANGE ON DOMAIN foreign": 0, "ADMIN ON DOMAIN foreign": 0,
 		"READ ON DOMAIN d": 1, "CHANGE ON DOMAIN d": 2, "ADMIN ON DOMAIN d": 3,
 		"READ ON CLUSTER": 1, "CHANGE ON CLUSTER": 2, "ADMIN ON CLUSTER": 4,
-	} {
+	}) {
 		t.Run(grant, func(t *testing.T) {
 			admin, ann := withAnn(t, start(t))
 			if grant != "" {

@@ -13,6 +13,7 @@ import (
 	"nervix/controlplane/state"
 	"nervix/generated/model"
 	"nervix/generated/statement"
+	"nervix/tools/harness/effort"
 )
 
 const (
@@ -59,7 +60,7 @@ func drawStatement(random *rand.Rand, group int) string {
 func TestDraftAnswersLikeTheWholePlan(t *testing.T) {
 	views := []*state.View{view(t, draftBase), view(t, draftBase+"START;")}
 	levels := map[model.Level]int{}
-	for seed := range 450 {
+	for seed := range effort.Times(60, 450) {
 		random := rand.New(rand.NewPCG(uint64(seed), 0))
 		in := inputs(views[min(1, random.IntN(4))], true)
 		in.PlainOnly = random.IntN(2) == 0

@@ -12,6 +12,7 @@ import (
 	"nervix/grammar"
 	"nervix/grammar/completion"
 	"nervix/grammar/follow"
+	"nervix/tools/harness/effort"
 )
 
 // contexts are clauses that read scopes which the shortest sentence with an expression does not.
@@ -43,7 +44,7 @@ func TestOffersCoverTheGrammar(t *testing.T) {
 	w := &walker{t: t, network: newNetwork(), tried: map[string]bool{}, offers: map[string][]completion.Suggestion{}, walked: map[string]string{}}
 	branches := w.network.branches()
 	taken := 0
-	for _, b := range branches {
+	for _, b := range effort.Sample(20, branches) {
 		pieces := w.network.through(b)
 		missing := w.follow(pieces)
 		if _, scoped := model.ParseScope(missing[strings.LastIndex(missing, " ")+1:]); scoped {
@@ -57,7 +58,7 @@ func TestOffersCoverTheGrammar(t *testing.T) {
 	}
 	t.Logf("%d of %d alternatives taken, %d offers followed to an end", taken, len(branches), len(w.tried))
 	require.Greater(t, len(branches), 3000)
-	require.Greater(t, len(w.tried), 3000)
+	require.Greater(t, len(w.tried), effort.Times(150, 3000))
 }
 
 // elsewhere follows a branch of an expression in other clauses.

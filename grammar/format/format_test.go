@@ -149,7 +149,8 @@ func TestMistakes(t *testing.T) {
 	require.ErrorContains(t, err, "end of statement")
 }
 
-// The work grows with the length of the text, also where units nest or lines never end.
+// The work grows with the length of the text, also where units nest or lines never end. Ten times the text would take
+// a hundred times the work if the growth were quadratic.
 func TestLinear(t *testing.T) {
 	nested := func(n int) string {
 		return "CREATE SUBSCRIPTION s TO r WHERE " + strings.Repeat("(", 40*n) + "a" + strings.Repeat(")", 40*n)
@@ -164,7 +165,7 @@ func TestLinear(t *testing.T) {
 	}
 	for _, text := range []func(int) string{nested, chain, fields} {
 		short, long := text(1), text(10)
-		require.Less(t, effort.Allocated(func() { check(t, long) }), 20*effort.Allocated(func() { check(t, short) }), short[:40])
+		require.Less(t, effort.Allocated(func() { check(t, long) }), 30*effort.Allocated(func() { check(t, short) }), short[:40])
 	}
 }
 

@@ -19,6 +19,7 @@ import (
 	"nervix/generated/operation"
 	"nervix/runtime/ack"
 	"nervix/runtime/batch"
+	"nervix/tools/harness/effort"
 )
 
 var plain = Shape{Schema: rowSchema}
@@ -175,7 +176,7 @@ func TestProgressComesFromTheNodeThatHoldsTheRows(t *testing.T) {
 			tracker.Alive()
 			return root.Silence() - min(before, root.Silence())
 		}
-		require.Zero(w, silence(time.Hour))
+		require.Zero(w, silence(time.Duration(effort.Times(5, 60))*time.Minute))
 		w.Cut("a", "b")
 		require.Equal(w, 14*time.Second, silence(14*time.Second))
 		require.False(w, ended(root.Done()))

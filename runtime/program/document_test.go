@@ -12,6 +12,7 @@ import (
 	"nervix/generated/datatype"
 	"nervix/generated/function"
 	"nervix/generated/revision"
+	"nervix/tools/harness/effort"
 )
 
 // documentCall is a call whose arguments are the only column, written as "", and constant texts.
@@ -103,7 +104,7 @@ var manyDocuments = slices.Repeat([]string{`{"id":7,"a":{"n":1234,"tags":["x","y
 func TestDocumentFunctionsAllocateNothingPerRow(t *testing.T) {
 	var m Machine
 	for _, call := range documentCalls {
-		compiled, frame := overDocuments(t, []documentCall{call}, manyDocuments)
+		compiled, frame := overDocuments(t, []documentCall{call}, manyDocuments[:effort.Times(512, len(manyDocuments))])
 		require.Less(t, testing.AllocsPerRun(2, func() { compiled.compute(&m, frame) }), float64(frame.Rows/10), call.id.String())
 	}
 }

@@ -18,11 +18,12 @@ import (
 
 	"nervix/runtime/clock"
 	"nervix/runtime/store/nodestate"
+	"nervix/tools/harness/effort"
 )
 
 var (
 	firstSeed = flag.Uint64("first", 1, "the first seed of the faults")
-	seedCount = flag.Uint64("seeds", 2, "how many seeds of faults run; make simulation runs more")
+	seedCount = flag.Uint64("seeds", effort.Times[uint64](1, 2), "how many seeds of faults run; make simulation runs more")
 )
 
 // points are those that every seed visits.

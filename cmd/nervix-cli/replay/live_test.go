@@ -27,6 +27,7 @@ import (
 	"nervix/runtime/execution/offline"
 	"nervix/runtime/pause"
 	"nervix/runtime/report"
+	"nervix/tools/harness/effort"
 )
 
 // frame is a graph around one node, which reads the relay events and fills results.
@@ -304,12 +305,12 @@ func behindAHiddenTime() (records []timed) {
 func TestAReplayGivesWhatALiveRunGives(t *testing.T) {
 	seed := 0
 	for _, node := range slices.Sorted(maps.Keys(timedNodes)) {
-		for _, name := range slices.Sorted(maps.Keys(settings)) {
+		for _, name := range effort.Sample(2, slices.Sorted(maps.Keys(settings))) {
 			if racing(timedNodes[node], settings[name]) {
 				continue
 			}
 			files := [][]timed{behindAHiddenTime()}
-			for range 4 {
+			for range effort.Times(1, 4) {
 				files, seed = append(files, rapid.Custom(drawRecords).Example(seed)), seed+1
 			}
 			t.Run(node+", "+name, func(t *testing.T) {

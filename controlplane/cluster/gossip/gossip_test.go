@@ -12,6 +12,7 @@ import (
 
 	"nervix/generated/failure"
 	"nervix/generated/message"
+	"nervix/tools/harness/effort"
 )
 
 // world has processes whose names are their numbers.
@@ -133,7 +134,7 @@ func TestAStaleCopyBringsNoDeletedKeyBack(t *testing.T) {
 }
 
 func TestLostRepeatedAndLateMessagesEndInAgreement(t *testing.T) {
-	for seed := range uint64(100) {
+	for seed := range effort.Times[uint64](10, 100) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			w := newWorld(t, seed, 4)
 			sent := []*message.Gossip{{}}

@@ -17,6 +17,7 @@ import (
 	"nervix/generated/record"
 	"nervix/generated/statement"
 	"nervix/grammar"
+	"nervix/tools/harness/effort"
 )
 
 // judge returns the message of a refusal and the text that it points at; nothing for a statement within the bounds.
@@ -60,7 +61,7 @@ func TestExtremeNumbersInAllStatements(t *testing.T) {
 	number, refused := regexp.MustCompile(`\b\d[\w.]*`), 0
 	for _, source := range regexp.MustCompile(`(?m)^// P.*$`).Split(string(corpus), -1) {
 		for _, span := range number.FindAllStringIndex(source, -1) {
-			for _, extreme := range extremes {
+			for _, extreme := range effort.Sample(3, extremes) {
 				text := source[:span[0]] + extreme + source[span[1]:]
 				request, _ := grammar.Parse(text) // what the grammar refuses has no statements
 				for _, parsed := range request.Statements {
@@ -80,7 +81,7 @@ func TestExtremeNumbersInAllStatements(t *testing.T) {
 			}
 		}
 	}
-	require.Greater(t, refused, 200)
+	require.Greater(t, refused, effort.Times(50, 200))
 }
 
 func TestLower(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/grammar"
+	"nervix/tools/harness/effort"
 )
 
 const jaqCodec = "CREATE CODEC c FROM JSON TO SCHEMA s WITH JAQ TRANSFORMATIONS ON INGESTION '%s';"
@@ -25,7 +26,7 @@ func judgeProgram(t *testing.T, form, program string) string {
 
 func TestJaqProgramsThatWouldExhaustTheCompilerAreRefused(t *testing.T) {
 	const operations = "a jaq program must not exceed 32768 operations together with the others of its statement"
-	for _, shape := range [][3]string{
+	for _, shape := range effort.Sample(6, [][3]string{
 		{".+", ".", ""},
 		{"1,", "1", ""},
 		{".|", ".", ""},
@@ -38,7 +39,7 @@ func TestJaqProgramsThatWouldExhaustTheCompilerAreRefused(t *testing.T) {
 		{"def f:1;", "1", ""},
 		{"1 as $a|", "1", ""},
 		{"try ", "1", ""},
-	} {
+	}) {
 		for count, want := range map[int]string{4000: "", 33_000: operations} {
 			program := strings.Repeat(shape[0], count) + shape[1] + strings.Repeat(shape[2], count)
 			require.Equal(t, want, judgeProgram(t, jaqCodec, program), shape)

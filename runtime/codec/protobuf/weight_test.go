@@ -8,6 +8,7 @@ import (
 	"google.golang.org/protobuf/encoding/protowire"
 
 	"nervix/runtime/codec/document"
+	"nervix/tools/harness/effort"
 )
 
 func TestManyEmptyMessagesAreTooHeavy(t *testing.T) {
@@ -17,7 +18,7 @@ extend M { repeated M more = 5; }`, "M")
 	many := func(part string) []byte { return bytes.Repeat([]byte(part), 8<<20/len(part)) }
 	most := document.MaximumWeight(8 << 20)
 	boxed := protowire.AppendBytes([]byte{0x22}, protowire.AppendBytes([]byte("\x0a\x03x/M\x12"), many("\x0a\x00")))
-	for i, payload := range [][]byte{many("\x0a\x00"), many("\x1b\x1c"), many("\x2a\x00"), boxed} {
+	for i, payload := range effort.Sample(4, [][]byte{many("\x0a\x00"), many("\x1b\x1c"), many("\x2a\x00"), boxed}) {
 		require.Greater(t, f.Weigh(payload), most, i)
 	}
 	require.Less(t, f.Weigh(many("\x0a\x12\x12\x10an ordinary text")), most)

@@ -18,6 +18,7 @@ import (
 	"nervix/generated/failure"
 	"nervix/generated/sample"
 	"nervix/runtime/store/database/databasetest"
+	"nervix/tools/harness/effort"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -61,7 +62,7 @@ func fill(db *DB, acknowledged *atomic.Int64) error {
 
 // Each operation on a journal, a manifest, a mark or the directory fails once, in a run of its own.
 func TestOneFailureLosesNothingAcknowledged(t *testing.T) {
-	for point := int64(1); ; point++ {
+	for point := int64(1); ; point += int64(effort.Times(7, 1)) {
 		memory := vfs.NewCrashableMem()
 		var left, acknowledged atomic.Int64
 		db := open(t, on(errorfs.Wrap(memory, errorfs.InjectorFunc(func(op errorfs.Op) error {

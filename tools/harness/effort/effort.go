@@ -1,8 +1,10 @@
 package effort
 
 import (
+	"maps"
 	"os"
 	"runtime"
+	"slices"
 	"strconv"
 	"time"
 )
@@ -17,6 +19,23 @@ func Times[N int | uint64](usual, thorough N) N {
 		return thorough
 	}
 	return usual
+}
+
+// Sample returns every nth of a table of cases, beginning with the first, or all cases under THOROUGH=1.
+func Sample[T any](n int, cases []T) (chosen []T) {
+	for i := 0; i < len(cases); i += Times(n, 1) {
+		chosen = append(chosen, cases[i])
+	}
+	return chosen
+}
+
+// SampleMap is Sample for cases with names, which it counts in the order of the names.
+func SampleMap[T any](n int, cases map[string]T) map[string]T {
+	chosen := map[string]T{}
+	for _, name := range Sample(n, slices.Sorted(maps.Keys(cases))) {
+		chosen[name] = cases[name]
+	}
+	return chosen
 }
 
 // Allocated returns the bytes that a function allocates. Unlike its time, that measure of work is the same on every
