@@ -162,6 +162,7 @@ stores: build ## Open the stores that the releases wrote
 	go run ./tools/test/compat -bin $(BIN) -built 0
 
 compat: build ## Show that what was stored with a release, and written against one, goes on working; BUILT=1 builds only the latest release
+	[ "$$(git rev-parse --is-shallow-repository)" = false ] || git fetch --quiet --unshallow # Releases are built from their commits.
 	go build -o $(BIN)/ ./tools/test/compat ./tools/test/compat/customer
 	$(BIN)/compat -bin $(BIN) $(if $(BUILT),-built $(BUILT))
 	grep -v '^#' tools/test/compat/releases.txt | cat -n | tail -n +$$(($$(cat spec/released/build) - 1)) | tail -n $(or $(BUILT),2) | while read -r number commit; do \

@@ -4,6 +4,7 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -71,7 +72,9 @@ func TestHostileTexts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var before, after runtime.MemStats
 			runtime.ReadMemStats(&before)
+			began := time.Now()
 			_, err := grammar.Parse(test.text)
+			require.Less(t, time.Since(began), effort.Patience, "a quadratic scan of these texts takes far longer")
 			require.ErrorIs(t, err, test.code)
 			require.LessOrEqual(t, len(leaves(err)), 100)
 			require.Less(t, len(err.Error()), 100_000)

@@ -23,10 +23,7 @@ func (s store) lock() (io.Closer, error) {
 		return nil, database.Unavailable(s.root, err)
 	}
 	name := filepath.Join(s.root, lockName)
-	file, err := s.open(name)
-	if err == nil {
-		err = file.Close()
-	}
+	err = s.mark(name)
 	if err != nil {
 		return nil, database.Unavailable(s.root, err)
 	}
@@ -41,6 +38,15 @@ func (s store) lock() (io.Closer, error) {
 // open returns a small file of the store, which it creates if needed.
 func (s store) open(path string) (vfs.File, error) {
 	return private(s.fs.OpenReadWrite(path, vfs.WriteCategoryUnspecified))
+}
+
+// mark creates an empty file of the store. Unlike write, it never removes a file that exists, so no crash loses the mark.
+func (s store) mark(path string) error {
+	file, err := s.open(path)
+	if err != nil {
+		return err
+	}
+	return file.Close()
 }
 
 // write replaces a small file of the store, and does not sync it.

@@ -123,7 +123,7 @@ func (s *Server) openLog(ctx context.Context, config consensus.Config) (*consens
 func (s *Server) requireWholeState(damage error) error {
 	note := filepath.Join(s.config.store.state, "INCOMPLETE")
 	if !s.state.Whole() {
-		damage = errors.Join(damage, s.config.store.write(note, nil))
+		damage = errors.Join(damage, s.config.store.mark(note))
 	} else if _, err := s.config.store.fs.Stat(note); err != nil {
 		return nil
 	}

@@ -58,7 +58,7 @@ func (s store) markStrict() error {
 	if s.exists() {
 		return nil
 	}
-	if err := s.write(filepath.Join(s.root, strictName), nil); err != nil {
+	if err := s.mark(filepath.Join(s.root, strictName)); err != nil {
 		return database.Unavailable(s.root, err)
 	}
 	return nil

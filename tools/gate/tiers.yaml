@@ -63,7 +63,7 @@
   when: [.]
   sample: CORE=1
   lane: computing
-  debian: [build-essential]
+  debian: [bsdutils, build-essential, mariadb-server, mosquitto, postgresql, prometheus, python3-zmq, redis-server]
 - target: check-modules
   tier: full
   when: [go.mod, go.sum, tools/bench/go.mod, tools/pack/go.mod, tools/gate/vulnerability]

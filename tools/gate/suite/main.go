@@ -53,6 +53,9 @@ func run(arguments []string) error {
 }
 
 func printPlan(tier string) error {
+	if tier != "ci" && tier != "full" {
+		return fmt.Errorf("there is no plan for %q, only for ci and full", tier)
+	}
 	t, err := loadTiers(".")
 	if err != nil {
 		return err
