@@ -21,9 +21,6 @@ import (
 	"nervix/tools/harness/localcluster"
 )
 
-// progressPatience bounds the wait for a few commands, an election included.
-const progressPatience = 45 * time.Second
-
 var clusterKills = flag.Int("cluster-kills", effort.Kills(2), "how many processes the crash test of a cluster kills")
 
 // TestClusterKillsLoseAndRepeatNothing kills nodes at random moments while three clients give commands. It kills
@@ -203,7 +200,7 @@ func (l *commandLoad) await(commands int64) {
 	for _, w := range l.writers {
 		goals[w] = w.count.Load() + commands
 	}
-	ctx, cancel := context.WithTimeout(l.failed, progressPatience)
+	ctx, cancel := context.WithTimeout(l.failed, patience)
 	defer cancel()
 	err := l.c.Until(ctx, func() (stuck error) {
 		for w, goal := range goals {

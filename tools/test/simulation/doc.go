@@ -9,6 +9,9 @@
 // A kill is a power cut: the disk keeps what was synced, and no write is ever torn. Nothing can halt a goroutine, so
 // a frozen process, signals, real disks and upgrades are left to tools/test/scenario.
 //
+// The tests of controlplane/rollout keep a world of their own. They script the log and the probes, as no cluster would
+// let them, and would take more than twice the time with real ones.
+//
 // # Scenarios
 //
 // The files scenario*_test.go show elections, timeouts and handoffs as a user sees them, through sessions and posts.

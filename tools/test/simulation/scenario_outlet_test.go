@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"nervix/controlplane/server"
+	"nervix/generated/driver"
 	"nervix/runtime/connector"
 	"nervix/runtime/connector/application"
 	"nervix/runtime/connector/intake"
@@ -23,14 +24,16 @@ type outlets struct {
 	made  int
 }
 
-// connect lets the emitters of a process that write TO HTTP reach the outlets.
+// connect lets the emitters of a process that write TO HTTP reach the outlets. Endpoints and programs are the shipped ones.
 func (all *outlets) connect(p *simulation.Process, config *server.Config) {
 	open := func(_ context.Context, config connector.SinkConfig) (connector.Sink, error) {
 		found, _ := all.byURL.Load(connector.SettingsOf(config.Client).Get("endpoint"))
 		return sink{found.(*outlet), p}, nil
 	}
-	config.Connectors = func(table *intake.Table, _ *application.Table) connector.Registry {
-		return connector.Registry{intake.Name: intake.System(table), "HTTP": {OpenSink: open}}
+	config.Connectors = func(table *intake.Table, clients *application.Table) connector.Registry {
+		return connector.Registry{
+			intake.Name: intake.System(table), driver.HTTP: {OpenSink: open}, driver.Client: {OpenSource: clients.OpenSource, OpenSink: clients.OpenSink},
+		}
 	}
 }
 

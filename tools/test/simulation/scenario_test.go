@@ -179,7 +179,10 @@ func (c *running) dial(config client.Config) (*client.Client, error) {
 		all = append(all, n.Settings.GRPCListen)
 	}
 	config.Address, config.Domain = cmp.Or(config.Address, strings.Join(all, ",")), c.domain
-	config.User, config.Dial = "admin", c.Connect
+	config.User = "admin"
+	if config.Dial == nil {
+		config.Dial = c.Connect
+	}
 	return client.Dial(c.ctx, config)
 }
 
