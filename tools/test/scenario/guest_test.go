@@ -7,6 +7,7 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"os/exec"
@@ -310,7 +311,11 @@ func TestStateOfAGuestMovesWithItsStep(t *testing.T) {
 // TestSpinningGuestDisturbsNoNode spins on the leader for longer than the others would wait for its heartbeat, while
 // that collects garbage.
 func TestSpinningGuestDisturbsNoNode(t *testing.T) {
-	c := startTotalling(t, startCluster(t, electing), "MAX FUEL 1000000000", "MAX FUEL 1000000000000000000")
+	// No timeout ends the STOP below, so it completes only if it interrupts the guest.
+	config := electing
+	config.Settings = map[string]string{"drain-timeout": "1h", "shutdown-timeout": "2h"}
+	maps.Copy(config.Settings, electing.Settings)
+	c := startTotalling(t, startCluster(t, config), "MAX FUEL 1000000000", "MAX FUEL 1000000000000000000")
 	leader := c.settle()
 	if c.owner() != leader {
 		c.run("RELOCATE WASM PROCESSOR total ONTO NODE " + leader.Name + " IGNORE PREFERENCES;")
@@ -325,10 +330,7 @@ func TestSpinningGuestDisturbsNoNode(t *testing.T) {
 		require.Equal(t, term, c.status(n).Term)
 	}
 	s := c.session(client.Config{Address: leader.Session})
-	began := time.Now()
 	completed(t, c.ctx, s, "STOP;")
-	t.Log("STOP took", time.Since(began))
-	require.Less(t, time.Since(began), 10*time.Second)
 }
 
 // awaitValues returns the different values of a topic once there are so many.

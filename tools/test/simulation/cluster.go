@@ -65,6 +65,9 @@ func New(t *testing.T, config Config) *Cluster {
 
 func (c *Cluster) close() {
 	for _, p := range c.processes {
+		if p.Ended() && !p.awaited.Load() {
+			c.t.Errorf("%s has ended by itself: %v", p.Node.Name, p.Wait())
+		}
 		p.Kill()
 	}
 	c.running.Wait()

@@ -5,6 +5,7 @@ import (
 	"context"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -29,6 +30,8 @@ type Process struct {
 	disk    *vfs.MemFS
 	stop    context.CancelFunc
 	ending  sync.Once
+	// awaited is set once the test has ended the process or waits for its end. Any other end fails the test.
+	awaited atomic.Bool
 	// ready, ended and returned are closed when the domains are up, when the process is gone, and when Run has returned err.
 	ready, ended, returned chan struct{}
 	err                    error
@@ -98,6 +101,7 @@ func (p *Process) Kill() { p.PowerOff(vfs.CrashCloneCfg{}) }
 // PowerOff ends the process without any warning. The disk loses writes even if the process has exited, unless a later one
 // has it. PowerOff does not wait, so a hook may call it.
 func (p *Process) PowerOff(crash vfs.CrashCloneCfg) {
+	p.awaited.Store(true)
 	// The sockets go first, so that nobody hears of a write that the copy of the disk lacks.
 	p.end()
 	if p.Node.Process() == p && p.Node.disk.Load() == p.disk {
@@ -121,6 +125,7 @@ func (p *Process) Stop() error {
 
 // Wait returns what the server has ended with, once all its parts are closed.
 func (p *Process) Wait() error {
+	p.awaited.Store(true)
 	<-p.returned
 	return p.err
 }
