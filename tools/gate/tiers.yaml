@@ -2,6 +2,7 @@
 #
 # tier      test: `make test`, which .ci/run calls too. ci: every run of .ci/run. full: `make full`. own: only when asked for.
 # when      .ci/run also runs this part of `make full` if a file below one of these paths has changed; "." means always.
+#           Files that only describe, which are *.md and doc.go, do not count.
 # sample    variables of make by which .ci/run shortens this part of `make full`.
 # lane      The lanes "waiting" and "computing" run beside each other, after the parts that have no lane.
 # debian    packages that .ci/run and `make full` install first.
@@ -55,7 +56,7 @@
 
 - target: simulation
   tier: full
-  when: [.]
+  when: [controlplane/cluster, controlplane/consensus, controlplane/rollout, runtime/forward, runtime/replica, tools/test/simulation]
   sample: SAMPLE=3
   lane: computing
 - target: race
@@ -130,7 +131,7 @@
       run: ^TestNodeTestsOfONNX$
 - target: duckdb
   tier: full
-  when: [tools/test/duckdb, runtime/program, runtime/node/window]
+  when: [tools/test/duckdb]
   lane: computing
   tests:
     - packages: [./tools/test/duckdb]

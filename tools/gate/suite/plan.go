@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path"
 	"slices"
 	"strings"
 )
@@ -42,7 +43,9 @@ func (t *tiers) plan(out io.Writer, tier string, changed []string) {
 
 func (p part) calledFor(changed []string) bool {
 	return slices.ContainsFunc(p.When, func(folder string) bool {
-		return folder == "." || slices.ContainsFunc(changed, func(file string) bool { return below(file, folder) && !strings.HasSuffix(file, ".md") })
+		return folder == "." || slices.ContainsFunc(changed, func(file string) bool {
+			return below(file, folder) && path.Ext(file) != ".md" && path.Base(file) != "doc.go"
+		})
 	})
 }
 

@@ -76,7 +76,7 @@ func TestThePlanFollowsTheChangeAndNamesWhatItLeavesOut(t *testing.T) {
 		tiers.plan(&out, tier, changed)
 		return strings.TrimSuffix(strings.Replace(out.String(), "left make soak, which runs only when asked for\n", "left soak\n", 1), "\n")
 	}
-	require.Equal(t, "alone test\nleft make server, since nothing has changed in a/b\nalone other\nleft soak", plan("ci", "a/bb/x.go", "a/b/README.md"))
+	require.Equal(t, "alone test\nleft make server, since nothing has changed in a/b\nalone other\nleft soak", plan("ci", "a/bb/x.go", "a/b/README.md", "a/b/doc.go"))
 	require.Equal(t, "alone test\nwaiting server FEW=1\nleft the rest of make server, which ran with FEW=1\nalone other\nleft soak\ndebian redis", plan("ci", "a/b/x.go"))
 	require.Equal(t, "waiting server\nleft soak\ndebian redis", plan("full"))
 }
