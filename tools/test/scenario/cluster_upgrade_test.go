@@ -82,10 +82,14 @@ func TestRollingUpgrade(t *testing.T) {
 		c.showsRelease(n, state.ReleaseOfBuild)
 	}
 	c.run(countsRows)
+	// A node of release 2 keeps the window through its restart, and a later one hands the window over.
+	var replicated []string
 	c.shows(c.Nodes[1], "a replica of the window", func(s localcluster.Status) bool {
-		return regexp.MustCompile(`name=total owner=node-2 .* holders=\S+,\S+`).MatchString(strings.Join(s.Sections["schedule"], "\n"))
+		replicated = regexp.MustCompile(`name=total owner=(\S+) .* holders=\S+,\S+`).FindStringSubmatch(strings.Join(s.Sections["schedule"], "\n"))
+		return replicated != nil
 	})
-	c.must(c.Nodes[1].Wipe())
+	require.True(t, release > 2 || replicated[1] == "node-2", "the window has left its owner")
+	c.must(c.Node(replicated[1]).Wipe())
 	c.startAll()
 	load.flows()
 	count()
