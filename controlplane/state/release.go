@@ -9,7 +9,7 @@ import (
 )
 
 // ReleaseOfBuild is the release that this build raises a cluster to.
-const ReleaseOfBuild = 3
+const ReleaseOfBuild = 4
 
 // firstClusterRelease is that of a state which names none.
 const firstClusterRelease = 2
@@ -34,8 +34,9 @@ func (v *View) Permits(command record.Command) error {
 	if _, raises := command.(*record.RaiseRelease); raises || v.Raised() {
 		return nil
 	}
-	if feature := record.UnreleasedCommand(command); feature != "" {
-		return v.Require(feature)
+	// A record has the method only once it has grown beyond the last release.
+	if grown, can := any(&record.Envelope{Command: command}).(interface{ Unreleased() string }); can && grown.Unreleased() != "" {
+		return v.Require(grown.Unreleased())
 	}
 	return nil
 }

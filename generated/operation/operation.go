@@ -17,7 +17,7 @@ import (
 const Fingerprint = "0f64388ce69fbc2aa4b768c6f38d1bfa0cc9af336f2a082926fac635fc6615a2"
 
 // Contract is the fingerprint of the last release, which this build speaks too until the release of the cluster is raised.
-const Contract = "fa05d99a6785b15ec216d33cd234dc760a923abd6e2a1496e945251f82c50cc5"
+const Contract = "0f64388ce69fbc2aa4b768c6f38d1bfa0cc9af336f2a082926fac635fc6615a2"
 
 // Bounds and timers of the transport.
 const (
@@ -382,7 +382,7 @@ var RollCall = &Request[*message.Roll, *message.Attendance]{
 
 // ClockProgress tells a node how far the paced clocks of the leader have come.
 var ClockProgress = &Request[*message.ClockProgress, *message.ClockReceipt]{
-	Operation: Operation{Name: "clock_progress", Quota: QuotaProgress, Deadline: 2 * time.Second, Limit: 256 << 10, Unreleased: true},
+	Operation: Operation{Name: "clock_progress", Quota: QuotaProgress, Deadline: 2 * time.Second, Limit: 256 << 10},
 	Request:   message.DecodeClockProgress,
 	Answer:    message.DecodeClockReceipt,
 }
@@ -418,7 +418,7 @@ var RuntimeNotices = &Event[*message.Notices]{
 // SessionPipe carries the frames of a session between the node that its client has dialled and
 // the node that serves it.
 var SessionPipe = &Duplex[*message.PipeOpening, *message.PipePiece, *message.PipePiece]{
-	Operation: Operation{Name: "session_pipe", Quota: QuotaRelay, Deadline: 5 * time.Second, Progress: 5 * time.Second, Limit: 1025 << 10, LiveTarget: true, Unreleased: true},
+	Operation: Operation{Name: "session_pipe", Quota: QuotaRelay, Deadline: 5 * time.Second, Progress: 5 * time.Second, Limit: 1025 << 10, LiveTarget: true},
 	Request:   message.DecodePipeOpening,
 	Frame:     message.DecodePipePiece,
 	Answer:    message.DecodePipePiece,
@@ -426,7 +426,7 @@ var SessionPipe = &Duplex[*message.PipeOpening, *message.PipePiece, *message.Pip
 
 // ClientProducerLink carries all producers that one node serves for the ingestors of another.
 var ClientProducerLink = &Duplex[*message.ClientOpening, *message.ClientFrame, *message.ClientFrame]{
-	Operation: Operation{Name: "client_producer_link", Quota: QuotaRelay, Deadline: 5 * time.Second, Progress: 5 * time.Second, Limit: 32768 << 10, Unreleased: true},
+	Operation: Operation{Name: "client_producer_link", Quota: QuotaRelay, Deadline: 5 * time.Second, Progress: 5 * time.Second, Limit: 32768 << 10},
 	Request:   message.DecodeClientOpening,
 	Frame:     message.DecodeClientFrame,
 	Answer:    message.DecodeClientFrame,
@@ -435,7 +435,7 @@ var ClientProducerLink = &Duplex[*message.ClientOpening, *message.ClientFrame, *
 // ClientConsumerStream carries one consumer between the node that serves its session and the
 // owner of its emitter.
 var ClientConsumerStream = &Duplex[*message.ClientOpening, *message.ClientFrame, *message.ClientFrame]{
-	Operation: Operation{Name: "client_consumer_stream", Quota: QuotaRelay, Deadline: 5 * time.Second, Progress: 5 * time.Second, Limit: 32768 << 10, Unreleased: true},
+	Operation: Operation{Name: "client_consumer_stream", Quota: QuotaRelay, Deadline: 5 * time.Second, Progress: 5 * time.Second, Limit: 32768 << 10},
 	Request:   message.DecodeClientOpening,
 	Frame:     message.DecodeClientFrame,
 	Answer:    message.DecodeClientFrame,
@@ -444,7 +444,7 @@ var ClientConsumerStream = &Duplex[*message.ClientOpening, *message.ClientFrame,
 // StoppingNodeDrain asks the leader to move the work of the authenticated node, and is answered
 // at the end of that, or after a while.
 var StoppingNodeDrain = &Request[*message.Departure, *message.DepartureStatus]{
-	Operation: Operation{Name: "stopping_node_drain", Quota: QuotaCommands, Deadline: 2 * time.Second, Limit: 8192 << 10, Unreleased: true},
+	Operation: Operation{Name: "stopping_node_drain", Quota: QuotaCommands, Deadline: 2 * time.Second, Limit: 8192 << 10},
 	Request:   message.DecodeDeparture,
 	Answer:    message.DecodeDepartureStatus,
 }
@@ -452,42 +452,42 @@ var StoppingNodeDrain = &Request[*message.Departure, *message.DepartureStatus]{
 // StateReign asks the leader to propose a record.BeginReign or record.SetHolders of the caller,
 // and is answered once that is applied.
 var StateReign = &Request[*message.Chunk, *message.Applied]{
-	Operation: Operation{Name: "state_reign", Quota: QuotaCommands, Deadline: 2 * time.Second, Limit: 16 << 10, Unreleased: true},
+	Operation: Operation{Name: "state_reign", Quota: QuotaCommands, Deadline: 2 * time.Second, Limit: 16 << 10},
 	Request:   message.DecodeChunk,
 	Answer:    message.DecodeApplied,
 }
 
 // StatePosition fences the former owner of a state, and asks what the copy of a holder has.
 var StatePosition = &Request[*message.StateQuestion, *message.StateAnswer]{
-	Operation: Operation{Name: "state_position", Quota: QuotaState, Deadline: 2 * time.Second, Limit: 16 << 10, Unreleased: true},
+	Operation: Operation{Name: "state_position", Quota: QuotaState, Deadline: 2 * time.Second, Limit: 16 << 10},
 	Request:   message.DecodeStateQuestion,
 	Answer:    message.DecodeStateAnswer,
 }
 
 // StateWrite brings a replica one piece of a write.
 var StateWrite = &Request[*message.StateWrite, *message.StateAnswer]{
-	Operation: Operation{Name: "state_write", Quota: QuotaState, Deadline: 10 * time.Second, Limit: 9216 << 10, Unreleased: true},
+	Operation: Operation{Name: "state_write", Quota: QuotaState, Deadline: 10 * time.Second, Limit: 9216 << 10},
 	Request:   message.DecodeStateWrite,
 	Answer:    message.DecodeStateAnswer,
 }
 
 // StateFetch asks a holder for one piece of its copy.
 var StateFetch = &Request[*message.StateQuestion, *message.StatePiece]{
-	Operation: Operation{Name: "state_fetch", Quota: QuotaState, Deadline: 10 * time.Second, Limit: 9216 << 10, Unreleased: true},
+	Operation: Operation{Name: "state_fetch", Quota: QuotaState, Deadline: 10 * time.Second, Limit: 9216 << 10},
 	Request:   message.DecodeStateQuestion,
 	Answer:    message.DecodeStatePiece,
 }
 
 // BackupCut has a node save some states and pin them for the caller, or let them go.
 var BackupCut = &Request[*message.CutOrder, *message.CutReport]{
-	Operation: Operation{Name: "backup_cut", Quota: QuotaState, Deadline: 30 * time.Second, Limit: 1024 << 10, Unreleased: true},
+	Operation: Operation{Name: "backup_cut", Quota: QuotaState, Deadline: 30 * time.Second, Limit: 1024 << 10},
 	Request:   message.DecodeCutOrder,
 	Answer:    message.DecodeCutReport,
 }
 
 // BackupFetch asks for one piece of a pinned state.
 var BackupFetch = &Request[*message.CutQuestion, *message.StatePiece]{
-	Operation: Operation{Name: "backup_fetch", Quota: QuotaState, Deadline: 10 * time.Second, Limit: 9216 << 10, Unreleased: true},
+	Operation: Operation{Name: "backup_fetch", Quota: QuotaState, Deadline: 10 * time.Second, Limit: 9216 << 10},
 	Request:   message.DecodeCutQuestion,
 	Answer:    message.DecodeStatePiece,
 }
