@@ -264,7 +264,7 @@ func plan(d *applied, committed *state.Domain, view *state.View) (*revision.Exec
 		return scheduler.FailedOver(d.schedule, committed.Schedule, key)
 	})
 	delta := planner.Delta(d.revision, desired, quiesce.Classify(base, candidate, running, moved...))
-	if view.Raised() {
+	if view.Replicates() {
 		if _, rebuilds := delta.Change.(*revision.Rebuild); rebuilds {
 			// No heir may begin before the last write of the partition that it is split from.
 			for _, entry := range committed.Schedule.Nodes {

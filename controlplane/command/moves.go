@@ -20,7 +20,7 @@ import (
 
 // drainNode routes DRAIN NODE.
 func (s *Service) drainNode(m *statement.DrainNode) route {
-	if err := cmp.Or(s.View().Require(m.Form()), s.member(m.Node, "node")); err != nil {
+	if err := cmp.Or(s.View().RequireReplication(m.Form()), s.member(m.Node, "node")); err != nil {
 		return route{refusal: err}
 	}
 	return route{moves: func(ctx context.Context, e *record.Execution) error {
@@ -37,7 +37,7 @@ func (s *Service) drainNode(m *statement.DrainNode) route {
 
 // rebalance routes REBALANCE.
 func (s *Service) rebalance(m *statement.Rebalance) route {
-	if err := s.View().Require(m.Form()); err != nil {
+	if err := s.View().RequireReplication(m.Form()); err != nil {
 		return route{refusal: err}
 	}
 	return route{moves: func(ctx context.Context, e *record.Execution) error {

@@ -41,7 +41,7 @@ func (r *stepRun) engage(ctx context.Context, d *state.Domain) error {
 	r.lock.Pause(level == model.LevelDomainPause)
 	change.Forced = impact.Forced
 	scope, began := change.Pause(r.domain), time.Now()
-	if len(impact.Moved) > 0 && s.View().Raised() {
+	if len(impact.Moved) > 0 && s.View().Replicates() {
 		scope.Purpose = pause.Handoff
 	}
 	err = r.inTime(ctx, func(ctx context.Context) error { return s.rollout().Pause(ctx, *r.pause, scope) })

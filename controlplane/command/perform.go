@@ -28,7 +28,7 @@ func (i interrupted) Unwrap() error { return i.cause }
 func (s *Service) inputs(provisional bool) transaction.Inputs {
 	view := s.View()
 	members := s.config.members().Without(view.Cordoned)
-	members.StateMoves = view.Raised()
+	members.StateMoves = view.Replicates()
 	return transaction.Inputs{
 		View: view, Members: members, DeriveQuiesce: s.config.DeriveQuiesce, PlainOnly: s.config.PlainOnly,
 		ContentCheck: s.config.ContentCheck, Provisional: provisional,

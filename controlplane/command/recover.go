@@ -46,7 +46,7 @@ func (s *Service) Recover(ctx context.Context) error {
 // configure stores the limits of this leader when they differ (CP-181).
 func (s *Service) configure(ctx context.Context) error {
 	settings := s.config.Settings
-	if !s.View().Raised() {
+	if !s.View().Replicates() {
 		settings.ReplicaCount = 0
 	}
 	if s.View().Settings.Equal(&settings) {

@@ -53,7 +53,7 @@ func (r router) VisitClient(m statement.ClientStatement) route {
 		return route{decision: r.s.importVersion}
 	case !backup && r.e.Restoration == nil || r.s.config.Archives == nil:
 		return r.noCommand()
-	case !r.s.View().Raised():
+	case !r.s.View().Replicates():
 		return route{refusal: r.s.View().Require(m.Form())}
 	}
 	return route{archives: true}
@@ -117,7 +117,7 @@ func (r router) VisitDropNode(m *statement.DropNode) route {
 }
 
 func (r router) VisitRelocate(m *statement.Relocate) route {
-	if err := r.s.View().Require(m.Form()); err != nil {
+	if err := r.s.View().RequireReplication(m.Form()); err != nil {
 		return route{refusal: err}
 	}
 	return route{origin: relocation{ordinary{r.s}}}

@@ -80,7 +80,7 @@ func (s *Server) survey(ctx context.Context, domain string) []inspect.Reading {
 	return s.ask(ctx, message.Subject{Domain: domain})
 }
 
-// ask is survey for any topic. A node of release 2 is asked for what it knows, and its answer names that topic.
+// ask is survey for any topic. A node of the last release is asked for what it knows, and its answer names that topic.
 func (s *Server) ask(ctx context.Context, subject message.Subject) []inspect.Reading {
 	nodes := s.Peers.answering()
 	readings := make([]inspect.Reading, len(nodes))
@@ -100,14 +100,8 @@ func (s *Server) ask(ctx context.Context, subject message.Subject) []inspect.Rea
 	return slices.DeleteFunc(readings, func(r inspect.Reading) bool { return r.Readings == nil })
 }
 
-func (s *Server) answerReadings(ctx context.Context, from interconnect.Peer, subject *message.Subject) (*message.Readings, error) {
-	answer, err := s.readings(ctx, *subject)
-	if !from.SameBuild { // A node of release 2 would refuse the answer.
-		for i := range answer.Nodes {
-			answer.Nodes[i].Waiting = 0
-		}
-	}
-	return answer, err
+func (s *Server) answerReadings(ctx context.Context, _ interconnect.Peer, subject *message.Subject) (*message.Readings, error) {
+	return s.readings(ctx, *subject)
 }
 
 // readings returns what this node knows of a subject.

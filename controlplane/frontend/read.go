@@ -119,7 +119,7 @@ func (i immediate) previewsMoves(s statement.Statement) error {
 	if err != nil {
 		return err
 	}
-	return view.Require(s.Form())
+	return view.RequireReplication(s.Form())
 }
 
 func (i immediate) VisitShowTransactions(*statement.ShowTransactions) answer {

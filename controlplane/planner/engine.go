@@ -7,7 +7,6 @@ import (
 	"nervix/controlplane/registry/contract"
 	"nervix/controlplane/registry/violation"
 	limit "nervix/generated/bound"
-	"nervix/generated/connector"
 	"nervix/generated/failure"
 	"nervix/generated/function"
 	"nervix/generated/model"
@@ -36,23 +35,6 @@ func Unheard(graph *registry.Graph) []error {
 	}
 	return list
 }
-
-// NewConnector returns the source or sink of a model if release 2 does not run it; otherwise it is empty.
-func NewConnector(m model.Model) string {
-	switch m := m.(type) {
-	case *model.Ingestor:
-		if use := connector.UseSource(m.Source); !slices.Contains(releasedSystems, use.Name) {
-			return "the " + use.Name + " source"
-		}
-	case *model.Emitter:
-		if use := connector.UseSink(m.Sink); !slices.Contains(releasedSystems, use.Name) {
-			return "the " + use.Name + " sink"
-		}
-	}
-	return ""
-}
-
-var releasedSystems = []string{"ENDPOINT", "HTTP", "WEBSOCKETS", "KAFKA", "NATS", "MQTT", "REDIS PUBSUB", "POSTGRES", "MYSQL"}
 
 // secure reports whether a source is an endpoint of a virtual host with TLS.
 func secure(graph *registry.Graph, source model.Source) bool {

@@ -81,7 +81,7 @@ func (r *Rollout) send(ctx context.Context, request agent.Request) (answers, err
 		// A node in another phase makes another change. Its waits would be paired with steps that they have nothing to do with.
 		expected := commonPhase(waiting)
 		waiting = slices.DeleteFunc(waiting, func(a *answer) bool {
-			if a.Phase == "" || a.Phase == expected {
+			if a.Phase == expected {
 				return false
 			}
 			mismatch := &failure.DrainPhaseMismatch{Node: a.node, Phase: a.Phase, Expected: expected}
@@ -100,13 +100,10 @@ func (r *Rollout) send(ctx context.Context, request agent.Request) (answers, err
 	return slices.DeleteFunc(all, func(a answer) bool { return a.lost }), nil
 }
 
-// commonPhase returns the phase that most nodes name. A node of release 2 names none.
+// commonPhase returns the phase that most nodes name.
 func commonPhase(waiting []*answer) (phase string) {
 	counts := map[string]int{}
 	for _, a := range waiting {
-		if a.Phase == "" {
-			continue
-		}
 		counts[a.Phase]++
 		if counts[a.Phase] > counts[phase] {
 			phase = a.Phase

@@ -58,24 +58,9 @@ func (a agents) Members() scheduler.Members {
 func (a agents) Silent() bool            { return false }
 func (a agents) Agent(node string) Agent { return a[node] }
 
-// release2 is a node that names no phase, and refuses what was added to a request since.
-type release2 struct {
-	Agent
-	t *testing.T
-}
-
-func (r release2) Handle(ctx context.Context, leader string, request agent.Request) (agent.Status, error) {
-	if request.Detach {
-		r.t.Error("a node of release 2 cannot decode this request")
-	}
-	status, err := r.Agent.Handle(ctx, leader, request)
-	status.Phase = ""
-	return status, err
-}
-
 // prepareAll sends one request to nodes with the given drains, and returns the log of the leader. It calls meanwhile
 // when everything waits.
-func prepareAll(t *testing.T, drains map[string]*drain, old string, meanwhile func()) string {
+func prepareAll(t *testing.T, drains map[string]*drain, meanwhile func()) string {
 	committed, err := state.Open(vfs.NewMem(), "state")
 	require.NoError(t, err)
 	defer committed.Close()
@@ -84,9 +69,6 @@ func prepareAll(t *testing.T, drains map[string]*drain, old string, meanwhile fu
 		local := agent.New(agent.Config{State: committed, Runtime: d})
 		defer local.Close()
 		nodes[name] = local
-		if name == old {
-			nodes[name] = release2{local, t}
-		}
 	}
 	var log bytes.Buffer
 	r := New(Config{Self: "a", Term: 1, State: committed, Nodes: nodes, Logger: slog.New(slog.NewTextHandler(&log, nil))})
@@ -112,7 +94,7 @@ var (
 func TestNodeInAnotherPhaseDrainsWithoutTheOthers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		a, b, c := &drain{phases: stopping, busy: true, hold: make(chan struct{})}, &drain{phases: swapping}, &drain{phases: swapping}
-		log := prepareAll(t, map[string]*drain{"a": a, "b": b, "c": c}, "", func() {
+		log := prepareAll(t, map[string]*drain{"a": a, "b": b, "c": c}, func() {
 			require.Equal(t, []bool{false, false, false}, b.heard)
 			require.Equal(t, b.heard, c.heard)
 			close(a.hold)
@@ -120,17 +102,6 @@ func TestNodeInAnotherPhaseDrainsWithoutTheOthers(t *testing.T) {
 		require.Equal(t, []bool{true, false, false}, []bool{a.detached, b.detached, c.detached})
 		require.Equal(t, 1, strings.Count(log, "code=drain_phase_mismatch"))
 		require.Contains(t, log, "node 'a' is in phase STOPPING of a drain while others are in CHECKING_GATES")
-	})
-}
-
-func TestNodeOfRelease2MatchesAnyPhase(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		a, b, c := &drain{phases: swapping}, &drain{phases: stopping, busy: true}, &drain{phases: swapping}
-		require.Empty(t, prepareAll(t, map[string]*drain{"a": a, "b": b, "c": c}, "b", func() {}))
-		for _, d := range []*drain{a, b, c} {
-			require.Equal(t, []bool{true, true, true}, d.heard)
-			require.False(t, d.detached)
-		}
 	})
 }
 

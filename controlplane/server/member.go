@@ -97,7 +97,7 @@ func (m *member) openLog(ctx context.Context, config consensus.Config) (_ *conse
 	}
 	known, group := m.state.View().Membership, m.config.member
 	group.Hub, group.Consensus, group.Unavailability, group.Logger = m.hub, config, m.unavailability, m.log
-	group.AllVote = func() bool { return !m.state.View().Raised() }
+	group.AllVote = func() bool { return !m.state.View().Replicates() }
 	if m.group, err = cluster.Start(ctx, adjusted(m.program.Hooks.Group, group)); err != nil {
 		return nil, err
 	}
@@ -181,10 +181,10 @@ func (m *member) connect() (err error) {
 	return errors.Join(m.frontend.Serve(), m.commands.Serve(m.hub), m.agent.Serve(m.hub, m.Called), m.pacer.Serve(), m.backups.Serve(m.hub), m.servePipes())
 }
 
-// clockAuthority returns the leader once every node can follow its clocks.
+// clockAuthority returns the leader, whose clocks all nodes follow.
 func (m *member) clockAuthority() (leader string, term uint64) {
 	status := m.consensus.Status()
-	if known, is := status.Membership.Member(status.Leader); is && m.state.View().Raised() {
+	if known, is := status.Membership.Member(status.Leader); is {
 		leader = known.Node
 	}
 	return leader, status.Term

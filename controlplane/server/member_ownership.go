@@ -19,7 +19,7 @@ type ownership struct {
 func (m *member) ownershipOf(domain, ingestor string) connector.Ownership {
 	view := m.state.View()
 	d, err := view.Domain(domain)
-	if err != nil || view.Membership.Birth == 0 || !view.Raised() {
+	if err != nil || view.Membership.Birth == 0 || !view.Replicates() {
 		return nil
 	}
 	return ownership{m, fmt.Sprintf("%x %d %q %q", view.Membership.Birth, d.Record.Born, domain, ingestor), domain, ingestor}

@@ -21,7 +21,7 @@ func (m *member) clientEndpoints() (nodes []wire.ClusterNode) {
 	return nodes
 }
 
-// openPipe is session.Config.Pipe. The hub refuses a node of the last release with failure.ReleasePending.
+// openPipe is session.Config.Pipe.
 func (m *member) openPipe(ctx context.Context, node string, opening *message.PipeOpening) (session.Line, error) {
 	return interconnect.Open(ctx, m.hub, node, operation.SessionPipe, opening)
 }

@@ -24,7 +24,7 @@ const (
 	lastMoveTimeout = time.Second
 )
 
-// In a cluster of release 2 a node announces and moves nothing, because the others would not know what that means.
+// In a cluster of release 2 a node announces and moves nothing, because state cannot move with its step.
 
 func (m *member) announce(ctx context.Context, stage cluster.Stage) {
 	ctx, cancel := context.WithTimeout(ctx, announceTimeout)
@@ -33,13 +33,13 @@ func (m *member) announce(ctx context.Context, stage cluster.Stage) {
 }
 
 func (m *member) terminate(ctx context.Context) {
-	if m.state.View().Raised() {
+	if m.state.View().Replicates() {
 		m.announce(ctx, cluster.Terminating)
 	}
 }
 
 func (m *member) handOver(ctx context.Context) (unfinished bool) {
-	if !m.state.View().Raised() {
+	if !m.state.View().Replicates() {
 		return false
 	}
 	if !m.moveSteps(ctx) {
@@ -120,7 +120,7 @@ func (m *member) leave(ctx context.Context) {
 	view := m.state.View()
 	// The time of the drain may be over, and the others must hear of that all the same.
 	switch telling := context.WithoutCancel(ctx); {
-	case !view.Raised():
+	case !view.Replicates():
 	case !view.Holds(m.settings.NodeID):
 		m.announce(telling, cluster.Gone)
 	default:

@@ -83,7 +83,7 @@ func (w *work) beginCopies() (err error) {
 
 // followSchedule creates, changes and removes the copies of a domain with its nodes. before is nil for a new domain.
 func (w *work) followSchedule(before, after *Domain) (err error) {
-	if !w.Raised() || before == nil {
+	if !w.Replicates() || before == nil {
 		return nil
 	}
 	name, stays := after.Record.Name, map[model.Key]bool{}

@@ -12,7 +12,7 @@ import (
 
 // Premises returns what the leader of a term decides a failover by; nil while the cluster cannot check them.
 func (v *View) Premises(term uint64) *record.Premises {
-	if !v.Raised() {
+	if !v.Replicates() {
 		return nil
 	}
 	p := &record.Premises{Term: term, Cordoned: v.Cordoned}
@@ -42,7 +42,7 @@ func (w *work) reassign(c *record.Reassignment) (Answer, error) {
 				resets := nodes[i].Resets // the step may add one
 				nodes[i] = *change[1].Clone()
 				nodes[i].Resets = resets
-			case differs && w.Raised():
+			case differs && w.Replicates():
 				// The step moves it. A count that went back would let the lost owner take itself for the present one.
 				nodes[i].Failovers, nodes[i].Recoveries = max(nodes[i].Failovers, change[1].Failovers), max(nodes[i].Recoveries, change[1].Recoveries)
 			}

@@ -28,6 +28,18 @@ func (v *View) Require(feature string) error {
 	return &failure.ReleasePending{Feature: feature}
 }
 
+// Replicates reports whether state has replicas and moves with its step. That is false only before the first raise
+// of a new cluster, or of a store that release 2 has written.
+func (v *View) Replicates() bool { return v.Release() > firstClusterRelease }
+
+// RequireReplication fails with failure.ReleasePending for a feature that moves or copies state, until the cluster can.
+func (v *View) RequireReplication(feature string) error {
+	if v.Replicates() {
+		return nil
+	}
+	return v.Require(feature)
+}
+
 // Permits fails with failure.ReleasePending for a command that a member may be unable to decode. That member would
 // skip the entry, and its state would differ from then on.
 func (v *View) Permits(command record.Command) error {

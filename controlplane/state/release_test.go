@@ -58,14 +58,14 @@ func TestARaiseCoversEveryMemberAndIsKept(t *testing.T) {
 	require.Equal(t, ReleaseOfBuild, crashed.machine.View().Release())
 }
 
-func TestASnapshotHasTheStampOfRelease2UntilTheRaise(t *testing.T) {
+func TestASnapshotHasTheStampOfRelease3UntilTheRaise(t *testing.T) {
 	l := prepared(t)
 	stamp := func() string {
 		stamp, err := readBytes(bufio.NewReader(bytes.NewReader(l.bytes())), maxFormatBytes)
 		require.NoError(t, err)
 		return string(stamp)
 	}
-	require.Equal(t, "1:1e67b57132d4b2cab3128373537b3e65bf90cbe974e550a0b8b90c091057c7c6", stamp())
+	require.Equal(t, "1:3451c421ecd817d9a22cc3d45570888150a43c5dd6274cf78a908e297e0d1b78", stamp())
 	l.ok(&record.RaiseRelease{Release: ReleaseOfBuild})
 	require.Equal(t, "1:"+record.Fingerprint, stamp())
 }

@@ -116,12 +116,3 @@ func TestAFailedRestoreLeavesADomainThatCanOnlyBeDropped(t *testing.T) {
 	}
 	l.ok(&record.Record{Reference: r, Effect: &record.DomainRemoval{Domain: "d", Base: l.base()}, Outcome: text("x"), Final: true})
 }
-
-func TestNoRestoreIsProposedBeforeTheRaise(t *testing.T) {
-	view := withState(t, false).machine.View()
-	admission := admit("", &statement.Restore{})
-	admission.Execution.Restoration = &record.Restoration{}
-	for _, c := range []record.Command{admission, &record.AdvanceRestore{Change: &record.StateImport{}}, &record.Record{Effect: &record.HolderRemoval{}}} {
-		require.ErrorIs(t, view.Permits(c), failure.CodeReleasePending)
-	}
-}

@@ -152,8 +152,7 @@ func (r *openRun) assess(key model.Key) {
 		r.pausingDomain.put(key, level == model.LevelDomainPause)
 		r.pausingEntities.put(key, level == model.LevelEntityPause || r.moving[key])
 	}
-	pending := exists && !r.base.in.View.Raised() && (callsFunction(m) || planner.NewConnector(m) != "")
-	r.unexecutable.put(key, exists && (running && (pending || !planner.Executable(graph, m, r.base.in.PlainOnly)) || r.base.released(m) != nil))
+	r.unexecutable.put(key, exists && running && !planner.Executable(graph, m, r.base.in.PlainOnly))
 }
 
 // answer returns the result of the last statement. It is not certain when anything speaks for a refusal, or groups may move.

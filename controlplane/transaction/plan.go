@@ -212,21 +212,6 @@ func (s *simulation) options() registry.Options {
 // all of them (EP-021).
 func (s *simulation) executable(graph *registry.Graph) error {
 	missing := append(planner.Missing(graph), planner.Endless(graph)...)
-	if !s.in.View.Raised() && slices.ContainsFunc(graph.Keys(), func(key model.Key) bool { return key.Kind == model.KindWasmProcessor }) {
-		missing = append(missing, &failure.ReleasePending{Feature: "a WASM processor that runs"})
-	}
-	if !s.in.View.Raised() && slices.ContainsFunc(graph.Models(), callsFunction) {
-		missing = append(missing, &failure.ReleasePending{Feature: "a step that runs and calls a UDF"})
-	}
-	if !s.in.View.Raised() && slices.ContainsFunc(graph.Keys(), func(key model.Key) bool { return key.Kind == model.KindInferencer }) {
-		missing = append(missing, &failure.ReleasePending{Feature: "an inferencer that runs"})
-	}
-	if !s.in.View.Raised() {
-		models := graph.Models()
-		if at := slices.IndexFunc(models, func(m model.Model) bool { return planner.NewConnector(m) != "" }); at >= 0 {
-			missing = append(missing, &failure.ReleasePending{Feature: "a step that runs with " + planner.NewConnector(models[at])})
-		}
-	}
 	if s.in.PlainOnly {
 		missing = append(missing, planner.Unheard(graph)...)
 	}
@@ -284,11 +269,6 @@ func (s *simulation) models(first int, run []statement.Statement, final bool) er
 		return nil
 	}
 	change := s.change(step.Change, candidate.Graph, placed)
-	for _, m := range change.Put {
-		if err := s.released(m); err != nil {
-			return err
-		}
-	}
 	step.Effect = change
 	s.plan.Steps = append(s.plan.Steps, step)
 	next := s.domain.Clone()

@@ -38,9 +38,6 @@ func (s effectStep) VisitResetState(m *statement.ResetState) error {
 	if err != nil {
 		return err
 	}
-	if !s.in.View.Raised() {
-		return &failure.ReleasePending{Feature: m.Form()}
-	}
 	reset := record.Reset{Number: s.plan.Base<<positionBits + uint64(s.at), StartVersion: s.domain.StartVersion}
 	scope, when := "the state", ""
 	switch {

@@ -56,9 +56,4 @@ func TestResetsAreEffectsOnTheSchedule(t *testing.T) {
 	p, err = plan(raised, "START;"+many.String())
 	require.NoError(t, err)
 	require.Len(t, resets(p.Steps[len(p.Steps)-1]), keptResets)
-
-	for _, text := range []string{"START;", resetOf(1)} {
-		_, err = plan(view(t, guestGraph), text)
-		require.ErrorIs(t, err, failure.CodeReleasePending)
-	}
 }

@@ -455,7 +455,7 @@ func ParseStage(name string) (Stage, bool) {
 	return 0, false
 }
 
-// Topic: What a reading is asked for. A node of release 2 knows only the first.
+// Topic: What a reading is asked for.
 type Topic uint8
 
 // Values of Topic.

@@ -530,8 +530,7 @@ type Compliance struct {
 	State uint8
 	// Handovers: Those of a pause.
 	Handovers []Handover
-	// Phase: The state of machine drain in which it waits. Empty from and for a node of release 2,
-	// and then it matches any.
+	// Phase: The state of machine drain in which it waits.
 	Phase string
 }
 
@@ -591,8 +590,7 @@ type NodeReading struct {
 	Pressed bool
 	// Edges: Its traffic.
 	Edges []EdgeReading
-	// Waiting: The rows that it has not passed on yet, those in its state aside. 0 from and for a
-	// node of release 2.
+	// Waiting: The rows that it has not passed on yet, those in its state aside.
 	Waiting uint64
 	// Activity: For the topic TRAFFIC, of a step that runs on the node, and of a relay.
 	Activity *Activity
@@ -648,8 +646,7 @@ type Readings struct {
 	Viewers []Viewer
 	// Absent: Why the domain is not up there; empty when it is.
 	Absent string
-	// Troubles: Failing connections, long pauses, and rows that wait or are stranded. Release 2 tells
-	// them only when no domain was named.
+	// Troubles: Failing connections, long pauses, and rows that wait or are stranded.
 	Troubles []Trouble
 	// Topic: The one that is answered.
 	Topic Topic

@@ -110,8 +110,8 @@ func (t *table) addShares(b *batch.Batch) (awaited []ack.Share) {
 	return awaited
 }
 
-// addPositions adds where the rows lie in their sources, and returns those. A node of release 2 knows no Opened.
-func (t *table) addPositions(b *batch.Batch, raised bool) (logs []message.SourceLog) {
+// addPositions adds where the rows lie in their sources, and returns those.
+func (t *table) addPositions(b *batch.Batch) (logs []message.SourceLog) {
 	numbers, offsets, paths, items := make([]uint32, b.Rows), make([]int64, b.Rows), make([]uint32, b.Rows), make([]uint64, b.Rows)
 	known := map[*ack.Log]uint32{}
 	var last *ack.Log
@@ -124,9 +124,6 @@ func (t *table) addPositions(b *batch.Batch, raised bool) (logs []message.Source
 		if at.Log != last {
 			if last, number = at.Log, known[at.Log]; number == 0 {
 				committed, opened := last.State()
-				if !raised {
-					opened = 0
-				}
 				logs = append(logs, message.SourceLog{ID: last.ID, Committed: committed, Opened: opened})
 				number = uint32(len(logs))
 				known[last] = number

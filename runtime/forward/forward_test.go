@@ -319,7 +319,7 @@ func FuzzDecodeBody(f *testing.F) {
 	root.Locate(func(record int) (*ack.Log, int64) { return &ack.Log{ID: 1}, int64(record) })
 	rows.Keys.Table, rows.Keys.Row, _ = shape.Branches.Assign([]arrow.Array{integers(10, 20)}, 2, 0)
 	columns := shape.tableOf(rows)
-	columns.addPositions(rows, true)
+	columns.addPositions(rows)
 	var body bytes.Buffer
 	require.NoError(f, shape.encode(&body, columns, rows))
 	f.Add(body.Bytes())

@@ -52,7 +52,6 @@ func TestUnawaitedRowsBehindAnUnaskedPieceOutliveACrash(t *testing.T) {
 		return b
 	}
 	askedAndKept(t, func(w *world, a, b *process, pause time.Duration) {
-		w.raised.Store(true)
 		s, e := a.NewSender(channel("r", "b"), shape, func() bool { return false }), b.receiver("r", shape)
 		for range 3 {
 			require.NoError(w, send(w.Context(), s, text(1, true)).wait())
@@ -89,7 +88,6 @@ func TestFinishWaitsBrieflyForASenderThatIsCutOff(t *testing.T) {
 // More channels than streams, rotations at both ends, and then the loop of Domain.depart.
 func TestManyBusyChannelsRotateAndFinish(t *testing.T) {
 	calm(t, func(w *world, a, b *process) {
-		w.raised.Store(true)
 		ctx, cancel := context.WithCancel(w.Context())
 		var senders sync.WaitGroup
 		var ends []*end

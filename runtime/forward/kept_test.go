@@ -18,7 +18,6 @@ func awaitedRow(id int64) *batch.Batch {
 
 // busyChannel returns the ends of a channel whose stream is kept.
 func busyChannel(w *world, a, b *process) (*Sender, *end) {
-	w.raised.Store(true)
 	s, e := a.sender("r"), b.receiver("r", plain)
 	for range 3 {
 		require.NoError(w, send(w.Context(), s, awaitedRow(0)).wait())

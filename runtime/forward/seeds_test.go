@@ -61,8 +61,6 @@ func TestDeliveriesSurviveFaults(t *testing.T) {
 func deliverSeed(w *world, seed uint64, a, b *process) {
 	// Every fifth seed has only faults that must cost no row.
 	harsh := seed%5 != 0
-	// The connections become wide at once, or in the middle.
-	time.AfterFunc(time.Duration(seed%2)*3*time.Second, func() { w.raised.Store(true) })
 	ctx, end := context.WithCancel(w.Context())
 	var senders, rest sync.WaitGroup
 	var fates [seedChannels][]*fate

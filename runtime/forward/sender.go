@@ -179,7 +179,7 @@ func (s *Sender) send(ctx context.Context, b *batch.Batch, positions bool, strea
 	t := s.shape.tableOf(b)
 	shares := t.addShares(b)
 	if positions && shares != nil {
-		offer.Logs = t.addPositions(b, s.port.config.Hub.Raised())
+		offer.Logs = t.addPositions(b)
 	}
 	if s.buffer.Reset(); s.buffer.Cap() > keptBuffer && b.Size < keptBuffer/2 {
 		s.buffer = bytes.Buffer{}

@@ -35,8 +35,7 @@ func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
 type world struct {
 	*testing.T
 	*simnet.Network
-	ca     *simnet.Authority
-	raised atomic.Bool
+	ca *simnet.Authority
 
 	mu    sync.Mutex
 	nodes map[string]*process
@@ -91,7 +90,7 @@ func (w *world) start(name string) *process {
 	p := &process{incarnation: w.runs}
 	p.hub, err = interconnect.New(interconnect.Config{
 		Credentials: credentials, Listener: listener, Dial: w.Host(name).Dial, Entropy: w.Entropy(fmt.Sprint(name, w.runs)),
-		Raised: w.raised.Load,
+
 		Ended: func(quota operation.Quota, _ time.Duration) {
 			if quota == operation.QuotaTerminal {
 				p.reports.Add(1)

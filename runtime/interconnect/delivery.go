@@ -20,7 +20,7 @@ func Deliver[Q, A operation.Record](ctx context.Context, h *Hub, node string, op
 	x := kept.take()
 	again := x != nil
 	if !again {
-		if x, err = h.beginDelivery(ctx, node, &op.Operation, request, len(body), kept.busy() && h.Raised()); err != nil {
+		if x, err = h.beginDelivery(ctx, node, &op.Operation, request, len(body), kept.busy()); err != nil {
 			return answer, false, err
 		}
 	}

@@ -35,8 +35,7 @@
 // stream is the hello, which binds it for life to a node, a process epoch, a class and the contract.
 // Until Config.Raised, a node speaks the contract of the last release too, so that a cluster is upgraded node by node.
 //
-// From then on, connections for relays and state are wide: their listener has larger windows and takes larger frames.
-// One from before the raise is dialled anew when it is asked for a stream and has none.
+// Connections for relays and state are wide: their listener has larger windows and takes larger frames.
 //
 // # What an exchange holds
 //

@@ -28,9 +28,6 @@ const (
 // so the dialler lists this among the protocols of its handshake. It is never chosen.
 const wideProtocol = "nervix-wide"
 
-// widens reports whether a new connection of a class is wide.
-func (h *Hub) widens(class operation.Class) bool { return operation.Classes[class].Wide && h.Raised() }
-
 func onlyHTTP2() *http.Protocols {
 	var protocols http.Protocols
 	protocols.SetHTTP2(true)

@@ -105,9 +105,6 @@ func New(config Config) (*Hub, error) {
 // Epoch returns the random number that names this process.
 func (h *Hub) Epoch() uint64 { return h.epoch }
 
-// Raised reports whether every peer has the build of this node; see Config.Raised.
-func (h *Hub) Raised() bool { return h.config.Raised() }
-
 // Start begins to accept connections.
 func (h *Hub) Start() { h.spawn(h.accept) }
 

@@ -21,12 +21,8 @@ const asked, arrived, declined text = "asked", "arrived", "declined"
 
 func bodyOf(size int) []byte { return bytes.Repeat([]byte{byte(size)}, size) }
 
-func raisedIf(raised bool) func(*interconnect.Config) {
-	return func(c *interconnect.Config) { c.Raised = func() bool { return raised } }
-}
-
-func (w *world) keepingPair(raised bool) (a, b *node) {
-	a, b = w.start("a", raisedIf(raised)), w.start("b", raisedIf(raised))
+func (w *world) keepingPair() (a, b *node) {
+	a, b = w.start("a"), w.start("b")
 	require.NoError(w, interconnect.HandleDelivery(b.Hub, keptParcel, func(_ context.Context, _ interconnect.Peer, q text, offer interconnect.Offer) (text, error) {
 		if q == declined {
 			return q, nil
@@ -61,7 +57,7 @@ func (n *node) deliverSizes(kept *interconnect.KeptStream, sizes ...int) (answer
 
 func TestABusySenderNeedsOneRoundTripForASmallBody(t *testing.T) {
 	simulate(t, func(w *world) {
-		a, b := w.keepingPair(true)
+		a, b := w.keepingPair()
 		var kept interconnect.KeptStream
 		require.Equal(w, []text{asked, asked, arrived, arrived, asked, arrived}, a.deliverSizes(&kept, 1, 2, 0, operation.KeptBody, operation.KeptBody+1, 3))
 		began := time.Now()
@@ -76,17 +72,9 @@ func TestABusySenderNeedsOneRoundTripForASmallBody(t *testing.T) {
 	})
 }
 
-func TestNoStreamIsKeptBeforeTheRaise(t *testing.T) {
-	simulate(t, func(w *world) {
-		a, b := w.keepingPair(false)
-		require.NotContains(w, a.deliverSizes(new(interconnect.KeptStream), 1, 2, 3), arrived)
-		require.Zero(w, b.Stats().Memory)
-	})
-}
-
 func TestABodyOnAKeptStreamIsInDoubtOnlyWithoutAnAnswer(t *testing.T) {
 	simulate(t, func(w *world) {
-		a, b := w.keepingPair(true)
+		a, b := w.keepingPair()
 		var kept interconnect.KeptStream
 		a.deliverSizes(&kept, 1, 2)
 		_, granted, err := interconnect.Deliver(w.Context(), a.Hub, "b", keptParcel, declined, bodyOf(3), &kept)
@@ -104,7 +92,7 @@ func TestABodyOnAKeptStreamIsInDoubtOnlyWithoutAnAnswer(t *testing.T) {
 
 func TestKeptStreamsLeaveHalfOfTheStreamsAndOfTheMemory(t *testing.T) {
 	simulate(t, func(w *world) {
-		a, b := w.keepingPair(true)
+		a, b := w.keepingPair()
 		busy := func(each int, nodes ...*node) (rooms int) {
 			var senders sync.WaitGroup
 			for _, n := range nodes {
@@ -119,7 +107,7 @@ func TestKeptStreamsLeaveHalfOfTheStreamsAndOfTheMemory(t *testing.T) {
 		require.LessOrEqual(w, busy(64, a), 32)
 		var others []*node
 		for _, name := range "cdefgh" {
-			others = append(others, w.start(string(name), raisedIf(true)))
+			others = append(others, w.start(string(name)))
 			others[len(others)-1].join("b")
 		}
 		settle()

@@ -67,7 +67,7 @@ func (h *Hub) connect(ctx context.Context, node string, to Seed, class operation
 	l := &link{socket: socket, peer: Peer{Endpoint: to.Endpoint}, generation: h.current.Load(), draining: make(chan struct{}), lost: make(chan struct{})}
 	l.retire = sync.OnceFunc(func() { close(l.draining) })
 	config := l.generation.tlsConfig(host, node)
-	if l.wide = h.widens(class); l.wide {
+	if l.wide = operation.Classes[class].Wide; l.wide {
 		config.NextProtos = append(config.NextProtos, wideProtocol)
 	}
 	secured := tls.Client(direct.Conn(socket), config)

@@ -142,9 +142,6 @@ func (p *pool) pick(quota operation.Quota) (*link, <-chan struct{}) {
 	for range p.slots {
 		p.turn = (p.turn + 1) % len(p.slots)
 		l := p.slots[p.turn]
-		if l != nil && !l.wide && l.leased == (leases{}) && p.target.hub.widens(p.class) {
-			l.retire() // it is older than the raise, and no stream has to move
-		}
 		if l != nil && l.grants() && l.leased[quota] < operation.Quotas[quota].Streams {
 			l.leased[quota]++
 			return l, nil

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"io"
 	"slices"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -133,10 +132,9 @@ func TestUnreadStreamIsResetAfterOneWindow(t *testing.T) {
 	})
 }
 
-func TestRowsGetWideWindowsAfterTheRaise(t *testing.T) {
+func TestRowsGetWideWindows(t *testing.T) {
 	simulate(t, func(w *world) {
-		var raised atomic.Bool
-		a, b := w.start("a", raisedBy(&raised)), w.start("b")
+		a, b := w.start("a"), w.start("b")
 		a.join("b")
 		rows := *talk
 		rows.Name, rows.Quota = "rows", operation.QuotaRelay
@@ -155,13 +153,6 @@ func TestRowsGetWideWindowsAfterTheRaise(t *testing.T) {
 		}
 		stalls := func(s *stream) { require.ErrorIs(w, s.Send(sized(1<<10)), failure.CodeExchangeStalled) }
 
-		older := filled(&rows, 64<<10)
-		raised.Store(true)
-		for range 2 {
-			require.NoError(w, a.call("b", echo(operation.QuotaRelay), "hi"))
-		}
-		elapse(2 * operation.DrainDeadline)
-		stalls(older) // and is not cut
 		stalls(filled(talk, 64<<10))
 		stalls(filled(&rows, 1<<20))
 

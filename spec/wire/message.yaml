@@ -63,7 +63,7 @@ enums:
       - {name: DONE, doc: "It has ended, with or without faults."}
       - {name: STALE, doc: The nodes did not see the same state of the domain. Nothing was done.}
   - name: Topic
-    doc: What a reading is asked for. A node of release 2 knows only the first.
+    doc: What a reading is asked for.
     values:
       - {name: DESCRIPTION, doc: What DESCRIBE and SHOW CLUSTER STATUS print.}
       - {name: TRAFFIC, doc: "Totals in place of flows, with activities and branches."}
@@ -392,7 +392,7 @@ structs:
       - {name: Outcome, type: bytes, doc: A record.Outcome with the faults; empty without any.}
       - {name: State, type: u8, doc: That of a pause.}
       - {name: Handovers, type: "[]Handover", doc: Those of a pause.}
-      - {name: Phase, type: string, doc: "The state of machine drain in which it waits. Empty from and for a node of release 2, and then it matches any."}
+      - {name: Phase, type: string, doc: "The state of machine drain in which it waits."}
   - name: Departure
     doc: Asks the leader to move the work of the sender, which stops. Its repetitions ask how far that has come.
     fields:
@@ -426,7 +426,7 @@ structs:
       - {name: Retained, type: u64, doc: "The rows in its state, or those that it has left on the disk of a former owner."}
       - {name: Pressed, type: bool, doc: Memory pressure pauses it.}
       - {name: Edges, type: "[]EdgeReading", doc: Its traffic.}
-      - {name: Waiting, type: u64, doc: "The rows that it has not passed on yet, those in its state aside. 0 from and for a node of release 2."}
+      - {name: Waiting, type: u64, doc: "The rows that it has not passed on yet, those in its state aside."}
       - {name: Activity, type: "?Activity", doc: "For the topic TRAFFIC, of a step that runs on the node, and of a relay."}
       - {name: Late, type: u64, doc: The late rows of the partitions of a window. 0 for a window without partitions.}
   - name: Wait
@@ -458,7 +458,7 @@ structs:
       - {name: Waits, type: "[]Wait", doc: What waits between the cluster nodes.}
       - {name: Viewers, type: "[]Viewer", doc: The slow subscriptions.}
       - {name: Absent, type: string, doc: Why the domain is not up there; empty when it is.}
-      - {name: Troubles, type: "[]Trouble", doc: "Failing connections, long pauses, and rows that wait or are stranded. Release 2 tells them only when no domain was named."}
+      - {name: Troubles, type: "[]Trouble", doc: "Failing connections, long pauses, and rows that wait or are stranded."}
       - {name: Topic, type: Topic, doc: The one that is answered.}
       - {name: Branches, type: "[]BranchReading", doc: For TRAFFIC.}
       - {name: Errors, type: "[]ErrorReading", doc: For ERRORS.}

@@ -192,10 +192,6 @@ func (v *visitor) VisitFieldReference(e *model.FieldReference) Expression {
 	if v.readsGroup(e) {
 		return v.grouped(e)
 	}
-	if e.Scope == model.ScopeBare && v.env.Clause == clause.AggregateArgument && v.report.Upgrading {
-		v.report.Add(v.path, &failure.ReleasePending{Feature: "a bare field name in an aggregate"})
-		return nil
-	}
 	view := v.view(e)
 	if view == nil {
 		return nil

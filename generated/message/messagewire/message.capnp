@@ -98,7 +98,7 @@ enum Stage {
 }
 
 enum Topic {
-  # What a reading is asked for. A node of release 2 knows only the first.
+  # What a reading is asked for.
   description @0;
   # What DESCRIBE and SHOW CLUSTER STATUS print.
   traffic @1;
@@ -647,8 +647,7 @@ struct Compliance {
   handovers @8 :List(Handover);
   # Those of a pause.
   phase @9 :Text;
-  # The state of machine drain in which it waits. Empty from and for a node of release 2, and then
-  # it matches any.
+  # The state of machine drain in which it waits.
 }
 
 struct Departure {
@@ -707,8 +706,7 @@ struct NodeReading {
   edges @6 :List(EdgeReading);
   # Its traffic.
   waiting @7 :UInt64;
-  # The rows that it has not passed on yet, those in its state aside. 0 from and for a node of
-  # release 2.
+  # The rows that it has not passed on yet, those in its state aside.
   activity @8 :Activity;
   # For the topic TRAFFIC, of a step that runs on the node, and of a relay.
   late @9 :UInt64;
@@ -764,8 +762,7 @@ struct Readings {
   absent @3 :Text;
   # Why the domain is not up there; empty when it is.
   troubles @4 :List(Trouble);
-  # Failing connections, long pauses, and rows that wait or are stranded. Release 2 tells them only
-  # when no domain was named.
+  # Failing connections, long pauses, and rows that wait or are stranded.
   topic @5 :Topic;
   # The one that is answered.
   branches @6 :List(BranchReading);
