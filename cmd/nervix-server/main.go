@@ -86,9 +86,12 @@ func newCommand(out, log io.Writer) *cobra.Command {
 		Version:       version,
 		SilenceUsage:  true,
 		SilenceErrors: true,
-		RunE: func(*cobra.Command, []string) error {
+		RunE: func(command *cobra.Command, _ []string) error {
 			if err := settings.Load(os.LookupEnv); err != nil {
 				return err
+			}
+			if !command.Flags().Changed("drain-timeout") && os.Getenv("NERVIX_DRAIN_TIMEOUT") == "" {
+				fitDrain(settings)
 			}
 			if err := settings.Validate(); err != nil {
 				return err
@@ -105,6 +108,13 @@ func newCommand(out, log io.Writer) *cobra.Command {
 	command.SetHelpFunc(showHelp)
 	manpage.Offer(command)
 	return command
+}
+
+// fitDrain shortens a default that the deadline has no room for, to the share that it has of the default deadline.
+func fitDrain(s *setting.Server) {
+	if s.DrainTimeout >= s.ShutdownTimeout {
+		s.DrainTimeout = s.ShutdownTimeout * 3 / 5
+	}
 }
 
 // usage types the mistakes in a command line that the flag library reports.

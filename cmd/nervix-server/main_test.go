@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"nervix/controlplane/server"
+	"nervix/generated/setting"
 )
 
 // signalled runs obey for a server that never gets anywhere. It returns the exit codes with their times, and the log.
@@ -52,4 +53,14 @@ func TestStuckStopEndsAfterTheDeadline(t *testing.T) {
 	})
 	require.Equal(t, map[int]time.Duration{1: time.Minute + 50*time.Second}, exits)
 	require.Contains(t, log, `msg="shutdown deadline expired; abandoning graceful shutdown" phase=serving`)
+}
+
+func TestDrainThatNobodySetFitsTheDeadline(t *testing.T) {
+	for deadline, drain := range map[time.Duration]time.Duration{time.Second: 600 * time.Millisecond, 20 * time.Second: 12 * time.Second, 31 * time.Second: 30 * time.Second, time.Hour: 30 * time.Second} {
+		s := setting.NewServer()
+		s.ShutdownTimeout = deadline
+		fitDrain(s)
+		require.NoError(t, s.Validate())
+		require.Equal(t, drain, s.DrainTimeout)
+	}
 }
