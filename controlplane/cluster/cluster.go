@@ -34,6 +34,10 @@ type Config struct {
 	Seeds []string
 	// Found lets a node with an empty store found the cluster, if it hears of none.
 	Found bool
+	// Wary lets it found one only when a majority of the seeds and itself has answered.
+	Wary bool
+	// Survivor is the store that the node has set aside, while it is in no cluster.
+	Survivor Survivor
 	// Unavailability returns how long probes must fail. Default 10 s; at least MinUnavailability.
 	Unavailability func() time.Duration
 	// AllVote reports whether more than MostVoters members vote: a leader of release 2 gives learners no work. Default: never.
@@ -84,6 +88,8 @@ type Cluster struct {
 	birth    uint64
 	founding bool // the birth will come from the own log, and from no peer
 	peers    map[string]*peer
+	// foreigners has the time at which each node of another birth was last met.
+	foreigners map[string]time.Time
 }
 
 // Start opens the consensus member and begins to look for the others. The context bounds only Start.
@@ -95,7 +101,7 @@ func Start(ctx context.Context, config Config) (_ *Cluster, err error) {
 	_, _ = cryptorand.Read(seed[:]) // never fails
 	c := &Cluster{
 		config: config, random: rand.New(rand.NewChaCha8(seed)), removals: make(chan removal), done: make(chan struct{}),
-		self: message.Process{Node: config.Consensus.Self.Node, Incarnation: uint64(time.Now().UnixNano())},
+		self: message.Process{Node: config.Consensus.Self.Node, Incarnation: uint64(time.Now().UnixNano())}, foreigners: map[string]time.Time{},
 	}
 	if c.gossip, err = gossip.New(c.self, c.random); err != nil {
 		return nil, err
@@ -133,6 +139,7 @@ func (c *Cluster) introduce(ctx context.Context) error {
 		endpoint = errors.Join(endpoint, err)
 	}
 	c.publish(keyMember, uint64(status.Self))
+	c.publishSurvivor()
 	c.refresh()
 	return errors.Join(build, endpoint, c.transport.Serve(c.node),
 		interconnect.HandleCall(c.config.Hub, operation.GossipExchange, c.answerGossip),
@@ -158,7 +165,7 @@ func (c *Cluster) Node() *consensus.Node { return c.node }
 // Done returns a channel that is closed when the node has stopped, by Close or by itself.
 func (c *Cluster) Done() <-chan struct{} { return c.done }
 
-// Err returns why the node stopped by itself, ProcessReplaced or ConsensusFaulted, and otherwise nil.
+// Err returns why the node stopped by itself, ProcessReplaced, StoreNewer or ConsensusFaulted, and otherwise nil.
 func (c *Cluster) Err() error {
 	if err := context.Cause(c.life); err != context.Canceled {
 		return err

@@ -12,10 +12,14 @@
 //
 // A node gossips with its seeds: the configured ones and the members that it last knew. It founds a
 // cluster only if Config.Found is set, its store is empty, and nobody told it of a cluster in three
-// rounds. The first leader commits a random birth, which every gossip message carries. A node without
-// one takes the first that it hears, for the life of the process. Nodes of different births exchange
-// nothing. A wiped founder that reaches nobody therefore founds a second cluster, which cannot damage
-// the first. The store of a cluster of one gets a birth at its first start here.
+// rounds. A founder that has lost its store looks like a new one, so with Config.Wary a majority of the
+// seeds must answer in those rounds. The first leader commits a random birth, which every gossip message
+// carries. A node without one takes the first that it hears, for the life of the process. Nodes of
+// different births exchange nothing, so a second cluster cannot damage the first. The store of a cluster
+// of one gets a birth at its first start here.
+//
+// The members of a recovered cluster publish the index from which it began, and a Survivor publishes its
+// own. If that is higher, the leader does not admit the survivor, which ends with failure.StoreNewer.
 //
 // # Members
 //

@@ -74,7 +74,9 @@ func (c *Cluster) exchange(carry carrier) (string, error) {
 	case err != nil:
 		return node, err
 	case answer.Verdict == message.GossipVerdictForeign:
-		return node, &failure.ForeignCluster{Node: node}
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		return node, c.meet(node, true)
 	case answer.Verdict != message.GossipVerdictTaken:
 		return node, &failure.RemoteRejected{Subject: "gossip"}
 	}
@@ -82,6 +84,7 @@ func (c *Cluster) exchange(carry carrier) (string, error) {
 	if rest != nil {
 		_, _, err = carry(rest)
 	}
+	c.endIfNewer() // Only now has the other side heard of this store, and can warn of it.
 	return node, err
 }
 
@@ -103,11 +106,12 @@ func (c *Cluster) answerGossip(_ context.Context, from interconnect.Peer, reques
 func (c *Cluster) speak(node string, birth uint64, step func(time.Time) *message.Gossip) (*message.Gossip, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	switch c.belongTo(c.node.Status().Membership.Birth); {
-	case c.founding && c.birth == 0:
+	c.belongTo(c.node.Status().Membership.Birth)
+	if c.founding && c.birth == 0 {
 		return nil, &failure.RemoteNotReady{Subject: "the cluster"}
-	case c.foreign(birth):
-		return nil, &failure.ForeignCluster{Node: node}
+	}
+	if err := c.meet(node, c.foreign(birth)); err != nil {
+		return nil, err
 	}
 	c.belongTo(birth)
 	m := step(time.Now())

@@ -2,8 +2,10 @@ package cluster
 
 import (
 	"errors"
+	"maps"
 	"slices"
 	"sync"
+	"time"
 
 	"nervix/controlplane/cluster/gossip"
 	"nervix/generated/failure"
@@ -12,6 +14,9 @@ import (
 
 // foundingRounds is how often in a row the seeds must know of no cluster before one is founded.
 const foundingRounds = 3
+
+// foreignMemory is how long a node of another birth counts after the last meeting.
+const foreignMemory = 30 * time.Second
 
 // seed is the outcome of the last exchange with an endpoint.
 type seed struct {
@@ -30,12 +35,29 @@ func (c *Cluster) askSeeds() {
 				rounds = 0 // a node is there, and has not said where it belongs
 			}
 		}
+		if c.config.Wary && !c.majorityAnswered(seeds) {
+			rounds = 0
+		}
 		if rounds >= foundingRounds && c.claimFounding() {
 			if err := c.node.Found(c.life); err != nil {
 				c.end(err)
 			}
 		}
 	}
+}
+
+// majorityAnswered counts nodes, since several endpoints may lead to one. Each silent endpoint counts as another node,
+// and so does a survivor: it waits for a recovered cluster, and an empty one would remove its state.
+func (c *Cluster) majorityAnswered(seeds map[string]*seed) bool {
+	answered, silent, peers := map[string]bool{c.self.Node: true}, 0, c.Peers()
+	for _, s := range seeds {
+		if s.node == "" || slices.ContainsFunc(peers, func(p Peer) bool { return p.Node == s.node && p.Survivor.Birth != 0 }) {
+			silent++
+		} else {
+			answered[s.node] = true
+		}
+	}
+	return len(answered) > silent
 }
 
 // seedRound returns the present seeds by endpoint.
@@ -56,11 +78,13 @@ func (c *Cluster) seedRound(former map[string]*seed) map[string]*seed {
 			s = new(seed)
 		}
 		seeds[endpoint] = s
-		known := slices.ContainsFunc(peers, func(p Peer) bool {
+		known := slices.IndexFunc(peers, func(p Peer) bool {
 			return p.Live && p.Endpoint != "" && (p.Endpoint == endpoint || p.Node == s.node)
 		})
-		if !known || s.err != nil {
+		if known < 0 || s.err != nil {
 			round.Go(func() { c.askSeed(endpoint, s) })
+		} else {
+			s.node = peers[known].Node
 		}
 	}
 	return seeds
@@ -96,6 +120,24 @@ func (c *Cluster) belongTo(birth uint64) {
 }
 
 func (c *Cluster) foreign(birth uint64) bool { return c.birth != 0 && birth != 0 && birth != c.birth }
+
+// meet notes whether a node is of another birth, and then fails. The caller holds the mutex.
+func (c *Cluster) meet(node string, foreign bool) error {
+	if !foreign {
+		delete(c.foreigners, node)
+		return nil
+	}
+	c.foreigners[node] = time.Now()
+	return &failure.ForeignCluster{Node: node}
+}
+
+// Foreigners names the nodes that this one has lately met, and that belong to another cluster of the same name.
+func (c *Cluster) Foreigners() []string {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	maps.DeleteFunc(c.foreigners, func(_ string, met time.Time) bool { return time.Since(met) >= foreignMemory })
+	return slices.Sorted(maps.Keys(c.foreigners))
+}
 
 func (c *Cluster) drawBirth() uint64 {
 	c.mu.Lock()

@@ -24,6 +24,8 @@ const (
 	keyUnfit    = "store/unfit"
 	keyBuild    = "wire/build"
 	keyStage    = "process/stage"
+	keySurvivor = "store/survivor"
+	keyRecovery = "raft/recovery"
 )
 
 // Addresses are where a node takes sessions and records. One is empty if its listener is off.
@@ -40,7 +42,7 @@ func (a *Addresses) byKey() iter.Seq2[string, *string] {
 // Peer is what this node knows of the newest process of a node.
 type Peer struct {
 	interconnect.Target
-	// Member is the id of its store. It is 0 until the process shows the birth of this cluster.
+	// Member is the id of its store. It is 0 until the process shows the birth of this cluster, and while it may not rejoin.
 	Member consensus.MemberID
 	// Live is the verdict of gossip alone.
 	Live bool
@@ -55,6 +57,7 @@ type Peer struct {
 	// SameBuild says that the process has shown the contract of this build.
 	SameBuild bool
 	Stage     Stage
+	Survivor  Survivor
 }
 
 // peer belongs to one Target. Another incarnation or endpoint gets a new one, so a late probe changes nothing.
@@ -70,6 +73,8 @@ type peer struct {
 	unfit         bool
 	sameBuild     bool
 	stage         Stage
+	survivor      Survivor
+	recovery      consensus.Recovery
 	unreached     int  // the probes in a row that got no answer
 	oneWay        bool // it probes this node, whose own probes keep missing it
 	missed        bool // the log says that it is unavailable
@@ -80,7 +85,7 @@ func (c *Cluster) Peers() (list []Peer) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, p := range c.sorted() {
-		list = append(list, Peer{p.target, p.member, p.live, p.available(time.Now(), c.config.Unavailability()), p.health, p.addresses, p.generation, p.unfit, p.sameBuild, p.stage})
+		list = append(list, Peer{p.target, p.member, p.live, p.available(time.Now(), c.config.Unavailability()), p.health, p.addresses, p.generation, p.unfit, p.sameBuild, p.stage, p.survivor})
 	}
 	return list
 }
@@ -93,7 +98,11 @@ func (c *Cluster) sorted() (list []*peer) {
 }
 
 func (c *Cluster) publish(key string, number uint64) {
-	if _, err := c.gossip.Set(key, strconv.FormatUint(number, 16)); err != nil {
+	c.publishText(key, strconv.FormatUint(number, 16))
+}
+
+func (c *Cluster) publishText(key, text string) {
+	if _, err := c.gossip.Set(key, text); err != nil {
 		c.end(err)
 	}
 }
@@ -121,6 +130,7 @@ func (c *Cluster) refresh() {
 	}
 	membership := c.node.Status().Membership
 	c.belongTo(membership.Birth)
+	c.publishRecovery(membership.Recovery)
 	peers, members := map[string]*peer{}, map[string]consensus.MemberID{}
 	var live []string
 	for _, process := range c.gossip.Processes(time.Now()) {
@@ -128,6 +138,9 @@ func (c *Cluster) refresh() {
 			continue
 		}
 		p := c.follow(process)
+		if p.survivor.refuses(membership.Recovery) {
+			p.member = 0
+		}
 		recorded, isMember := membership.Member(p.member)
 		if isMember && recorded.Node != process.Node {
 			p.member, isMember = 0, false // a copy of another node's store must not speak for it
@@ -167,6 +180,7 @@ func (c *Cluster) follow(process gossip.Process) *peer {
 	}
 	p.unfit, p.sameBuild = published(process, keyUnfit) != 0, process.Values[keyBuild] == operation.Fingerprint
 	p.stage = Stage(published(process, keyStage))
+	p.survivor, p.recovery = survivorOf(process), recoveryOf(process)
 	p.live, p.wasLive = process.Live, p.wasLive || process.Live
 	if c.birth != 0 && published(process, keyBirth) == c.birth {
 		p.member = consensus.MemberID(published(process, keyMember))

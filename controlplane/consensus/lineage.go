@@ -12,6 +12,16 @@ type Lineage struct {
 	Birth uint64
 	// Removals has the last removal of each of the last 1,024 removed nodes, oldest first.
 	Removals []Removal
+	// Recovery is zero unless Refound has made the cluster. It never changes.
+	Recovery Recovery
+}
+
+// Recovery tells from which store a cluster was recovered.
+type Recovery struct {
+	Node string
+	// Former is the birth of the lost cluster, and Index what the store had applied of it.
+	Former, Index uint64
+	UnixMillis    int64
 }
 
 // Removal keeps the processes of a node out, up to an incarnation.
@@ -50,6 +60,12 @@ func appendLineage(b []byte, l Lineage) []byte {
 	for _, r := range l.Removals {
 		b = binary.BigEndian.AppendUint64(appendText(b, r.Node), r.Incarnation)
 	}
+	if r := l.Recovery; r.Former != 0 {
+		b = appendText(b, r.Node)
+		for _, number := range []uint64{r.Former, r.Index, uint64(r.UnixMillis)} {
+			b = binary.BigEndian.AppendUint64(b, number)
+		}
+	}
 	return b
 }
 
@@ -63,6 +79,12 @@ func (d *decoder) lineage() (l Lineage) {
 	}
 	if l.Birth == 0 && len(l.Removals) == 0 {
 		d.fail("an empty lineage is written out")
+	}
+	if len(d.rest) > 0 {
+		l.Recovery = Recovery{Node: d.text(maxMemberBytes), Former: d.uint64(), Index: d.uint64(), UnixMillis: int64(d.uint64())}
+		if l.Recovery.Former == 0 {
+			d.fail("a recovery names no former cluster")
+		}
 	}
 	return l
 }

@@ -44,12 +44,15 @@ func TestOnlyAnEmptyStoreFounds(t *testing.T) {
 func TestLineageKeepsItsBirthAndTheLastRemovals(t *testing.T) {
 	var m, decoded Membership
 	require.Equal(t, make([]byte, 6), m.encode(), "an empty lineage takes no byte")
+	recovery := Recovery{Node: "a", Former: 6, Index: 56, UnixMillis: 9}
+	m.Recovery = recovery
 	for i := range uint64(maxMembers + 1) {
 		m.Lineage = m.extended(Lineage{Birth: 7 + i, Removals: []Removal{{fmt.Sprint(i), 5}, {fmt.Sprint(i), 4}}})
 	}
 	require.NoError(t, decoded.UnmarshalBinary(m.encode()))
 	require.Equal(t, m, decoded)
 	require.EqualValues(t, 7, m.Birth)
+	require.Equal(t, recovery, m.Recovery)
 	require.True(t, m.Excludes("1", 5))
 	require.False(t, m.Excludes("1", 6))
 	require.False(t, m.Excludes("0", 5))

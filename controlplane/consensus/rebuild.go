@@ -3,6 +3,7 @@ package consensus
 import (
 	"errors"
 	"fmt"
+	"time"
 
 	"nervix/generated/failure"
 	"nervix/runtime/store/database"
@@ -58,10 +59,13 @@ func Refound(cfg Config) (Position, Membership, error) {
 	if err := cfg.prepare(); err != nil {
 		return Position{}, Membership{}, err
 	}
-	applied, _ := cfg.StateMachine.Applied()
+	applied, former := cfg.StateMachine.Applied()
 	cfg.Self.ID = drawMemberID()
-	next := Position{Index: applied.Index + lostEntries, Term: applied.Term + 1}
-	alone := Membership{Voters: []MemberID{cfg.Self.ID}, Members: []Member{cfg.Self}, Lineage: Lineage{Birth: uint64(drawMemberID())}}
+	recovery := Recovery{Node: cfg.Self.Node, Former: former.Birth, Index: applied.Index, UnixMillis: max(time.Now().UnixMilli(), 0)}
+	// The time puts it above an earlier recovery from another survivor too. That one rejoins with copies of its own reigns,
+	// and no write replaces a later one.
+	next := Position{Index: applied.Index + lostEntries + uint64(recovery.UnixMillis), Term: applied.Term + 1}
+	alone := Membership{Voters: []MemberID{cfg.Self.ID}, Members: []Member{cfg.Self}, Lineage: Lineage{Birth: uint64(drawMemberID()), Recovery: recovery}}
 	_, err := database.SetAside(cfg.FS, cfg.Dir, "former")
 	if err == nil {
 		err = beginLog(cfg, next)

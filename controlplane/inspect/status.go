@@ -31,6 +31,9 @@ type Cluster struct {
 	// Peers are the other nodes that gossip knows, as they were at Now.
 	Peers []cluster.Peer
 	Now   time.Time
+	// Foreigners are the nodes of another cluster of this name. Survivors have a newer store than the recovery of this one.
+	Foreigners []string
+	Survivors  []cluster.Peer
 	// Expiring is the end of the node's certificate when that is near; otherwise zero.
 	Expiring time.Time
 	// Failed has the domains whose last installation on this node failed.
@@ -78,8 +81,10 @@ func Status(c *Cluster, view *state.View, mayRead func(domain string) bool) []st
 
 // readableWarnings returns the warnings that the viewer may read, and the number of the others.
 func (c *Cluster) readableWarnings(view *state.View, mayRead func(domain string) bool) (lines []string, hidden int) {
-	lines = slices.Concat(c.warnings(), c.cordons(view.Cordoned), c.lagging(view), c.draining(view), archiving(view), warningLines(c.Troubles, c.Waits, mayRead))
-	return lines, len(warningLines(c.Troubles, c.Waits, func(domain string) bool { return !mayRead(domain) }))
+	recovery, older := c.recovered(view)
+	troubles := slices.Concat(c.Troubles, older)
+	lines = slices.Concat(c.warnings(), recovery, c.cordons(view.Cordoned), c.lagging(view), c.draining(view), archiving(view), warningLines(troubles, c.Waits, mayRead))
+	return lines, len(warningLines(troubles, c.Waits, func(domain string) bool { return !mayRead(domain) }))
 }
 
 // Hidden returns the line that stands for entries which the viewer may not read, so that they do not look absent.
@@ -119,6 +124,10 @@ func (c *Cluster) warnings() (lines []string) {
 	}
 	if !c.Expiring.IsZero() {
 		lines = append(lines, fmt.Sprintf("- the certificate of node '%s' ends at %s", c.Self, c.Expiring.UTC().Format(time.RFC3339)))
+	}
+	for _, node := range c.Foreigners {
+		lines = append(lines, fmt.Sprintf("- node '%s' belongs to a cluster of the same name that was founded separately; "+
+			"start the nodes that are in the wrong one with empty stores, or with --rejoin-cluster after a recovery", node))
 	}
 	for _, domain := range c.Failed {
 		lines = append(lines, fmt.Sprintf("- domain '%s' could not be installed; DESCRIBE DOMAIN or the log tells why", domain))

@@ -76,7 +76,7 @@ func configure(s *setting.Server) configuration {
 		},
 		advertise: addresses{sessions: s.GRPCEndpoint, console: s.ConsoleEndpoint, intake: s.HTTPEndpoint, secure: s.HTTPSEndpoint, interconnect: s.InterconnectEndpoint},
 		identity:  interconnect.Files{CA: s.InterconnectCa, Certificate: s.InterconnectCertificate, Key: s.InterconnectKey},
-		member:    cluster.Config{Seeds: setting.Addresses(s.Seeds), Found: s.FoundCluster && s.RejoinCluster == ""},
+		member:    cluster.Config{Seeds: setting.Addresses(s.Seeds), Found: s.FoundCluster && s.RejoinCluster == "", Wary: pastFoundingAlone(s)},
 		transport: transport{
 			files:          session.TLSFiles{Certificate: s.GRPCTLSCertFile, Key: s.GRPCTLSKeyFile, ClientCA: s.GRPCTLSClientCaFile},
 			allowPlaintext: s.GRPCAllowPlaintext,
@@ -145,6 +145,9 @@ func invalid(flag, reason string) *failure.InvalidSetting {
 func checkMembership(s *setting.Server) error {
 	if s.NodeUnavailabilityInterval != 0 && s.NodeUnavailabilityInterval < cluster.MinUnavailability {
 		return invalid("node-unavailability-interval", "must be at least "+cluster.MinUnavailability.String())
+	}
+	if _, err := time.Parse(time.RFC3339, s.FoundAloneUntil); err != nil && s.FoundAloneUntil != "" {
+		return invalid("found-alone-until", "must be a time such as 2030-01-31T12:00:00Z")
 	}
 	alone := s.InterconnectListen == ""
 	if alone && (s.Seeds != "" || s.FoundCluster || s.InterconnectEndpoint != "") {

@@ -23,8 +23,9 @@ var others = map[string]string{
 	"http-max-body-size": "1MiB", "http-max-stream-size": "2MiB", "http-max-connections": "2", "http-read-timeout": "1s", "http-idle-timeout": "1s",
 	"proposal-queue": "2", "proposal-size-limit": "1MiB", "raft-tick": "20ms", "snapshot-log-entries": "100", "store-cache-size": "1MiB", "state-snapshot-interval": "2s",
 	"store-min-free": "1GiB", "rebuild-consensus-log": "true",
-	"describe-store": "true", "recover-cluster": "0123456789abcdef", "rejoin-cluster": "0123456789abcdef",
-	"memory-limit": "64GiB", "memory-high-watermark": "32GiB", "memory-low-watermark": "16GiB", "guest-memory": "1GiB",
+	"describe-store": "true", "recover-cluster": "0123456789abcdef", "rejoin-cluster": "0123456789abcdef", "rejoin-anyway": "0123456789abcdef",
+	"found-alone-until": "2000-01-01T00:00:00Z",
+	"memory-limit":      "64GiB", "memory-high-watermark": "32GiB", "memory-low-watermark": "16GiB", "guest-memory": "1GiB",
 	"branch-scan-interval": "1s", "derive-quiesce": "true",
 	"transaction-idle-timeout": "1m", "transaction-max-statements": "2", "transaction-max-source-bytes": "1KiB",
 	"transaction-max-open": "20", "transaction-max-open-per-owner": "2", "transaction-tombstone-retention": "1h",
@@ -68,7 +69,7 @@ func TestEverySettingCounts(t *testing.T) {
 				require.ErrorIs(t, err, failure.CodeInvalidSetting)
 			case "log-level", "log-format": // The program makes the logger, and tests these.
 			case "sink-folders": // The program gives them to the connectors; the scenarios of folders show it.
-			case "describe-store", "recover-cluster", "rejoin-cluster": // They act on a store; the tests of a lost majority show it.
+			case "describe-store", "recover-cluster", "rejoin-cluster", "rejoin-anyway": // They act on a store; the tests of a lost majority show it.
 			default:
 				require.NotEqual(t, base, configure(settings))
 			}

@@ -27,6 +27,8 @@ type health struct {
 	led func() bool
 	// isolated tells that it reaches no other node of its cluster, or not the leader.
 	isolated func() bool
+	// astray is why the node seems to be in the wrong cluster.
+	astray func() error
 	// unfit is why the store takes no changes; nil while it does.
 	unfit atomic.Pointer[failure.StoreUnfit]
 }
@@ -37,6 +39,10 @@ func (h *health) server(registry *prometheus.Registry) *http.Server {
 	mux.HandleFunc("GET /readyz", func(w http.ResponseWriter, _ *http.Request) {
 		if unfit := h.unfit.Load(); unfit != nil {
 			answer(w, http.StatusServiceUnavailable, "the store "+unfit.Condition)
+			return
+		}
+		if err := h.astray(); err != nil {
+			answer(w, http.StatusServiceUnavailable, "this node has no domain, and "+err.Error())
 			return
 		}
 		led := h.led()

@@ -98,12 +98,18 @@ func (m *member) openLog(ctx context.Context, config consensus.Config) (_ *conse
 	known, group := m.state.View().Membership, m.config.member
 	group.Hub, group.Consensus, group.Unavailability, group.Logger = m.hub, config, m.unavailability, m.log
 	group.AllVote = func() bool { return !m.state.View().Replicates() }
+	group.Wary = group.Wary || m.hasFounded()
 	if m.group, err = cluster.Start(ctx, adjusted(m.program.Hooks.Group, group)); err != nil {
 		return nil, err
 	}
 	m.hub.Start()
-	if known.IsZero() && !group.Found {
+	switch {
+	case !known.IsZero():
+	case !group.Found:
 		m.log.Info("waiting to be added to a cluster; exactly one node of a new cluster needs --found-cluster", "seeds", group.Seeds)
+	case group.Wary:
+		m.log.Info("waiting for a majority of the seeds, since a cluster may exist; to found one alone, remove the mark and --found-alone-until",
+			"seeds", group.Seeds, "mark", m.foundedMark())
 	}
 	return m.group.Node(), nil
 }
@@ -191,7 +197,7 @@ func (m *member) clockAuthority() (leader string, term uint64) {
 }
 
 func (m *member) tasks() []func(context.Context) {
-	return []func(context.Context){m.Liveness.Run, m.copies.Run, m.export, m.countInterconnect, m.watchExpiry, m.distributor.Run, m.sweepWhenReady, m.pacer.Run, m.thaw.run}
+	return []func(context.Context){m.Liveness.Run, m.copies.Run, m.export, m.countInterconnect, m.watchExpiry, m.distributor.Run, m.sweepWhenReady, m.pacer.Run, m.thaw.run, m.markFounded}
 }
 
 // beforeFirstTenure has nothing to do: the node fetches the content that it lacks, and sweeps whether or not it leads.
@@ -213,6 +219,8 @@ func (m *member) setUnfit(unfit bool) { m.group.SetUnfit(unfit) }
 
 func (m *member) isolated() bool { return m.group.Isolated() }
 
+func (m *member) foreigners() []string { return m.group.Foreigners() }
+
 func (m *member) yield(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(ctx, handoverTimeout)
 	defer cancel()
@@ -222,10 +230,11 @@ func (m *member) yield(ctx context.Context) {
 func (m *member) describe(c *inspect.Cluster) {
 	membership := m.consensus.Status().Membership
 	c.Seeds, c.UnavailabilityInterval = m.config.member.Seeds, m.unavailability()
+	c.Survivors = slices.DeleteFunc(m.group.Peers(), func(p cluster.Peer) bool { return !p.Survivor.NewerThan(membership.Recovery) })
 	c.Peers = slices.DeleteFunc(m.group.Peers(), func(p cluster.Peer) bool {
 		return p.Node == c.Self || membership.Excludes(p.Node, p.Incarnation) && !p.Available
 	})
-	c.Now, c.Expiring = time.Now(), m.expiring()
+	c.Foreigners, c.Expiring = m.foreigners(), m.expiring()
 }
 
 func (m *member) err() error { return m.group.Err() }

@@ -35,6 +35,7 @@ func TestSettingsThatMakeNoMemberAreRefused(t *testing.T) {
 		{"", func(s *setting.Server) { s.InterconnectListen = "" }},
 		{"--interconnect-listen", func(s *setting.Server) { s.InterconnectListen, s.Seeds = "", "a:1" }},
 		{"--interconnect-listen", func(s *setting.Server) { s.InterconnectListen, s.FoundCluster = "", true }},
+		{"--found-alone-until", func(s *setting.Server) { s.FoundAloneUntil = "tomorrow" }},
 		{"--interconnect-listen", func(s *setting.Server) { s.InterconnectListen, s.InterconnectEndpoint = "", "a:1" }},
 		{"", func(s *setting.Server) { s.NodeUnavailabilityInterval = 3 * time.Second }},
 		{"--node-unavailability-interval", func(s *setting.Server) { s.NodeUnavailabilityInterval = 3*time.Second - 1 }},

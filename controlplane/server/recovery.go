@@ -8,20 +8,19 @@ import (
 	"strconv"
 	"strings"
 
+	"nervix/controlplane/cluster"
 	"nervix/controlplane/consensus"
 	"nervix/controlplane/state"
 	"nervix/generated/setting"
 	"nervix/runtime/store/database"
 )
 
-func birthText(birth uint64) string { return fmt.Sprintf("%016x", birth) }
-
 // checkRecovery refuses flags that could not do what they say.
 func checkRecovery(s *setting.Server) error {
-	for _, given := range [][2]string{{"recover-cluster", s.RecoverCluster}, {"rejoin-cluster", s.RejoinCluster}} {
+	for _, given := range [][2]string{{"recover-cluster", s.RecoverCluster}, {"rejoin-cluster", s.RejoinCluster}, {"rejoin-anyway", s.RejoinAnyway}} {
 		switch birth, err := strconv.ParseUint(given[1], 16, 64); {
 		case given[1] == "":
-		case err != nil || birth == 0 || birthText(birth) != given[1]:
+		case err != nil || birth == 0 || cluster.BirthText(birth) != given[1]:
 			return invalid(given[0], "must be the 16 digits of a birth, as --describe-store prints them")
 		case s.InterconnectListen == "":
 			return invalid("interconnect-listen", "is needed for --"+given[0])
@@ -50,7 +49,7 @@ func DescribeStore(settings *setting.Server, out io.Writer) error {
 	}
 	birth := "none"
 	if m.Birth != 0 {
-		birth = birthText(m.Birth)
+		birth = cluster.BirthText(m.Birth)
 	}
 	_, err = fmt.Fprintf(out, "birth: %s\napplied index: %d\nvoters: %s\n", birth, applied.Index, strings.Join(names(m, m.Voters), ","))
 	if err != nil || applied.Index != 0 {
@@ -59,7 +58,7 @@ func DescribeStore(settings *setting.Server, out io.Writer) error {
 	formers, err := files.formerStates()
 	for i := 0; i < len(formers) && err == nil; i++ {
 		if applied, m, err = files.readState(formers[i]); err == nil {
-			_, err = fmt.Fprintf(out, "set aside in %s: birth %s, applied index %d\n", filepath.Base(formers[i]), birthText(m.Birth), applied.Index)
+			_, err = fmt.Fprintf(out, "set aside in %s: birth %s, applied index %d\n", filepath.Base(formers[i]), cluster.BirthText(m.Birth), applied.Index)
 		}
 	}
 	return err
@@ -100,13 +99,26 @@ func (s *Server) recoverStores(config consensus.Config) error {
 	}
 	formers, err := s.config.store.formerStates()
 	if formers != nil {
-		s.config.member.Found = false
+		s.config.member.Found, s.config.member.Survivor = false, s.survivor(formers)
 		s.log.Warn("this node has left a cluster and is in no other yet; if no survivor has recovered that cluster, start this one with --recover-cluster", "keep", formers)
 	}
 	return err
 }
 
-// takeBack undoes a --rejoin-cluster that no cluster has answered, for a --recover-cluster of the same birth.
+// survivor describes the latest of the states that were set aside. Indexes grow from one cluster to the next.
+func (s *Server) survivor(formers []string) (latest cluster.Survivor) {
+	for _, dir := range formers {
+		applied, m, err := s.config.store.readState(dir)
+		if err != nil {
+			s.log.Warn("a state that was set aside cannot be compared with the recovered cluster", "path", dir, "error", err)
+		} else if applied.Index > latest.Index {
+			latest = cluster.Survivor{Birth: m.Birth, Index: applied.Index, Anyway: s.settings.RejoinAnyway == cluster.BirthText(m.Birth)}
+		}
+	}
+	return latest
+}
+
+// takeBack undoes a --rejoin-cluster that has led into no cluster, for a --recover-cluster of the same birth.
 func (s *Server) takeBack(env *database.Environment) error {
 	if s.settings.RecoverCluster == "" || s.state.View().Position.Index != 0 {
 		return nil
@@ -115,7 +127,7 @@ func (s *Server) takeBack(env *database.Environment) error {
 	formers, err := files.formerStates()
 	for i := 0; i < len(formers) && err == nil; i++ {
 		var m consensus.Membership
-		if _, m, err = files.readState(formers[i]); err == nil && birthText(m.Birth) == s.settings.RecoverCluster {
+		if _, m, err = files.readState(formers[i]); err == nil && cluster.BirthText(m.Birth) == s.settings.RecoverCluster {
 			return s.replaceState(env, func() error {
 				_, err := database.SetAside(files.fs, files.state, "empty")
 				if err != nil {
@@ -134,7 +146,7 @@ func (s *Server) takeBack(env *database.Environment) error {
 // leaveLostCluster changes the birth in the state last, so a start that was interrupted is repeated, and a flag that was
 // forgotten does nothing.
 func (s *Server) leaveLostCluster(config consensus.Config) (err error) {
-	birth := birthText(s.state.View().Membership.Birth)
+	birth := cluster.BirthText(s.state.View().Membership.Birth)
 	recovers, rejoins := s.settings.RecoverCluster == birth, s.settings.RejoinCluster == birth
 	if !recovers && !rejoins {
 		if s.settings.RecoverCluster+s.settings.RejoinCluster != "" {

@@ -11,6 +11,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 	"github.com/prometheus/client_golang/prometheus"
@@ -140,6 +141,8 @@ type topology interface {
 	leave(ctx context.Context)
 	// isolated reports whether there are other nodes, and this one reaches none, or not the leader.
 	isolated() bool
+	// foreigners names the nodes of another cluster of this name that it has lately met.
+	foreigners() []string
 	// describe adds the other nodes to a status.
 	describe(status *inspect.Cluster)
 	// err returns why the node has left its cluster by itself.
@@ -287,7 +290,7 @@ func (s *Server) assemble(password string) (err error) {
 	if s.backups, err = s.openBackups(c.host.Replicas); err != nil {
 		return err
 	}
-	c.commands.Metrics, c.commands.Logger, c.commands.Archives = s.metrics, s.log, s.backups.Execute
+	c.commands.Metrics, c.commands.Logger, c.commands.Archives = s.metrics, s.log, s.executeArchival
 	s.commands = command.New(adjusted(hooks.Commands, c.commands))
 
 	s.frontend = &frontend.Server{
@@ -298,7 +301,7 @@ func (s *Server) assemble(password string) (err error) {
 	c.sessions.Token, c.sessions.Attempted = s.frontend.Token, s.frontend.Attempted
 	s.sessions = session.New(c.sessions, wrapped[session.Handler](hooks.Sessions, s.frontend))
 
-	s.health.led, s.health.isolated = s.led, s.topology.isolated
+	s.health.led, s.health.isolated, s.health.astray = s.led, s.topology.isolated, s.astray
 	s.watch()
 	return s.topology.connect()
 }
@@ -308,7 +311,7 @@ func (s *Server) status() *inspect.Cluster {
 	status := s.consensus.Status()
 	c := &inspect.Cluster{
 		ID: s.config.cluster, Self: s.settings.NodeID, Role: status.Role.String(), Term: status.Leadership.Term,
-		Index: status.LastIndex, Applied: status.Applied.Index, HTTP: address(s.listeners.intake),
+		Index: status.LastIndex, Applied: status.Applied.Index, HTTP: address(s.listeners.intake), Now: time.Now(),
 	}
 	for _, m := range status.Membership.Members {
 		c.Members = append(c.Members, inspect.Member{Name: m.Node, Address: m.Address, Voter: status.Membership.IsVoter(m.ID)})

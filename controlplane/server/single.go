@@ -87,4 +87,5 @@ func (single) handOver(context.Context) bool    { return false }
 func (single) leave(context.Context)            {}
 func (single) describe(*inspect.Cluster)        {}
 func (single) isolated() bool                   { return false }
+func (single) foreigners() []string             { return nil }
 func (single) err() error                       { return nil }

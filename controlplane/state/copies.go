@@ -40,6 +40,11 @@ func (v *View) HeldOnlyBy(node string) []*record.Copies {
 	return slices.DeleteFunc(v.copies.Values(), func(c *record.Copies) bool { return !slices.Equal(c.Holders, []string{node}) })
 }
 
+// HeldSince lists the states that have holders, and have not begun anew after an index.
+func (v *View) HeldSince(index uint64) []*record.Copies {
+	return slices.DeleteFunc(v.copies.Values(), func(c *record.Copies) bool { return len(c.Holders) == 0 || c.Born > index })
+}
+
 func (w *work) putCopies(c record.Copies) error {
 	name := modelName(c.Domain, c.Key)
 	c.Changed = w.entry.Index

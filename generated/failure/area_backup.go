@@ -293,6 +293,65 @@ func (f *ArchiveNotWritten) WithCause(cause error) *ArchiveNotWritten {
 	return f
 }
 
+// EmptyBackup reports: an archive with domains is never replaced by one without any. The file is
+// as it was.
+//
+// Code empty_backup, class State.
+type EmptyBackup struct {
+	Path    string
+	Domains uint64
+	cause   error
+}
+
+// Message gives the text of the failure itself.
+func (f *EmptyBackup) Message() string {
+	return "the cluster has no domain, so its backup does not replace '" + f.Path + "', which has " + strconv.FormatUint(f.Domains, 10)
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *EmptyBackup) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives empty_backup.
+func (f *EmptyBackup) Code() Code {
+	return CodeEmptyBackup
+}
+
+// Class gives State.
+func (f *EmptyBackup) Class() Class {
+	return ClassState
+}
+
+// Hint advises what to do.
+func (f *EmptyBackup) Hint() string {
+	return "check that you have reached the right cluster; if it is meant to be empty, remove the file or name another"
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *EmptyBackup) Fields() []Field {
+	return []Field{
+		{"Path", f.Path},
+		{"Domains", strconv.FormatUint(f.Domains, 10)},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *EmptyBackup) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *EmptyBackup) Is(target error) bool {
+	return target == CodeEmptyBackup || target == ClassState
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *EmptyBackup) WithCause(cause error) *EmptyBackup {
+	f.cause = cause
+	return f
+}
+
 // BackupFailed reports: no archive was made, and every domain goes on; the cause says why.
 //
 // Code backup_failed, class State.

@@ -319,9 +319,9 @@ func (f *ForeignCluster) Class() Class {
 	return ClassConfiguration
 }
 
-// Hint gives an empty text: there is no advice for this failure.
+// Hint advises what to do.
 func (f *ForeignCluster) Hint() string {
-	return ""
+	return "stop the nodes that are in the wrong cluster, and start them with empty stores, or with --rejoin-cluster after a recovery"
 }
 
 // Fields lists the non-sensitive subject fields.
@@ -692,6 +692,74 @@ func (f *StoreBehind) Is(target error) bool {
 
 // WithCause records what led to the failure and gives the failure back.
 func (f *StoreBehind) WithCause(cause error) *StoreBehind {
+	f.cause = cause
+	return f
+}
+
+// StoreNewer reports: a cluster was recovered from a survivor that lacks changes which this one
+// has. Nothing of this store is lost yet.
+//
+// Code store_newer, class Storage.
+type StoreNewer struct {
+	Node      string
+	Index     uint64
+	Recoverer string
+	Recovered uint64
+	Birth     string
+	cause     error
+}
+
+// Message gives the text of the failure itself.
+func (f *StoreNewer) Message() string {
+	return "node '" + f.Node + "' does not rejoin: its store has the applied index " + strconv.FormatUint(f.Index, 10) + ", but node '" + f.Recoverer + "' has recovered the cluster from index " + strconv.FormatUint(f.Recovered, 10)
+}
+
+// Error gives the text of the failure and, after a colon, of its cause.
+func (f *StoreNewer) Error() string {
+	return withCause(f.Message(), f.cause)
+}
+
+// Code gives store_newer.
+func (f *StoreNewer) Code() Code {
+	return CodeStoreNewer
+}
+
+// Class gives Storage.
+func (f *StoreNewer) Class() Class {
+	return ClassStorage
+}
+
+// Hint advises what to do; it is empty when its subject fields are.
+func (f *StoreNewer) Hint() string {
+	if f.Node == "" && f.Birth == "" && f.Birth == "" {
+		return ""
+	}
+	return "stop all nodes, start '" + f.Node + "' with --recover-cluster " + f.Birth + " in place of --rejoin-cluster, and let the others rejoin with the birth that --describe-store prints for each; or give the newer changes up with --rejoin-anyway " + f.Birth
+}
+
+// Fields lists the non-sensitive subject fields.
+func (f *StoreNewer) Fields() []Field {
+	return []Field{
+		{"Node", f.Node},
+		{"Index", strconv.FormatUint(f.Index, 10)},
+		{"Recoverer", f.Recoverer},
+		{"Recovered", strconv.FormatUint(f.Recovered, 10)},
+		{"Birth", f.Birth},
+	}
+}
+
+// Unwrap gives the cause, or nil.
+func (f *StoreNewer) Unwrap() error {
+	return f.cause
+}
+
+// Is matches the code and the class of the failure.
+func (f *StoreNewer) Is(target error) bool {
+	return target == CodeStoreNewer || target == ClassStorage
+}
+
+// WithCause records what led to the failure and gives the failure back.
+func (f *StoreNewer) WithCause(cause error) *StoreNewer {
 	f.cause = cause
 	return f
 }

@@ -40,6 +40,7 @@ const (
 	CodeArchiveTooLarge   Code = "archive_too_large"
 	CodeArchiveGone       Code = "archive_gone"
 	CodeArchiveNotWritten Code = "archive_not_written"
+	CodeEmptyBackup       Code = "empty_backup"
 	CodeBackupFailed      Code = "backup_failed"
 	CodeCutFailed         Code = "cut_failed"
 	CodeRestoreRefused    Code = "restore_refused"
@@ -159,6 +160,7 @@ const (
 	CodeMessageRefused         Code = "consensus_message_refused"
 	CodeConsensusMismatch      Code = "consensus_mismatch"
 	CodeStoreBehind            Code = "store_behind"
+	CodeStoreNewer             Code = "store_newer"
 	CodeInvalidConsensusConfig Code = "invalid_consensus_config"
 	CodeConsensusStopped       Code = "consensus_stopped"
 	CodeConsensusFaulted       Code = "consensus_faulted"
@@ -853,6 +855,18 @@ func All() []Description {
 			Name:    "ArchiveNotWritten",
 			New: func() Failure {
 				return &ArchiveNotWritten{}
+			},
+		},
+		{
+			Area:    "backup",
+			Class:   ClassState,
+			Code:    CodeEmptyBackup,
+			Hint:    "check that you have reached the right cluster; if it is meant to be empty, remove the file or name another",
+			Meaning: "An archive with domains is never replaced by one without any. The file is as it was.",
+			Message: "the cluster has no domain, so its backup does not replace '{Path}', which has {Domains}",
+			Name:    "EmptyBackup",
+			New: func() Failure {
+				return &EmptyBackup{}
 			},
 		},
 		{
@@ -2011,6 +2025,7 @@ func All() []Description {
 			Area:    "consensus",
 			Class:   ClassConfiguration,
 			Code:    CodeForeignCluster,
+			Hint:    "stop the nodes that are in the wrong cluster, and start them with empty stores, or with --rejoin-cluster after a recovery",
 			Meaning: "Two clusters share a name and a CA. They exchange nothing; a node changes sides only with an empty store.",
 			Message: "node '{Node}' belongs to a cluster that was founded separately",
 			Name:    "ForeignCluster",
@@ -2084,6 +2099,18 @@ func All() []Description {
 			Name:    "StoreBehind",
 			New: func() Failure {
 				return &StoreBehind{}
+			},
+		},
+		{
+			Area:    "consensus",
+			Class:   ClassStorage,
+			Code:    CodeStoreNewer,
+			Hint:    "stop all nodes, start '{Node}' with --recover-cluster {Birth} in place of --rejoin-cluster, and let the others rejoin with the birth that --describe-store prints for each; or give the newer changes up with --rejoin-anyway {Birth}",
+			Meaning: "A cluster was recovered from a survivor that lacks changes which this one has. Nothing of this store is lost yet.",
+			Message: "node '{Node}' does not rejoin: its store has the applied index {Index}, but node '{Recoverer}' has recovered the cluster from index {Recovered}",
+			Name:    "StoreNewer",
+			New: func() Failure {
+				return &StoreNewer{}
 			},
 		},
 		{

@@ -81,9 +81,16 @@ type Server struct {
 	// this node. Flag --seeds, environment NERVIX_SEEDS, empty by default.
 	Seeds string
 	// FoundCluster: founds a cluster if the store is empty and no seed knows of a cluster. Set it on
-	// one node only, and remove it once the cluster runs. Flag --found-cluster, environment
-	// NERVIX_FOUND_CLUSTER, default false.
+	// one node only. Once another node has joined, this node leaves a file beside its certificate,
+	// whose name ends in .founded. While that file exists, it founds a cluster only when a majority
+	// of the seeds has answered. Flag --found-cluster, environment NERVIX_FOUND_CLUSTER, default
+	// false.
 	FoundCluster bool
+	// FoundAloneUntil: time, such as 2030-01-31T12:00:00Z, after which --found-cluster always needs
+	// an answer from a majority of the seeds. This protects a founder that loses its .founded file
+	// with its disk, or cannot write that file. Flag --found-alone-until, environment
+	// NERVIX_FOUND_ALONE_UNTIL, empty by default.
+	FoundAloneUntil string
 	// NodeUnavailabilityInterval: time without an answer after which a node counts as lost and its
 	// steps fail over. The minimum is 3s. 0s means 3s with replicas and 10s without. Leader elections
 	// do not wait for this interval. Flag --node-unavailability-interval, environment
@@ -214,9 +221,13 @@ type Server struct {
 	RecoverCluster string
 	// RejoinCluster: generated id of a cluster that was recovered on another node. If the store
 	// belongs to that cluster, this node sets its log and definitions aside, keeps the state of
-	// steps, and joins the recovered cluster. Flag --rejoin-cluster, environment
-	// NERVIX_REJOIN_CLUSTER, empty by default.
+	// steps, and joins the recovered cluster. It exits instead if its store is newer than the one
+	// that was recovered. Flag --rejoin-cluster, environment NERVIX_REJOIN_CLUSTER, empty by default.
 	RejoinCluster string
+	// RejoinAnyway: the same id as for --rejoin-cluster. This node then joins even if its store is
+	// newer than the one that was recovered, and the changes that only it has are lost. Flag
+	// --rejoin-anyway, environment NERVIX_REJOIN_ANYWAY, empty by default.
+	RejoinAnyway string
 	// StoreMinFree: free disk space below which changes are refused and /readyz answers 503. 0 means
 	// 64MiB, or a tenth of the disk if that is less. Flag --store-min-free, environment
 	// NERVIX_STORE_MIN_FREE, default 0B.
@@ -305,8 +316,9 @@ type Server struct {
 	// 50s, at least 1s. Basis: CP-361.
 	ShutdownTimeout time.Duration
 	// DrainTimeout: time that a shutdown has to move steps to other nodes and to finish the rows in
-	// flight. Flag --drain-timeout, environment NERVIX_DRAIN_TIMEOUT, default 30s, at least 100ms.
-	// Basis: CP-372, CP-414.
+	// flight. If it is not set and --shutdown-timeout is 30s or less, it is three fifths of that.
+	// Flag --drain-timeout, environment NERVIX_DRAIN_TIMEOUT, default 30s, at least 100ms. Basis:
+	// CP-372, CP-414.
 	DrainTimeout time.Duration
 	// EntityGateTimeout: time that paused steps have to drain during a change or a move. After that
 	// time the change is refused, and the old graph continues. Flag --entity-gate-timeout,
@@ -413,7 +425,8 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.StringVarP(&s.InterconnectKey, "interconnect-key", "", s.InterconnectKey, "PEM private key of the node. Environment: NERVIX_INTERCONNECT_KEY")
 	flags.StringVarP(&s.InterconnectCa, "interconnect-ca", "", s.InterconnectCa, "PEM certificate authorities that issue the certificates of nodes. Environment: NERVIX_INTERCONNECT_CA")
 	flags.StringVarP(&s.Seeds, "seeds", "", s.Seeds, "Interconnect addresses of the other nodes, separated by commas. The list may include this node. Environment: NERVIX_SEEDS")
-	flags.BoolVarP(&s.FoundCluster, "found-cluster", "", s.FoundCluster, "Founds a cluster if the store is empty and no seed knows of a cluster. Set it on one node only, and remove it once the cluster runs. Environment: NERVIX_FOUND_CLUSTER")
+	flags.BoolVarP(&s.FoundCluster, "found-cluster", "", s.FoundCluster, "Founds a cluster if the store is empty and no seed knows of a cluster. Set it on one node only. Once another node has joined, this node leaves a file beside its certificate, whose name ends in .founded. While that file exists, it founds a cluster only when a majority of the seeds has answered. Environment: NERVIX_FOUND_CLUSTER")
+	flags.StringVarP(&s.FoundAloneUntil, "found-alone-until", "", s.FoundAloneUntil, "Time, such as 2030-01-31T12:00:00Z, after which --found-cluster always needs an answer from a majority of the seeds. This protects a founder that loses its .founded file with its disk, or cannot write that file. Environment: NERVIX_FOUND_ALONE_UNTIL")
 	flags.DurationVarP(&s.NodeUnavailabilityInterval, "node-unavailability-interval", "", s.NodeUnavailabilityInterval, "Time without an answer after which a node counts as lost and its steps fail over. The minimum is 3s. 0s means 3s with replicas and 10s without. Leader elections do not wait for this interval. Environment: NERVIX_NODE_UNAVAILABILITY_INTERVAL")
 	flags.IntVarP(&s.ReplicaCount, "replica-count", "", s.ReplicaCount, "Number of nodes besides the owner that keep a copy of each step's state, if the cluster has that many. With 0, a step starts with empty state after a failover. The leader's value applies. Environment: NERVIX_REPLICA_COUNT")
 	flags.StringVarP(&s.GRPCEndpoint, "grpc-endpoint", "", s.GRPCEndpoint, "Session address to which clients are redirected. Defaults to --grpc-listen, with the host of --interconnect-endpoint if that listens on all interfaces. Environment: NERVIX_GRPC_ENDPOINT")
@@ -446,7 +459,8 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.BoolVarP(&s.RebuildConsensusLog, "rebuild-consensus-log", "", s.RebuildConsensusLog, "Moves a damaged consensus log to consensus.damaged-N, and starts a new log from the stored state. An intact log is left alone. Refused in a cluster of several nodes, and while the file state/INCOMPLETE marks the state as damaged too. Environment: NERVIX_REBUILD_CONSENSUS_LOG")
 	flags.BoolVarP(&s.DescribeStore, "describe-store", "", s.DescribeStore, "Prints the generated id of the store's cluster (as birth), its applied index and its voters, and exits. Environment: NERVIX_DESCRIBE_STORE")
 	flags.StringVarP(&s.RecoverCluster, "recover-cluster", "", s.RecoverCluster, "Generated id of a cluster that has lost its majority for good, as --describe-store prints it. If the store belongs to that cluster, this node founds a new cluster from the store. Recent changes may be missing. Environment: NERVIX_RECOVER_CLUSTER")
-	flags.StringVarP(&s.RejoinCluster, "rejoin-cluster", "", s.RejoinCluster, "Generated id of a cluster that was recovered on another node. If the store belongs to that cluster, this node sets its log and definitions aside, keeps the state of steps, and joins the recovered cluster. Environment: NERVIX_REJOIN_CLUSTER")
+	flags.StringVarP(&s.RejoinCluster, "rejoin-cluster", "", s.RejoinCluster, "Generated id of a cluster that was recovered on another node. If the store belongs to that cluster, this node sets its log and definitions aside, keeps the state of steps, and joins the recovered cluster. It exits instead if its store is newer than the one that was recovered. Environment: NERVIX_REJOIN_CLUSTER")
+	flags.StringVarP(&s.RejoinAnyway, "rejoin-anyway", "", s.RejoinAnyway, "The same id as for --rejoin-cluster. This node then joins even if its store is newer than the one that was recovered, and the changes that only it has are lost. Environment: NERVIX_REJOIN_ANYWAY")
 	flags.VarP(&s.StoreMinFree, "store-min-free", "", "Free disk space below which changes are refused and /readyz answers 503. 0 means 64MiB, or a tenth of the disk if that is less. Environment: NERVIX_STORE_MIN_FREE")
 	flags.VarP(&s.StoreCacheSize, "store-cache-size", "", "Size of the block cache that the databases of the store share. Environment: NERVIX_STORE_CACHE_SIZE")
 	flags.DurationVarP(&s.StateSnapshotInterval, "state-snapshot-interval", "", s.StateSnapshotInterval, "Longest time between snapshots of the state of steps, such as branches, materialized rows, windows, keys and counters. A crash can lose the changes of this interval. State that a source waits for is checkpointed at once. Environment: NERVIX_STATE_SNAPSHOT_INTERVAL")
@@ -469,7 +483,7 @@ func (s *Server) Register(flags *pflag.FlagSet) {
 	flags.DurationVarP(&s.CommandRetryValidity, "command-retry-validity", "", s.CommandRetryValidity, "Time for which a client can retry a command under its reference, and can read the result of a finished command. Environment: NERVIX_COMMAND_RETRY_VALIDITY")
 	flags.IntVarP(&s.CommandHistoryCapacity, "command-history-capacity", "", s.CommandHistoryCapacity, "Maximum number of running, finished and expired commands that the cluster remembers. Environment: NERVIX_COMMAND_HISTORY_CAPACITY")
 	flags.DurationVarP(&s.ShutdownTimeout, "shutdown-timeout", "", s.ShutdownTimeout, "Time after the first stop signal at which the server exits, even if its shutdown is not finished. Environment: NERVIX_SHUTDOWN_TIMEOUT")
-	flags.DurationVarP(&s.DrainTimeout, "drain-timeout", "", s.DrainTimeout, "Time that a shutdown has to move steps to other nodes and to finish the rows in flight. Environment: NERVIX_DRAIN_TIMEOUT")
+	flags.DurationVarP(&s.DrainTimeout, "drain-timeout", "", s.DrainTimeout, "Time that a shutdown has to move steps to other nodes and to finish the rows in flight. If it is not set and --shutdown-timeout is 30s or less, it is three fifths of that. Environment: NERVIX_DRAIN_TIMEOUT")
 	flags.DurationVarP(&s.EntityGateTimeout, "entity-gate-timeout", "", s.EntityGateTimeout, "Time that paused steps have to drain during a change or a move. After that time the change is refused, and the old graph continues. Environment: NERVIX_ENTITY_GATE_TIMEOUT")
 	flags.DurationVarP(&s.AlterationDrainTimeout, "alteration-drain-timeout", "", s.AlterationDrainTimeout, "Time that a paused domain has to drain. After that time the change is refused, and the old graph continues. STOP and rebuilds wait equally long, and then fail the remaining rows. Environment: NERVIX_ALTERATION_DRAIN_TIMEOUT")
 	flags.StringVarP(&s.LogLevel, "log-level", "", s.LogLevel, "Lowest severity that is logged. Environment: NERVIX_LOG_LEVEL")
@@ -847,6 +861,12 @@ func ServerSettings() []Description {
 			Type:        "bool",
 		},
 		{
+			Environment: "NERVIX_FOUND_ALONE_UNTIL",
+			Flag:        "found-alone-until",
+			Group:       "Cluster",
+			Type:        "string",
+		},
+		{
 			Default:     "0s",
 			Environment: "NERVIX_NODE_UNAVAILABILITY_INTERVAL",
 			Flag:        "node-unavailability-interval",
@@ -1064,6 +1084,12 @@ func ServerSettings() []Description {
 		{
 			Environment: "NERVIX_REJOIN_CLUSTER",
 			Flag:        "rejoin-cluster",
+			Group:       "Consensus and storage",
+			Type:        "string",
+		},
+		{
+			Environment: "NERVIX_REJOIN_ANYWAY",
+			Flag:        "rejoin-anyway",
 			Group:       "Consensus and storage",
 			Type:        "string",
 		},

@@ -100,8 +100,9 @@ spec:
           env:
             - {name: NERVIX_NODE_ID, value: node-1}
             - {name: NERVIX_INTERCONNECT_ENDPOINT, value: "node-1-0.nodes.nervix.svc:47393"}
-            # Remove this once the cluster runs: with a new volume and no other node in reach, it would found a second one.
             - {name: NERVIX_FOUND_CLUSTER, value: "true"}
+            # A time in the past: with a new volume and no other node in reach, it must not found a second cluster.
+            - {name: NERVIX_FOUND_ALONE_UNTIL, value: "2000-01-01T00:00:00Z"}
           ports:
             - {name: sessions, containerPort: 47391}
             - {name: metrics, containerPort: 47392}

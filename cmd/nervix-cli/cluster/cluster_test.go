@@ -87,6 +87,9 @@ func TestInitMakesThreeLocalNodes(t *testing.T) {
 		require.False(t, n.Protected())
 		require.WithinDuration(t, time.Now().AddDate(0, 0, 30), n.Expires, time.Hour)
 	}
+	alone, err := time.Parse(time.RFC3339, usable(t, nodes[0].Node).FoundAloneUntil)
+	require.NoError(t, err)
+	require.WithinDuration(t, time.Now().Add(24*time.Hour), alone, time.Hour)
 	info, err := os.Stat(filepath.Join(directory, authorityKeyFile))
 	require.NoError(t, err)
 	require.Equal(t, private, info.Mode())

@@ -5,7 +5,11 @@ import (
 	"net"
 	"strconv"
 	"strings"
+	"time"
 )
+
+// foundingTime is how long after Init the founder needs no other node. Later its folder is more likely copied to a new disk.
+const foundingTime = 24 * time.Hour
 
 // listeners are those of a node beside the interconnect. The step leads to the port of the machine's next node.
 var listeners = []struct {
@@ -115,5 +119,9 @@ func (l layout) settings(d draft) []byte {
 
 	say("Only one node may found the cluster. It does so when its store is empty and no seed knows of one.")
 	set("found-cluster", strconv.FormatBool(d.founder))
+	if d.founder {
+		say("From this time on, and once another node has joined, it needs an answer from a majority of the seeds for that.")
+		set("found-alone-until", time.Now().Add(foundingTime).UTC().Format(time.RFC3339))
+	}
 	return []byte(text.String())
 }

@@ -2,6 +2,7 @@ package runner
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -37,6 +38,9 @@ func Backup(ctx context.Context, c *client.Client, s *statement.Backup) (*client
 	if err != nil || result.Err() != nil {
 		return result, err
 	}
+	if err := spare(s.Path, result); err != nil {
+		return nil, err
+	}
 	if err = errors.Join(file.Sync(), file.Close()); err == nil {
 		err = os.Rename(file.Name(), path)
 	}
@@ -49,6 +53,23 @@ func Backup(ctx context.Context, c *client.Client, s *statement.Backup) (*client
 	}
 	result.Lines[0] += "; archive written to '" + s.Path + "'"
 	return result, nil
+}
+
+// spare refuses to replace an archive that has domains by a backup without any, which most likely comes from the wrong cluster.
+func spare(path string, backup *client.Result) error {
+	var report struct{ Domains []struct{} }
+	if json.Unmarshal([]byte(backup.Document), &report) != nil || len(report.Domains) > 0 {
+		return nil
+	}
+	file, err := os.Open(path)
+	if err != nil {
+		return nil
+	}
+	defer file.Close()
+	if former, err := archive.Read(file); err == nil && len(former.Domains) > 0 {
+		return &failure.EmptyBackup{Path: path, Domains: uint64(len(former.Domains))}
+	}
+	return nil
 }
 
 // BackupTo runs the statement, and writes the archive to a stream.

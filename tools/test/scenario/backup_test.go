@@ -308,7 +308,8 @@ func TestSurvivorRejoinsWithItsState(t *testing.T) {
 	first, second := c.Nodes[0], c.Nodes[1]
 	c.must(errors.Join(first.Set(map[string]string{"recover-cluster": birth}), first.Start()))
 	c.settle()
-	c.must(errors.Join(second.Set(map[string]string{"rejoin-cluster": birth}), second.Start()))
+	// It was killed later, so it may have applied more.
+	c.must(errors.Join(second.Set(map[string]string{"rejoin-cluster": birth, "rejoin-anyway": birth}), second.Start()))
 	c.settle()
 	c.materialized("far", `{"id":7}`)
 	// A former member that comes back as it was is no part of this cluster.

@@ -65,6 +65,17 @@ func (n *Node) Wipe() {
 	n.Replace()
 }
 
+// WipeStore kills the process if there is one, and empties the store. The other files of the disk stay.
+func (n *Node) WipeStore() {
+	n.Kill()
+	disk := n.disk.Load()
+	entries, err := disk.List(n.Settings.DBPath)
+	for _, entry := range entries {
+		err = errors.Join(err, disk.RemoveAll(filepath.Join(n.Settings.DBPath, entry)))
+	}
+	require.NoError(n.cluster.t, err)
+}
+
 // Replace gives the next process an empty disk, and leaves the present one alone, as if it ran on another machine.
 func (n *Node) Replace() {
 	disk := vfs.NewCrashableMem()
